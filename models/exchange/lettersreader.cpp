@@ -43,6 +43,10 @@ bool describesMessage(QByteArrayView json, int levels = 2)
     const auto body = std::ranges::find_if(bodies, has);
     if (has("rowId") && (has("payload") || has("payloadBase64") || known >= 2))
         return true;
+    // The output of trash, journal, runs and redrive with --json.
+    if ((has("entry") && has("fate") && has("journal")) || (has("changedAtMs") && has("action") && has("broker"))
+        || (levels > 0 && has("letter") && describesMessage(members.find("letter")->raw(), 0)))
+        return true;
     // Queen's rows, DLQ response and push request.
     const auto listsRecords = [&members](QByteArrayView name, QByteArrayView mark) {
         const auto *list = members.find(name);

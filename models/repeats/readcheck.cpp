@@ -125,9 +125,9 @@ QCoro::Task<> ReadCheck::finish(QString dlq)
         return !retrying.contains(destination)
             && showsRepeatFailures(dlq, *queues, repeatFailureQueuesOf(can, *queues, origin, destination));
     };
-    m_isRecorded
-        = (co_await redrivesummary::storeChecks(m_journal, m_checks.finishList(m_beganAt, covers, m_unattributedAt)))
-              .has_value();
+    const QStringList dlqs = m_checks.otherPlaces(dlq, can, *queues) << dlq;
+    const auto checks = m_checks.finishList(m_beganAt, covers, m_unattributedAt);
+    m_isRecorded = (co_await redrivesummary::storeChecks(m_journal, checks, dlqs, *queues)).has_value();
 }
 
 } // namespace dlo

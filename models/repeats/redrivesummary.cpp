@@ -84,6 +84,26 @@ std::optional<EpochMs> readCheck(Sql &sql, RedriveId id)
     return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=?"_s, {id.run, id.entry});
 }
 
+bool mayHaveLostFailures(Sql &sql, const RepeatCheck &check, const QStringList &dlqs, qint64 retentionSeconds)
+{
+    const auto [run, entry] = check.redrive;
+    const auto found = sql.rows(u"SELECT broker, id, at FROM entries WHERE %1 ORDER BY id LIMIT 1"_s.arg(
+                                    run == 0 ? "id=?"_L1 : "run=? AND run<>0"_L1),
+                                {run == 0 ? entry : run});
+    if (found.empty())
+        return false;
+    const QSqlRecord &first = found.front();
+    if ((check.at - readCheck(sql, check.redrive).value_or(first.value(2).toLongLong())) / 1000 >= retentionSeconds)
+        return true;
+    const auto emptied = sql.rows(u"SELECT letter_key FROM entries INDEXED BY single_actions WHERE broker=? AND id>? "
+                                  "AND run=0 AND action IN ('purge','move-all') AND step NOT IN ('refused','failed')"_s,
+                                  {first.value(0), first.value(1)});
+    return std::ranges::any_of(emptied, [&](const QSqlRecord &row) {
+        const auto key = readLetterKey(row.value(0).toString());
+        return !key || dlqs.contains(key->queue);
+    });
+}
+
 //! \a sentUntil limits the search for messages that were sent after the check.
 RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
 {
@@ -227,14 +247,23 @@ QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, Saved
     co_return co_await callJournal(journal, write);
 }
 
-QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks)
+QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks, const QStringList &dlqs,
+                                      const std::vector<Queue> &queues)
 {
-    return callJournal(&journal, [checks = std::move(checks)](JournalFile &file) {
+    qint64 retentionSeconds = noLimit;
+    for (const Queue &queue : queues) {
+        if (queue.retentionSeconds && dlqs.contains(queue.name))
+            retentionSeconds = std::min(retentionSeconds, *queue.retentionSeconds);
+    }
+    return callJournal(&journal, [checks = std::move(checks), dlqs, retentionSeconds](JournalFile &file) {
+        Sql sql{file};
         QStringList rows; // one statement, so that the disk is synchronised once
-        for (const RepeatCheck &check : checks)
-            rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));
-        return rows.isEmpty()
-            ? Result<void>()
+        for (const RepeatCheck &check : checks) {
+            if (!mayHaveLostFailures(sql, check, dlqs, retentionSeconds))
+                rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));
+        }
+        return rows.isEmpty() || !sql.result
+            ? sql.result
             : file.database().run(u"INSERT OR REPLACE INTO repeat_checks VALUES "_s + rows.join(u','));
     });
 }

@@ -95,8 +95,11 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
     if ((m_readings.empty() && m_lists.empty()) || m_reading || m_noting || m_matcher.isBusy() || !m_waiting.empty())
         co_return;
     std::vector<RepeatCheck> checks;
-    for (const auto &[reading, addedBefore] : std::exchange(m_readings, {}))
+    QStringList dlqs;
+    for (const auto &[reading, addedBefore] : std::exchange(m_readings, {})) {
         std::ranges::move(m_checks.finish(reading, addedBefore), std::back_inserter(checks));
+        dlqs.append(reading.queue);
+    }
     const QPointer self(this);
     auto lists = std::exchange(m_lists, {});
     for (ListRead &list : lists) {
@@ -127,7 +130,10 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
         const auto ofList = m_checks.finishList(
             list.beganAt,
             [&](const QString &origin, const QString &queue) {
-                return !retrying.contains(queue) && covers(list, origin, queue);
+                if (retrying.contains(queue) || !covers(list, origin, queue))
+                    return false;
+                dlqs += repeatFailureQueuesOf(m_session.info().capabilities, m_session.queues(), origin, queue);
+                return true;
             },
             unattributedAt);
         if (!ofList.empty())
@@ -136,7 +142,7 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
     }
     if (checks.empty() || !m_journal)
         co_return;
-    const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks));
+    const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks), dlqs, m_session.queues());
     if (self && stored)
         Q_EMIT checked();
 }

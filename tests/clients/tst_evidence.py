@@ -169,6 +169,9 @@ class Queen(EvidenceChecks, unittest.TestCase):
             '{"receivedMessages":[{"ackId":"1","message":{}}]}': "record about a message",
             f"{array}\n2 rows": "whole array",
             f'{{"count":2}}\n{array}': "whole array",
+            '{"entry":2,"fate":"removed","journal":{}}': "record about a message",
+            '{"letter":{"rowId":"a","queue":"q","group":""}}': "record about a message",
+            '{"changedAtMs":1,"action":"push","broker":"b"}': "record about a message",
             json.dumps(record): "record about a message",
             '{"Records":[{"receiptHandle":"a","body":"{}"}]}': "record about a message",
             json.dumps(

@@ -95,10 +95,32 @@ class Rabbit(EvidenceChecks, RabbitCase):
         )
 
     def test_canary_whose_failure_would_be_lost(self):
+        self.connection += ("--option", f"deadLetterQueues={self.dlq}")
         self.rabbit.channel.exchange_delete("orders.dlx")
         self.canary(lambda _: None, "no-dead-letter-queue")
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_drained_dlq_is_no_evidence(self):
+        self.republish()
+        self.rabbit.start_consumer(self.dlq)
+        self.rabbit.await_statistics(self.dlq)
+        self.dlo("list", self.dlq, "--read-anyway")
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_purged_dlq_is_no_evidence(self):
+        self.republish()
+        self.fail_again()
+        self.dlo("purge", self.dlq, "--yes", "--reason", "obsolete")
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_purge_of_another_dlq_prevents_no_check(self):
+        self.republish()
+        self.rabbit.dead_letter("other", "other.dlq", numbered(1))
+        self.dlo("purge", "other.dlq", "--yes", "--reason", "obsolete")
+        self.dlo("list", self.dlq)
+        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_canary_needs_a_consumer(self):
         self.canary(None, "not-consumed")

@@ -61,6 +61,11 @@ void EffectsView::showReport(const PreflightReport &report)
     const auto routine = int(warnings.count(false));
     auto *fold = new QToolButton(m_rows);
     fold->setObjectName("routineEffects"_L1);
+    // A widget that is created late would be the last tab stop.
+    QWidget *previous = previousInFocusChain();
+    while (!(previous->focusPolicy() & Qt::TabFocus))
+        previous = previous->previousInFocusChain();
+    setTabOrder(previous, fold);
     fold->setAutoRaise(true);
     fold->setCheckable(true);
     fold->setChecked(m_isUnfolded);

@@ -332,7 +332,7 @@ QCoro::Task<Result<void>> ClusterLedger::shareLocalMarks()
         std::erase_if(missing, [this](const LogMark &mark) {
             return m_marks.value(mark.log).shared.contains(mark.partition, mark.offset);
         });
-        if (auto written = co_await m_shared->write(std::move(missing)); !written)
+        if (auto written = co_await m_shared->write(missing); !written)
             co_return written;
         if (auto noted = co_await m_local->noteShared(batch); !noted)
             co_return noted;

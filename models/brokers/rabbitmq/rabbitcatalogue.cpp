@@ -112,10 +112,12 @@ QCoro::Task<Result<bool>> RabbitCatalogue::mayDropFailures(QString name)
     const auto self = shared_from_this();
     co_return (co_await read(Refresh::Roles)).transform([&](const std::vector<Queue> &all) {
         return std::ranges::any_of(all, [&](const Queue &queue) {
-            const auto limit = m_losesAt.value(queue.name);
+            const auto limit
+                = queue.consumers > 0 && !isStream(queue.name) ? std::optional<qint64>(0) : m_losesAt.value(queue.name);
+            const bool isItsDlq = queue.sources.contains(name) || (queue.errorQueue && queue.name.startsWith(name));
             return queue.name == name
-                ? queue.deadLetterFault != DeadLetterFault::None
-                : limit && queue.sources.contains(name) && queue.deadLetters.value_or(*limit) >= *limit;
+                ? queue.deadLetterFault != DeadLetterFault::None || m_withDrainedDlq.contains(name)
+                : limit && isItsDlq && queue.deadLetters.value_or(*limit) >= *limit;
         });
     });
 }
@@ -205,9 +207,13 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
         described = co_await classify(std::move(*facts));
     if (api->http().isClosed())
         co_return fail(closedError());
-    for (size_t i = 0; i < ifIdle.size(); ++i)
+    m_withDrainedDlq.clear();
+    for (size_t i = 0; i < ifIdle.size(); ++i) {
         described[i].isRoleUncertain
             = !described[i].isDeadLetterQueue() && (lacksPolicies || ifIdle[i].isDeadLetterQueue());
+        if (ifIdle[i].policy && !described[i].policy)
+            m_withDrainedDlq.insert(described[i].name);
+    }
     clearPartialDepths(described);
     m_cached = described;
     m_cacheExpiry.setRemainingTime(statisticsLag);
@@ -218,9 +224,11 @@ QCoro::Task<std::vector<Queue>> RabbitCatalogue::classify(std::vector<QueueFacts
 {
     m_losesAt.clear();
     for (const QueueFacts &each : facts) {
-        if (each.messageTtl && each.messageTtl < std::chrono::minutes(1) && !each.deadLetterExchange)
+        const bool expiresSoon
+            = each.messageTtl && each.messageTtl < std::chrono::minutes(1) && !each.deadLetterExchange;
+        if (expiresSoon || (each.maxLengthBytes && each.overflow != Overflow::DropHead))
             m_losesAt.insert(each.name, 0);
-        else if (each.overflow == Overflow::RejectPublish)
+        else if (each.maxLength)
             m_losesAt.insert(each.name, each.maxLength);
     }
     const bool isSmall = facts.size() <= fewQueues;

@@ -78,6 +78,7 @@ private:
     QHash<QString, qint64> m_consumers; //!< the latest counts that none of our passes disturbed
     QSet<QString> m_streams;
     QHash<QString, std::optional<qint64>> m_losesAt; //!< the depth from which a queue does not keep new messages
+    QSet<QString> m_withDrainedDlq; //!< queues that dead-letter only into queues with consumers
     Topology m_topology;
     size_t m_settingsHash = 0; //!< of the queues when m_topology was read
     QDeadlineTimer m_topologyExpiry;

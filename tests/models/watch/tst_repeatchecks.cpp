@@ -390,6 +390,17 @@ private Q_SLOTS:
         QCOMPARE(repeatFailureQueuesOf(can, queues, u"error"_s, u"c"_s), QStringList(u"error"_s));
     }
 
+    void aCheckAfterTheRetentionPeriodIsNotStored()
+    {
+        const qint64 entry = sent(1, {.transactionId = u"dlq:1"_s}, RedriveAction::Replay);
+        const EpochMs at = await(m_journal->entry(entry))->changedAt + 120000;
+        for (const int retention : {60, 3600}) {
+            const Queue dlq{.name = u"orders"_s, .retentionSeconds = retention};
+            QVERIFY(await(redrivesummary::storeChecks(*m_journal, {{{.entry = entry}, at}}, {dlq.name}, {dlq})));
+            QCOMPARE(latest().checkedAt.has_value(), retention == 3600);
+        }
+    }
+
     void aStoredCheckIsVoidedByALaterMessage()
     {
         const qint64 run = await(m_journal->beginRun({.broker = brokerName()})).value();

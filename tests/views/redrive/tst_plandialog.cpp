@@ -197,7 +197,7 @@ private Q_SLOTS:
                 names.append(next->objectName());
         }
         QCOMPARE(names.first(4), (QStringList{u"planKeep"_s, u"planAdvanced"_s, u"planSamples"_s, u"planSave"_s}));
-        QCOMPARE(names.at(6), u"switchMethod"_s);
+        QCOMPARE(names.mid(6, 2).join(u' '), u"switchMethod routineEffects"_s);
     }
 
     void startTimeFollowsTheZone()

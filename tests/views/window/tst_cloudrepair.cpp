@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<QComboBox>("sendQueue")->currentText(), u"orders"_s);
         m_fixture->find<QPushButton>("sendCancel")->click();
         table()->selectAll();
-        QTRY_VERIFY(label("summaryTitle")->isVisible());
+        QTRY_VERIFY(label("letterEmpty")->isVisible());
         m_fixture->find<QAction>("actionRepublish")->trigger();
         QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
         m_fixture->find<QPushButton>("planConfirm")->click();

@@ -368,7 +368,7 @@ private Q_SLOTS:
         click("sendCancel");
 
         table()->selectAll();
-        QTRY_VERIFY(find<QWidget>("queueSummary")->isVisible());
+        QTRY_VERIFY(find<QWidget>("letterEmpty")->isVisible());
         trigger("actionRepublish");
         QTRY_VERIFY(find<QComboBox>("changeKind"));
         find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch
