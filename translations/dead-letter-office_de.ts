@@ -8038,6 +8038,10 @@
         <source>No DLQ of “%1” is known to keep a message that fails.</source>
         <translation>Für „%1“ ist keine DLQ bekannt, die eine fehlgeschlagene Nachricht behält.</translation>
     </message>
+    <message>
+        <source>Check that it has a DLQ, and that the DLQ has no consumer and is not full.</source>
+        <translation>Prüfen Sie, ob sie eine DLQ hat und ob diese keinen Consumer hat und nicht voll ist.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>

@@ -72,8 +72,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             co_await m_check->take(&page->letters);
             const ReadRange range = queryForBroker(m_broker, m_query).range;
             const bool isWhole = !m_query.group && !range.since && !range.until && range.states != StateFilter::Handled;
-            if (m_reader->atEnd() && isWhole && m_unseen == 0 && unreadable() == 0)
-                co_await m_check->finish(m_query.queue.value_or(QString()));
+            if (m_reader->atEnd() && isWhole && unreadable() == 0)
+                co_await m_check->finish(m_query.queue.value_or(QString()), m_unseen);
         }
         if (m_observer)
             std::ranges::for_each(page->letters, m_observer);

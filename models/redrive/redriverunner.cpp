@@ -151,8 +151,10 @@ void RedriveRunner::start()
     m_startsAt.reset();
     m_state = State::Running;
     m_tally->restartRate(m_clock->now());
-    prepare();
-    checkBeforeSending();
+    const QPointer<RedriveRunner> self(this);
+    checkBeforeSending(); // first, since prepare() may finish at once and start sending
+    if (self)
+        prepare();
 }
 
 void RedriveRunner::startAt(EpochMs at)

@@ -37,6 +37,8 @@ void CheckTracker::remove(RedriveId redrive, const QString &queue)
 
 std::optional<EpochMs> CheckTracker::Redrive::checkedAt() const
 {
+    if (std::ranges::any_of(queues, &Queue::isInDoubt))
+        return RepeatCheck::inDoubt;
     std::optional<EpochMs> oldest;
     for (const Queue &queue : queues) {
         if (!queue.checkedAt)
@@ -75,6 +77,25 @@ std::vector<RepeatCheck> CheckTracker::finishList(EpochMs beganAt, const Coverag
         }
     }
     return takeChanged();
+}
+
+std::vector<RepeatCheck> CheckTracker::withdraw(const QString &dlq, const Capabilities &can,
+                                                const std::vector<dlo::Queue> &queues)
+{
+    std::vector<RepeatCheck> checks;
+    for (auto &[id, redrive] : m_redrives) {
+        for (auto queue = redrive.queues.begin(); queue != redrive.queues.end(); ++queue) {
+            const auto failsThere = [&](const QString &origin) {
+                return dlq.isEmpty() || repeatFailureQueuesOf(can, queues, origin, queue.key()).contains(dlq);
+            };
+            if (std::ranges::none_of(std::as_const(queue->origins), failsThere))
+                continue;
+            queue->checkedAt.reset();
+            queue->hasGap = true;
+            checks.push_back({id, RepeatCheck::withdrawn});
+        }
+    }
+    return checks;
 }
 
 std::vector<RepeatCheck> CheckTracker::takeChanged()

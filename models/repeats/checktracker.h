@@ -35,6 +35,9 @@ public:
     //! could be that of any message. It leaves the check of what was sent before it incomplete.
     [[nodiscard]] std::vector<RepeatCheck> finishList(EpochMs beganAt, const Coverage &covers,
                                                       std::optional<EpochMs> unattributedAt = std::nullopt);
+    //! \a dlq, or any if it is empty, has hidden messages. An earlier check may have missed them, since counts lag.
+    [[nodiscard]] std::vector<RepeatCheck> withdraw(const QString &dlq, const Capabilities &can,
+                                                    const std::vector<dlo::Queue> &queues);
 
     //! The other DLQs that must be empty for a list of \a dlq to be a check.
     [[nodiscard]] QStringList otherPlaces(const QString &dlq, const Capabilities &can,

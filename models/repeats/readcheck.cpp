@@ -105,7 +105,7 @@ QCoro::Task<> ReadCheck::take(const std::vector<DeadLetter> *page)
         m_isRecorded = false;
 }
 
-QCoro::Task<> ReadCheck::finish(QString dlq)
+QCoro::Task<> ReadCheck::finish(QString dlq, qint64 hidden)
 {
     if (m_queues.isEmpty() || !m_isRecorded)
         co_return;
@@ -126,7 +126,8 @@ QCoro::Task<> ReadCheck::finish(QString dlq)
             && showsRepeatFailures(dlq, *queues, repeatFailureQueuesOf(can, *queues, origin, destination));
     };
     const QStringList dlqs = m_checks.otherPlaces(dlq, can, *queues) << dlq;
-    const auto checks = m_checks.finishList(m_beganAt, covers, m_unattributedAt);
+    const auto checks
+        = hidden > 0 ? m_checks.withdraw(dlq, can, *queues) : m_checks.finishList(m_beganAt, covers, m_unattributedAt);
     m_isRecorded = (co_await redrivesummary::storeChecks(m_journal, checks, dlqs, *queues)).has_value();
 }
 

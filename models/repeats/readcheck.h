@@ -23,8 +23,8 @@ public:
 
     QCoro::Task<> begin(); //!< before the first page
     QCoro::Task<> take(const std::vector<DeadLetter> *page);
-    //! Only if the pages had every open dead letter of \a dlq.
-    QCoro::Task<> finish(QString dlq);
+    //! Only if the pages had every open dead letter of \a dlq, except for \a hidden ones.
+    QCoro::Task<> finish(QString dlq, qint64 hidden);
 
     //! The \a destinations whose retry queues, among \a queues, may hold messages. Their DLQs prove nothing yet.
     //! Also those that may drop a message that fails.

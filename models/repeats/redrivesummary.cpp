@@ -81,11 +81,28 @@ RunNote readNote(Sql &sql, const RunRecord &run)
 
 std::optional<EpochMs> readCheck(Sql &sql, RedriveId id)
 {
-    return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=?"_s, {id.run, id.entry});
+    return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=? AND at>0"_s, {id.run, id.entry});
 }
 
-bool mayHaveLostFailures(Sql &sql, const RepeatCheck &check, const QStringList &dlqs, qint64 retentionSeconds)
+//! By broker, the entry of the latest purge or server-side redrive of any of \a dlqs.
+QHash<QString, qint64> lastEmptied(Sql &sql, const QStringList &dlqs)
 {
+    QHash<QString, qint64> entries;
+    for (const auto &row : sql.rows(u"SELECT broker, id, letter_key FROM entries INDEXED BY single_actions WHERE run=0 "
+                                    "AND action IN ('purge','move-all') AND step NOT IN ('refused','failed') "
+                                    "ORDER BY broker, id"_s,
+                                    {})) {
+        if (const auto key = readLetterKey(row.value(2).toString()); !key || dlqs.contains(key->queue))
+            entries.insert(row.value(0).toString(), row.value(1).toLongLong());
+    }
+    return entries;
+}
+
+bool mayHaveLostFailures(Sql &sql, const RepeatCheck &check, const QHash<QString, qint64> &emptied,
+                         qint64 retentionSeconds)
+{
+    if (emptied.isEmpty() && retentionSeconds == noLimit)
+        return false;
     const auto [run, entry] = check.redrive;
     const auto found = sql.rows(u"SELECT broker, id, at FROM entries WHERE %1 ORDER BY id LIMIT 1"_s.arg(
                                     run == 0 ? "id=?"_L1 : "run=? AND run<>0"_L1),
@@ -93,15 +110,8 @@ bool mayHaveLostFailures(Sql &sql, const RepeatCheck &check, const QStringList &
     if (found.empty())
         return false;
     const QSqlRecord &first = found.front();
-    if ((check.at - readCheck(sql, check.redrive).value_or(first.value(2).toLongLong())) / 1000 >= retentionSeconds)
-        return true;
-    const auto emptied = sql.rows(u"SELECT letter_key FROM entries INDEXED BY single_actions WHERE broker=? AND id>? "
-                                  "AND run=0 AND action IN ('purge','move-all') AND step NOT IN ('refused','failed')"_s,
-                                  {first.value(0), first.value(1)});
-    return std::ranges::any_of(emptied, [&](const QSqlRecord &row) {
-        const auto key = readLetterKey(row.value(0).toString());
-        return !key || dlqs.contains(key->queue);
-    });
+    return emptied.value(first.value(0).toString()) > first.value(1).toLongLong()
+        || (check.at - readCheck(sql, check.redrive).value_or(first.value(2).toLongLong())) / 1000 >= retentionSeconds;
 }
 
 //! \a sentUntil limits the search for messages that were sent after the check.
@@ -258,13 +268,17 @@ QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck>
     return callJournal(&journal, [checks = std::move(checks), dlqs, retentionSeconds](JournalFile &file) {
         Sql sql{file};
         QStringList rows; // one statement, so that the disk is synchronised once
-        for (const RepeatCheck &check : checks) {
-            if (!mayHaveLostFailures(sql, check, dlqs, retentionSeconds))
-                rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));
+        const auto emptied = lastEmptied(sql, dlqs);
+        for (RepeatCheck check : checks) {
+            if (mayHaveLostFailures(sql, check, emptied, retentionSeconds))
+                check.at = std::min(check.at, RepeatCheck::withdrawn);
+            rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));
         }
         return rows.isEmpty() || !sql.result
             ? sql.result
-            : file.database().run(u"INSERT OR REPLACE INTO repeat_checks VALUES "_s + rows.join(u','));
+            : file.database().run(
+                  u"INSERT INTO repeat_checks VALUES %1 ON CONFLICT DO UPDATE SET at=excluded.at WHERE at>=0"_s.arg(
+                      rows.join(u',')));
     });
 }
 

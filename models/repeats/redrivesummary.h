@@ -41,8 +41,8 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal);
 //! Stores RunNote::of(\a plan), which it works out on a worker.
 QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, SavedPlan plan);
-/*! Skips a check if one of \a dlqs may have lost a repeat failure: to a purge or server-side redrive in the journal, or
-   to its retention period, which is looked up in \a queues. */
+/*! Withdraws a check if one of \a dlqs may have lost a repeat failure: to a purge or server-side redrive in the
+   journal, or to its retention period, which is looked up in \a queues. */
 QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks, const QStringList &dlqs = {},
                                       const std::vector<Queue> &queues = {});
 

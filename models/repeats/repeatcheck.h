@@ -45,8 +45,11 @@ struct DlqReading
 //! Every message of a redrive was looked for in a reading that began at \c at or later.
 struct RepeatCheck
 {
+    static constexpr EpochMs withdrawn = 0; //!< the DLQ has hidden messages; a later check replaces this
+    static constexpr EpochMs inDoubt = -1; //!< a dead letter may have been a copy; no later check replaces this
+
     RedriveId redrive = {};
-    EpochMs at = 0;
+    EpochMs at = withdrawn;
 
     bool operator==(const RepeatCheck &) const = default;
 };

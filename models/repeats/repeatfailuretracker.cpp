@@ -316,6 +316,11 @@ void RepeatFailureTracker::onList()
         takeList(m_taken);
     else if (!loads)
         takeList(std::exchange(m_refreshing, false) ? 0 : m_taken);
+    if (wasListing && !loads && loader.unseen() > 0 && !loader.followsAction() && m_journal) {
+        auto checks = m_checks.withdraw(loader.query().queue.value_or(QString()), m_session.info().capabilities,
+                                        m_session.queues());
+        QCoro::connect(redrivesummary::storeChecks(*m_journal, std::move(checks)), this, [this] { Q_EMIT checked(); });
+    }
     if (!wasListing || !loader.tellsAll() || loader.query().group || loader.followsAction())
         return;
     m_lists.push_back({.queue = loader.query().queue,

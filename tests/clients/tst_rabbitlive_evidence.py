@@ -38,6 +38,11 @@ class Rabbit(EvidenceChecks, RabbitCase):
         )
         self.assertEqual(len(found.stdout.splitlines()), 1)
 
+    def test_filter_counts_invalid_json(self):
+        self.rabbit.publish(self.dlq, [message('{"n":1,}'), message('{"n":NaN}')])
+        found = self.dlo("list", self.dlq, "--json", "--filter", "/other = 1")
+        self.assertIn('"untested":2', found.stderr)
+
     def test_held_messages_count(self):
         for _ in range(3):
             self.rabbit.channel.basic_get(self.dlq)
@@ -110,6 +115,9 @@ class Rabbit(EvidenceChecks, RabbitCase):
 
     def test_purged_dlq_is_no_evidence(self):
         self.republish()
+        self.rabbit.await_statistics(self.dlq)
+        self.dlo("list", self.dlq)
+        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
         self.fail_again()
         self.dlo("purge", self.dlq, "--yes", "--reason", "obsolete")
         self.dlo("list", self.dlq)
@@ -121,6 +129,27 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.dlo("purge", "other.dlq", "--yes", "--reason", "obsolete")
         self.dlo("list", self.dlq)
         self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_doubt_outlasts_the_dead_letter(self):
+        self.republish()
+        self.rabbit.publish(self.dlq, [message(self.rabbit.take("orders")[0].body)])
+        for _ in range(2):
+            self.rabbit.await_statistics(self.dlq)
+            self.dlo("list", self.dlq)
+            self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+            self.rabbit.take(self.dlq)
+
+    def test_hidden_messages_withdraw_a_check(self):
+        self.republish()
+        self.rabbit.await_statistics(self.dlq)
+        self.dlo("list", self.dlq)
+        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
+        self.fail_again()
+        for _ in range(3):
+            self.rabbit.channel.basic_get(self.dlq)
+        self.rabbit.await_statistics(self.dlq)
+        self.dlo("list", self.dlq, codes=(6,))
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_canary_needs_a_consumer(self):
         self.canary(None, "not-consumed")

@@ -63,7 +63,8 @@ std::optional<Message> ofReceiving(const Error &error)
         return Message{
             Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(queue), {}};
     if (error.code == "no-dead-letter-queue"_L1)
-        return Message{Tr::tr("No DLQ of “%1” is known to keep a message that fails.").arg(queue), {}};
+        return Message{Tr::tr("No DLQ of “%1” is known to keep a message that fails.").arg(queue),
+                       Tr::tr("Check that it has a DLQ, and that the DLQ has no consumer and is not full.")};
     if (error.code == "delayed"_L1 || error.code == "not-received"_L1)
         return Message{Tr::tr("The message could not be received: the broker did not deliver it. Nothing was deleted."),
                        later};

@@ -137,15 +137,15 @@ public:
         , m_decoding(decoding)
     { }
 
-    SearchMatch test(const SearchNode &node, bool isNegated)
+    SearchMatch test(const SearchNode &node)
     {
         switch (node.kind) {
         case SearchNode::Kind::And:
-            return testOperands(node, Observed::No, isNegated);
+            return testOperands(node, Observed::No);
         case SearchNode::Kind::Or:
-            return testOperands(node, Observed::Yes, isNegated);
+            return testOperands(node, Observed::Yes);
         case SearchNode::Kind::Not:
-            return test(node.operands.front(), !isNegated).negated();
+            return test(node.operands.front()).negated();
         case SearchNode::Kind::Text:
             return testText(node.field, *node.pattern);
         case SearchNode::Kind::Numbers:
@@ -157,7 +157,7 @@ public:
         }
         const bool isInStored = node.json->holds(stored());
         // "$" alone asks whether the stored bytes are JSON.
-        return isInStored || node.spelled == u'$' ? SearchMatch(isInStored) : testDecoded(*node.json, isNegated);
+        return isInStored || node.spelled == u'$' ? SearchMatch(isInStored) : testDecoded(*node.json);
     }
 
 private:
@@ -171,11 +171,11 @@ private:
         return m_decoded;
     }
 
-    SearchMatch testOperands(const SearchNode &node, Observed decisive, bool isNegated)
+    SearchMatch testOperands(const SearchNode &node, Observed decisive)
     {
         SearchMatch result(decisive == Observed::No);
         for (const SearchNode &operand : node.operands) {
-            const SearchMatch match = test(operand, isNegated);
+            const SearchMatch match = test(operand);
             if (match.value() == decisive)
                 return match;
             if (match.value() == Observed::Unknown)
@@ -194,16 +194,14 @@ private:
                     : SearchMatch::unknown(SearchGap::Payload);
     }
 
-    SearchMatch testDecoded(const JsonTest &json, bool isNegated)
+    SearchMatch testDecoded(const JsonTest &json)
     {
         const auto &text = decoded();
         if (!text || text->size() > JsonIndex::maxText)
             return SearchMatch::unknown(SearchGap::Payload);
         if (text->constData() != stored().data() && json.holds(*text))
             return SearchMatch(true);
-        // Validating is slow, and changes the selection only under a negation.
-        const bool isBroken
-            = startsLikeJson(*text) && (isNegated || !text->endsWith('}')) && !jsontext::validate(*text);
+        const bool isBroken = startsLikeJson(*text) && !jsontext::validate(*text);
         return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 
@@ -279,7 +277,7 @@ bool LetterSearch::isQuickFor(const LetterEntry &letter) const
 
 Observation<SearchGap> LetterSearch::test(const LetterEntry &letter) const
 {
-    return m_root ? SearchEvaluation(letter, m_decoding).test(*m_root, false) : SearchMatch(true);
+    return m_root ? SearchEvaluation(letter, m_decoding).test(*m_root) : SearchMatch(true);
 }
 
 } // namespace dlo
