@@ -15559,6 +15559,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The change applies to the envelope, not to the message inside it. To change the message, edit it in the decoded view, or list decoders in a change file.</source>
+        <translation>Die Änderung gilt für den Umschlag, nicht für die Nachricht darin. Um die Nachricht zu ändern, bearbeiten Sie sie in der dekodierten Ansicht oder geben Sie Decoder in einer Änderungsdatei an.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PreflightPanel</name>

@@ -8,6 +8,8 @@
 #include "payload/decode/recordenvelope.h"
 #include "payload/decode/registrycodec.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -17,6 +19,7 @@ namespace dlo {
 namespace {
 
 //! Spares most JSON the search for a decoder: JSON in a string has escapes, and in Base64 it begins with "eyJ".
+//! An envelope, which may hold any encoding, is known by its members.
 bool mayWrapJson(QByteArrayView json)
 {
     const std::string_view text(json.data(), size_t(json.size()));
@@ -24,7 +27,22 @@ bool mayWrapJson(QByteArrayView json)
         if (text.substr(at - 3, 3) == "\"ey")
             return true;
     }
-    return text.contains('\\');
+    return text.contains('\\') || text.contains("TopicArn") || text.contains("Body\"") || text.contains("body\"");
+}
+
+//! The extended clients of SQS and SNS keep the payload in S3.
+bool isS3Pointer(QByteArrayView json)
+{
+    return ((json.startsWith('[') && json.contains("S3Pointer\"")) || json.startsWith(R"({"s3BucketName")"))
+        && json.contains("\"s3Key\"") && std::ranges::count(json, ',') <= 2;
+}
+
+//! For text that no decoder accepts: Base64 of unknown data, or a damaged encoding or envelope.
+bool isStillEncoded(QByteArrayView text)
+{
+    static const QRegularExpression base64(QStringLiteral(R"(\A"?(?=.*[a-z])(?=.*[A-Z])[\w+/\r\n-]{16,}+=*"?\s*\z)"));
+    return startsLikeJson(text) ? text.contains("TopicArn") && !text.trimmed().endsWith('}')
+                                : QString::fromLatin1(text.left(4096)).contains(base64);
 }
 
 } // namespace
@@ -51,6 +69,8 @@ std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContex
     if (const auto record = RecordEnvelope::of(payload))
         payload = record->value.value_or(QByteArray());
     for (int layer = 0; layer < mostLayers; ++layer) {
+        if (isS3Pointer(payload))
+            return std::nullopt;
         if (payload.startsWith("{\"") && !mayWrapJson(payload))
             return payload;
         const auto suggested = decoder::suggest(payload);
@@ -58,7 +78,7 @@ std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContex
         if (suggested.empty()
             || std::ranges::contains(std::array{DecoderId::Xml, DecoderId::Protobuf, DecoderId::AvroSingleObject},
                                      suggested.front()))
-            return isTextPayload(payload) ? std::optional(payload) : std::nullopt;
+            return isTextPayload(payload) && !isStillEncoded(payload) ? std::optional(payload) : std::nullopt;
         auto decoded = decoder::decode(suggested.front(), payload, {.limit = JsonIndex::maxText});
         if (!decoded || decoded->cutAtLimit
             || (suggested.front() == DecoderId::Confluent && !startsLikeJson(decoded->bytes)))

@@ -91,6 +91,28 @@ class Queen(EvidenceChecks, unittest.TestCase):
             self.assertEqual(len(result.stdout.splitlines()), count)
             self.assertIn('"untested":1', result.stderr)
 
+    def test_filter_spares_what_it_cannot_see(self):
+        packed = base64.b64encode(gzip.compress(b'{"qty":1}')).decode()
+        self.bury(
+            {"Type": "Notification", "TopicArn": "t", "Message": packed},
+            ["PayloadS3Pointer", {"s3BucketName": "b", "s3Key": "k"}],
+            '{"qty":1,"v":NaN}',
+            packed[:21],
+            "CgRhY21lELlgGhBhYmNkZWZnaGlqa2xtbm9w",
+        )
+        result = self.dlo("list", "orders", "--json", "--filter", "not /qty = 1")
+        self.assertEqual(len(result.stdout.splitlines()), 1)
+        self.assertIn('"untested":4', result.stderr)
+
+    def test_change_of_an_envelope_gets_a_warning(self):
+        def preview():
+            self.effects({"customer": 7})
+            return self.dlo("redrive", "p", "--dry-run", "--json").stdout
+
+        self.assertNotIn("changes-envelope", preview())
+        self.bury({"Type": "Notification", "TopicArn": "t", "Message": '{"qty":1}'})
+        self.assertIn("changes-envelope", preview())
+
     def test_one_value_for_a_missing_field_gets_a_warning(self):
         self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}))
         self.assertNotIn("fills-one-value", self.effects({"qty": 3}))

@@ -201,7 +201,12 @@ private:
             return SearchMatch::unknown(SearchGap::Payload);
         if (text->constData() != stored().data() && json.holds(*text))
             return SearchMatch(true);
-        const bool isBroken = startsLikeJson(*text) && !jsontext::validate(*text);
+        // JSON that is still inside a string could not be decoded.
+        QByteArrayView inner = QByteArrayView(*text).trimmed();
+        const bool isQuoted = inner.startsWith('"');
+        while (isQuoted && (inner.startsWith('"') || inner.startsWith('\\')))
+            inner = inner.sliced(1);
+        const bool isBroken = startsLikeJson(inner) && (isQuoted || !jsontext::validate(*text));
         return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 

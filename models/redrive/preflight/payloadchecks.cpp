@@ -77,6 +77,11 @@ AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const
     return finding;
 }
 
+bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after)
+{
+    return before != after && startsLikeJson(before) && readablePayload(before) == readablePayload(after);
+}
+
 QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after, const SchemaContext &registry)
 {
     constexpr qsizetype mostFields = 20;

@@ -50,6 +50,9 @@ private:
     QHash<QString, Schemas> m_schemas;
 };
 
+//! A JSON envelope was changed, but not the message inside it, which is what filters see.
+[[nodiscard]] bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after);
+
 using FilledField = std::pair<QString, size_t>; //!< JSON Pointer, and a hash of the value
 
 //! The fields that are missing, null or empty in \a before and have a value in \a after that was not moved there.

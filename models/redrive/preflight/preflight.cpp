@@ -65,6 +65,7 @@ struct Preflight::Case
     QStringList unknownFields = {};
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
+    bool changesEnvelope = false;
 
     //! For a worker.
     void take(RedriveRequest made, const Rules &rules)
@@ -84,6 +85,7 @@ struct Preflight::Case
         isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
         isChanged = message.content.payload != message.content.unedited;
         checkSchema(message.content.payload, rules);
+        changesEnvelope = changesOnlyEnvelope(message.content.unedited, message.content.payload);
         constexpr Row allCompared = 2000; // then a sample
         if (isChanged && (row < allCompared || row % 97 == 0))
             filled = filledFields(message.content.unedited, message.content.payload,
@@ -337,6 +339,11 @@ QCoro::Task<bool> Preflight::collectNotes()
         m_report.differences = preview->differences();
     }
     // Where the messages carry a count, the broker has reported it.
+    if (m_changesEnvelope) {
+        m_report.notes.push_back({ActionNote::Level::Warning, u"changes-envelope"_s,
+                                  tr("The change applies to the envelope, not to the message inside it. To change the "
+                                     "message, edit it in the decoded view, or list decoders in a change file.")});
+    }
     if (m_looping > 0 && !std::ranges::contains(m_report.notes, "redrive-loop"_L1, &ActionNote::code))
         m_report.notes.insert(m_report.notes.begin(),
                               {ActionNote::Level::Confirm, u"redrive-loop"_s,
@@ -882,6 +889,7 @@ void Preflight::countPayloadFindings(const Case &letter)
     case Observed::No:
         break;
     }
+    m_changesEnvelope = m_changesEnvelope || letter.changesEnvelope;
     for (const FilledField &field : letter.filled) {
         if (m_filled.contains(field) && !m_report.filledFields.contains(field.first)) {
             m_report.filledFields.append(field.first);

@@ -171,6 +171,7 @@ private:
     std::vector<Row> m_sentBackUnchanged;
     std::shared_ptr<AttachedSchemas> m_schemas; //!< may be null
     QSet<FilledField> m_filled;
+    bool m_changesEnvelope = false;
     int m_looping = 0;
     bool m_isListComplete = false;
     QHash<RedriveLanes::Partition, int> m_redrivesInLane; //!< of its latest message
