@@ -40,7 +40,8 @@ bool isS3Pointer(QByteArrayView json)
 //! For text that no decoder accepts: Base64 of unknown data, or a damaged encoding or envelope.
 bool isStillEncoded(QByteArrayView text)
 {
-    static const QRegularExpression base64(QStringLiteral(R"(\A"?(?=.*[a-z])(?=.*[A-Z])[\w+/\r\n-]{16,}+=*"?\s*\z)"));
+    static const QRegularExpression base64(
+        QStringLiteral(R"re(\A"?((?=.*[a-z])(?=.+[A-Z])[\w+/\r\n-]{8,}+=*|[[:xdigit:]]{40,})"?\s*\z)re"));
     return startsLikeJson(text) ? text.contains("TopicArn") && !text.trimmed().endsWith('}')
                                 : QString::fromLatin1(text.left(4096)).contains(base64);
 }

@@ -98,20 +98,23 @@ class Queen(EvidenceChecks, unittest.TestCase):
             ["PayloadS3Pointer", {"s3BucketName": "b", "s3Key": "k"}],
             '{"qty":1,"v":NaN}',
             packed[:21],
-            "CgRhY21lELlgGhBhYmNkZWZnaGlqa2xtbm9w",
+            "CgRhY21lELlg",
         )
         result = self.dlo("list", "orders", "--json", "--filter", "not /qty = 1")
         self.assertEqual(len(result.stdout.splitlines()), 1)
         self.assertIn('"untested":4', result.stderr)
 
     def test_change_of_an_envelope_gets_a_warning(self):
-        def preview():
-            self.effects({"customer": 7})
+        def preview(value=7):
+            self.effects({"qty": value})
             return self.dlo("redrive", "p", "--dry-run", "--json").stdout
 
         self.assertNotIn("changes-envelope", preview())
         self.bury({"Type": "Notification", "TopicArn": "t", "Message": '{"qty":1}'})
         self.assertIn("changes-envelope", preview())
+        self.assertIn("changes-envelope", preview(None))
+        unchanged = self.republish()
+        self.assertNotIn("changes-envelope", unchanged.stdout + unchanged.stderr)
 
     def test_one_value_for_a_missing_field_gets_a_warning(self):
         self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}))

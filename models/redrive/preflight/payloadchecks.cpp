@@ -79,7 +79,10 @@ AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const
 
 bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after)
 {
-    return before != after && startsLikeJson(before) && readablePayload(before) == readablePayload(after);
+    if (!startsLikeJson(before))
+        return false;
+    const auto message = readablePayload(before);
+    return message != before && message == readablePayload(after);
 }
 
 QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after, const SchemaContext &registry)

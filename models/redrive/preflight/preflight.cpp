@@ -47,6 +47,7 @@ struct Preflight::Rules
     journalqueries::KnownMessages known = {};
     RepublishRules republish = {};
     std::shared_ptr<AttachedSchemas> schemas = nullptr;
+    bool hasChange = false; //!< even if it leaves a payload as it is
 };
 
 //! One letter on its way to its row.
@@ -85,7 +86,8 @@ struct Preflight::Case
         isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
         isChanged = message.content.payload != message.content.unedited;
         checkSchema(message.content.payload, rules);
-        changesEnvelope = changesOnlyEnvelope(message.content.unedited, message.content.payload);
+        changesEnvelope
+            = (isChanged || rules.hasChange) && changesOnlyEnvelope(message.content.unedited, message.content.payload);
         constexpr Row allCompared = 2000; // then a sample
         if (isChanged && (row < allCompared || row % 97 == 0))
             filled = filledFields(message.content.unedited, message.content.payload,
@@ -223,8 +225,13 @@ QCoro::Task<void> Preflight::run()
     const QPointer<Preflight> self(this);
     if (!co_await prepare() || !co_await checkOtherRedrives())
         co_return;
-    const Rules rules{m_can,   m_broker ? m_broker->payloadCheck() : nullptr, m_journal.idKey(),
-                      m_known, RepublishRules::of(m_broker, m_plan->ids),     m_schemas};
+    const Rules rules{m_can,
+                      m_broker ? m_broker->payloadCheck() : nullptr,
+                      m_journal.idKey(),
+                      m_known,
+                      RepublishRules::of(m_broker, m_plan->ids),
+                      m_schemas,
+                      bool(m_plan->payloadBySchema)};
     std::deque<QFuture<Cases>> ahead;
     do {
         if (!m_broker)
