@@ -2370,6 +2370,10 @@
         <source>The original order is unknown: the DLQ is not in the order of the failure times.</source>
         <translation>Die ursprüngliche Reihenfolge ist unbekannt: Die DLQ ist nicht nach Fehlerzeit geordnet.</translation>
     </message>
+    <message>
+        <source>The original order is unknown: the DLQ is not in the order of the messages&apos; timestamps.</source>
+        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Die DLQ folgt nicht den Zeitstempeln der Nachrichten.</translation>
+    </message>
 </context>
 <context>
     <name>SendErrorTr</name>

@@ -55,6 +55,9 @@ bool describesMessage(QByteArrayView json, int levels = 2)
     if ((has("transactionId") && has("partitionId") && has("data")) || listsRecords("messages", R"("partitionId")")
         || listsRecords("items", R"("payload")"))
         return true;
+    // Deliveries as the AMQP clients of Node.js and Go print them.
+    if ((has("fields") && has("properties") && has("content")) || (has("DeliveryTag") && has("Body")))
+        return true;
     // Exports of Kafka consoles, SQS batch entries and Pub/Sub pulls.
     if ((has("Offset") && has("Partition") && has("Value"))
         || ((has("partitionID") || has("partition")) && has("offset") && has("value"))

@@ -197,6 +197,8 @@ class Queen(EvidenceChecks, unittest.TestCase):
             '{"entry":2,"fate":"removed","journal":{}}': "record about a message",
             '{"letter":{"rowId":"a","queue":"q","group":""}}': "record about a message",
             '{"changedAtMs":1,"action":"push","broker":"b"}': "record about a message",
+            '{"fields":{},"properties":{},"content":{}}': "record about a message",
+            '{"DeliveryTag":1,"Body":"e30="}': "record about a message",
             json.dumps(record): "record about a message",
             '{"Records":[{"receiptHandle":"a","body":"{}"}]}': "record about a message",
             json.dumps(

@@ -43,6 +43,17 @@ class Rabbit(EvidenceChecks, RabbitCase):
         found = self.dlo("list", self.dlq, "--json", "--filter", "/other = 1")
         self.assertIn('"untested":2', found.stderr)
 
+    def test_filter_spares_latin1_json(self):
+        self.rabbit.publish(self.dlq, [message(b'{"t":"M\xfcller"}')])
+        found = self.dlo("list", self.dlq, "--json", "--filter", "not payload:Müller")
+        self.assertIn('"untested":1', found.stderr)
+
+    def test_failures_out_of_order_get_a_warning(self):
+        late_first = [message(str(time), timestamp=time) for time in (2000, 1000)]
+        self.rabbit.dead_letter("orders", self.dlq, late_first)
+        result = self.republish()
+        self.assertIn("order-unchecked", result.stdout + result.stderr)
+
     def test_held_messages_count(self):
         for _ in range(3):
             self.rabbit.channel.basic_get(self.dlq)

@@ -28,18 +28,6 @@ qint64 rowNumber(const Header *row)
     return row && row->value ? row->value->toLongLong() : 0;
 }
 
-std::optional<EpochMs> publishTime(const std::vector<Header> &rows)
-{
-    constexpr qint64 firstInMilliseconds = 100'000'000'000; // many publishers set milliseconds instead of seconds
-    constexpr EpochMs year3000 = 32'503'680'000'000;
-    for (const Header *row : {findHeader(rows, "timestamp_in_ms"_L1), findProperty(rows, "timestamp"_L1)}) {
-        const qint64 number = std::max<qint64>(rowNumber(row), 0);
-        if (const EpochMs time = number < firstInMilliseconds ? number * 1000 : number; time > 0 && time < year3000)
-            return time;
-    }
-    return std::nullopt;
-}
-
 //! The latest failure, with the source queue that follows from the bindings.
 Failure failureOf(const DeadLetter &letter, const LetterContext &context)
 {
@@ -71,6 +59,18 @@ Failure failureOf(const DeadLetter &letter, const LetterContext &context)
 }
 
 } // namespace
+
+std::optional<EpochMs> publishTime(const std::vector<Header> &rows)
+{
+    constexpr qint64 firstInMilliseconds = 100'000'000'000; // many publishers set milliseconds instead of seconds
+    constexpr EpochMs year3000 = 32'503'680'000'000;
+    for (const Header *row : {findHeader(rows, "timestamp_in_ms"_L1), findProperty(rows, "timestamp"_L1)}) {
+        const qint64 number = std::max<qint64>(rowNumber(row), 0);
+        if (const EpochMs time = number < firstInMilliseconds ? number * 1000 : number; time > 0 && time < year3000)
+            return time;
+    }
+    return std::nullopt;
+}
 
 QString RowId::toString() const
 {

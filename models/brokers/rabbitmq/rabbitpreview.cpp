@@ -231,6 +231,10 @@ void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header>
             add(NoteLevel::Warning, "order-unchecked",
                 tr("The original order is unknown: the DLQ is not in the order of the failure times."));
     }
+    if (const auto sentAt = publishTime(original);
+        sentAt && std::exchange(m_latestPublished[item.to.queue], *sentAt) > *sentAt)
+        add(NoteLevel::Warning, "order-unchecked",
+            tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
     m_renewed += findHeader(original, movedExchangeHeader) ? 1 : 0;
     m_looping += redriveCount(original) >= loopRedrives ? 1 : 0;
     const Header *deaths = findHeader(original, "x-death"_L1);

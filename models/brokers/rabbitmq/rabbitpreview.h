@@ -57,6 +57,7 @@ private:
     QHash<std::pair<QString, QString>, bool> m_mayWrite; //!< by exchange and routing key
     std::map<QString, QStringList> m_furtherKeys; //!< by exchange
     QHash<QString, EpochMs> m_latestFailures; //!< by source queue
+    QHash<QString, EpochMs> m_latestPublished; //!< by destination
     std::map<QString, Sends> m_sends;
     std::map<QString, int> m_removals;
     std::map<CopyChange, int> m_changes;

@@ -190,8 +190,9 @@ private:
         if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
             return SearchMatch(isFound);
         const auto &text = decoded();
-        return text ? SearchMatch(text->constData() != stored().data() && pattern.matches(QByteArrayView(*text)))
-                    : SearchMatch::unknown(SearchGap::Payload);
+        return text && text->isValidUtf8()
+            ? SearchMatch(text->constData() != stored().data() && pattern.matches(QByteArrayView(*text)))
+            : SearchMatch::unknown(SearchGap::Payload);
     }
 
     SearchMatch testDecoded(const JsonTest &json)
