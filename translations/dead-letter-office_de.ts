@@ -2355,10 +2355,6 @@
         <translation>Ersetzt den Routing-Key „%1“ durch „%2“.</translation>
     </message>
     <message>
-        <source>If the consumer needs the original key, set the exchange to amq.default.</source>
-        <translation>Wenn der Consumer den ursprünglichen Routing-Key braucht, geben Sie amq.default als Exchange an.</translation>
-    </message>
-    <message>
         <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.</source>
         <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder.</translation>
     </message>
@@ -2367,12 +2363,12 @@
         <translation>Dieser Benutzer darf mit einigen der Routing-Keys nicht in „%1“ schreiben. Diese Nachrichten erhalten einen anderen Exchange und Key oder werden abgelehnt.</translation>
     </message>
     <message>
-        <source>The original order is unknown: the DLQ is not in the order of the failure times.</source>
-        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Die DLQ ist nicht nach Fehlerzeit geordnet.</translation>
-    </message>
-    <message>
         <source>The original order is unknown: the DLQ is not in the order of the messages&apos; timestamps.</source>
         <translation>Die ursprüngliche Reihenfolge ist unbekannt: Die DLQ folgt nicht den Zeitstempeln der Nachrichten.</translation>
+    </message>
+    <message>
+        <source>To keep the original key, name amq.default as the exchange: BCC then routes the copy.</source>
+        <translation>Um den ursprünglichen Key zu behalten, geben Sie amq.default als Exchange an: Dann leitet BCC die Kopie.</translation>
     </message>
 </context>
 <context>
@@ -15567,6 +15563,13 @@ Nicht verfügbar: %2</translation>
         <source>The change applies to the envelope, not to the message inside it. To change the message, edit it in the decoded view, or list decoders in a change file.</source>
         <translation>Die Änderung gilt für den Umschlag, nicht für die Nachricht darin. Um die Nachricht zu ändern, bearbeiten Sie sie in der dekodierten Ansicht oder geben Sie Decoder in einer Änderungsdatei an.</translation>
     </message>
+    <message numerus="yes">
+        <source>The change has no effect on %Ln message(s).</source>
+        <translation>
+            <numerusform>Die Änderung hat auf %Ln Nachricht keine Wirkung.</numerusform>
+            <numerusform>Die Änderung hat auf %Ln Nachrichten keine Wirkung.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::PreflightPanel</name>
@@ -16469,6 +16472,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Review…</source>
         <translation>Ansehen…</translation>
+    </message>
+    <message>
+        <source>Messages that were not yet consumed may still fail.</source>
+        <translation>Noch nicht konsumierte Nachrichten können noch fehlschlagen.</translation>
     </message>
 </context>
 <context>

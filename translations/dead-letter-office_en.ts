@@ -1341,6 +1341,13 @@
             <numerusform>%Ln messages already failed after three or more redrives.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The change has no effect on %Ln message(s).</source>
+        <translation>
+            <numerusform>The change has no effect on %Ln message.</numerusform>
+            <numerusform>The change has no effect on %Ln messages.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::PreflightPanel</name>

@@ -51,6 +51,12 @@ ValueForm valueFormOf(const ChangeSpecification &specification)
     return readable ? ValueForm::Readable : ValueForm::Encoded;
 }
 
+bool mayBeEncoded(const Refusal &refusal)
+{
+    using enum Refusal::Code;
+    return std::ranges::contains(std::array{NotJson, PathNotFound, NothingSelected, NotAnObject}, refusal.code);
+}
+
 enum class MemberName : std::uint8_t
 {
     OfEnvelope,
@@ -83,6 +89,8 @@ struct Change::Made
 
     [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload) const;
+    [[nodiscard]] std::expected<Changed, Refusal> applyThrough(const std::vector<DecoderId> &decoders,
+                                                               const QByteArray &payload) const;
     [[nodiscard]] bool isForRecordValue(const QByteArray &payload) const;
     [[nodiscard]] bool needsSchema(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyBySchema(const QByteArray &payload,
@@ -157,8 +165,22 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) c
         return Changed{.bytes = specification.text, .places = payload == specification.text ? 0 : 1};
     }
     static const std::vector recordValue{DecoderId::WrappedBody, DecoderId::Base64};
-    const auto decoded
-        = DecodedPayload::of(payload, isForRecordValue(payload) ? recordValue : specification.decoders, values);
+    if (isForRecordValue(payload))
+        return applyThrough(recordValue, payload);
+    auto changed = applyThrough(specification.decoders, payload);
+    if (changed || !specification.decoders.empty() || !mayBeEncoded(changed.error()))
+        return changed;
+    const auto guessed = guessEncoding(payload);
+    return guessed && !guessed->decoders.empty() && startsLikeJson(guessed->text)
+            && guessed->decoders.front() != DecoderId::Confluent
+        ? applyThrough(guessed->decoders, payload)
+        : changed;
+}
+
+std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<DecoderId> &decoders,
+                                                           const QByteArray &payload) const
+{
+    const auto decoded = DecodedPayload::of(payload, decoders, values);
     if (!decoded) {
         return std::unexpected(Refusal{.code = decoded.error()});
     }
@@ -170,7 +192,7 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) c
     if (!encoded) {
         return std::unexpected(Refusal{.code = encoded.error()});
     }
-    return Changed{.bytes = std::move(*encoded), .places = changed->places};
+    return Changed{.bytes = std::move(*encoded), .places = changed->places, .decoders = decoders};
 }
 
 bool Change::Made::needsSchema(const QByteArray &payload, const SchemaContext &schemas) const
@@ -192,7 +214,7 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
     }
     return apply(decoded->json()).and_then([&](const Changed &changed) {
         return decoded->encode(changed.bytes).transform([&](QByteArray &&bytes) {
-            return Changed{.bytes = std::move(bytes), .places = changed.places};
+            return Changed{.bytes = std::move(bytes), .places = changed.places, .decoders = changed.decoders};
         });
     });
 }

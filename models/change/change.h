@@ -24,6 +24,7 @@ struct Changed
     //! tokens does not count.
     int places = 0;
     bool unchanged = false; //!< bytes are those that were there before
+    std::vector<DecoderId> decoders = {}; //!< that the change went through
 };
 
 /*! What is done to the payload of each letter of a plan: nothing, one edited payload for all, a JSON Patch (RFC 6902),
@@ -39,6 +40,7 @@ struct Changed
 
    With decoders, the change applies to the decoded text. The result is encoded in the style of the original and decoded
    once more as a check. Compression rewrites all of its bytes; a payload that the change leaves as it is keeps them.
+    Without decoders, a change that finds nothing to work on is tried through the suggested ones.
 
    A payload that names a schema in the registry is decoded and encoded with it, outside of any decoders. The change
    does not name the schema, so it applies to payloads of any schema ID. apply() may then wait for the registry.

@@ -27,7 +27,8 @@ bool mayWrapJson(QByteArrayView json)
         if (text.substr(at - 3, 3) == "\"ey")
             return true;
     }
-    return text.contains('\\') || text.contains("TopicArn") || text.contains("Body\"") || text.contains("body\"");
+    return text.contains('\\') || text.contains("TopicArn") || text.contains("Body\"") || text.contains("body\"")
+        || text.contains("base64\"");
 }
 
 //! The extended clients of SQS and SNS keep the payload in S3.
@@ -60,33 +61,42 @@ bool startsLikeJson(QByteArrayView payload)
     return text.startsWith('{') || text.startsWith('[');
 }
 
-std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContext &schemas)
+std::optional<GuessedEncoding> guessEncoding(QByteArray payload)
 {
     constexpr int mostLayers = 6;
+    std::vector<DecoderId> decoders;
+    for (int layer = 0; layer < mostLayers; ++layer) {
+        if (isS3Pointer(payload))
+            return std::nullopt;
+        if (payload.startsWith("{\"") && !mayWrapJson(payload))
+            return GuessedEncoding{payload, decoders};
+        const auto suggested = decoder::suggest(payload);
+        // Without their schemas, these give no field names.
+        if (suggested.empty()
+            || std::ranges::contains(std::array{DecoderId::Xml, DecoderId::Protobuf, DecoderId::AvroSingleObject},
+                                     suggested.front()))
+            return isTextPayload(payload) && !isStillEncoded(payload)
+                ? std::optional(GuessedEncoding{payload, decoders})
+                : std::nullopt;
+        auto decoded = decoder::decode(suggested.front(), payload, {.limit = JsonIndex::maxText});
+        if (!decoded || decoded->cutAtLimit
+            || (suggested.front() == DecoderId::Confluent && !startsLikeJson(decoded->bytes)))
+            return std::nullopt;
+        payload = std::move(decoded->bytes);
+        decoders.push_back(suggested.front());
+    }
+    return std::nullopt;
+}
+
+std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContext &schemas)
+{
     if (!payload.isEmpty() && registry::idOf(payload, schemas)) {
         const auto decoded = SchemaPayload::of(payload, schemas);
         return decoded ? std::optional(decoded->json()) : std::nullopt;
     }
     if (const auto record = RecordEnvelope::of(payload))
         payload = record->value.value_or(QByteArray());
-    for (int layer = 0; layer < mostLayers; ++layer) {
-        if (isS3Pointer(payload))
-            return std::nullopt;
-        if (payload.startsWith("{\"") && !mayWrapJson(payload))
-            return payload;
-        const auto suggested = decoder::suggest(payload);
-        // Without their schemas, these give no field names.
-        if (suggested.empty()
-            || std::ranges::contains(std::array{DecoderId::Xml, DecoderId::Protobuf, DecoderId::AvroSingleObject},
-                                     suggested.front()))
-            return isTextPayload(payload) && !isStillEncoded(payload) ? std::optional(payload) : std::nullopt;
-        auto decoded = decoder::decode(suggested.front(), payload, {.limit = JsonIndex::maxText});
-        if (!decoded || decoded->cutAtLimit
-            || (suggested.front() == DecoderId::Confluent && !startsLikeJson(decoded->bytes)))
-            return std::nullopt;
-        payload = std::move(decoded->bytes);
-    }
-    return std::nullopt;
+    return guessEncoding(std::move(payload)).transform([](GuessedEncoding &&found) { return std::move(found.text); });
 }
 
 } // namespace dlo

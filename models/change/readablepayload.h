@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/registeredschema.h"
+#include "payload/decode/decoder.h"
 
 #include <optional>
 
@@ -13,6 +14,14 @@ namespace dlo {
 [[nodiscard]] bool isTextPayload(QByteArrayView payload);
 //! It begins like a JSON object or array.
 [[nodiscard]] bool startsLikeJson(QByteArrayView payload);
+
+struct GuessedEncoding
+{
+    QByteArray text = {};
+    std::vector<DecoderId> decoders = {}; //!< outermost first
+};
+//! Applies the suggested decoders. Nothing: they do not lead to text.
+[[nodiscard]] std::optional<GuessedEncoding> guessEncoding(QByteArray payload);
 
 /*! The text of \a payload as the editor shows it: decoded by its registry schema and by the suggested decoders.
  * Nothing: it is binary and cannot be decoded. May wait for the registry, so call it on a worker. */

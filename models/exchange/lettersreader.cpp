@@ -26,6 +26,27 @@ bool startsLikeCsv(QByteArrayView start)
     return text.contains(fields) || text.contains(quotedJson);
 }
 
+//! A line of one of our reports with --json.
+bool isCommandOutput(const jsonread::JsonMembers &members)
+{
+    static constexpr auto reports
+        = std::to_array<std::array<QByteArrayView, 3>>({{"cause", "letters", "filter"},
+                                                        {"group", "lagMs", "deadLetters"},
+                                                        {"queue", "deadLetters", "pending"},
+                                                        {"address", "environment", "readOnly"},
+                                                        {"cause", "decrypted", "steps"},
+                                                        {"run", "diedAgain", "action"}});
+    const auto contains = [&members](QByteArrayView name, QByteArrayView inner) {
+        const auto *member = members.find(name);
+        return member && member->raw().contains(inner);
+    };
+    return contains("plan", R"("payloadsLeftOut")") || contains("exported", R"("payloadsLeftOut")")
+        || contains("check", R"("exitCode")") || contains("sum", R"("matched")")
+        || contains("preflight", R"("effects")") || std::ranges::any_of(reports, [&members](const auto &names) {
+               return std::ranges::all_of(names, std::bind_front(&jsonread::JsonMembers::has, &members));
+           });
+}
+
 //! What is left of an export or another tool's record when most of its fields were removed. \a json is valid.
 bool describesMessage(QByteArrayView json, int levels = 2)
 {
@@ -46,6 +67,8 @@ bool describesMessage(QByteArrayView json, int levels = 2)
     // The output of trash, journal, runs and redrive with --json.
     if ((has("entry") && has("fate") && has("journal")) || (has("changedAtMs") && has("action") && has("broker"))
         || (levels > 0 && has("letter") && describesMessage(members.find("letter")->raw(), 0)))
+        return true;
+    if (isCommandOutput(members))
         return true;
     // Queen's rows, DLQ response and push request.
     const auto listsRecords = [&members](QByteArrayView name, QByteArrayView mark) {

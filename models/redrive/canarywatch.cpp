@@ -242,6 +242,8 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
                 worst = std::max(worst, std::pair(progressIn(*groups, each, group), name));
             if (const auto queue = std::ranges::find(watched->all, name, &Queue::name); queue != watched->all.end())
                 worst = std::max(worst, std::pair(progressIn(*queue), name));
+            else if (!watched->all.empty()) // deleted or hidden
+                worst = {Progress::NoConsumer, name};
         }
         if (worst.first == Progress::Consumed)
             co_return {};

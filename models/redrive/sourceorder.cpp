@@ -69,11 +69,18 @@ void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<Red
         lane.newestSent = std::move(position);
     else if (!isSent && (!lane.oldestLeft || position < *lane.oldestLeft))
         lane.oldestLeft = std::move(position);
+    if (m_order == RedriveLanes::Order::OfQueue && letter.enqueuedAt) {
+        if (isSent)
+            lane.latestSent = std::max(lane.latestSent, *letter.enqueuedAt);
+        else
+            lane.earliestLeft = std::min(lane.earliestLeft, *letter.enqueuedAt);
+    }
     for (const auto &[redrives, other] : byRedrives) {
         if (&other != &lane && (isSent ? other.oldestLeft : other.newestSent))
             m_isOvertaken = Observed::Unknown;
     }
-    if (lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent)
+    if ((lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent)
+        || lane.earliestLeft < lane.latestSent)
         m_isOvertaken = Observed::Yes;
 }
 

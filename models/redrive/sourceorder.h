@@ -8,6 +8,7 @@
 
 #include <map>
 #include <tuple>
+#include <limits>
 
 // The order that messages had in their source. Any thread.
 namespace dlo {
@@ -41,6 +42,9 @@ private:
     {
         std::optional<SourcePosition> oldestLeft;
         std::optional<SourcePosition> newestSent;
+        // The publishers' timestamps, where positions are only the order of the failures:
+        EpochMs earliestLeft = std::numeric_limits<EpochMs>::max();
+        EpochMs latestSent = 0;
     };
 
     RedriveLanes::Order m_order;

@@ -112,9 +112,34 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.assertNotIn("changes-envelope", preview())
         self.bury({"Type": "Notification", "TopicArn": "t", "Message": '{"qty":1}'})
         self.assertIn("changes-envelope", preview())
-        self.assertIn("changes-envelope", preview(None))
+        self.assertIn("changes-nothing", preview(None))
         unchanged = self.republish()
         self.assertNotIn("changes-envelope", unchanged.stdout + unchanged.stderr)
+
+    def test_patch_decodes_as_filters_do(self):
+        packed = base64.b64encode(gzip.compress(b'{"id":1.10,"n":1}')).decode()
+        self.bury(packed, {"specversion": "1.0", "data_base64": packed})
+        patch = '[{"op":"replace","path":"/n","value":2}]'
+        (self.program.home / "fix").write_text(patch)
+        self.selection = ("--filter", "/n = 1", "--json-patch", "fix")
+        self.republish()
+        bare, event = self.call("pop/queue/orders?consumerGroup=billing&batch=9")[
+            "messages"
+        ]
+        for copy in (bare["data"], event["data"]["data_base64"]):
+            self.assertEqual(
+                gzip.decompress(base64.b64decode(copy)), b'{"id":1.10,"n":2}'
+            )
+
+    def test_import_refuses_reports(self):
+        reports = [
+            self.dlo(*words, "--json", codes=range(4)).stdout
+            for words in (["causes", "orders"], ["queues"], ["groups"], ["check"])
+        ]
+        for report in (*reports, self.republish().stdout):
+            (self.program.home / "in").write_text(report.splitlines()[-1])
+            self.dlo("import", "in", "q", "--to-queue", "orders", codes=range(2, 12))
+            self.assertFalse((self.program.home / "q").exists())
 
     def test_one_value_for_a_missing_field_gets_a_warning(self):
         self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}))

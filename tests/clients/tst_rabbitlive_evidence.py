@@ -54,6 +54,15 @@ class Rabbit(EvidenceChecks, RabbitCase):
         result = self.republish()
         self.assertIn("order-unchecked", result.stdout + result.stderr)
 
+    def test_first_failure_overtakes_an_older_message(self):
+        self.rabbit.take(self.dlq)
+        late_first = [message(f'{{"t":{time}}}', timestamp=time) for time in (20, 10)]
+        self.rabbit.dead_letter("orders", self.dlq, late_first)
+        result = self.dlo(
+            "plan", self.dlq, "p", "--action=republish", "--json", "--filter=/t = 20"
+        )
+        self.assertIn('"overtakes"', result.stderr)
+
     def test_held_messages_count(self):
         for _ in range(3):
             self.rabbit.channel.basic_get(self.dlq)
@@ -114,6 +123,17 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.connection += ("--option", f"deadLetterQueues={self.dlq}")
         self.rabbit.channel.exchange_delete("orders.dlx")
         self.canary(lambda _: None, "no-dead-letter-queue")
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_deleted_destination_is_no_evidence(self):
+        self.connection += ("--option", f"deadLetterQueues={self.dlq}")
+        self.dlo("plan", self.dlq, "p", "--action", "republish")
+        canary = ("--canary", "1", "--canary-wait", "8")
+        run = self.program.start("redrive", "p", "--run", *canary, *self.connection)
+        wait_for(lambda: self.rabbit.ready("orders"), "the canary")
+        self.rabbit.channel.queue_delete("orders")
+        self.assertIn("No DLQ of", run.communicate()[0])
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 

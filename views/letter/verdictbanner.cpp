@@ -98,7 +98,7 @@ void VerdictBanner::changeEvent(QEvent *event)
 
 void VerdictBanner::applyColours()
 {
-    const auto pair = colours::state(colours::State::Success, palette());
+    const auto pair = colours::state(colours::State::Info, palette()); // the message may still fail again
     auto own = palette();
     for (const auto role : {QPalette::Window, QPalette::Button})
         own.setColor(role, pair.background);

@@ -22,6 +22,7 @@
 #include <QToolButton>
 
 #include <utility>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -30,6 +31,15 @@ namespace dlo {
 namespace {
 
 constexpr int cardBarSteps = 1000;
+
+bool hasBacklog(const Session &session, const QStringList &queues)
+{
+    return std::ranges::any_of(queues, [&session](const QString &queue) {
+        auto groups = session.catalogue().groups()
+            | std::views::filter([&queue](const ConsumerGroup &group) { return group.queue == queue; });
+        return !groups.empty() && std::ranges::all_of(groups, [](const ConsumerGroup &group) { return group.lag > 0; });
+    });
+}
 
 //! Which redrive it is, for the tooltip.
 QString cardSubject(const RedriveSummary &summary)
@@ -173,6 +183,11 @@ void RunCard::refresh()
             : isOnline                      ? CheckState::Possible
                                             : CheckState::Offline;
         status = runstatus::of(*summary, check, QDateTime::currentMSecsSinceEpoch());
+        if (status.kind == RunStatus::Kind::Clean && summary->run.action != RedriveAction::Remove
+            && (check == CheckState::Unsupported || hasBacklog(*session, summary->note.queues))) {
+            status.kind = RunStatus::Kind::Unchecked;
+            status.hint = (tr("Messages that were not yet consumed may still fail.") + u' ' + status.hint).trimmed();
+        }
         subject = cardSubject(*summary);
     }
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));

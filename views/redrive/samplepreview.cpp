@@ -40,12 +40,14 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
     const auto before = original ? original->payload : letter.payload.bytes();
     SamplePreview preview{.sent = before, .wrapper = original ? letter.payload.bytes() : QByteArray()};
     const SchemaContext schemas = rules.schemasOf(letter);
+    std::vector<DecoderId> decoders;
     if (change) {
         auto changed = change->apply(before, schemas);
         if (!changed)
             return {.trouble = Trouble::DoesNotApply, .refusal = std::move(changed.error())};
         preview.isChanged = !changed->unchanged;
         preview.places = changed->places;
+        decoders = changed->decoders;
         preview.sent = std::move(changed->bytes);
     }
     auto request = RedriveRequest::republish(letter, preview.sent, letter.home(), true);
@@ -55,9 +57,9 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
     preview.isChanged = preview.isChanged || preview.sent != before;
     preview.brokerRefusal = check ? check(preview.sent) : std::nullopt;
     preview.trouble = preview.brokerRefusal ? Trouble::BrokerRefuses : Trouble::None;
-    if (change && (!change->specification().decoders.empty() || registry::idOf(before, schemas))) {
-        const auto decodedBefore = decodedForPreview(before, change->specification().decoders, schemas);
-        const auto decodedAfter = decodedForPreview(preview.sent, change->specification().decoders, schemas);
+    if (change && (!decoders.empty() || registry::idOf(before, schemas))) {
+        const auto decodedBefore = decodedForPreview(before, decoders, schemas);
+        const auto decodedAfter = decodedForPreview(preview.sent, decoders, schemas);
         preview.isDecoded = decodedBefore && decodedAfter;
         if (decodedBefore && decodedAfter)
             preview.comparison = payloadtext::compare(*decodedBefore, *decodedAfter);

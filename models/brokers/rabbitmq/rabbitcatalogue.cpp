@@ -111,6 +111,8 @@ QCoro::Task<Result<bool>> RabbitCatalogue::mayDropFailures(QString name)
 {
     const auto self = shared_from_this();
     co_return (co_await read(Refresh::Roles)).transform([&](const std::vector<Queue> &all) {
+        if (m_management && !std::ranges::contains(all, name, &Queue::name))
+            return true; // deleted, with whatever it held
         return std::ranges::any_of(all, [&](const Queue &queue) {
             const auto limit
                 = queue.consumers > 0 && !isStream(queue.name) ? std::optional<qint64>(0) : m_losesAt.value(queue.name);

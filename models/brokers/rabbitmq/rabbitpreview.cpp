@@ -229,7 +229,7 @@ void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header>
         const EpochMs failedAt = history.front().time.value_or(0);
         if (std::exchange(m_latestFailures[history.front().queue], failedAt) > failedAt)
             add(NoteLevel::Warning, "order-unchecked",
-                tr("The original order is unknown: the DLQ is not in the order of the failure times."));
+                tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
     }
     if (const auto sentAt = publishTime(original);
         sentAt && std::exchange(m_latestPublished[item.to.queue], *sentAt) > *sentAt)
@@ -384,7 +384,7 @@ void RabbitPreview::describeRoute(const Sends &sends)
         if (!keepsKey)
             text.first() = tr("Replaces the routing key “%1” with “%2”.").arg(original.routingKey, route.routingKey);
         if (!keepsKey && route.exchange.isEmpty() && !m_hasCeleryTasks)
-            text << tr("If the consumer needs the original key, set the exchange to amq.default.");
+            text << tr("To keep the original key, name amq.default as the exchange: BCC then routes the copy.");
     }
     add(NoteLevel::Warning, keepsKey ? "exchange-changed" : "routing-key-changed", text.join(u' '));
     if (sends.example.original)

@@ -21,7 +21,8 @@ struct BodyEnvelope
     QByteArrayView beside;
 };
 constexpr std::array bodyEnvelopes{BodyEnvelope{"\"Message\"", "\"TopicArn\""}, BodyEnvelope{"\"Body\"", "\"Headers\""},
-                                   BodyEnvelope{"\"body\"", "\"headers\""}};
+                                   BodyEnvelope{"\"body\"", "\"headers\""},
+                                   BodyEnvelope{"\"data_base64\"", "\"specversion\""}};
 
 //! The string token, as a part of \a envelope. Nothing if its name occurs twice.
 std::optional<QByteArrayView> wrappedString(QByteArrayView envelope)

@@ -6,8 +6,8 @@
 #include "payload/decode/decoder.h"
 
 /*! The message that a JSON envelope carries in a string member: "Message" of an SNS notification, "Body" beside
-    "Headers" (NServiceBus), "body" beside "headers" (Rebus) and "v" of a RecordEnvelope. The last three hold base64,
-   which is a layer of its own. */
+    "Headers" (NServiceBus), "body" beside "headers" (Rebus), "data_base64" of a CloudEvent and "v" of a RecordEnvelope.
+   The last four hold base64, which is a layer of its own. */
 namespace dlo::codec {
 
 [[nodiscard]] DecodeResult decodeWrappedBody(QByteArrayView envelope, qsizetype limit);

@@ -47,7 +47,7 @@ struct Preflight::Rules
     journalqueries::KnownMessages known = {};
     RepublishRules republish = {};
     std::shared_ptr<AttachedSchemas> schemas = nullptr;
-    bool hasChange = false; //!< even if it leaves a payload as it is
+    bool hasChange = false;
 };
 
 //! One letter on its way to its row.
@@ -67,6 +67,7 @@ struct Preflight::Case
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
     bool changesEnvelope = false;
+    bool isMissed = false; //!< the change leaves the payload as it is
 
     //! For a worker.
     void take(RedriveRequest made, const Rules &rules)
@@ -86,8 +87,8 @@ struct Preflight::Case
         isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
         isChanged = message.content.payload != message.content.unedited;
         checkSchema(message.content.payload, rules);
-        changesEnvelope
-            = (isChanged || rules.hasChange) && changesOnlyEnvelope(message.content.unedited, message.content.payload);
+        isMissed = rules.hasChange && request.payload == message.content.unedited;
+        changesEnvelope = isChanged && changesOnlyEnvelope(message.content.unedited, message.content.payload);
         constexpr Row allCompared = 2000; // then a sample
         if (isChanged && (row < allCompared || row % 97 == 0))
             filled = filledFields(message.content.unedited, message.content.payload,
@@ -345,12 +346,16 @@ QCoro::Task<bool> Preflight::collectNotes()
         m_report.notes = std::move(notes);
         m_report.differences = preview->differences();
     }
-    // Where the messages carry a count, the broker has reported it.
+    if (m_missed > 0) {
+        m_report.notes.push_back({ActionNote::Level::Warning, u"changes-nothing"_s,
+                                  tr("The change has no effect on %Ln message(s).", nullptr, m_missed)});
+    }
     if (m_changesEnvelope) {
         m_report.notes.push_back({ActionNote::Level::Warning, u"changes-envelope"_s,
                                   tr("The change applies to the envelope, not to the message inside it. To change the "
                                      "message, edit it in the decoded view, or list decoders in a change file.")});
     }
+    // Where the messages carry a count, the broker has reported it.
     if (m_looping > 0 && !std::ranges::contains(m_report.notes, "redrive-loop"_L1, &ActionNote::code))
         m_report.notes.insert(m_report.notes.begin(),
                               {ActionNote::Level::Confirm, u"redrive-loop"_s,
@@ -897,6 +902,7 @@ void Preflight::countPayloadFindings(const Case &letter)
         break;
     }
     m_changesEnvelope = m_changesEnvelope || letter.changesEnvelope;
+    m_missed += letter.isMissed ? 1 : 0;
     for (const FilledField &field : letter.filled) {
         if (m_filled.contains(field) && !m_report.filledFields.contains(field.first)) {
             m_report.filledFields.append(field.first);

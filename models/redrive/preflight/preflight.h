@@ -172,6 +172,7 @@ private:
     std::shared_ptr<AttachedSchemas> m_schemas; //!< may be null
     QSet<FilledField> m_filled;
     bool m_changesEnvelope = false;
+    int m_missed = 0;
     int m_looping = 0;
     bool m_isListComplete = false;
     QHash<RedriveLanes::Partition, int> m_redrivesInLane; //!< of its latest message
