@@ -148,6 +148,10 @@ class MainJob(DesktopCase):
         app.find(re.compile(f"^STAGING · {CONNECTION} · "), "label")
 
     def open_dlq(self):
+        self.show_dlq()
+        self.check_counts(self.open)
+
+    def show_dlq(self):
         app = self.app
         self.tree = app.find("Connections, queues and consumer groups", "tree")
         app.wait(self.tree_row, f"{self.dlq} in the tree")
@@ -159,7 +163,6 @@ class MainJob(DesktopCase):
         self.allow_reading()
         self.list = app.find("Dead letters", "table")
         self.causes = app.find("Failure causes", "table")
-        self.check_counts(self.open)
 
     def pick_cause(self):
         row = column(self.causes, "Error").index(self.cause)

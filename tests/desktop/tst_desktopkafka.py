@@ -9,8 +9,9 @@ import secrets
 import unittest
 from pathlib import Path
 
+from encrypted_job import EncryptedJob
 from kafka_server import Server
-from main_job import RARE_POLLS, Letter, MainJob, order, repaired
+from main_job import RARE_POLLS, Letter, order, repaired
 from waiting import wait_for
 
 RECORDS = 27
@@ -34,7 +35,7 @@ def letter(record, without, **more):
     return Letter(decoded(record["value"]), envelope, record["partition"], **more)
 
 
-class KafkaTest(MainJob):
+class KafkaTest(EncryptedJob):
     cause = "Unknown payload version"
     remove = "Discard"
     when_removed = ("Discarded", "The message stays on the broker")
@@ -71,17 +72,38 @@ class KafkaTest(MainJob):
         self.check_copies()
         app.quit()
 
+    def test_encrypted_json(self):
+        self.repair_encrypted(protobuf=False)
+
+    def test_encrypted_protobuf(self):
+        self.repair_encrypted(protobuf=True)
+
     def call(self, method, *arguments):
         return self.kafka.call(method, *arguments, prefix=self.prefix)
 
-    def seed(self):
-        """Spring fails on the version, or on a tombstone. It keeps running, and receives the copies."""
+    def create_topics(self):
         self.kafka = Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
         self.prefix = f"a{secrets.token_hex(4)}-"
         self.addCleanup(self.call, "cleanUp")
         self.source, self.dlq = f"{self.prefix}orders", f"{self.prefix}orders-dlt"
         for topic in (self.source, self.dlq):
             self.call("createTopic", topic, 3, {})
+
+    def seed_payloads(self, payloads):
+        self.create_topics()
+        headers = [
+            {"name": "kafka_dlt-original-topic", "value": self.source.encode()},
+            {"name": "kafka_dlt-exception-message", "value": b"Unknown customer"},
+        ]
+        record = {"partition": 0, "key": b"shop", "headers": headers}
+        self.kafka.produce(self.dlq, [record | {"value": each} for each in payloads])
+
+    def received(self):
+        return [decoded(each["value"]) for each in self.call("records", self.source)]
+
+    def seed(self):
+        """Spring fails on the version, or on a tombstone. It keeps running, and receives the copies."""
+        self.create_topics()
         for topic in ("payments", "payments-retry", "payments-dlt"):
             self.call("createTopic", self.prefix + topic, 1, {})
         # The partitions are not those of the keys' hashes.

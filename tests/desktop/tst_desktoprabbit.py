@@ -5,7 +5,8 @@
 import re
 import unittest
 
-from main_job import FREQUENT_POLLS, RARE_POLLS, Letter, MainJob, order
+from encrypted_job import EncryptedJob
+from main_job import FREQUENT_POLLS, RARE_POLLS, Letter, order
 from rabbit_vhost import Vhost, message
 from waiting import wait_for
 
@@ -34,7 +35,7 @@ def properties(received, without):
     return vars(received.properties) | {"headers": headers}
 
 
-class RabbitTest(MainJob):
+class RabbitTest(EncryptedJob):
     source, dlq = "orders", "orders.dlq"
     cause = CAUSES["rejected"]
     remove = "Delete"
@@ -102,6 +103,22 @@ class RabbitTest(MainJob):
         )
         self.assertEqual(rabbit.total("audit"), 3)
         app.quit()
+
+    def test_encrypted_json(self):
+        self.repair_encrypted(protobuf=False)
+        self.assertEqual(self.depth(), 0)
+
+    def test_encrypted_protobuf(self):
+        self.repair_encrypted(protobuf=True)
+        self.assertEqual(self.depth(), 0)
+
+    def seed_payloads(self, payloads):
+        self.rabbit = self.enterContext(Vhost())
+        self.rabbit.declare_dlq(self.source, self.dlq)
+        self.rabbit.dead_letter(self.source, self.dlq, map(message, payloads))
+
+    def received(self):
+        return self.rabbit.bodies(self.source)
 
     def seed(self, kind):
         """Three rounds of seven rejected and two expired messages."""
