@@ -238,6 +238,21 @@
     </message>
 </context>
 <context>
+    <name>ChainSettings</name>
+    <message>
+        <source>A queue can have at most %1 decoders.</source>
+        <translation>Eine Queue kann höchstens %1 Decoder haben.</translation>
+    </message>
+    <message>
+        <source>The codec needs a command.</source>
+        <translation>Der Codec braucht einen Befehl.</translation>
+    </message>
+    <message>
+        <source>The schema decoder needs a file.</source>
+        <translation>Der Schema-Decoder braucht eine Datei.</translation>
+    </message>
+</context>
+<context>
     <name>CheckText</name>
     <message>
         <source>Cannot read the file %1.</source>
@@ -253,6 +268,33 @@
     </message>
 </context>
 <context>
+    <name>CodecProcess</name>
+    <message>
+        <source>The codec could not be started: %1</source>
+        <translation>Der Codec konnte nicht gestartet werden: %1</translation>
+    </message>
+    <message>
+        <source>The codec&apos;s answer exceeds the limit of %1 MiB.</source>
+        <translation>Die Antwort des Codecs überschreitet die Grenze von %1 MiB.</translation>
+    </message>
+    <message>
+        <source>The codec did not answer within %1 s. It must flush each line.</source>
+        <translation>Der Codec hat nicht innerhalb von %1 s geantwortet. Er muss jede Zeile sofort ausgeben.</translation>
+    </message>
+    <message>
+        <source>The codec crashed.</source>
+        <translation>Der Codec ist abgestürzt.</translation>
+    </message>
+    <message>
+        <source>The codec exited with code %1.</source>
+        <translation>Der Codec wurde mit Code %1 beendet.</translation>
+    </message>
+    <message>
+        <source>The codec&apos;s answer is not one line of JSON with the request&apos;s “id” and a “payload” in Base64.</source>
+        <translation>Die Antwort des Codecs ist keine JSON-Zeile mit der „id“ der Anfrage und einer „payload“ in Base64.</translation>
+    </message>
+</context>
+<context>
     <name>CredentialTr</name>
     <message>
         <source>Character %1 of the token or key (%2) cannot be sent in a header. Copy it again.</source>
@@ -261,6 +303,33 @@
     <message>
         <source>The token or key is blank.</source>
         <translation>Das Token oder der Schlüssel ist leer.</translation>
+    </message>
+</context>
+<context>
+    <name>Decryption</name>
+    <message>
+        <source>The payload could not be encrypted.</source>
+        <translation>Die Payload konnte nicht verschlüsselt werden.</translation>
+    </message>
+    <message>
+        <source>The encrypted field %1 cannot be moved, copied or removed.</source>
+        <translation>Das verschlüsselte Feld %1 kann nicht verschoben, kopiert oder entfernt werden.</translation>
+    </message>
+    <message>
+        <source>No key decrypts %1, so it cannot be changed.</source>
+        <translation>Kein Schlüssel entschlüsselt %1, daher kann es nicht geändert werden.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted, and there is no decryption key.</source>
+        <translation>Die Payload ist verschlüsselt, und es gibt keinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>No key decrypts the payload. It may also be damaged.</source>
+        <translation>Kein Schlüssel entschlüsselt die Payload. Sie kann auch beschädigt sein.</translation>
+    </message>
+    <message>
+        <source>The payload has more than %L1 encrypted fields.</source>
+        <translation>Die Payload hat mehr als %L1 verschlüsselte Felder.</translation>
     </message>
 </context>
 <context>
@@ -280,6 +349,21 @@
     <message>
         <source>The connection is read-only until the file is corrected.</source>
         <translation>Die Verbindung ist schreibgeschützt, bis die Datei korrigiert ist.</translation>
+    </message>
+</context>
+<context>
+    <name>ExternalCodec</name>
+    <message>
+        <source>The codec is paused for a minute after repeated failures. %1</source>
+        <translation>Der Codec pausiert nach wiederholten Fehlern eine Minute. %1</translation>
+    </message>
+    <message>
+        <source>The codec reported an error: %1</source>
+        <translation>Der Codec meldet einen Fehler: %1</translation>
+    </message>
+    <message>
+        <source>What the codec encoded does not decode to the edited payload.</source>
+        <translation>Was der Codec kodiert hat, ergibt dekodiert nicht die bearbeitete Payload.</translation>
     </message>
 </context>
 <context>
@@ -1551,6 +1635,33 @@
     </message>
 </context>
 <context>
+    <name>ProtobufFiles</name>
+    <message>
+        <source>The schema declares no message.</source>
+        <translation>Das Schema deklariert keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>Specify one of these message types: %1</source>
+        <translation>Geben Sie einen dieser Nachrichtentypen an: %1</translation>
+    </message>
+    <message>
+        <source>The schema is invalid, or exceeds a limit. Check it with protoc.</source>
+        <translation>Das Schema ist ungültig oder überschreitet eine Grenze. Prüfen Sie es mit protoc.</translation>
+    </message>
+    <message>
+        <source>Expected a .proto file, a Protobuf descriptor set or an .avsc file.</source>
+        <translation>Erwartet wird eine .proto-Datei, ein Protobuf-Descriptor-Set oder eine .avsc-Datei.</translation>
+    </message>
+    <message>
+        <source>The import “%1” was not found. A descriptor set from “protoc --include_imports” has all imports.</source>
+        <translation>Der Import „%1“ wurde nicht gefunden. Ein Descriptor-Set aus „protoc --include_imports“ enthält alle Importe.</translation>
+    </message>
+    <message>
+        <source>The schema exceeds the limit of %1 files or %2 MiB.</source>
+        <translation>Das Schema überschreitet die Grenze von %1 Dateien oder %2 MiB.</translation>
+    </message>
+</context>
+<context>
     <name>QueenDescriptor</name>
     <message>
         <source>Partition</source>
@@ -1729,6 +1840,13 @@
     <message>
         <source>“%1” has its DLQ turned off. A message that fails again may be lost.</source>
         <translation>Für „%1“ ist die DLQ abgeschaltet. Eine erneut fehlschlagende Nachricht kann verloren gehen.</translation>
+    </message>
+</context>
+<context>
+    <name>QueueDecoders</name>
+    <message>
+        <source>The queue&apos;s decoders in %1 are damaged or from a newer version. Set them again.</source>
+        <translation>Die Decoder der Queue in %1 sind beschädigt oder stammen aus einer neueren Version. Legen Sie sie erneut fest.</translation>
     </message>
 </context>
 <context>
@@ -8042,6 +8160,106 @@
         <source>Check that it has a DLQ, and that the DLQ has no consumer and is not full.</source>
         <translation>Prüfen Sie, ob sie eine DLQ hat und ob diese keinen Consumer hat und nicht voll ist.</translation>
     </message>
+    <message>
+        <source>Specify the fields.</source>
+        <translation>Geben Sie die Felder an.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid field here. Examples: customer.id, /lines/0/price</source>
+        <translation>„%1“ ist hier kein gültiges Feld. Beispiele: customer.id, /lines/0/price</translation>
+    </message>
+    <message>
+        <source>The file has no column “%1”. If it has another heading, write FIELD=HEADING.</source>
+        <translation>Die Datei hat keine Spalte „%1“. Bei einer anderen Überschrift schreiben Sie FELD=ÜBERSCHRIFT.</translation>
+    </message>
+    <message>
+        <source>The column “%1” occurs twice, or is used twice.</source>
+        <translation>Die Spalte „%1“ kommt zweimal vor oder wird zweimal verwendet.</translation>
+    </message>
+    <message>
+        <source>A quoted cell is not closed, or text follows it.</source>
+        <translation>Ein Anführungszeichen wird nicht geschlossen, oder danach folgt Text.</translation>
+    </message>
+    <message>
+        <source>The row has more cells than the heading. A cell that contains the separator needs quotes.</source>
+        <translation>Die Zeile hat mehr Zellen als die Überschrift. Eine Zelle mit dem Trennzeichen braucht Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>The file has no rows below its heading.</source>
+        <translation>Die Datei hat keine Zeilen unter der Überschrift.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a date format. Use iso, seconds, milliseconds or a pattern such as dd.MM.yyyy HH:mm:ss.</source>
+        <translation>„%1“ ist kein Datumsformat. Verwenden Sie iso, seconds, milliseconds oder ein Muster wie dd.MM.yyyy HH:mm:ss.</translation>
+    </message>
+    <message>
+        <source>The queue&apos;s decoder “%1” cannot read the payload.</source>
+        <translation>Der Decoder „%1“ der Queue kann die Payload nicht lesen.</translation>
+    </message>
+    <message>
+        <source>The change was made with the queue&apos;s decoders, which are not set up here.</source>
+        <translation>Die Änderung wurde mit den Decodern der Queue erstellt, die hier nicht eingerichtet sind.</translation>
+    </message>
+    <message>
+        <source>The message lacks the field to match.</source>
+        <translation>Der Nachricht fehlt das Schlüsselfeld.</translation>
+    </message>
+    <message>
+        <source>The CSV file has no row for the message.</source>
+        <translation>Die CSV-Datei hat keine Zeile für die Nachricht.</translation>
+    </message>
+    <message>
+        <source>The CSV file has several rows for the message.</source>
+        <translation>Die CSV-Datei hat mehrere Zeilen für die Nachricht.</translation>
+    </message>
+    <message>
+        <source>The cell for %1 is empty.</source>
+        <translation>Die Zelle für %1 ist leer.</translation>
+    </message>
+    <message>
+        <source>A spreadsheet has damaged the key or value, as in 1.2E+15 or #N/A. Format the column as text and enter it again.</source>
+        <translation>Eine Tabellenkalkulation hat den Schlüssel oder Wert beschädigt, wie bei 1.2E+15 oder #NV. Formatieren Sie die Spalte als Text und geben Sie ihn erneut ein.</translation>
+    </message>
+    <message>
+        <source>The type of %1 is ambiguous. Add :text, :number or :boolean to the field.</source>
+        <translation>Der Typ von %1 ist mehrdeutig. Hängen Sie :text, :number oder :boolean an das Feld an.</translation>
+    </message>
+    <message>
+        <source>The number for %1 is ambiguous: its separator may mark decimals or thousands.</source>
+        <translation>Die Zahl für %1 ist mehrdeutig: Ihr Trennzeichen kann Dezimalstellen oder Tausender markieren.</translation>
+    </message>
+    <message>
+        <source>The value for %1 does not have the expected type or format.</source>
+        <translation>Der Wert für %1 hat nicht den erwarteten Typ oder das erwartete Format.</translation>
+    </message>
+    <message>
+        <source>%1: from a CSV file, by %2</source>
+        <translation>%1: aus einer CSV-Datei, nach %2</translation>
+    </message>
+    <message>
+        <source>%1: convert (%2)</source>
+        <translation>%1: umwandeln (%2)</translation>
+    </message>
+    <message>
+        <source>Encrypted payloads are sent as plain text. Anyone who can read the destination can read them.</source>
+        <translation>Verschlüsselte Payloads werden im Klartext gesendet. Wer das Ziel lesen darf, kann sie lesen.</translation>
+    </message>
+    <message>
+        <source>Values from a CSV file</source>
+        <translation>Werte aus einer CSV-Datei</translation>
+    </message>
+    <message>
+        <source>Convert a field</source>
+        <translation>Feld umwandeln</translation>
+    </message>
+    <message>
+        <source>Plain text was chosen, but no key or decoder opens the whole payload, or it is not encrypted.</source>
+        <translation>Klartext wurde gewählt, aber kein Schlüssel oder Decoder öffnet die ganze Payload, oder sie ist nicht verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Edited payloads are encrypted again with their key or codec, which may also set headers.</source>
+        <translation>Bearbeitete Payloads werden mit ihrem Schlüssel oder Codec neu verschlüsselt, der dabei auch Header setzen kann.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -8277,6 +8495,22 @@
     <message>
         <source>The schema is invalid or not supported.</source>
         <translation>Das Schema ist ungültig oder wird nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>schema file</source>
+        <translation>Schemadatei</translation>
+    </message>
+    <message>
+        <source>decryption</source>
+        <translation>Entschlüsselung</translation>
+    </message>
+    <message>
+        <source>codec</source>
+        <translation>Codec</translation>
+    </message>
+    <message>
+        <source>No key decrypts %1.</source>
+        <translation>Kein Schlüssel entschlüsselt %1.</translation>
     </message>
 </context>
 <context>
@@ -9236,6 +9470,54 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Apply the given change</source>
         <translation>Vorgegebene Änderung anwenden</translation>
+    </message>
+    <message>
+        <source>Values from a CSV file</source>
+        <translation>Werte aus einer CSV-Datei</translation>
+    </message>
+    <message>
+        <source>Convert a field</source>
+        <translation>Feld umwandeln</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Zahl</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Upper case</source>
+        <translation>Großbuchstaben</translation>
+    </message>
+    <message>
+        <source>Lower case</source>
+        <translation>Kleinbuchstaben</translation>
+    </message>
+    <message>
+        <source>Trimmed text</source>
+        <translation>Text ohne umgebenden Leerraum</translation>
+    </message>
+    <message>
+        <source>Another date format</source>
+        <translation>Anderes Datumsformat</translation>
+    </message>
+    <message>
+        <source>iso, seconds, milliseconds or dd.MM.yyyy HH:mm. Without a zone: UTC</source>
+        <translation>iso, seconds, milliseconds oder dd.MM.yyyy HH:mm. Ohne Zeitzone: UTC</translation>
+    </message>
+    <message>
+        <source>Convert to:</source>
+        <translation>Umwandeln in:</translation>
+    </message>
+    <message>
+        <source>Old format:</source>
+        <translation>Altes Format:</translation>
+    </message>
+    <message>
+        <source>New format:</source>
+        <translation>Neues Format:</translation>
     </message>
 </context>
 <context>
@@ -10247,6 +10529,77 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::DecodersDialog</name>
+    <message>
+        <source>&amp;Treat its output as decrypted, and keep it off the disk</source>
+        <translation>&amp;Ausgabe als entschlüsselt behandeln und nicht speichern</translation>
+    </message>
+    <message>
+        <source>Schema file</source>
+        <translation>Schemadatei</translation>
+    </message>
+    <message>
+        <source>Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;All files (*)</source>
+        <translation>Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Queue decoders</source>
+        <translation>Decoder der Queue</translation>
+    </message>
+    <message>
+        <source>A program and its arguments, without a shell</source>
+        <translation>Ein Programm und seine Argumente, ohne Shell</translation>
+    </message>
+    <message>
+        <source>Needed if a Protobuf schema has several</source>
+        <translation>Nötig, wenn ein Protobuf-Schema mehrere hat</translation>
+    </message>
+    <message>
+        <source>Messages from %1</source>
+        <translation>Nachrichten aus %1</translation>
+    </message>
+    <message>
+        <source>The editor, filters, columns and fixes decode each payload in this order. A repaired message is encoded again.</source>
+        <translation>Editor, Filter, Spalten und Korrekturen dekodieren jede Payload in dieser Reihenfolge. Eine reparierte Nachricht wird wieder kodiert.</translation>
+    </message>
+    <message>
+        <source>&amp;Queue:</source>
+        <translation>&amp;Queue:</translation>
+    </message>
+    <message>
+        <source>Decoders:</source>
+        <translation>Decoder:</translation>
+    </message>
+    <message>
+        <source>Codec co&amp;mmand:</source>
+        <translation>Codec-&amp;Befehl:</translation>
+    </message>
+    <message>
+        <source>Schema &amp;file:</source>
+        <translation>Schema&amp;datei:</translation>
+    </message>
+    <message>
+        <source>Message t&amp;ype:</source>
+        <translation>Nachrichtent&amp;yp:</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>&amp;Hinzufügen</translation>
+    </message>
+    <message>
+        <source>&amp;Remove last</source>
+        <translation>&amp;Letzten entfernen</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine Datei</translation>
+    </message>
+    <message>
+        <source>Could not save the decoders: %1</source>
+        <translation>Die Decoder konnten nicht gespeichert werden: %1</translation>
+    </message>
+</context>
+<context>
     <name>dlo::DecryptionController</name>
     <message>
         <source>Decryption &amp;keys…</source>
@@ -11053,6 +11406,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Correct it first so that no edits are lost.</source>
         <translation>Korrigieren Sie ihn zuerst, damit keine Änderungen verloren gehen.</translation>
+    </message>
+    <message>
+        <source>decrypted text and codec output are not saved</source>
+        <translation>entschlüsselter Text und Codec-Ausgaben werden nicht gespeichert</translation>
     </message>
 </context>
 <context>
@@ -13309,12 +13666,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Ausgewählten Schlüssel entfernen</translation>
     </message>
     <message>
-        <source>Payloads arrive encrypted if the broker&apos;s key has changed or the broker does not decrypt dead letters. These keys are tried in order, and a decrypted payload is shown with the name of its key.
-Keys are stored in the system keychain and in memory, never in a file. Their names and order are stored in the settings.</source>
-        <translation>Payloads kommen verschlüsselt an, wenn der Broker inzwischen einen anderen Schlüssel hat oder Dead Letters nicht entschlüsselt. Diese Schlüssel werden der Reihe nach probiert; eine entschlüsselte Payload erscheint mit dem Namen ihres Schlüssels.
-Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in einer Datei. Namen und Reihenfolge stehen in den Einstellungen.</translation>
-    </message>
-    <message>
         <source>Decryption keys, in the order they are tried</source>
         <translation>Schlüssel in der Reihenfolge ihrer Verwendung</translation>
     </message>
@@ -13325,14 +13676,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
     <message>
         <source>Example: orders, before March</source>
         <translation>Beispiel: orders, vor März</translation>
-    </message>
-    <message>
-        <source>New key, 64 hex digits</source>
-        <translation>Neuer Schlüssel, 64 Hex-Ziffern</translation>
-    </message>
-    <message>
-        <source>64 hex digits (the broker&apos;s QUEEN_ENCRYPTION_KEY)</source>
-        <translation>64 Hex-Ziffern (QUEEN_ENCRYPTION_KEY des Brokers)</translation>
     </message>
     <message>
         <source>Add key</source>
@@ -13391,10 +13734,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
         <translation>Dieser Schlüssel liegt nicht mehr im Schlüsselbund. Entfernen Sie ihn hier und fügen Sie ihn erneut hinzu, falls Sie ihn haben.</translation>
     </message>
     <message>
-        <source>A key must have exactly 64 digits.</source>
-        <translation>Ein Schlüssel muss genau 64 Ziffern haben.</translation>
-    </message>
-    <message>
         <source>This key already exists as “%1”.</source>
         <translation>Dieser Schlüssel ist bereits als „%1“ vorhanden.</translation>
     </message>
@@ -13442,8 +13781,26 @@ Schlüssel liegen im Schlüsselbund des Systems und im Arbeitsspeicher, nie in e
         <translation>Die Payload wurde mit einem anderen Schlüssel verschlüsselt oder ist beschädigt.</translation>
     </message>
     <message>
-        <source>A key must be 64 hex digits (0–9, a–f), or the same in base64.</source>
-        <translation>Ein Schlüssel muss aus 64 Hexadezimalziffern (0–9, a–f) bestehen oder in Base64 vorliegen.</translation>
+        <source>New key</source>
+        <translation>Neuer Schlüssel</translation>
+    </message>
+    <message>
+        <source>AES key in hex or base64</source>
+        <translation>AES-Schlüssel in Hex oder Base64</translation>
+    </message>
+    <message>
+        <source>A key must be hex digits (0–9, a–f), or the same in base64.</source>
+        <translation>Ein Schlüssel muss aus Hex-Ziffern (0–9, a–f) bestehen oder in Base64 vorliegen.</translation>
+    </message>
+    <message>
+        <source>A key must have 32, 48 or 64 digits.</source>
+        <translation>Ein Schlüssel muss 32, 48 oder 64 Ziffern haben.</translation>
+    </message>
+    <message>
+        <source>These keys open AES-GCM envelopes and JWE, as a whole payload or in a field. They are tried in order.
+Keys are stored in the system keychain and in memory, never in a file. Their names and order are stored in the settings.</source>
+        <translation>Diese Schlüssel öffnen AES-GCM-Umschläge und JWE, als ganze Payload oder in einem Feld. Sie werden der Reihe nach probiert.
+Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Datei. Namen und Reihenfolge stehen in den Einstellungen.</translation>
     </message>
 </context>
 <context>
@@ -14274,6 +14631,79 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::LookupForm</name>
+    <message>
+        <source>CSV file</source>
+        <translation>CSV-Datei</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv *.tsv *.txt);;All files (*)</source>
+        <translation>CSV-Dateien (*.csv *.tsv *.txt);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Save template…</source>
+        <translation>Vorlage speichern…</translation>
+    </message>
+    <message>
+        <source>orderId, key or header:NAME. For another heading: orderId=Order no.</source>
+        <translation>orderId, key oder header:NAME. Bei anderer Überschrift: orderId=Bestellnr.</translation>
+    </message>
+    <message>
+        <source>Write a CSV file with the matched field of each message, even if it was decrypted</source>
+        <translation>CSV-Datei mit dem Schlüsselfeld jeder Nachricht schreiben, auch wenn es entschlüsselt wurde</translation>
+    </message>
+    <message>
+        <source>Match:</source>
+        <translation>Schlüssel:</translation>
+    </message>
+    <message>
+        <source>Set:</source>
+        <translation>Setzen:</translation>
+    </message>
+    <message>
+        <source>CSV file:</source>
+        <translation>CSV-Datei:</translation>
+    </message>
+    <message>
+        <source>Choose a CSV file, or save a template to fill in.</source>
+        <translation>Wählen Sie eine CSV-Datei oder speichern Sie eine Vorlage zum Ausfüllen.</translation>
+    </message>
+    <message>
+        <source>Reading the CSV file…</source>
+        <translation>CSV-Datei wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Save template</source>
+        <translation>Vorlage speichern</translation>
+    </message>
+    <message>
+        <source>Could not save the template: %1</source>
+        <translation>Die Vorlage konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln row(s). Fill in the file, then choose Reload.</source>
+        <translation>
+            <numerusform>%Ln Zeile gespeichert. Füllen Sie die Datei aus und wählen Sie dann „Neu laden“.</numerusform>
+            <numerusform>%Ln Zeilen gespeichert. Füllen Sie die Datei aus und wählen Sie dann „Neu laden“.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The field was not found in %Ln message(s).</source>
+        <translation>
+            <numerusform>Das Feld wurde in %Ln Nachricht nicht gefunden.</numerusform>
+            <numerusform>Das Feld wurde in %Ln Nachrichten nicht gefunden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file contains decrypted values.</source>
+        <translation>Die Datei enthält entschlüsselte Werte.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::MainWindow</name>
     <message>
         <source>Dead Letter Office</source>
@@ -14987,6 +15417,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 with schema file…</source>
         <translation>%1 mit Schemadatei…</translation>
     </message>
+    <message>
+        <source>Decoders of this queue…</source>
+        <translation>Decoder dieser Queue…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PayloadColumnDialog</name>
@@ -15146,6 +15580,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The value is null (a tombstone). This is not the same as an empty payload.</source>
         <translation>Der Wert ist null (ein Tombstone). Das ist nicht dasselbe wie eine leere Payload.</translation>
+    </message>
+    <message>
+        <source>edited and encrypted again</source>
+        <translation>bearbeitet und neu verschlüsselt</translation>
     </message>
 </context>
 <context>
@@ -15647,6 +16085,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A server-side redrive of this DLQ is running. Wait for it to end.</source>
         <translation>Ein serverseitiger Redrive dieser DLQ läuft. Warten Sie, bis er beendet ist.</translation>
+    </message>
+    <message>
+        <source>Send as plain text instead of encrypted</source>
+        <translation>Im Klartext statt verschlüsselt senden</translation>
     </message>
 </context>
 <context>

@@ -1286,6 +1286,23 @@
     </message>
 </context>
 <context>
+    <name>dlo::LookupForm</name>
+    <message numerus="yes">
+        <source>Saved %Ln row(s). Fill in the file, then choose Reload.</source>
+        <translation>
+            <numerusform>Saved %Ln row. Fill in the file, then choose Reload.</numerusform>
+            <numerusform>Saved %Ln rows. Fill in the file, then choose Reload.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The field was not found in %Ln message(s).</source>
+        <translation>
+            <numerusform>The field was not found in %Ln message.</numerusform>
+            <numerusform>The field was not found in %Ln messages.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::MoveDialog</name>
     <message numerus="yes">
         <source>%Ln message(s) of %1 listed will expire on arrival: older than the destination&apos;s retention period. Export first, or republish instead.</source>

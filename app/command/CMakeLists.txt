@@ -61,7 +61,9 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         samemessage.h
         showcommand.cpp
         counted.h
+        decoderscommand.cpp
         markcommand.cpp
+        templatecommand.cpp
         readwarnings.cpp
         readwarnings.h
         importcommand.cpp
@@ -101,4 +103,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         texttable.h
         copyoptions.cpp
         copyoptions.h
+        valueoptions.cpp
+        valueoptions.h
     LINK dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)

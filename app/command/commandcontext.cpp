@@ -22,6 +22,8 @@
 #include "storage/lockedfile.h"
 #include "views/text/sentences.h"
 #include "repeats/readcheck.h"
+#include "change/chain/queuedecoders.h"
+#include "session/schemastore.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -127,14 +129,26 @@ QString CommandContext::plansFolder() const
 
 RedrivePlan CommandContext::withKeys(RedrivePlan plan)
 {
-    plan.keys = [this] {
-        if (!m_keys) {
-            m_settings = std::make_unique<QSettings>(m_folders.config + u"/window.ini"_s, QSettings::IniFormat);
-            m_keys = std::make_unique<DecryptionKeys>(*m_settings, *m_secrets);
-        }
-        return DecryptionKeys::values(m_keys.get());
-    };
+    plan.keys = [this] { return DecryptionKeys::values(m_keys.get()); };
     return plan;
+}
+
+std::expected<void, ExitCode> CommandContext::loadKeys()
+{
+    if (m_keys)
+        return {};
+    m_settings = std::make_unique<QSettings>(m_folders.config + u"/window.ini"_s, QSettings::IniFormat);
+    m_keys = std::make_unique<DecryptionKeys>(*m_settings, *m_secrets);
+    const Secret given = m_environment.secret(EnvironmentCredential::decryptionKeysVariable);
+    std::vector<Secret> keys;
+    for (const QString &text : QString::fromUtf8(given.reveal()).split(u',', Qt::SkipEmptyParts)) {
+        if (!DecryptionKeys::problemOf(keys.emplace_back(DecryptionKeys::typed(text)).reveal()).isNull())
+            return std::unexpected(m_out.failUsage(
+                u"Key %1 in DLO_DECRYPTION_KEYS is not 16, 24 or 32 bytes in hex or base64."_s.arg(keys.size())));
+    }
+    if (!keys.empty())
+        m_keys->useOnly(keys);
+    return {};
 }
 
 Journal &CommandContext::journal()
@@ -390,6 +404,8 @@ QCoro::Task<Secret> CommandContext::registryPasswordFor(ConnectionProfile profil
 
 QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profile, Credentials which)
 {
+    if (const auto keys = loadKeys(); !keys)
+        co_return std::unexpected(keys.error());
     const auto credential = co_await credentialFor(profile, which);
     if (!credential)
         co_return std::unexpected(credential.error());
@@ -419,6 +435,8 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
                            .emplace_back(std::make_unique<CommandConnection>(CommandConnection{
                                .profile = profile, .broker = std::move(*made), .lock = lockOf(profile)}))
                            .get();
+    connection->broker->setDecoders(std::make_shared<QueueDecoders>(
+        journalFile(), brokerKey(profile), m_keys->ring(), SchemaStore::filesOf(journalFile(), savedIdsOf(profile))));
     connection->broker->setAcceptsReadRisks(m_arguments.has(u"read-anyway"_s));
     if (descriptorFor(profile.kind).needsRescueLog() && !m_leavesFilesAlone) {
         connection->broker->setRescueLog(journalRescues(

@@ -125,6 +125,7 @@ private:
     QCoro::Task<std::expected<Secret, ExitCode>> proxyPasswordFor(ConnectionProfile profile, Credentials which);
     QCoro::Task<Secret> registryPasswordFor(ConnectionProfile profile, Credentials which);
     [[nodiscard]] std::expected<void, ExitCode> readClientConfig();
+    [[nodiscard]] std::expected<void, ExitCode> loadKeys(); //!< their names; the keychain is not asked yet
     [[nodiscard]] Result<void> bindAccount(ConnectionProfile &profile, const QString &account);
     [[nodiscard]] const Result<void> &loadProfiles();
     [[nodiscard]] std::optional<QString> lockOf(const ConnectionProfile &profile);

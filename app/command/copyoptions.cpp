@@ -13,7 +13,8 @@ std::vector<CommandOption> options()
         {u"to-exchange"_s, u"NAME"_s,
          u"Publish through this exchange, with the original routing key. With amq.default, the destination queue gets the copy whatever the key."_s},
         {u"routing-key"_s, u"KEY"_s, u"Publish with this routing key, through --to-exchange or else amq.default."_s},
-        {u"keep-retry-state"_s, {}, u"Do not reset a framework's retry count in the payload."_s}};
+        {u"keep-retry-state"_s, {}, u"Do not reset a framework's retry count in the payload."_s},
+        {u"plain-text"_s, {}, u"Send what your keys or codec decrypt without encrypting it again."_s}};
 }
 
 ExitCode apply(CommandContext &context, const Capabilities &can, PlanHead &head)
@@ -25,9 +26,10 @@ ExitCode apply(CommandContext &context, const Capabilities &can, PlanHead &head)
     if (arguments.has(u"routing-key"_s))
         copy.route.routingKey = arguments.value(u"routing-key"_s);
     copy.keepsRetryState = copy.keepsRetryState || arguments.has(u"keep-retry-state"_s);
+    copy.sendsPlainText = copy.sendsPlainText || arguments.has(u"plain-text"_s);
     if (copy != CopyOptions() && head.action != RedriveAction::Republish && head.action != RedriveAction::Push)
         return context.out().failUsage(
-            u"--to-exchange, --routing-key and --keep-retry-state require the action republish or push."_s);
+            u"--to-exchange, --routing-key, --plain-text and --keep-retry-state require the action republish or push."_s);
     if (copy.route != RouteChoice() && !can.hasExchanges)
         return context.out().failUsage(u"This broker has no exchanges or routing keys."_s);
     return ExitCode::Done;

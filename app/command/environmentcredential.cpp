@@ -44,7 +44,7 @@ EnvironmentCredential EnvironmentCredential::take(const BrokerDescriptors &broke
                 result.m_users.insert(type.userVariable, QString::fromLocal8Bit(user));
         }
     }
-    for (const char *variable : {proxyPasswordVariable, registryPasswordVariable}) {
+    for (const char *variable : {proxyPasswordVariable, registryPasswordVariable, decryptionKeysVariable}) {
         if (const QByteArray password = taken(variable); !password.isEmpty())
             result.m_secrets.insert(variable, Secret(password));
     }

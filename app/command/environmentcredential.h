@@ -27,6 +27,7 @@ public:
     static constexpr const char *proxyPasswordVariable = "DLO_PROXY_PASSWORD";
     [[nodiscard]] Secret registryPassword() const { return m_secrets.value(registryPasswordVariable); }
     static constexpr const char *registryPasswordVariable = "DLO_REGISTRY_PASSWORD";
+    static constexpr const char *decryptionKeysVariable = "DLO_DECRYPTION_KEYS";
 
     //! For a connection that proves itself by \a kind as \a user (None: it is not said); nothing when the environment
     //! has none. The error is a sentence: half of a login, a damaged token, or both ways at once with nothing to choose

@@ -18,6 +18,7 @@
 #include <QSaveFile>
 
 #include <cerrno>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -63,8 +64,9 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
             co_return letters.error();
         if (letters->empty())
             break;
-        for (const DeadLetter &letter : *letters) {
-            if (const auto added = sink->add(letter); !added)
+        const auto decoded = co_await filter->decoded(&*letters);
+        for (const auto &[letter, text] : std::views::zip(*letters, decoded)) {
+            if (const auto added = sink->add(letter, text); !added)
                 co_return exportFailed(context, file, added.error().serverText);
         }
     }

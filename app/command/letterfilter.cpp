@@ -123,7 +123,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next
         const QString read = u"Reading: "_s + counted(stream->read(), u"message", u"messages");
         return m_search.isEmpty() ? read : read + u", %1 matched"_s.arg(m_matched);
     };
-    m_search.setDecoding(RepublishRules::of(&stream->broker()).searchDecoding());
+    m_search.setDecoding(RepublishRules::of(&stream->broker()).payloadDecoding());
     m_progress.follow(progress);
     while (m_matched < m_limit) {
         auto page = co_await stream->next();
@@ -176,6 +176,18 @@ void LetterFilter::report(const LetterStream &stream)
              JsonRecord().raw("filter", json.take()).take());
     if (m_matched == 0 && m_tested > 0 && m_search.isObvious()) // otherwise readArguments() has said so
         out.warn(u"no-match"_s, u"Nothing matched. Read as: %1"_s.arg(m_search.spelledOut()));
+}
+
+QCoro::Task<std::vector<std::optional<QByteArray>>> LetterFilter::decoded(const std::vector<DeadLetter> *page) const
+{
+    auto decoding = QtConcurrent::run([this, page, withDecrypted = m_context.arguments().has(u"decrypted"_s)] {
+        std::vector<std::optional<QByteArray>> texts(page->size());
+        std::ranges::transform(*page, texts.begin(), [&](const DeadLetter &letter) {
+            return m_search.decoding().forExport(letter, withDecrypted);
+        });
+        return texts;
+    });
+    co_return co_await qCoro(decoding).takeResult();
 }
 
 } // namespace dlo

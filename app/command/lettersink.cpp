@@ -35,12 +35,12 @@ Result<void> LetterSink::begin(const LettersHead &head)
                                          : m_writer.begin(head);
 }
 
-Result<void> LetterSink::add(const DeadLetter &letter)
+Result<void> LetterSink::add(const DeadLetter &letter, const std::optional<QByteArray> &decoded)
 {
     const auto use = payloadUse(letter, m_decrypted);
     const bool table = m_format == ExportFormat::Csv;
     auto done = table ? dlo::writeAll(m_device, cells(lettercsv::row(letter, m_columns.get()).bytes))
-                      : m_writer.add(letter, use);
+                      : m_writer.add(letter, use, decoded);
     if (!done && done.error().code == "letter-too-large"_L1) {
         ++m_tooLarge;
         return {};

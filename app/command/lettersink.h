@@ -28,7 +28,7 @@ public:
 
     [[nodiscard]] Result<void> begin(const LettersHead &head);
     //! One that is too large for a line is counted and left out.
-    [[nodiscard]] Result<void> add(const DeadLetter &letter);
+    [[nodiscard]] Result<void> add(const DeadLetter &letter, const std::optional<QByteArray> &decoded = std::nullopt);
     [[nodiscard]] Result<void> end();
 
     [[nodiscard]] qint64 letters() const { return m_letters; }

@@ -10,6 +10,7 @@
 #include "command/lettersink.h"
 #include "command/readwarnings.h"
 #include "core/typedvalue.h"
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -74,19 +75,25 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
                         limit ? ReadAhead::None : ReadAhead::Allowed);
     const FailureRules rules = (*opened)->broker->failureRules();
     const bool withState = stream.query().range.states != StateFilter::Open;
-    qint64 listed = 0;
+    bool hasHeading = false;
     while (true) {
         const auto letters = co_await filter.next(&stream);
         if (!letters)
             co_return letters.error();
         if (letters->empty())
             break;
-        for (const DeadLetter &letter : *letters) {
-            if (listed++ == 0 && !context->out().isJson())
+        if (context->out().isJson()) {
+            const auto decoded = co_await filter.decoded(&*letters);
+            for (const auto &[letter, text] : std::views::zip(*letters, decoded)) {
+                QByteArray line = lettertext::json(letter, rules, payloadUse(letter, decrypted));
+                if (text)
+                    letterline::addDecoded(line, *text);
+                context->out().record(line);
+            }
+        } else {
+            if (!std::exchange(hasHeading, true))
                 context->out().line(lettertext::heading(withState));
-            if (context->out().isJson())
-                context->out().record(lettertext::json(letter, rules, payloadUse(letter, decrypted)));
-            else
+            for (const DeadLetter &letter : *letters)
                 context->out().line(lettertext::row(letter, withState));
         }
         if (!context->out().drain()) // so that a reader who stops reading does not fill the memory

@@ -26,6 +26,7 @@
 #include "command/copyoptions.h"
 #include "redrive/sourceorder.h"
 #include "redrive/selection.h"
+#include "app/command/valueoptions.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -41,7 +42,7 @@ namespace {
 
 constexpr std::array actions{RedriveAction::Replay, RedriveAction::Republish, RedriveAction::Remove,
                              RedriveAction::Push};
-constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L1, "fix"_L1};
+constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L1, "fix"_L1, "lookup"_L1, "convert"_L1};
 
 QString noSuchLetterText(const QString &queue, const QString &id, const LetterFilter &filter)
 {
@@ -59,8 +60,21 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
     for (std::size_t row = 0; plan.pushes() && row < plan.letters.size() && !stop.stop_requested(); ++row) {
         if (const auto request = plan.requestFor(plan.letters[row], rules))
             report.count(rules.messageOf(*request), request->destination().queue);
+        else if (request.error().code == VerdictCode::DoesNotApply)
+            ++report.refusals[request.error()];
     }
     return report;
+}
+
+//! The keys and values of a lookup are those of the payloads, and as secret.
+void markChange(SavedPlan &plan, const RepublishRules &rules)
+{
+    Change &change = plan.head.change;
+    if (change == Change())
+        return;
+    const auto use = DecoderUse::of(plan.letters, rules);
+    change = change.marked(use.mayDecrypt && change.specification().kind == ChangeSpecification::Kind::Lookup,
+                           use.hasQueueDecoders);
 }
 
 Observed overtakes(const PlannedLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
@@ -147,8 +161,8 @@ CommandPage PlanCommand::page()
                              {u"decrypted"_s, {}, u"Include decrypted payloads."_s},
                              {u"overwrite"_s, {}, u"Replace an existing file."_s},
                              samemessage::option()}
-            + copyoptions::options() + LetterFilter::options() + paceoptions::options() + queryOptions()
-            + connectionOptions()};
+            + valueOptions() + copyoptions::options() + LetterFilter::options() + paceoptions::options()
+            + queryOptions() + connectionOptions()};
 }
 
 std::expected<Change, ExitCode> PlanCommand::change()
@@ -162,8 +176,14 @@ std::expected<Change, ExitCode> PlanCommand::change()
                 ExitCode::Usage, u"--%1 and --%2 cannot be combined."_s.arg(given, option), {.code = u"usage"_s}));
         given = option;
     }
+    if (const ExitCode checked = checkValueOptions(context()); checked != ExitCode::Done)
+        return std::unexpected(checked);
     if (given.isEmpty())
         return Change();
+    if (given == "lookup"_L1)
+        return readLookup(context());
+    if (given == "convert"_L1)
+        return readConversion(context());
     if (given != "fix"_L1)
         return readChangeFile(context(), given);
     const auto fix = savedFixNamed(context(), arguments().value(given));
@@ -315,6 +335,10 @@ ExitCode PlanCommand::tellWritten(const PlanWritten &written, const samemessage:
     tellPlanWritten(out(), file, counted(written.letters, u"dead letter", u"dead letters"), std::move(json));
     for (const Effect effect : republished.effects)
         out().note(sentences::effect(effect, republished));
+    for (const auto &[why, count] : republished.refusals.asKeyValueRange())
+        out().warn(
+            codeName(why),
+            u"The run will refuse %1. %2"_s.arg(counted(count, u"message", u"messages"), sentences::ofRefusal(why)));
     return m_lacksSome ? ExitCode::Incomplete : ExitCode::Done;
 }
 
@@ -355,6 +379,7 @@ QCoro::Task<ExitCode> PlanCommand::run()
     if (head->action != RedriveAction::Remove)
         head->copy.mapping = RepublishRules::of(&broker).mappingDigest();
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
+    markChange(plan, RepublishRules::of(&broker));
     const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
     plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them
     const auto isMistyped = [&to = plan.head.to](const DeadLetter &letter) {

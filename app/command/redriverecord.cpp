@@ -5,6 +5,8 @@
 
 #include "command/jsonrecord.h"
 #include "journal/entries/journalrow.h"
+#include "views/text/changesentences.h"
+#include "redrive/changerefusal.h"
 
 using namespace Qt::StringLiterals;
 
@@ -174,6 +176,8 @@ QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row
         .text("code", codeName(row))
         .number("attempts", row.attempts)
         .raw("letter", ofKey(letter));
+    if (const auto refusal = changeRefusalOf({row.code, row.detail}))
+        record.text("reason", changesentences::ofRefusal(*refusal));
     if (row.verdict)
         addVerdict(record, *row.verdict);
     return record.take();

@@ -40,7 +40,7 @@ CommandPage showPage()
           "JSON: one object, as in an export file (see \"File formats\" in the manual). If the message states why it "
           "failed, "
           "\"failure\" has the details. If the payload was written with a schema from the connection's Schema "
-          "Registry, "
+          "Registry, or your keys or the queue's decoders open it, "
           "\"decoded\" is {schemaId, schemaType, typeName, value}."_s,
         .options
         = std::vector<CommandOption>{{u"payload"_s,
@@ -129,13 +129,19 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
 //! Nothing if the payload names no schema, or with a warning if it cannot be decoded.
 QCoro::Task<std::optional<SchemaPayload>> decodeBySchema(CommandContext *context, Broker *broker, DeadLetter letter)
 {
-    const SchemaContext schemas = RepublishRules::of(broker).schemasOf(letter);
-    if (context->arguments().has(u"payload"_s) || !registry::idOf(letter.payload.view(), schemas))
+    const auto rules = RepublishRules::of(broker);
+    if (rules.chainOf(letter))
+        letter = rules.unwrapped(letter);
+    const SchemaContext schemas = rules.schemasOf(letter);
+    if (context->arguments().has(u"payload"_s) || !SchemaPayload::appliesTo(letter.payload.view(), schemas))
         co_return std::nullopt;
     auto decoding = QtConcurrent::run(SchemaPayload::of, letter.payload.bytes(), schemas);
     auto decoded = co_await qCoro(decoding).takeResult();
+    if (decoded && !decoded->encryptedFields().isEmpty())
+        context->out().warn(u"payload-not-decoded"_s,
+                            u"No key decrypts %1."_s.arg(decoded->encryptedFields().join(u", ")));
     if (decoded)
-        co_return *std::move(decoded);
+        co_return decoded->stack().layers().empty() ? std::nullopt : std::optional(*std::move(decoded));
     context->out().warn(u"payload-not-decoded"_s,
                         changesentences::ofSchemaRefusal(decoded.error()) + u" Showing the raw payload."_s);
     co_return std::nullopt;
@@ -157,9 +163,11 @@ QByteArray decodedJson(const SchemaPayload &decoded)
 void printDecoded(CommandOutput &out, const SchemaPayload &decoded)
 {
     out.line({});
-    out.line(
-        u"Decoded payload (%1, schema ID %2):"_s.arg(QString::fromUtf8(decoded.fact(DecodedFact::Name::SchemaType)),
-                                                     QString::fromUtf8(decoded.fact(DecodedFact::Name::SchemaId))));
+    out.line(decoded.fact(DecodedFact::Name::SchemaId).isEmpty()
+                 ? u"Decoded payload:"_s
+                 : u"Decoded payload (%1, schema ID %2):"_s.arg(
+                       QString::fromUtf8(decoded.fact(DecodedFact::Name::SchemaType)),
+                       QString::fromUtf8(decoded.fact(DecodedFact::Name::SchemaId))));
     const QStringList lines = QString::fromUtf8(jsontext::indent(decoded.json()).value_or(decoded.json())).split(u'\n');
     for (const QString &line : lines)
         out.line(u"  "_s + line);

@@ -24,6 +24,7 @@
 namespace dlo {
 
 class ActionPreview;
+class QueueDecoders;
 class QueuePoller;
 class RescueLog;
 class SchemaRegistry;
@@ -62,6 +63,9 @@ public:
     [[nodiscard]] const std::shared_ptr<RescueLog> &rescueLog() const { return m_rescueLog; }
     void setRescueLog(std::shared_ptr<RescueLog> log) { m_rescueLog = std::move(log); }
 
+    //! May be null. Only carried here, for RepublishRules.
+    [[nodiscard]] const std::shared_ptr<QueueDecoders> &decoders() const { return m_decoders; }
+    void setDecoders(std::shared_ptr<QueueDecoders> decoders) { m_decoders = std::move(decoders); }
     //! LetterQuery::whateverItDoes for every read and action of this connection.
     [[nodiscard]] bool acceptsReadRisks() const { return m_acceptsReadRisks; }
     void setAcceptsReadRisks(bool accepts) { m_acceptsReadRisks = accepts; }
@@ -182,6 +186,7 @@ private:
     QStringList m_addedQueues;
     bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
+    std::shared_ptr<QueueDecoders> m_decoders;
 };
 
 } // namespace dlo

@@ -51,4 +51,34 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         schemapayload.h
         readablepayload.cpp
         readablepayload.h
-    LINK dlo_payload dlo_core)
+        jsonsplice.cpp
+        jsonsplice.h
+        chain/encryptedvalue.cpp
+        chain/encryptedvalue.h
+        chain/decryption.cpp
+        chain/decryption.h
+        chain/keyring.cpp
+        chain/keyring.h
+        chain/codecprotocol.cpp
+        chain/codecprotocol.h
+        chain/codecprocess.cpp
+        chain/codecprocess.h
+        chain/externalcodec.cpp
+        chain/externalcodec.h
+        chain/chainsettings.cpp
+        chain/chainsettings.h
+        chain/decoderchain.cpp
+        chain/decoderchain.h
+        chain/queuedecoders.cpp
+        chain/queuedecoders.h
+        values/csvreader.cpp
+        values/csvreader.h
+        values/lookupfield.cpp
+        values/lookupfield.h
+        values/lookuptable.cpp
+        values/lookuptable.h
+        values/conversion.cpp
+        values/conversion.h
+        values/valuelookup.cpp
+        values/valuelookup.h
+    LINK dlo_payload dlo_storage dlo_core)

@@ -13,6 +13,9 @@
 #include "payload/decode/registrycodec.h"
 #include "payload/decode/recordenvelope.h"
 #include "change/readablepayload.h"
+#include "change/values/conversion.h"
+#include "change/values/valuelookup.h"
+#include "change/chain/decoderchain.h"
 
 #include <algorithm>
 
@@ -31,10 +34,10 @@ bool decodersAreUsable(const ChangeSpecification &specification)
     if (specification.kind == Kind::None || specification.kind == Kind::Payload) {
         return decoders.empty();
     }
-    return decoders.size() <= DecoderStack::maxLayers && !std::ranges::contains(decoders, DecoderId::Jwt)
-        && !std::ranges::contains(decoders, DecoderId::Protobuf)
-        && !std::ranges::contains(decoders, DecoderId::Registry)
-        && !std::ranges::contains(decoders, DecoderId::AvroContainer);
+    return decoders.size() <= DecoderStack::maxLayers && std::ranges::all_of(decoders, [](DecoderId id) {
+               return !decoder::nameOf(id).isEmpty() && id != DecoderId::LocalSchema && id != DecoderId::Decrypt
+                   && id != DecoderId::Codec;
+           });
 }
 
 //! Only a change that names a readable value sees it, so those saved before there were any give the same bytes.
@@ -54,7 +57,8 @@ ValueForm valueFormOf(const ChangeSpecification &specification)
 bool mayBeEncoded(const Refusal &refusal)
 {
     using enum Refusal::Code;
-    return std::ranges::contains(std::array{NotJson, PathNotFound, NothingSelected, NotAnObject}, refusal.code);
+    return std::ranges::contains(std::array{NotJson, PathNotFound, NothingSelected, NotAnObject, NoLookupKey},
+                                 refusal.code);
 }
 
 enum class MemberName : std::uint8_t
@@ -86,16 +90,20 @@ struct Change::Made
     std::optional<JsonPatch> patch = std::nullopt;
     std::optional<MergePatch> mergePatch = std::nullopt;
     std::optional<Replacement> replacement = std::nullopt;
+    std::shared_ptr<const ValueLookup> lookup = nullptr;
+    std::optional<Conversion> conversion = std::nullopt;
 
     [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
-    [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload) const;
+    [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyThrough(const std::vector<DecoderId> &decoders,
-                                                               const QByteArray &payload) const;
+                                                               const QByteArray &payload,
+                                                               const SchemaContext &schemas) const;
     [[nodiscard]] bool isForRecordValue(const QByteArray &payload) const;
     [[nodiscard]] bool needsSchema(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyBySchema(const QByteArray &payload,
                                                                 const SchemaContext &schemas) const;
-    [[nodiscard]] std::expected<Changed, Refusal> applyToJson(const QByteArray &json) const;
+    [[nodiscard]] std::expected<Changed, Refusal> applyToJson(const QByteArray &json,
+                                                              const SchemaContext &schemas) const;
     template <typename Patch>
     [[nodiscard]] static std::expected<Changed, Refusal> edit(const Patch &patch, const JsonIndex &document);
 };
@@ -136,10 +144,10 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     if (!record) {
         return false;
     }
-    if (replacement || hasMember(record->value.value_or(QByteArray()), MemberName::OfEnvelope)) {
+    if ((!patch && !mergePatch) || hasMember(record->value.value_or(QByteArray()), MemberName::OfEnvelope)) {
         return true;
     }
-    const auto envelope = applyToJson(payload);
+    const auto envelope = applyToJson(payload, {});
     if (!envelope || hasMember(envelope->bytes, MemberName::Other)) {
         return true;
     }
@@ -153,10 +161,10 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
         return true;
     }
     // A merge patch that only removes other members leaves the envelope as it is.
-    return mergePatch && envelope->bytes == payload && applyToJson("{}").value_or(Changed()).bytes == "{}";
+    return mergePatch && envelope->bytes == payload && applyToJson("{}", {}).value_or(Changed()).bytes == "{}";
 }
 
-std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) const
+std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload, const SchemaContext &schemas) const
 {
     if (specification.kind == ChangeSpecification::Kind::None) {
         return Changed{.bytes = payload};
@@ -166,25 +174,26 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload) c
     }
     static const std::vector recordValue{DecoderId::WrappedBody, DecoderId::Base64};
     if (isForRecordValue(payload))
-        return applyThrough(recordValue, payload);
-    auto changed = applyThrough(specification.decoders, payload);
+        return applyThrough(recordValue, payload, schemas);
+    auto changed = applyThrough(specification.decoders, payload, schemas);
     if (changed || !specification.decoders.empty() || !mayBeEncoded(changed.error()))
         return changed;
     const auto guessed = guessEncoding(payload);
     return guessed && !guessed->decoders.empty() && startsLikeJson(guessed->text)
             && guessed->decoders.front() != DecoderId::Confluent
-        ? applyThrough(guessed->decoders, payload)
+        ? applyThrough(guessed->decoders, payload, schemas)
         : changed;
 }
 
 std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<DecoderId> &decoders,
-                                                           const QByteArray &payload) const
+                                                           const QByteArray &payload,
+                                                           const SchemaContext &schemas) const
 {
     const auto decoded = DecodedPayload::of(payload, decoders, values);
     if (!decoded) {
         return std::unexpected(Refusal{.code = decoded.error()});
     }
-    const auto changed = applyToJson(decoded->text());
+    const auto changed = applyToJson(decoded->text(), schemas);
     if (!changed) {
         return std::unexpected(changed.error());
     }
@@ -197,12 +206,13 @@ std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<Dec
 
 bool Change::Made::needsSchema(const QByteArray &payload, const SchemaContext &schemas) const
 {
-    if ((!patch && !mergePatch && !replacement) || !registry::idOf(payload, schemas)) {
+    if ((!patch && !mergePatch && !replacement && !lookup && !conversion)
+        || !SchemaPayload::appliesTo(payload, schemas)) {
         return false;
     }
     // A prefix is only a hint: the change's own decoders come first.
     return registry::isInHeader(schemas) || specification.decoders.empty()
-        || !DecodedPayload::of(payload, specification.decoders);
+        || (schemas.chain && schemas.chain->mayDecrypt()) || !DecodedPayload::of(payload, specification.decoders);
 }
 
 std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &payload,
@@ -212,14 +222,18 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
     if (!decoded) {
         return std::unexpected(decoded.error());
     }
-    return apply(decoded->json()).and_then([&](const Changed &changed) {
+    SchemaContext inner{.headerValue = schemas.headerValue};
+    inner.rejectsType = [&](const QByteArray &json, const QString &pointer) {
+        return decoded->rejects(json, pointer) || (schemas.rejectsType && schemas.rejectsType(json, pointer));
+    };
+    return apply(decoded->json(), inner).and_then([&](const Changed &changed) {
         return decoded->encode(changed.bytes).transform([&](QByteArray &&bytes) {
             return Changed{.bytes = std::move(bytes), .places = changed.places, .decoders = changed.decoders};
         });
     });
 }
 
-std::expected<Changed, Refusal> Change::Made::applyToJson(const QByteArray &json) const
+std::expected<Changed, Refusal> Change::Made::applyToJson(const QByteArray &json, const SchemaContext &schemas) const
 {
     const auto document = JsonIndex::of(json);
     if (!document) {
@@ -237,7 +251,10 @@ std::expected<Changed, Refusal> Change::Made::applyToJson(const QByteArray &json
         return edit(*mergePatch, *document);
     }
     Work work;
-    return replacement->apply(*document, work).transform([](Replacement::Result &&result) {
+    auto replaced = lookup ? lookup->apply(*document, schemas)
+        : conversion       ? conversion->apply(*document)
+                           : replacement->apply(*document, work);
+    return std::move(replaced).transform([](Replacement::Result &&result) {
         return Changed{.bytes = std::move(result.bytes), .places = result.places};
     });
 }
@@ -284,6 +301,16 @@ std::expected<Change, ChangeError> Change::parse(const ChangeSpecification &spec
     case Kind::MergePatch:
         keep(MergePatch::of(specification.text), made.mergePatch);
         break;
+    case Kind::Convert:
+        keep(Conversion::of(specification.convert), made.conversion);
+        break;
+    case Kind::Lookup:
+        keep(ValueLookup::of(specification.lookup, specification.text).transform([](ValueLookup &&lookup) {
+            return std::make_shared<const ValueLookup>(std::move(lookup));
+        }),
+             made.lookup);
+        made.specification.text = made.lookup ? made.lookup->table().reducedCsv() : QByteArray();
+        break;
     case Kind::Replace:
         keep(Replacement::of(specification.replace), made.replacement);
         break;
@@ -303,8 +330,10 @@ const ChangeSpecification &Change::specification() const
 
 std::expected<Changed, Refusal> Change::apply(const QByteArray &payload, const SchemaContext &schemas) const
 {
-    auto result
-        = m_made->needsSchema(payload, schemas) ? m_made->applyBySchema(payload, schemas) : m_made->apply(payload);
+    if (specification().needsQueueDecoders && (!schemas.chain || schemas.chain->isAutomatic()))
+        return std::unexpected(Refusal{.code = Refusal::Code::NoQueueDecoders});
+    auto result = m_made->needsSchema(payload, schemas) ? m_made->applyBySchema(payload, schemas)
+                                                        : m_made->apply(payload, schemas);
     if (!result && result.error().code == Refusal::Code::NotJson && !schemas.source) {
         if (const auto id = registry::likelyIdOf(payload, schemas)) {
             return std::unexpected(
@@ -315,6 +344,20 @@ std::expected<Changed, Refusal> Change::apply(const QByteArray &payload, const S
         changed.unchanged = changed.bytes == payload;
         return std::move(changed);
     });
+}
+
+Change Change::marked(bool isDecrypted, bool needsQueueDecoders) const
+{
+    using Kind = ChangeSpecification::Kind;
+    if (specification().kind == Kind::None || specification().kind == Kind::Payload
+        || (!isDecrypted && !needsQueueDecoders))
+        return *this;
+    auto made = std::make_shared<Made>(*m_made);
+    made->specification.decrypted |= isDecrypted;
+    made->specification.needsQueueDecoders |= needsQueueDecoders;
+    Change change;
+    change.m_made = std::move(made);
+    return change;
 }
 
 QByteArray Change::toJson() const

@@ -28,7 +28,8 @@ struct Changed
 };
 
 /*! What is done to the payload of each letter of a plan: nothing, one edited payload for all, a JSON Patch (RFC 6902),
-   a JSON Merge Patch (RFC 7396), or find-and-replace at a JSON Pointer (RFC 6901) or JSONPath (RFC 9535).
+   a JSON Merge Patch (RFC 7396), a lookup, a conversion, or find-and-replace at a JSON Pointer (RFC 6901) or JSONPath
+   (RFC 9535).
 
    Exact: only the tokens concerned are replaced, everything else keeps its bytes: numbers, escapes, the order of
    members, names given twice elsewhere, white space. Values of the change are put in with the tokens that are written
@@ -42,7 +43,7 @@ struct Changed
    once more as a check. Compression rewrites all of its bytes; a payload that the change leaves as it is keeps them.
     Without decoders, a change that finds nothing to work on is tried through the suggested ones.
 
-   A payload that names a schema in the registry is decoded and encoded with it, outside of any decoders. The change
+   A SchemaPayload is decoded and encoded outside of the change's own decoders. The change
    does not name the schema, so it applies to payloads of any schema ID. apply() may then wait for the registry.
 
    A payload is never discarded by accident. A patch or value that would replace every payload with a constant is
@@ -71,15 +72,12 @@ public:
     [[nodiscard]] static std::expected<Change, ChangeError> of(const ChangeSpecification &specification);
 
     [[nodiscard]] const ChangeSpecification &specification() const;
+    //! The same change with these marks of ChangeSpecification added.
+    [[nodiscard]] Change marked(bool isDecrypted, bool needsQueueDecoders) const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload,
                                                         const SchemaContext &schemas = {}) const;
 
-    /*! As a JSON object on one line, a part of a saved plan:
-       {"version":1,"kind":"none"}, "payload" with "text" or, where that is not UTF-8 or shorter so, "base64",
-       "jsonPatch" and "mergePatch" with "text", "replace" with "where" (pointer, path), "place", "find" (anything,
-       value, text, expression), "what", "ignoreCase", "with". Texts are strings, so that their spelling survives.
-       The version is 2 only for a change that needs it: one with "decoders", with "decrypted", or with a "create" or
-       "rename" operation. */
+    //! One line of JSON, in the oldest version that can express it; see models/plan/FORMAT.md.
     [[nodiscard]] QByteArray toJson() const;
     //! Refuses what it does not know whole: another version, another member. A change that of() rejects only
     //! because it discards payloads is read, since release 0.1.0 saved such plans, and refuses every payload.

@@ -28,29 +28,13 @@ struct Word
     Value value;
 };
 
-constexpr std::array kinds{Word{"none", Kind::None}, Word{"payload", Kind::Payload}, Word{"jsonPatch", Kind::JsonPatch},
-                           Word{"mergePatch", Kind::MergePatch}, Word{"replace", Kind::Replace}};
+constexpr std::array kinds{Word{"none", Kind::None},           Word{"payload", Kind::Payload},
+                           Word{"jsonPatch", Kind::JsonPatch}, Word{"mergePatch", Kind::MergePatch},
+                           Word{"replace", Kind::Replace},     Word{"lookup", Kind::Lookup},
+                           Word{"convert", Kind::Convert}};
 constexpr std::array wheres{Word{"pointer", Where::Pointer}, Word{"path", Where::Path}};
 constexpr std::array finds{Word{"anything", Find::Anything}, Word{"value", Find::Value}, Word{"text", Find::Text},
                            Word{"expression", Find::Expression}};
-constexpr std::array decoderWords{Word{"base64", DecoderId::Base64},
-                                  Word{"base64Url", DecoderId::Base64Url},
-                                  Word{"urlEncoding", DecoderId::UrlEncoding},
-                                  Word{"gzip", DecoderId::Gzip},
-                                  Word{"zlib", DecoderId::Zlib},
-                                  Word{"deflate", DecoderId::Deflate},
-                                  Word{"zstd", DecoderId::Zstd},
-                                  Word{"lz4", DecoderId::Lz4},
-                                  Word{"snappy", DecoderId::Snappy},
-                                  Word{"cbor", DecoderId::Cbor},
-                                  Word{"messagePack", DecoderId::MessagePack},
-                                  Word{"bson", DecoderId::Bson},
-                                  Word{"xml", DecoderId::Xml},
-                                  Word{"jsonInString", DecoderId::JsonInString},
-                                  Word{"avroSingleObject", DecoderId::AvroSingleObject},
-                                  Word{"confluent", DecoderId::Confluent},
-                                  Word{"wrappedBody", DecoderId::WrappedBody}};
-
 template <typename Words, typename Value>
 QByteArrayView wordOf(const Words &words, Value value)
 {
@@ -97,7 +81,7 @@ public:
     {
         ChangeSpecification result;
         if (takeMembers() && takeVersion() && takeWord("kind", kinds, Code::UnknownKind, result.kind) && body(result)
-            && m_isVersion2) {
+            && m_version >= 2) {
             takeMembersOfVersion2(result);
         }
         if (!m_error && !m_members.empty()) {
@@ -147,9 +131,8 @@ private:
     bool takeVersion()
     {
         const auto value = take("version");
-        m_isVersion2 = value && m_index.token(*value) == "2";
-        return value
-            && (m_isVersion2 || m_index.token(*value) == "1" || fail(Code::UnknownVersion, *value, detailOf(*value)));
+        m_version = value ? m_index.token(*value).toInt() : 0;
+        return value && ((m_version >= 1 && m_version <= 3) || fail(Code::UnknownVersion, *value, detailOf(*value)));
     }
 
     [[nodiscard]] QByteArray detailOf(Token value) const
@@ -229,6 +212,8 @@ private:
         if (m_members.contains("decrypted")) {
             takeFlag("decrypted", result.decrypted);
         }
+        if (m_version >= 3 && m_members.contains("queueDecoders"))
+            takeFlag("queueDecoders", result.needsQueueDecoders);
         const auto list = m_members.contains("decoders") ? take("decoders") : std::nullopt;
         if (!list) {
             return;
@@ -241,14 +226,37 @@ private:
             if (!m_index.isString(value)) {
                 return fail(Code::WrongType, value, "decoders");
             }
-            for (const auto &[word, id] : decoderWords) {
-                if (exactstring::means(m_index.token(value), word)) {
-                    result.decoders.push_back(id);
-                    return true;
-                }
+            if (const auto id = decoder::named(QString::fromUtf8(exactstring::unescape(m_index.token(value))))) {
+                result.decoders.push_back(*id);
+                return true;
             }
             return fail(Code::UnknownKind, value, detailOf(value));
         });
+    }
+
+    bool takeLookup(LookupSpecification &lookup)
+    {
+        const auto list = takeText("match", lookup.match) ? take("set") : std::nullopt;
+        if (!list || !m_index.isArray(*list))
+            return fail(Code::WrongType, list.value_or(0), "set");
+        m_index.forEach(*list, [&](Token /*name*/, Token value) {
+            if (!m_index.isString(value))
+                return fail(Code::WrongType, value, "set");
+            lookup.set += exactstring::shown(exactstring::unescape(m_index.token(value)));
+            return true;
+        });
+        return !m_error;
+    }
+
+    bool takeConversion(ConvertSpecification &convert)
+    {
+        using To = ConvertSpecification::To;
+        std::array<Word<To>, ConvertSpecification::names.size()> words{};
+        for (std::size_t i = 0; i < words.size(); ++i)
+            words[i] = {ConvertSpecification::names[i], To(i)};
+        return takeText("place", convert.place) && takeWord("to", words, Code::UnknownKind, convert.to)
+            && (convert.to != To::Date
+                || (takeText("fromFormat", convert.fromFormat) && takeText("toFormat", convert.toFormat)));
     }
 
     bool body(ChangeSpecification &result)
@@ -261,6 +269,10 @@ private:
         case Kind::JsonPatch:
         case Kind::MergePatch:
             return takeText("text", result.text);
+        case Kind::Lookup:
+            return takeText("text", result.text) && takeLookup(result.lookup);
+        case Kind::Convert:
+            return takeConversion(result.convert);
         case Kind::Replace:
             break;
         }
@@ -273,7 +285,7 @@ private:
     const JsonIndex &m_index;
     std::map<QByteArray, Token> m_members; //!< that nobody took yet
     std::optional<ChangeError> m_error;
-    bool m_isVersion2 = false;
+    int m_version = 0;
 };
 
 } // namespace
@@ -281,7 +293,9 @@ private:
 QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
 {
     const bool needsVersion2 = extendedPatch || !specification.decoders.empty() || specification.decrypted;
-    QByteArray result(needsVersion2 ? "{\"version\":2" : "{\"version\":1");
+    const bool needsVersion3
+        = specification.kind == Kind::Lookup || specification.kind == Kind::Convert || specification.needsQueueDecoders;
+    QByteArray result = R"({"version":)" + QByteArray::number(needsVersion3 ? 3 : 1 + int(needsVersion2));
     addText(result, "kind", wordOf(kinds, specification.kind));
     switch (specification.kind) {
     case Kind::None:
@@ -292,6 +306,23 @@ QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
     case Kind::JsonPatch:
     case Kind::MergePatch:
         addText(result, "text", specification.text);
+        break;
+    case Kind::Lookup: {
+        QByteArrayList fields;
+        for (const QString &field : specification.lookup.set)
+            fields += exactstring::quoted(field.toUtf8());
+        addText(result, "match", specification.lookup.match.toUtf8());
+        add(result, "set", QByteArray('[' + fields.join(',') + ']'));
+        addText(result, "text", specification.text);
+        break;
+    }
+    case Kind::Convert:
+        addText(result, "place", specification.convert.place.toUtf8());
+        addText(result, "to", ConvertSpecification::names[std::size_t(specification.convert.to)]);
+        if (specification.convert.to == ConvertSpecification::To::Date) {
+            addText(result, "fromFormat", specification.convert.fromFormat.toUtf8());
+            addText(result, "toFormat", specification.convert.toFormat.toUtf8());
+        }
         break;
     case Kind::Replace: {
         const auto &replace = specification.replace;
@@ -307,13 +338,15 @@ QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
     if (!specification.decoders.empty()) {
         QByteArrayList words;
         for (const DecoderId id : specification.decoders) {
-            words += exactstring::quoted(wordOf(decoderWords, id));
+            words += exactstring::quoted(QByteArrayView(decoder::nameOf(id)));
         }
         add(result, "decoders", QByteArray('[' + words.join(',') + ']'));
     }
     if (specification.decrypted) {
         add(result, "decrypted", "true");
     }
+    if (specification.needsQueueDecoders)
+        add(result, "queueDecoders", "true");
     return result + '}';
 }
 

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <optional>
 #include <vector>
+#include <array>
 
 namespace dlo {
 
@@ -42,6 +43,36 @@ struct ReplaceSpecification
     bool operator==(const ReplaceSpecification &) const = default;
 };
 
+//! Which columns of a CSV file are used. Each is FIELD or FIELD=COLUMN; see LookupField.
+struct LookupSpecification
+{
+    QString match = {};
+    QStringList set = {};
+    bool operator==(const LookupSpecification &) const = default;
+};
+
+struct ConvertSpecification
+{
+    enum class To : std::uint8_t
+    {
+        Number,
+        Text,
+        Upper,
+        Lower,
+        Trim,
+        Date
+    };
+    //! In the order of To.
+    static constexpr std::array names{"number", "text", "upper", "lower", "trim", "date"};
+
+    QString place = {}; //!< a JSON Pointer, a JSONPath or names with dots
+    To to = To::Number;
+    // Of Date: "iso", "seconds", "milliseconds" or a QDateTime format.
+    QString fromFormat = {};
+    QString toFormat = {};
+    bool operator==(const ConvertSpecification &) const = default;
+};
+
 //! What a change is made from.
 struct ChangeSpecification
 {
@@ -51,16 +82,22 @@ struct ChangeSpecification
         Payload, //!< text is the payload for all, any bytes
         JsonPatch, //!< text is a JSON Patch (RFC 6902), with the extensions in jsonpatch.h
         MergePatch, //!< text is a JSON Merge Patch (RFC 7396)
-        Replace //!< see replace
+        Replace, //!< see replace
+        Lookup, //!< text is a CSV file; see lookup
+        Convert //!< see convert
     };
     Kind kind = Kind::None;
     QByteArray text = {};
     ReplaceSpecification replace = {};
-    //! For JsonPatch, MergePatch and Replace: the payload is decoded with these, outermost first, then changed and
+    //! Not for None and Payload: the payload is decoded with these, outermost first, then changed and
     //! encoded again.
     std::vector<DecoderId> decoders = {};
     //! The change contains values from a decrypted payload, so it is written to disk only on request.
     bool decrypted = false;
+    LookupSpecification lookup = {};
+    ConvertSpecification convert = {};
+    //! It was made for payloads as their queue's decoders give them, and is refused where the queue has none.
+    bool needsQueueDecoders = false;
 
     bool operator==(const ChangeSpecification &) const = default;
 };
@@ -107,7 +144,15 @@ struct ChangeError
         UnknownKind, //!< detail: which
         UnknownMember, //!< detail: which
         RenamesAcrossObjects, //!< "from" and "path" of a "rename" are not members of the same object
-        BadDecoders //!< too many, one that cannot encode, or any for kind None or Payload
+        BadDecoders, //!< too many, one that cannot encode, or any for kind None or Payload
+        // lookups and conversions
+        BadField, //!< detail: which
+        MissingColumn, //!< detail: which
+        DuplicateColumn, //!< detail: which
+        BadQuotes,
+        TooManyCells,
+        NoRows,
+        BadDateFormat //!< detail: which
     };
     enum class Part : std::uint8_t
     {

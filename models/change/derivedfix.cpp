@@ -69,17 +69,17 @@ std::expected<Change, NoFix> deriveFix(const PayloadEdit &edit)
     if (edit.original == edit.edited) {
         return std::unexpected(NoFix::Unchanged);
     }
-    if (!edit.decoders.empty() && edit.decoders.front() == DecoderId::Registry) {
-        // The fix leaves this layer out, because Change::apply() finds each payload's own schema.
-        const auto before = decoder::decode(DecoderId::Registry, edit.original, {.schema = edit.schema});
-        const auto after = decoder::decode(DecoderId::Registry, edit.edited, {.schema = edit.schema});
-        if (!before || !after) {
-            return std::unexpected(NoFix::NotDecodable);
+    if (!edit.queueLayers.empty() && edit.queueLayers.size() <= edit.decoders.size()) {
+        DecoderStack before(edit.original);
+        DecoderStack after(edit.edited);
+        for (const auto &[id, options] : edit.queueLayers) {
+            if (!before.push(id, options) || !after.push(id, options))
+                return std::unexpected(NoFix::NotDecodable);
         }
-        return deriveFix({.original = before->bytes,
-                          .edited = after->bytes,
-                          .decoders = {edit.decoders.begin() + 1, edit.decoders.end()},
-                          .decrypted = edit.decrypted});
+        return deriveFix({.original = before.bytes(),
+                          .edited = after.bytes(),
+                          .decoders = {edit.decoders.begin() + std::ssize(edit.queueLayers), edit.decoders.end()},
+                          .decrypted = edit.decrypted || before.plainText()});
     }
     const auto original = DecodedPayload::of(edit.original, edit.decoders);
     const auto edited = DecodedPayload::of(edit.edited, edit.decoders);

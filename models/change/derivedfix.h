@@ -18,7 +18,8 @@ struct PayloadEdit
     QByteArray edited = {}; //!< as it would be sent: PayloadDocument::composed().bytes
     std::vector<DecoderId> decoders = {}; //!< that the user edited through, outermost first
     bool decrypted = false; //!< the message is encrypted; becomes ChangeSpecification::decrypted
-    QByteArray schema = {}; //!< of DecoderId::Registry, if that is the first decoder
+    std::vector<DecoderLayer> queueLayers
+        = {}; //!< the first of \c decoders, as far as Change::apply() finds them itself
 
     bool operator==(const PayloadEdit &) const = default;
 };

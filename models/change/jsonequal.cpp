@@ -152,4 +152,14 @@ bool tokensAreSame(const JsonIndex &a, Token aValue, const JsonIndex &b, Token b
     return true;
 }
 
+bool haveSameContent(QByteArrayView a, QByteArrayView b)
+{
+    if (a == b)
+        return true;
+    const auto left = JsonIndex::ofView(a);
+    const auto right = JsonIndex::ofView(b);
+    Work work;
+    return left && right && compare(*left, 0, *right, 0, work) == Answer::Equal;
+}
+
 } // namespace dlo::jsonequal

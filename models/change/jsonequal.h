@@ -30,4 +30,7 @@ enum class Answer : std::uint8_t
 [[nodiscard]] bool tokensAreSame(const JsonIndex &a, JsonIndex::Token aValue, const JsonIndex &b,
                                  JsonIndex::Token bValue);
 
+//! The same bytes, or JSON texts that are Equal.
+[[nodiscard]] bool haveSameContent(QByteArrayView a, QByteArrayView b);
+
 } // namespace dlo::jsonequal

@@ -50,4 +50,26 @@ std::optional<size_t> index(QByteArrayView segment)
     return result;
 }
 
+std::optional<JsonIndex::Token> find(const JsonIndex &document, std::span<const QByteArray> segments,
+                                     JsonIndex::Token from)
+{
+    for (const QByteArray &segment : segments) {
+        if (!document.isContainer(from))
+            return std::nullopt;
+        int found = 0;
+        size_t position = 0;
+        const auto wanted = index(segment);
+        document.forEach(from, [&](JsonIndex::Token name, JsonIndex::Token value) {
+            if (name == value ? wanted == position++ : exactstring::means(document.token(name), segment)) {
+                from = value;
+                ++found;
+            }
+            return true;
+        });
+        if (found != 1)
+            return std::nullopt;
+    }
+    return from;
+}
+
 } // namespace dlo::pointerpath

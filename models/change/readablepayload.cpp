@@ -7,6 +7,7 @@
 #include "json/jsonindex.h"
 #include "payload/decode/recordenvelope.h"
 #include "payload/decode/registrycodec.h"
+#include "change/chain/encryptedvalue.h"
 
 #include <QRegularExpression>
 
@@ -66,7 +67,7 @@ std::optional<GuessedEncoding> guessEncoding(QByteArray payload)
     constexpr int mostLayers = 6;
     std::vector<DecoderId> decoders;
     for (int layer = 0; layer < mostLayers; ++layer) {
-        if (isS3Pointer(payload))
+        if (isS3Pointer(payload) || EncryptedValue::ofJwe(payload) || (layer > 0 && EncryptedValue::mayBeIn(payload)))
             return std::nullopt;
         if (payload.startsWith("{\"") && !mayWrapJson(payload))
             return GuessedEncoding{payload, decoders};
@@ -88,15 +89,30 @@ std::optional<GuessedEncoding> guessEncoding(QByteArray payload)
     return std::nullopt;
 }
 
-std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContext &schemas)
+std::optional<ReadablePayload> readPayload(QByteArray payload, const SchemaContext &schemas)
 {
-    if (!payload.isEmpty() && registry::idOf(payload, schemas)) {
+    ReadablePayload result;
+    if (schemas.chain || (!payload.isEmpty() && registry::idOf(payload, schemas))) {
         const auto decoded = SchemaPayload::of(payload, schemas);
-        return decoded ? std::optional(decoded->json()) : std::nullopt;
+        if (!decoded)
+            return std::nullopt;
+        result = {decoded->json(), decoded->isDecrypted(), decoded->encryptedFields()};
+        if (!decoded->fact(DecodedFact::Name::SchemaType).isEmpty())
+            return result;
+        payload = result.text;
     }
     if (const auto record = RecordEnvelope::of(payload))
         payload = record->value.value_or(QByteArray());
-    return guessEncoding(std::move(payload)).transform([](GuessedEncoding &&found) { return std::move(found.text); });
+    auto guessed = guessEncoding(std::move(payload));
+    if (!guessed)
+        return std::nullopt;
+    result.text = std::move(guessed->text);
+    return result;
+}
+
+std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContext &schemas)
+{
+    return readPayload(std::move(payload), schemas).transform([](const ReadablePayload &read) { return read.text; });
 }
 
 } // namespace dlo

@@ -23,8 +23,16 @@ struct GuessedEncoding
 //! Applies the suggested decoders. Nothing: they do not lead to text.
 [[nodiscard]] std::optional<GuessedEncoding> guessEncoding(QByteArray payload);
 
-/*! The text of \a payload as the editor shows it: decoded by its registry schema and by the suggested decoders.
- * Nothing: it is binary and cannot be decoded. May wait for the registry, so call it on a worker. */
+struct ReadablePayload
+{
+    QByteArray text = {};
+    bool isDecrypted = false;
+    QStringList encryptedFields = {}; //!< that no key opens
+};
+//! \a payload as the editor shows it: a SchemaPayload, then guessEncoding(). Nothing: it cannot be decoded. May wait,
+//! so call it on a worker.
+[[nodiscard]] std::optional<ReadablePayload> readPayload(QByteArray payload, const SchemaContext &schemas = {});
+//! Only its text.
 [[nodiscard]] std::optional<QByteArray> readablePayload(QByteArray payload, const SchemaContext &schemas = {});
 
 } // namespace dlo

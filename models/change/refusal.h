@@ -46,7 +46,21 @@ struct Refusal
         MissingField,
         UnknownField,
         ConflictingField,
-        NoRegistry //!< the payload names the schema in detail, but the connection has no registry
+        NoRegistry, //!< the payload names the schema in detail, but the connection has no registry
+        // The queue's decoders:
+        DecoderFailed, //!< detail is a sentence
+        NotInQueueFormat, //!< detail: decoder::nameOf()
+        NoQueueDecoders, //!< see ChangeSpecification::needsQueueDecoders
+        NotDecrypted, //!< although it is to be sent as plain text
+        // A value for each message; see pointer.
+        NoLookupKey,
+        KeyNotInTable,
+        DuplicateKey,
+        EmptyCell,
+        DamagedNumber, //!< by a spreadsheet
+        AmbiguousType,
+        AmbiguousNumber, //!< "1,234"
+        NotConvertible
     };
     Code code = Code::NotJson;
     int operation = -1; //!< of JSON Patch, from 0
@@ -56,7 +70,7 @@ struct Refusal
     std::optional<Error> error = std::nullopt; //!< of the request to the registry
     DecodeLimit limit = DecodeLimit::None; //!< if set, it says more than the code
 
-    //! The schema stood in the way, so the change itself may well match the payload.
+    //! A schema, decoder or lookup stood in the way, so the change itself may well match the payload.
     [[nodiscard]] bool concernsSchema() const { return code >= Code::SchemaNotFound; }
 };
 

@@ -5,6 +5,8 @@
 
 #include "json/jsonindex.h"
 #include "payload/decode/registrycodec.h"
+#include "change/chain/decoderchain.h"
+#include "change/jsonequal.h"
 
 #include <algorithm>
 
@@ -37,36 +39,86 @@ Refusal refusalOfEncoding(const DecodeProblem &problem)
         return {.code = Refusal::Code::UnknownField, .pointer = problem.pointer};
     case DecodeProblem::Code::ConflictingField:
         return {.code = Refusal::Code::ConflictingField, .pointer = problem.pointer};
+    case DecodeProblem::Code::TransformFailed:
+        return {.code = Refusal::Code::DecoderFailed, .detail = problem.expected};
     default:
         return {.code = Refusal::Code::NotEncodable, .limit = problem.limit};
     }
 }
 
-std::expected<SchemaPayload, Refusal> SchemaPayload::of(const QByteArray &payload, const SchemaContext &schemas)
+std::expected<void, Refusal> SchemaPayload::pushRegistry(const SchemaContext &schemas)
 {
-    const SchemaId id = registry::idOf(payload, schemas).value_or(SchemaId());
+    const QByteArray payload = json();
+    const auto stated = registry::idOf(payload, schemas);
+    if (!stated || schemaLayer())
+        return {};
+    const SchemaId &id = *stated;
     const auto schema = registry::resolve(payload, schemas);
     if (!schema) {
         return std::unexpected(refusalOfLookup(schema.error(), id));
     }
-    SchemaPayload result;
-    result.m_stack = DecoderStack(payload);
-    if (const auto pushed = result.m_stack.push(DecoderId::Registry, {.limit = JsonIndex::maxText, .schema = *schema});
+
+    if (const auto pushed = m_stack.push(DecoderId::Registry, {.limit = JsonIndex::maxText, .schema = *schema});
         !pushed) {
         const bool unusable = pushed.error().code == DecodeProblem::Code::UnusableSchema;
         return std::unexpected(Refusal{.code = unusable ? Refusal::Code::UnusableSchema : Refusal::Code::SchemaMismatch,
                                        .detail = QString::fromLatin1(id.toText()),
                                        .limit = pushed.error().limit});
     }
-    if (result.m_stack.layers().front().decoded.cutAtLimit) {
+    if (m_stack.layers().back().decoded.cutAtLimit) {
         return std::unexpected(Refusal{.code = Refusal::Code::PayloadTooLarge});
     }
-    return result;
+    return {};
+}
+
+bool SchemaPayload::appliesTo(QByteArrayView payload, const SchemaContext &schemas)
+{
+    return schemas.chain || registry::idOf(payload, schemas);
+}
+
+std::expected<SchemaPayload, Refusal> SchemaPayload::of(const QByteArray &payload, const SchemaContext &schemas)
+{
+    SchemaPayload result;
+    result.m_stack = DecoderStack(payload);
+    using Pushed = std::expected<void, Refusal>;
+    const auto byRegistry = [&] { return result.pushRegistry(schemas); };
+    const auto byChain
+        = [&] { return schemas.chain ? schemas.chain->pushOnto(result.m_stack, schemas.headers) : Pushed(); };
+    // An encrypted field is inside the schema; the queue's decoders are around it.
+    const Pushed first = schemas.chain && schemas.chain->isAutomatic() ? byRegistry() : Pushed();
+    return first.and_then(byChain).and_then(byRegistry).transform([&result] { return std::move(result); });
+}
+
+const DecoderStack::Layer *SchemaPayload::schemaLayer() const
+{
+    for (const auto &layer : m_stack.layers()) {
+        if (layer.id == DecoderId::Registry || layer.id == DecoderId::LocalSchema)
+            return &layer;
+    }
+    return nullptr;
+}
+
+bool SchemaPayload::rewrites() const
+{
+    return schemaLayer() && schemaLayer()->decoded.reversal == Reversal::SameContent;
+}
+
+QStringList SchemaPayload::encryptedFields() const
+{
+    return m_stack.layers().empty() ? QStringList() : m_stack.layers().back().decoded.encryptedFields;
+}
+
+bool SchemaPayload::rejects(const QByteArray &changed, const QString &pointer) const
+{
+    const Refusal refusal = schemaLayer() ? encode(changed).error_or(Refusal()) : Refusal();
+    return refusal.code == Refusal::Code::InvalidField && refusal.pointer == pointer;
 }
 
 QByteArray SchemaPayload::fact(DecodedFact::Name name) const
 {
-    const auto &facts = m_stack.layers().front().decoded.facts;
+    if (!schemaLayer())
+        return {};
+    const auto &facts = schemaLayer()->decoded.facts;
     const auto found = std::ranges::find(facts, name, &DecodedFact::name);
     return found == facts.end() ? QByteArray() : found->value;
 }
@@ -75,6 +127,15 @@ std::expected<QByteArray, Refusal> SchemaPayload::encode(const QByteArray &chang
 {
     auto composed = m_stack.composed(changed);
     if (composed) {
+        // These formats may alter a value without an error.
+        if (m_stack.has(DecoderId::Cbor) || m_stack.has(DecoderId::MessagePack) || m_stack.has(DecoderId::Bson)) {
+            DecoderStack again(composed->bytes);
+            const auto decodes = [&again](const DecoderStack::Layer &layer) {
+                return again.push(layer.id, layer.options).has_value();
+            };
+            if (!std::ranges::all_of(m_stack.layers(), decodes) || !jsonequal::haveSameContent(again.bytes(), changed))
+                return std::unexpected(Refusal{.code = Refusal::Code::NotEncodable});
+        }
         return std::move(composed->bytes);
     }
     if (composed.error().problem.code == DecodeProblem::Code::UnusableSchema) {

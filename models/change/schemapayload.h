@@ -9,22 +9,32 @@
 
 namespace dlo {
 
-//! A payload as JSON, by its schema from the registry. A value; any thread.
+//! A payload as its queue's decoders and its schema from the registry give it. A value; any thread.
 class SchemaPayload
 {
 public:
-    //! Requires registry::idOf(). Waits for the registry: call it on a worker.
+    //! False: there is nothing to decode \a payload with.
+    [[nodiscard]] static bool appliesTo(QByteArrayView payload, const SchemaContext &schemas);
+    //! Waits for the registry, a codec or the keychain: call it on a worker.
     [[nodiscard]] static std::expected<SchemaPayload, Refusal> of(const QByteArray &payload,
                                                                   const SchemaContext &schemas);
 
     [[nodiscard]] const QByteArray &json() const { return m_stack.bytes(); }
+    [[nodiscard]] const DecoderStack &stack() const { return m_stack; }
+    [[nodiscard]] bool isDecrypted() const { return m_stack.plainText() != nullptr; }
+    [[nodiscard]] QStringList encryptedFields() const; //!< that no key opens
+    //! Whether its schema rejects the value at \a pointer of \a changed.
+    [[nodiscard]] bool rejects(const QByteArray &changed, const QString &pointer) const;
     [[nodiscard]] QByteArray fact(DecodedFact::Name name) const; //!< empty if there is none
     //! encode() also rewrites what was not changed, in other bytes with the same values.
-    [[nodiscard]] bool rewrites() const { return m_stack.reversal() == Reversal::SameContent; }
+    [[nodiscard]] bool rewrites() const;
     //! The payload with \a changed in place of json(), under the same schema ID.
     [[nodiscard]] std::expected<QByteArray, Refusal> encode(const QByteArray &changed) const;
 
 private:
+    [[nodiscard]] std::expected<void, Refusal> pushRegistry(const SchemaContext &schemas);
+    [[nodiscard]] const DecoderStack::Layer *schemaLayer() const;
+
     DecoderStack m_stack;
 };
 

@@ -6,11 +6,13 @@
 #include "core/result.h"
 
 #include <QByteArray>
+#include <QMap>
 
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <vector>
+#include <optional>
 
 namespace dlo {
 
@@ -55,12 +57,22 @@ using SchemaLookup = Result<std::shared_ptr<const RegisteredSchema>>;
 //! Waits for the registry unless the schema is cached, so call it on a worker. It may outlive its connection.
 using SchemaSource = std::function<SchemaLookup(const SchemaId &id)>;
 
-//! What it takes to find the schema of one message, apart from its payload.
+class DecoderChain;
+
+using HeaderValues = QMap<QString, QByteArray>;
+
+//! What it takes to decode and change one message, apart from its payload.
 struct SchemaContext
 {
     SchemaSource source = {}; //!< empty: the connection has no registry
     QByteArray header = {}; //!< value of the message's schema ID header, if it has one
     QString subject = {};
+    std::shared_ptr<const DecoderChain> chain = nullptr; //!< its queue's, or the one for payloads that look encrypted
+    HeaderValues headers = {}; //!< only with a chain
+    //! A header by name; the message's key for an empty name. Only for changes.
+    std::function<std::optional<QByteArray>(const QString &name)> headerValue = {};
+    //! Whether the queue's JSON Schema rejects the type of a value. Only for changes.
+    std::function<bool(const QByteArray &json, const QString &pointer)> rejectsType = {};
 };
 
 } // namespace dlo

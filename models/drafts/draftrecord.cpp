@@ -76,7 +76,7 @@ void writeDocument(QDataStream &stream, const PayloadDocument::Parts &parts)
 
 void readDocument(QDataStream &stream, PayloadDocument::Parts &parts)
 {
-    constexpr auto last = DecoderId::AvroContainer;
+    constexpr auto last = DecoderId::LocalSchema;
     for (auto count = readCount(stream, DecoderStack::maxLayers); count > 0; --count) {
         auto &layer = parts.layers.emplace_back();
         layer.id = readEnum(stream, last);

@@ -60,7 +60,8 @@ public:
             = !isTable() && letter.payload.isPresent() && isDecrypted(letter.protection) && !m_what.decrypted;
         auto done = isTable()
             ? addRow(letter)
-            : m_writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written);
+            : m_writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written,
+                           m_what.decoding.forExport(letter, m_what.decrypted));
         if (done) {
             count(m_outcome.written, payloadOf(letter), letter.protection);
             m_outcome.leftOut += leaveOut ? 1 : 0;

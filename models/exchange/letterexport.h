@@ -9,6 +9,7 @@
 #include "exchange/lettersfile.h"
 #include "brokers/blocks/letterentry.h"
 #include "letters/letterlist.h"
+#include "letters/payloaddecoding.h"
 
 #include <QStringList>
 
@@ -49,6 +50,7 @@ struct LettersExport
     LetterList letters = {}; //!< CSV keeps this order. A file that can be imported has the broker's.
     std::shared_ptr<const CsvColumns> columns = {}; //!< of format Csv, besides its own; null: none
     qsizetype longestLine = lettersfile::longestLine;
+    PayloadDecoding decoding = {};
 };
 
 //! What became of it.

@@ -125,6 +125,13 @@ void letterline::append(QByteArray &out, const DeadLetter &letter, PayloadUse us
     out += '}';
 }
 
+void letterline::addDecoded(QByteArray &line, QByteArrayView text)
+{
+    line.chop(1);
+    appendBytes(line, "decodedPayload", text);
+    line += '}';
+}
+
 void letterline::appendSource(QByteArray &out, const LettersSource &source)
 {
     appendName(out, "broker");

@@ -36,6 +36,8 @@ enum class PayloadUse : std::uint8_t
 [[nodiscard]] QByteArray write(const DeadLetter &letter, PayloadUse use = PayloadUse::Written);
 //! Appends what write() returns.
 void append(QByteArray &out, const DeadLetter &letter, PayloadUse use);
+//! Adds the member "decodedPayload" to the object that \a line ends with.
+void addDecoded(QByteArray &line, QByteArrayView text);
 //! The member "broker" of a head, here and in plan files.
 void appendSource(QByteArray &out, const LettersSource &source);
 [[nodiscard]] LettersSource readSource(JsonMembers &of);

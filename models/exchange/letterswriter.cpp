@@ -76,9 +76,17 @@ Result<void> LettersWriter::encode(QByteArray &lines, const DeadLetter &letter, 
     return fail({.kind = ErrorKind::TooLarge, .code = u"letter-too-large"_s, .component = Component::File});
 }
 
-Result<void> LettersWriter::add(const DeadLetter &letter, letterline::PayloadUse use)
+Result<void> LettersWriter::add(const DeadLetter &letter, letterline::PayloadUse use,
+                                const std::optional<QByteArray> &decoded)
 {
     QByteArray line;
+    if (decoded) {
+        line = letterline::write(letter, use);
+        letterline::addDecoded(line, *decoded);
+        if (line.size() <= m_longest)
+            return addLines(line.append('\n'), 1);
+        line.clear();
+    }
     return encode(line, letter, use, m_longest).and_then([&] { return addLines(line, 1); });
 }
 

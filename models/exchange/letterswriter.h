@@ -28,7 +28,8 @@ public:
     //! Error TooLarge "letter-too-large": its line would be longer than a reader takes. It is not in the file then, and
     //! the next one can be added.
     [[nodiscard]] Result<void> add(const DeadLetter &letter,
-                                   letterline::PayloadUse use = letterline::PayloadUse::Written);
+                                   letterline::PayloadUse use = letterline::PayloadUse::Written,
+                                   const std::optional<QByteArray> &decoded = std::nullopt);
     //! Whole \a lines, each with its line feed, of which \a letters are letters.
     [[nodiscard]] Result<void> addLines(QByteArrayView lines, qint64 letters);
     [[nodiscard]] Result<void> end();

@@ -112,4 +112,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/searchphrase.h
         headerfield.cpp
         headerfield.h
+        payloaddecoding.cpp
+        payloaddecoding.h
     LINK dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -207,7 +207,9 @@ void LetterSorter::sort(Rows &rows, const Letters &letters, const std::atomic_bo
         const auto order = m_column.order;
         sortBy<PayloadValue>(
             rows, letters, cancelled,
-            [&path](const LetterEntry &letter) { return path->in(viewOf(letter), letter.headers()); },
+            [&](const LetterEntry &letter) {
+                return path->in(viewOf(m_search.decoding().decoded(letter)), letter.headers());
+            },
             [order](const PayloadValue &a, const PayloadValue &b) {
                 return order == Qt::AscendingOrder ? isValueBefore(a, b, order) : isValueBefore(b, a, order);
             });

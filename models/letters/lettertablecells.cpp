@@ -102,8 +102,8 @@ void LetterTableModel::showPayloadCells(quint64 serial)
         return;
     }
     const int at = int(shown - m_order.begin());
-    Q_EMIT dataChanged(index(at, m_cells->isMasking() ? Error : ColumnCount), index(at, columnCount() - 1),
-                       {Qt::DisplayRole});
+    Q_EMIT dataChanged(index(at, m_cells->isMasking() || m_decoding.decoders ? Error : ColumnCount),
+                       index(at, columnCount() - 1), {Qt::DisplayRole, PreviewRole});
 }
 
 } // namespace dlo

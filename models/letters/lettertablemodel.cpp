@@ -194,11 +194,14 @@ void LetterTableModel::setFilter(const QString &line)
     }
 }
 
-void LetterTableModel::setDecoding(SearchDecoding decoding)
+void LetterTableModel::setDecoding(PayloadDecoding decoding)
 {
     m_decoding = std::move(decoding);
     m_search.setDecoding(m_decoding);
-    if (m_decoding.decode && m_search.needsPayload()) {
+    m_cells->setDecoding(m_decoding);
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
+    if (m_search.needsPayload() || m_sortColumn >= ColumnCount) {
         reorder();
     }
 }
@@ -261,7 +264,7 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
         return showsDraft(index) ? cell + u". "_s + draftWords() : cell;
     }
     case PreviewRole:
-        return m_cells->isMasking() ? QString() : lettercell::preview(letter);
+        return m_cells->preview(m_store.serials()[m_order[size_t(index.row())]], entry(index.row()));
     case HasDraftRole:
         return m_drafts.contains(letter.key());
     case Qt::TextAlignmentRole:

@@ -105,8 +105,8 @@ public:
     //! are.
     void setFilter(const QString &line);
     [[nodiscard]] QString filter() const { return m_filter; }
-    void setDecoding(SearchDecoding decoding);
-    [[nodiscard]] const SearchDecoding &decoding() const { return m_decoding; }
+    void setDecoding(PayloadDecoding decoding);
+    [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
     //! Hidden because the filter could not be tested on them, see SearchGap.
     [[nodiscard]] qsizetype untested() const { return std::min(m_untested, m_store.size() - rowCount()); }
     //! Why filter() cannot be read; set before setFilter() returns.
@@ -201,7 +201,7 @@ private:
     std::vector<quint32> m_order; //!< rows of the store, as shown
     QString m_filter;
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
-    SearchDecoding m_decoding;
+    PayloadDecoding m_decoding;
     qsizetype m_untested = 0;
     std::optional<SearchError> m_filterError;
     FailedBetween m_failedBetween;

@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "masking/maskedmessage.h"
 #include "masking/maskmarker.h"
+#include "letters/lettercell.h"
 
 #include <QFuture>
 #include <QThreadPool>
@@ -22,7 +23,7 @@ QStringList cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &p
     for (const PayloadValue &value : values)
         cells.append(value.shown());
     if (masks.isEmpty())
-        return cells;
+        return cells << lettercell::preview(letter.letter());
     const DeadLetter masked = maskedCopy(masks, letter.letter());
     const auto maskedValues = PayloadPath::allIn(masked.payload.view(), paths, masked.headers);
     for (size_t i = 0; i < values.size(); ++i) {
@@ -60,7 +61,7 @@ std::optional<QStringList> PayloadCells::of(quint64 serial, const LetterStore::E
     if (const Row *known = m_rows.object(serial); known && known->letter == letter)
         return known->cells;
     const auto payload = letter.payload().value_or(QByteArrayView());
-    if (payload.size() > small || (m_masks.masksPayloads() && !isQuickToMask(payload))) {
+    if (payload.size() > small || m_decoding.hasChain(letter) || (m_masks.masksPayloads() && !isQuickToMask(payload))) {
         ask(serial, letter);
         return std::nullopt;
     }
@@ -75,8 +76,8 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     if (m_asked.contains(serial) || m_asked.size() >= mostAsked)
         return;
     m_asked.insert(serial);
-    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks] {
-        return cellsOf(letter, paths, masks);
+    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks, decoding = m_decoding] {
+        return cellsOf(decoding.decoded(letter), paths, masks);
     }).then(this, [this, serial, letter, generation = m_generation](const QStringList &cells) {
         if (generation != m_generation)
             return;
@@ -84,6 +85,18 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
         m_rows.insert(serial, new Row{letter, cells});
         Q_EMIT found(serial);
     });
+}
+
+void PayloadCells::setDecoding(const PayloadDecoding &decoding)
+{
+    m_decoding = decoding;
+    setPaths(m_paths);
+}
+
+QString PayloadCells::preview(quint64 serial, const LetterStore::Entry &letter)
+{
+    const auto cells = isMasking() ? std::nullopt : of(serial, letter);
+    return cells ? cells->last() : QString();
 }
 
 } // namespace dlo

@@ -6,6 +6,7 @@
 #include "letters/letterstore.h"
 #include "letters/payloadpath.h"
 #include "masking/maskrules.h"
+#include "letters/payloaddecoding.h"
 
 #include <QCache>
 #include <QObject>
@@ -35,9 +36,12 @@ public:
     void setPaths(const std::vector<PayloadPath> &paths);
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
     void setMasks(const MaskRules &masks);
+    void setDecoding(const PayloadDecoding &decoding);
+    //! Empty while isMasking(), or until found().
+    [[nodiscard]] QString preview(quint64 serial, const LetterStore::Entry &letter);
     [[nodiscard]] bool isMasking() const { return !m_masks.isEmpty(); }
-    //! Of all places, see PayloadValue::shown(), followed by the masked error text while isMasking(). Nothing: it will
-    //! be known later, found() tells.
+    //! Of all places, see PayloadValue::shown(), followed by the masked error text while isMasking(), otherwise by the
+    //! preview. Nothing: it will be known later, found() tells.
     [[nodiscard]] std::optional<QStringList> of(quint64 serial, const LetterStore::Entry &letter);
 
 Q_SIGNALS:
@@ -54,6 +58,7 @@ private:
     QThreadPool &m_pool;
     std::vector<PayloadPath> m_paths;
     MaskRules m_masks;
+    PayloadDecoding m_decoding;
     QCache<quint64, Row> m_rows{mostKept};
     QSet<quint64> m_asked;
     quint64 m_generation = 0; //!< of the paths; answers for others are late

@@ -114,6 +114,10 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         schema/schemafile.h
         decode/decodelimit.h
         schema/schemavalue.h
+        schema/localschema.cpp
+        schema/localschema.h
+        aesgcm.cpp
+        aesgcm.h
     LINK dlo_json dlo_core OpenSSL::Crypto ZLIB::ZLIB zstd::libzstd_shared LZ4::lz4_shared Snappy::snappy jsoncons
         PkgConfig::Protobuf)
 # jsoncons takes longer than all its neighbours together.

@@ -5,9 +5,7 @@
 
 #include "json/jsonstring.h"
 #include "json/jsontext.h"
-
-#include <openssl/crypto.h>
-#include <openssl/evp.h>
+#include "payload/aesgcm.h"
 
 #include <array>
 #include <climits>
@@ -23,38 +21,10 @@ constexpr int nonceSize = 12; // of the 16 stored bytes of the iv only these are
 constexpr qsizetype tagSize = 16;
 constexpr qsizetype keySize = 32;
 
-using Context
-    = std::unique_ptr<EVP_CIPHER_CTX, decltype([](EVP_CIPHER_CTX *context) { EVP_CIPHER_CTX_free(context); })>;
-
-//! Wiped when it goes out of scope.
-struct Key
+bool isBrokerKey(const Secret &key)
 {
-    std::array<unsigned char, keySize> bytes{};
-    Key() = default;
-    Key(const Key &) = delete;
-    Key &operator=(const Key &) = delete;
-    ~Key() { OPENSSL_cleanse(bytes.data(), bytes.size()); }
-
-    bool read(const Secret &secret)
-    {
-        const auto hex = secret.reveal();
-        if (hex.size() != 2 * keySize) {
-            return false;
-        }
-        for (qsizetype i = 0; i < hex.size(); ++i) {
-            const char c = hex[i];
-            const bool digit = c >= '0' && c <= '9';
-            const char letter = char(c | 0x20);
-            if (!digit && (letter < 'a' || letter > 'f')) {
-                return false;
-            }
-            const int value = digit ? c - '0' : letter - 'a' + 10;
-            auto &byte = bytes[size_t(i / 2)];
-            byte = static_cast<unsigned char>((byte << 4U) | unsigned(value));
-        }
-        return true;
-    }
-};
+    return key.reveal().size() == 2 * keySize && AesGcmMessage::isKey(key.reveal());
+}
 
 struct Members
 {
@@ -106,25 +76,7 @@ std::optional<QByteArray> decode(const QByteArray &base64)
     return decoded ? std::optional(std::move(decoded.decoded)) : std::nullopt;
 }
 
-const unsigned char *bytesOf(QByteArrayView data)
-{
-    return reinterpret_cast<const unsigned char *>(data.data());
-}
-
-unsigned char *bytesOf(QByteArray &data)
-{
-    return reinterpret_cast<unsigned char *>(data.data());
-}
-
-//! An envelope read: its parts have the right sizes.
-struct Parts
-{
-    QByteArray cipherText;
-    QByteArray iv;
-    QByteArray tag;
-};
-
-std::expected<Parts, Problem> partsOf(QByteArrayView json)
+std::expected<AesGcmMessage, Problem> partsOf(QByteArrayView json)
 {
     const auto sealed = members(json);
     if (!sealed) {
@@ -139,30 +91,7 @@ std::expected<Parts, Problem> partsOf(QByteArrayView json)
     if (iv->size() != ivSize || tag->size() != tagSize || cipherText->size() > INT_MAX - ivSize) {
         return std::unexpected(Problem::BadSizes);
     }
-    return Parts{std::move(*cipherText), std::move(*iv), std::move(*tag)};
-}
-
-std::optional<QByteArray> decrypt(const Parts &parts, const Key &key)
-{
-    const Context context(EVP_CIPHER_CTX_new());
-    QByteArray plain(parts.cipherText.size() + tagSize, Qt::Uninitialized);
-    auto tag = parts.tag; // OpenSSL wants it writable
-    int size = 0;
-    int rest = 0;
-    const bool ok = context && EVP_DecryptInit_ex(context.get(), EVP_aes_256_gcm(), nullptr, nullptr, nullptr) == 1
-        && EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_SET_IVLEN, nonceSize, nullptr) == 1
-        && EVP_DecryptInit_ex(context.get(), nullptr, nullptr, key.bytes.data(), bytesOf(parts.iv)) == 1
-        && EVP_DecryptUpdate(context.get(), bytesOf(plain), &size, bytesOf(parts.cipherText),
-                             int(parts.cipherText.size()))
-            == 1
-        && EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_SET_TAG, int(tagSize), tag.data()) == 1
-        && EVP_DecryptFinal_ex(context.get(), bytesOf(plain) + size, &rest) == 1;
-    if (!ok) {
-        OPENSSL_cleanse(plain.data(), size_t(plain.size()));
-        return std::nullopt;
-    }
-    plain.truncate(size + rest);
-    return plain;
+    return AesGcmMessage{iv->first(nonceSize), std::move(*cipherText), std::move(*tag)};
 }
 
 } // namespace
@@ -177,7 +106,7 @@ std::expected<QByteArray, Problem> open(QByteArrayView json, const Secret &key)
     if (!looksLikeOne(json)) {
         return std::unexpected(Problem::NotAnEnvelope);
     }
-    if (Key raw; !raw.read(key)) {
+    if (!isBrokerKey(key)) {
         return std::unexpected(Problem::BadKeyLength);
     }
     auto opened = openWithAny(json, {&key, 1});
@@ -194,8 +123,8 @@ std::expected<Opened, Problem> openWithAny(QByteArrayView json, std::span<const 
         return std::unexpected(parts.error());
     }
     for (std::size_t i = 0; i < keys.size(); ++i) {
-        if (Key raw; raw.read(keys[i])) {
-            if (auto plain = decrypt(*parts, raw)) {
+        if (isBrokerKey(keys[i])) {
+            if (auto plain = parts->decrypt(keys[i])) {
                 return Opened{std::move(*plain), i};
             }
         }
@@ -205,30 +134,18 @@ std::expected<Opened, Problem> openWithAny(QByteArrayView json, std::span<const 
 
 std::expected<QByteArray, Problem> seal(QByteArrayView plain, const Secret &key, QByteArrayView iv)
 {
-    Key raw;
-    if (!raw.read(key)) {
+    if (!isBrokerKey(key)) {
         return std::unexpected(Problem::BadKeyLength);
     }
     if (iv.size() != ivSize || plain.size() > INT_MAX - ivSize) {
         return std::unexpected(Problem::BadSizes);
     }
-    const Context context(EVP_CIPHER_CTX_new());
-    QByteArray cipherText(plain.size() + tagSize, Qt::Uninitialized);
-    QByteArray tag(tagSize, '\0');
-    int size = 0;
-    int rest = 0;
-    const bool ok = context && EVP_EncryptInit_ex(context.get(), EVP_aes_256_gcm(), nullptr, nullptr, nullptr) == 1
-        && EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_SET_IVLEN, nonceSize, nullptr) == 1
-        && EVP_EncryptInit_ex(context.get(), nullptr, nullptr, raw.bytes.data(), bytesOf(iv)) == 1
-        && EVP_EncryptUpdate(context.get(), bytesOf(cipherText), &size, bytesOf(plain), int(plain.size())) == 1
-        && EVP_EncryptFinal_ex(context.get(), bytesOf(cipherText) + size, &rest) == 1
-        && EVP_CIPHER_CTX_ctrl(context.get(), EVP_CTRL_AEAD_GET_TAG, int(tagSize), tag.data()) == 1;
-    if (!ok) {
+    AesGcmMessage sealed{.nonce = iv.first(nonceSize).toByteArray()};
+    if (!sealed.encrypt(plain, key)) {
         return std::unexpected(Problem::WrongKeyOrDamaged);
     }
-    cipherText.truncate(size + rest);
-    return "{\"encrypted\":\"" + cipherText.toBase64() + "\",\"iv\":\"" + iv.toByteArray().toBase64()
-        + "\",\"authTag\":\"" + tag.toBase64() + "\"}";
+    return "{\"encrypted\":\"" + sealed.cipherText.toBase64() + "\",\"iv\":\"" + iv.toByteArray().toBase64()
+        + "\",\"authTag\":\"" + sealed.tag.toBase64() + "\"}";
 }
 
 } // namespace dlo::envelope

@@ -167,7 +167,8 @@ std::expected<void, DecodeProblem> PayloadDocument::pop()
     auto lower = m_stack;
     lower.pop();
     if (!untouched && !same(m_present, m_stack.bytes())) {
-        auto encoded = decoder::encode(m_stack.layers().back().id, m_present, lower.bytes(), m_options.back().schema);
+        auto encoded = decoder::encode(m_stack.layers().back().id, m_present, lower.bytes(), m_options.back().schema,
+                                       m_options.back().transform.get());
         if (!encoded) {
             return std::unexpected(std::move(encoded.error()));
         }

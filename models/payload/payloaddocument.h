@@ -20,11 +20,7 @@ public:
     PayloadDocument() = default;
     explicit PayloadDocument(QByteArray payload);
 
-    struct Layer
-    {
-        DecoderId id = DecoderId::Base64;
-        DecodeOptions options = {};
-    };
+    using Layer = DecoderLayer;
     //! What a document was made of, to be kept and made into the same one again.
     struct Parts
     {

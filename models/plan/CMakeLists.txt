@@ -16,4 +16,6 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         changescope.h
         importtarget.cpp
         importtarget.h
+        lookuptemplate.cpp
+        lookuptemplate.h
     LINK dlo_redrive dlo_change dlo_exchange dlo_brokers dlo_core Qt6::Concurrent)

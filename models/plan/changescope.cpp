@@ -6,6 +6,7 @@
 #include "change/schemapayload.h"
 #include "letters/errorsignature.h"
 #include "payload/decode/registrycodec.h"
+#include "change/chain/decoderchain.h"
 
 namespace dlo {
 
@@ -16,7 +17,7 @@ bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRul
     if (!payload)
         return true;
     // A schema problem stays in the plan, so that the dry run names it.
-    const auto changed = fix.apply(*payload, rules.schemasOf(unwrapped));
+    const auto changed = fix.apply(*payload, rules.changeContextOf(unwrapped));
     return changed || changed.error().concernsSchema();
 }
 
@@ -38,19 +39,31 @@ bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules
 {
     for (std::size_t row = 0; row < plan.letters.size() && !stop.stop_requested(); ++row) {
         const DeadLetter letter = plan.letters[row];
-        if (!rules.schemasOf(letter).source)
+        if (const auto context = rules.schemasOf(letter);
+            !context.source && !(context.chain && context.chain->settings().has(DecoderId::LocalSchema)))
             continue;
         const auto request = plan.requestFor(letter, rules);
         if (!request)
             continue;
         const OutgoingMessage message = rules.messageOf(*request);
         const SchemaContext schemas = rules.schemasOf(rules.unwrapped(request->letter));
-        if (message.payload == message.unedited || !registry::idOf(message.unedited, schemas))
+        if (message.payload == message.unedited || !SchemaPayload::appliesTo(message.unedited, schemas))
             continue;
         if (const auto decoded = SchemaPayload::of(message.unedited, schemas); decoded && decoded->rewrites())
             return true;
     }
     return false;
+}
+
+DecoderUse DecoderUse::of(const PlannedLetters &letters, const RepublishRules &rules)
+{
+    DecoderUse use{.hasQueueDecoders = !letters.empty()};
+    for (const DeadLetter &letter : letters) {
+        const auto chain = letter.protection == Protection::Envelope ? nullptr : rules.chainOf(letter);
+        use.mayDecrypt = use.mayDecrypt || (chain && chain->mayDecrypt());
+        use.hasQueueDecoders = use.hasQueueDecoders && chain && !chain->isAutomatic();
+    }
+    return use;
 }
 
 } // namespace dlo

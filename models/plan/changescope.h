@@ -29,4 +29,13 @@ struct FixScope
 [[nodiscard]] bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules,
                                           const std::stop_token &stop);
 
+//! For Change::marked().
+struct DecoderUse
+{
+    bool mayDecrypt = false; //!< for any message
+    bool hasQueueDecoders = false; //!< for all
+
+    [[nodiscard]] static DecoderUse of(const PlannedLetters &letters, const RepublishRules &rules);
+};
+
 } // namespace dlo

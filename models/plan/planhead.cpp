@@ -25,13 +25,13 @@ constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 23> headNames{
+constexpr std::array<QByteArrayView, 24> headNames{
     "format",         "version", "program",     "name",   "madeAtMs",         "who",      "brokerKey",
     "broker",         "action",  "to",          "change", "reason",           "pace",     "knowsSentBefore",
     "removeOriginal", "account", "sideEffects", "ids",    "payloadsAtBroker", "exchange", "routingKey",
-    "keepRetryState", "mapping"};
+    "keepRetryState", "mapping", "plainText"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 23};
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24};
 //! In the order of RedriveAction, SideEffectPolicy and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
@@ -233,6 +233,7 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
     if (of.given("routingKey"))
         head.copy.route.routingKey = of.text("routingKey");
     head.copy.keepsRetryState = of.flag("keepRetryState").value_or(false);
+    head.copy.sendsPlainText = of.flag("plainText").value_or(false);
     if (of.given("mapping"))
         head.copy.mapping = of.text("mapping");
     if (version == 1) {
@@ -309,6 +310,8 @@ QByteArray write(const PlanHead &head)
         appendText(out, "exchange", *exchange);
     if (const auto &key = head.copy.route.routingKey)
         appendText(out, "routingKey", *key);
+    if (head.copy.sendsPlainText)
+        appendFlag(out, "plainText", true);
     if (head.copy.keepsRetryState)
         appendFlag(out, "keepRetryState", true);
     if (!head.copy.mapping.isEmpty())

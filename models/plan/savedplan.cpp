@@ -30,30 +30,6 @@ RedrivePlan::PayloadFor payloadByChange(const Change &change)
     return [change](const DeadLetter &letter) { return changedPayload(change, letter, {}); };
 }
 
-LetterRefusal letterRefusalOf(const Refusal &why)
-{
-    // Reports count refusals by their detail. A JSON Patch or a schema has few paths; others can have one per payload.
-    QString detail = QString::number(int(why.code));
-    if (!why.detail.isEmpty() || why.limit != DecodeLimit::None)
-        detail += u':' + QString::fromLatin1(QUrl::toPercentEncoding(why.detail));
-    if (why.limit != DecodeLimit::None)
-        detail += u':' + QString::number(int(why.limit));
-    if (why.operation >= 0 || why.concernsSchema())
-        detail += why.pointer;
-    return {VerdictCode::DoesNotApply, detail};
-}
-
-std::optional<Refusal> changeRefusalOf(const LetterRefusal &refusal)
-{
-    if (refusal.code != VerdictCode::DoesNotApply || refusal.detail.isEmpty())
-        return std::nullopt;
-    const QString head = refusal.detail.section(u'/', 0, 0);
-    return Refusal{.code = Refusal::Code(head.section(u':', 0, 0).toInt()),
-                   .pointer = refusal.detail.sliced(head.size()),
-                   .detail = QUrl::fromPercentEncoding(head.section(u':', 1, 1).toLatin1()),
-                   .limit = DecodeLimit(head.section(u':', 2, 2).toInt())};
-}
-
 RedrivePlan SavedPlan::redrivePlan() const
 {
     RedrivePlan plan{.action = head.action,
@@ -70,7 +46,8 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .account = head.account,
                      .madeAt = head.madeAt,
                      .payloadsAtBroker = head.payloadsAtBroker,
-                     .copy = head.copy};
+                     .copy = head.copy,
+                     .hasValuePerMessage = head.change.specification().kind == ChangeSpecification::Kind::Lookup};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);
     return plan;

@@ -6,6 +6,7 @@
 #include "change/change.h"
 #include "exchange/lettersfile.h"
 #include "redrive/redriveplan.h"
+#include "redrive/changerefusal.h"
 
 #include <QByteArrayView>
 #include <QString>
@@ -75,10 +76,6 @@ struct SavedPlan
 //! What a change makes of a letter's payload, for RedrivePlan::payload; empty for no change. Refusals: those of
 //! RedrivePlan::ownPayload(), and DoesNotApply.
 [[nodiscard]] RedrivePlan::PayloadFor payloadByChange(const Change &change);
-//! Why the change did not apply, of a refusal of payloadByChange(): its code and, for a JSON Patch, its pointer.
-[[nodiscard]] std::optional<Refusal> changeRefusalOf(const LetterRefusal &refusal);
-//! The reverse.
-[[nodiscard]] LetterRefusal letterRefusalOf(const Refusal &why);
 
 //! Bytes that \a letter takes in memory, its payload among them, if it shared nothing with others.
 [[nodiscard]] qint64 heldBytes(const DeadLetter &letter);

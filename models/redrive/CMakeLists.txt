@@ -87,4 +87,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/sendwindow.h
         send/settlementprotocol.cpp
         send/settlementprotocol.h
+        changerefusal.cpp
+        changerefusal.h
     LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

@@ -7,6 +7,9 @@
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
 #include "brokers/messageidentity.h"
+#include "change/chain/decoderchain.h"
+#include "change/schemapayload.h"
+#include "redrive/changerefusal.h"
 
 #include <algorithm>
 
@@ -26,9 +29,57 @@ void applyCopyRules(std::vector<Header> &headers, const std::vector<Header> &own
         headers.push_back(*row);
 }
 
-void assignIds(PreparedMessage &message, const RedriveRequest &request, const Capabilities &can, const Secret &key)
+void setCodecHeaders(std::vector<Header> &headers, const HeaderValues &values, const HeaderRules &rules)
 {
-    const DeadLetter &letter = request.letter;
+    for (const auto &[name, value] : values.asKeyValueRange()) {
+        if (const auto last = std::ranges::find(headers.rbegin(), headers.rend(), name, &Header::name);
+            last != headers.rend())
+            last->value = value;
+        else
+            headers.push_back({name, rules.types.empty() ? QString() : rules.types.front().name, value});
+    }
+}
+
+//! Decodes the outgoing payload as its consumer will, for what the encrypted bytes do not show.
+LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &request, const Capabilities &can,
+                            const RepublishRules &rules)
+{
+    const bool wantsPlainText = request.copy.sendsPlainText;
+    if ((content.payload == content.unedited && !wantsPlainText) || request.letter.protection == Protection::Envelope)
+        return {};
+    DeadLetter original = request.letter;
+    original.payload = Slice::of(content.unedited.isEmpty() ? content.payload : content.unedited);
+    original.headers = content.ownHeaders;
+    const SchemaContext context = rules.schemasOf(original);
+    if (!context.chain && !wantsPlainText)
+        return {};
+    const auto decoded = SchemaPayload::of(content.payload, context);
+    if (!decoded) // an edit of the stored bytes need not fit the built-in decoders
+        return wantsPlainText || context.chain->settings().has(DecoderId::Codec) ? letterRefusalOf(decoded.error())
+                                                                                 : LetterRefusal();
+    if (decoded->isDecrypted())
+        content.plainText = *decoded->stack().plainText();
+    if (wantsPlainText && (!content.plainText || !decoded->encryptedFields().isEmpty()))
+        return letterRefusalOf({.code = Refusal::Code::NotDecrypted});
+    content.isSentDecrypted = wantsPlainText;
+    if (content.isSentDecrypted) {
+        content.payload = *decoded->stack().plainText();
+    } else {
+        for (const auto &layer : decoded->stack().layers())
+            setCodecHeaders(content.headers, layer.decoded.newHeaders, can.headers);
+    }
+    if (!maskmarker::isIntroduced({}, decoded->json(), {}))
+        return {};
+    const auto before = SchemaPayload::of(content.unedited, context);
+    original.payload = Slice::of(before ? before->json() : QByteArray());
+    return maskmarker::isIntroduced(original, decoded->json(), {})
+        ? LetterRefusal{VerdictCode::BrokerRule, maskmarker::refusalCode}
+        : LetterRefusal();
+}
+
+void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteArray &sent,
+               const RedriveRequest &request, const Capabilities &can, const Secret &key)
+{
     const OutgoingMessage &content = message.content;
     const PushItem &item = message.item;
     // Two repairs of an encrypted letter have one shared ID. That must not swallow a second one that is wanted, and the
@@ -44,11 +95,11 @@ void assignIds(PreparedMessage &message, const RedriveRequest &request, const Ca
     // Only edits count, so stripping failure headers does not change the ID.
     const auto edited = Redriver::changedHeaders(can.headers, {.headers = content.ownHeaders}, request.headers);
     if (letter.protection != Protection::Plain)
-        ids.append(legacyTransactionId(letter, item.payload));
+        ids.append(legacyTransactionId(letter, sent));
     if (const auto &wrapped = request.isUnwrapped ? request.wrappedPayload : request.payload;
         wrapped && (content.isUnwrapped || !content.resetInPayload.isEmpty()))
         add(letter, *wrapped, edited);
-    add(letter, item.payload, edited);
+    add(letter, sent, edited);
 
     // A FIFO queue deduplicates across its groups, and the row ID of an import says nothing about its headers.
     const bool isOtherSend = request.action == RedriveAction::Push || item.to.partition != item.origin.partition;
@@ -56,7 +107,7 @@ void assignIds(PreparedMessage &message, const RedriveRequest &request, const Ca
         && request.ids == IdScheme::Shared) {
         auto all = item.headers;
         all.push_back({item.to.partition, item.traceId});
-        add(letter, item.payload, all);
+        add(letter, sent, all);
     }
     if (const QByteArray record = can.numbersPartitions && request.action == RedriveAction::Republish
             ? recordIdentity(letter, content.unedited)
@@ -91,6 +142,7 @@ PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities
 {
     PreparedMessage message{.content = republish.messageOf(request)};
     OutgoingMessage &content = message.content;
+    message.refusal = applyDecoders(content, request, can, republish);
     applyCopyRules(content.headers, content.ownHeaders, can);
     message.item = pushItemOf(request.verdict(), request.letter, content.payload,
                               headerrules::toSend(can.headers, content.headers));
@@ -98,11 +150,19 @@ PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities
         message.item.origin = republish.originOf(request.letter);
         message.item.route = request.copy.route;
     }
-    assignIds(message, request, can, key);
+    if (content.plainText) { // each encryption gives other bytes, but it is the same send
+        DeadLetter decrypted = request.letter;
+        decrypted.protection = Protection::DecryptedHere;
+        assignIds(message, decrypted, *content.plainText, request, can, key);
+    } else {
+        assignIds(message, request.letter, content.payload, request, can, key);
+    }
     message.bytes = content.payload.size();
     for (const Header &header : content.headers)
         message.bytes += header.name.size() + header.type.size() + (header.value ? header.value->size() : 0);
 
+    if (message.isRefused())
+        return message;
     if (content.lacksOriginal) {
         message.refusal = {VerdictCode::NoOriginal};
     } else if (maskmarker::isIntroduced(request.letter, content.payload, content.headers)) {

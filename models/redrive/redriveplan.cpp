@@ -62,10 +62,9 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     const DeadLetter &body = readable ? *readable : *kept;
     const auto original = pushes() && payload && changesOriginal ? rules.originalOf(body) : std::nullopt;
     const auto changedPayload = [&](const DeadLetter &of) {
-        const SchemaContext schemas = rules.schemasOf(of, to ? to->queue : QString());
-        // A header without a registry still explains why a patch does not apply.
-        const bool namesSchema = schemas.source || !schemas.header.isEmpty();
-        return payloadBySchema && namesSchema ? payloadBySchema(of, schemas) : payloadOf(of);
+        return payloadBySchema && of.payload.isPresent()
+            ? payloadBySchema(of, rules.changeContextOf(of, to ? to->queue : QString()))
+            : payloadOf(of);
     };
     auto bytes = !pushes() ? QByteArray()
         : original         ? changedPayload(withOriginal(body, original))
@@ -73,7 +72,7 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     if (!bytes)
         return std::unexpected(bytes.error());
     std::optional<QByteArray> wrapped;
-    if (original) {
+    if (original && !rules.chainOf(body)) {
         if (auto changed = payloadOf(body))
             wrapped = *std::move(changed);
     }

@@ -106,12 +106,13 @@ struct RedrivePlan
     //! trash.
     bool payloadsAtBroker = false;
     bool changesOriginal = true; //!< \c payload is given RepublishRules::unwrapped() instead of the whole letter
-    //! Used instead of \c payload where the connection has a Schema Registry.
+    //! Used instead of \c payload, with the connection's schemas and decoders.
     std::function<std::expected<QByteArray, LetterRefusal>(const DeadLetter &, const SchemaContext &)> payloadBySchema
         = {};
 
     CopyOptions copy = {};
     bool isAddressed = false; //!< \c to is final, also without a partition
+    bool hasValuePerMessage = false; //!< its change looks values up
     static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.

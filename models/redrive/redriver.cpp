@@ -61,6 +61,7 @@ void attachMessage(Action &action, PreparedMessage message, const Capabilities &
     action.entry.otherTransactionIds = std::move(message.otherTransactionIds);
     action.entry.originPrefix = message.originPrefix;
     action.entry.payload = message.item.payload;
+    action.entry.isPayloadSecret = message.content.isSentDecrypted;
     if (can.headers.carried)
         action.entry.headers = message.item.headers;
     action.message = std::move(message.item);
@@ -242,7 +243,9 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
                 attachMessage(*action, prepareMessage(action->request, shared->can, check, key, republish),
                               shared->can);
         };
-        if (cost > largestOnThisThread)
+        const auto mayWait
+            = [&republish](const auto &action) { return republish.chainOf(action->request.letter) != nullptr; };
+        if (cost > largestOnThisThread || std::ranges::any_of(batch, mayWait))
             co_await QtConcurrent::run(work);
         else
             work();

@@ -31,6 +31,7 @@ struct CopyOptions
     RouteChoice route = {};
     bool keepsRetryState = false; //!< a framework's retry count in the payload is not reset
     QString mapping = {}; //!< the RepublishRules::mappingDigest() that the plan was made with
+    bool sendsPlainText = false; //!< what the user's keys or codec decrypt is not encrypted again
     bool operator==(const CopyOptions &) const = default;
 };
 

@@ -9,6 +9,9 @@
 #include "brokers/failures/retrystate.h"
 #include "change/readablepayload.h"
 #include "letters/search/lettersearch.h"
+#include "change/chain/queuedecoders.h"
+#include "letters/headerfield.h"
+#include "redrive/preflight/payloadchecks.h"
 
 #include <algorithm>
 #include <QRegularExpression>
@@ -29,6 +32,9 @@ RepublishRules RepublishRules::of(const Broker *broker, IdScheme ids)
 {
     RepublishRules rules;
     rules.m_numbersPartitions = broker && broker->info().capabilities.numbersPartitions;
+    rules.m_decoders = broker ? broker->decoders() : nullptr;
+    if (rules.m_decoders && rules.m_decoders->schemaFiles())
+        rules.m_attached = std::make_shared<AttachedSchemas>(rules.m_decoders->schemaFiles());
     // The accessor changes nothing; like the other abilities it is not const.
     if (const auto schemas = broker ? const_cast<Broker *>(broker)->schemaRegistry() : nullptr)
         rules.m_schemas = schemas->source();
@@ -46,7 +52,7 @@ SchemaContext RepublishRules::schemasOf(const DeadLetter &letter, const QString 
 {
     if (!letter.payload.isPresent())
         return {};
-    SchemaContext context{.source = m_schemas};
+    SchemaContext context{.source = m_schemas, .chain = chainOf(letter)};
     if (m_schemas) {
         static const QRegularExpression dlqAffix(QStringLiteral("^dlq[-.]|[-._](dlt|dlq|dead-letter)$"),
                                                  QRegularExpression::CaseInsensitiveOption);
@@ -58,25 +64,45 @@ SchemaContext RepublishRules::schemasOf(const DeadLetter &letter, const QString 
     for (const Header &header : letter.headers) {
         if (header.name == registry::valueHeader) // the last one counts
             context.header = header.value.value_or(QByteArray());
+        if (context.chain && header.value)
+            context.headers.insert(header.name, *header.value);
     }
     return context;
 }
 
-SearchDecoding RepublishRules::searchDecoding() const
+std::shared_ptr<const DecoderChain> RepublishRules::chainOf(const DeadLetter &letter) const
 {
-    if (!m_failures && !m_schemas)
-        return {};
-    const auto decode = [rules = *this](const LetterEntry &entry) -> std::optional<QByteArray> {
-        const DeadLetter letter = entry.letter();
+    return m_decoders ? m_decoders->chainFor(letter.address.queue, letter.sourceQueue, letter.payload.view()) : nullptr;
+}
+
+SchemaContext RepublishRules::changeContextOf(const DeadLetter &letter, const QString &destination) const
+{
+    SchemaContext context = schemasOf(letter, destination);
+    const QString partition = m_numbersPartitions ? QString() : letter.address.partition.value_or(QString());
+    context.headerValue = [headers = letter.headers, partition](const QString &name) -> std::optional<QByteArray> {
+        if (!name.isEmpty())
+            return headerValue(headers, name);
+        return headerValue(headers, recordKeyRow)
+            .or_else([&headers] { return headerValue(headers, routingKeyField); })
+            .value_or(partition.toUtf8());
+    };
+    if (m_attached)
+        context.rejectsType = std::bind_front(
+            &AttachedSchemas::rejectsType, m_attached,
+            QStringList{letter.address.queue, destination.isEmpty() ? letter.home().queue : destination});
+    return context;
+}
+
+PayloadDecoding RepublishRules::payloadDecoding() const
+{
+    const auto decode = [rules = *this](const DeadLetter &letter) -> std::optional<ReadablePayload> {
         const Failure wrapper = rules.wrapperOf(letter);
         if (wrapper.wrapped)
-            return readablePayload(wrapper.wrapped->payload, rules.schemasOf(withOriginal(letter, wrapper.wrapped)));
-        const QByteArrayView stored = entry.payload().value_or(QByteArrayView());
-        return wrapper.lacksOriginal
-            ? std::nullopt
-            : readablePayload(QByteArray::fromRawData(stored.data(), stored.size()), rules.schemasOf(letter));
+            return readPayload(wrapper.wrapped->payload, rules.schemasOf(withOriginal(letter, wrapper.wrapped)));
+        auto read = wrapper.lacksOriginal ? std::nullopt : readPayload(letter.payload.bytes(), rules.schemasOf(letter));
+        return read && letter.protection == Protection::Envelope && !read->isDecrypted ? std::nullopt : read;
     };
-    return {decode, bool(m_schemas)};
+    return {decode, bool(m_schemas), mayUnwrap(), m_decoders};
 }
 
 //! \a own: the rows of the wrapper, whose key and properties apply unless the mapping names others.

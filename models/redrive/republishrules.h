@@ -11,8 +11,10 @@
 
 namespace dlo {
 
+class AttachedSchemas;
 class Broker;
-struct SearchDecoding;
+class QueueDecoders;
+struct PayloadDecoding;
 
 //! The message that a request publishes.
 struct OutgoingMessage
@@ -30,6 +32,9 @@ struct OutgoingMessage
     QStringList resetInPayload = {};
     QStringList notReset = {};
     QStringList emptyMappedFields = {}; //!< "key", "headers": the mapping names it, but finds nothing
+    // Set by prepareMessage():
+    std::optional<QByteArray> plainText = std::nullopt; //!< of an encrypted payload that is edited or sent decrypted
+    bool isSentDecrypted = false;
 };
 
 /*! How a connection's failure rules and DLQ marks shape a republish: the original replaces a failure record, failure
@@ -60,11 +65,14 @@ public:
     void address(RedriveRequest &request) const;
     [[nodiscard]] OutgoingMessage messageOf(const RedriveRequest &request) const;
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const { return m_reading.originOf(letter); }
-    //! For Change::apply() on the payload of \a letter. \a destination stands in for a source that it does not name.
+    //! For decoding the payload of \a letter. \a destination stands in for a source that it does not name.
     [[nodiscard]] SchemaContext schemasOf(const DeadLetter &letter, const QString &destination = {}) const;
 
+    //! The same with what Change::apply() needs besides.
+    [[nodiscard]] SchemaContext changeContextOf(const DeadLetter &letter, const QString &destination = {}) const;
+    [[nodiscard]] std::shared_ptr<const DecoderChain> chainOf(const DeadLetter &letter) const; //!< may be null
     //! So that filters see what changes apply to.
-    [[nodiscard]] SearchDecoding searchDecoding() const;
+    [[nodiscard]] PayloadDecoding payloadDecoding() const;
 
     //! The digest of the failure mapping, or "-" for none. Empty where no mapping applies.
     [[nodiscard]] QString trashMapping() const;
@@ -79,6 +87,8 @@ private:
     FailureRules m_reading; //!< also where failure data is kept
     std::vector<HeaderType> m_headerTypes;
     SchemaSource m_schemas;
+    std::shared_ptr<const QueueDecoders> m_decoders;
+    std::shared_ptr<AttachedSchemas> m_attached;
     std::optional<FailureRules> m_failures;
     DeadLetterMarks m_marks;
     bool m_numbersPartitions = false;

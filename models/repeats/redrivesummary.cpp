@@ -31,7 +31,8 @@ namespace dlo::redrivesummary {
 namespace {
 
 //! In the order of ChangeSpecification::Kind.
-constexpr std::array changeNames = {"none"_L1, "payload"_L1, "json-patch"_L1, "merge-patch"_L1, "replace"_L1};
+constexpr std::array changeNames
+    = {"none"_L1, "payload"_L1, "json-patch"_L1, "merge-patch"_L1, "replace"_L1, "lookup"_L1, "convert"_L1};
 constexpr int sampledEntries = 200; //!< of a run without a note, to name its queues
 constexpr size_t runsPerTurn = 20; //!< other work on the journal gets its turn in between
 constexpr EpochMs noLimit = std::numeric_limits<EpochMs>::max();

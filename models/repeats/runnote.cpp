@@ -5,6 +5,7 @@
 
 #include "change/fixsummary.h"
 #include "plan/savedplan.h"
+#include "change/chain/encryptedvalue.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -63,6 +64,14 @@ QStringList notedSteps(const Change &change)
     case ChangeSpecification::Kind::Replace:
         steps.append(u"%1 → %2"_s.arg(specification.replace.place, notedValue(specification.replace.with)));
         break;
+    case ChangeSpecification::Kind::Lookup:
+        steps.append(u"%1 → %2"_s.arg(specification.lookup.match, specification.lookup.set.join(", "_L1)));
+        break;
+    case ChangeSpecification::Kind::Convert:
+        steps.append(
+            u"%1 → %2"_s.arg(specification.convert.place,
+                             QLatin1StringView(ConvertSpecification::names[size_t(specification.convert.to)])));
+        break;
     case ChangeSpecification::Kind::None:
     case ChangeSpecification::Kind::Payload:
         break;
@@ -77,9 +86,10 @@ RunNote RunNote::of(const SavedPlan &plan)
 {
     const PlanHead &head = plan.head;
     RunNote note{.change = head.change.specification().kind};
-    bool isEncrypted = head.change.specification().decrypted;
+    bool isEncrypted = head.change.specification().decrypted || head.change.specification().needsQueueDecoders;
     for (const DeadLetter &letter : plan.letters) {
-        isEncrypted = isEncrypted || letter.protection != Protection::Plain;
+        isEncrypted
+            = isEncrypted || letter.protection != Protection::Plain || EncryptedValue::mayBeIn(letter.payload.view());
         if (head.action == RedriveAction::Remove)
             note.addQueue(letter.address.queue);
         else

@@ -5,6 +5,8 @@
 
 #include "core/typedvalue.h"
 #include "session/secretstore.h"
+#include "change/chain/keyring.h"
+#include "payload/aesgcm.h"
 
 #include <QCoroSignal>
 #include <QSettings>
@@ -19,7 +21,6 @@ namespace dlo {
 
 namespace {
 
-constexpr qsizetype digits = 64; // of QUEEN_ENCRYPTION_KEY: queen-http.md section 9
 const auto orderKey = u"decryptionKeys/order"_s;
 
 QString nameKey(const QString &id)
@@ -44,8 +45,33 @@ DecryptionKeys::DecryptionKeys(QSettings &settings, SecretStore &secrets, QObjec
     : QObject(parent)
     , m_settings(settings)
     , m_secrets(&secrets)
+    , m_ring(std::make_shared<KeyRing>(
+          [this] { QMetaObject::invokeMethod(this, &DecryptionKeys::read, Qt::QueuedConnection, false); }))
 {
     load();
+    if (m_keys.empty())
+        m_ring->setKeys({});
+    connect(this, &DecryptionKeys::changed, this, [this] {
+        if (isRead() || !m_values.isEmpty())
+            m_ring->setKeys(usable().values);
+    });
+}
+
+DecryptionKeys::~DecryptionKeys()
+{
+    m_ring->setKeys({}); // releases the workers that wait
+}
+
+void DecryptionKeys::useOnly(const std::vector<Secret> &values)
+{
+    m_keys.clear();
+    for (const Secret &value : values) {
+        const QString id = QString::number(m_keys.size() + 1);
+        m_keys.push_back({.id = id, .name = id, .place = Place::ThisRun});
+        m_values.insert(id, value);
+    }
+    m_read = true;
+    Q_EMIT changed();
 }
 
 DecryptionKeys::Key *DecryptionKeys::find(const QString &id)
@@ -148,7 +174,11 @@ QCoro::Task<std::vector<Secret>> DecryptionKeys::values(QPointer<DecryptionKeys>
 
 Secret DecryptionKeys::typed(const QString &text)
 {
-    return typedvalue::key(text, digits / 2).value_or(Secret(typedvalue::unwrapped(text).toUtf8()));
+    for (const qsizetype bytes : {32, 24, 16}) {
+        if (const auto key = typedvalue::key(text, bytes))
+            return *key;
+    }
+    return Secret(typedvalue::unwrapped(text).toUtf8());
 }
 
 QString DecryptionKeys::problemOf(QByteArrayView value)
@@ -157,7 +187,7 @@ QString DecryptionKeys::problemOf(QByteArrayView value)
         return u"key-empty"_s;
     if (!std::ranges::all_of(value, [](uchar c) { return std::isxdigit(c) != 0; }))
         return u"key-not-hex"_s;
-    return value.size() == digits ? QString() : u"key-length"_s;
+    return AesGcmMessage::isKey(value) ? QString() : u"key-length"_s;
 }
 
 QString DecryptionKeys::problemOfName(const QString &name, const QString &id) const

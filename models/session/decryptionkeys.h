@@ -19,10 +19,10 @@ class QSettings;
 
 namespace dlo {
 
+class KeyRing;
 class SecretStore;
 
-/*! The keys with which this program opens envelopes that a broker hands out closed (queen-http.md section 9): named, of
-   the whole program, tried in the order of the list. An envelope does not say which key it needs.
+/*! The keys that open encrypted payloads: named, shared by all connections, and tried in order.
 
     A value is kept in the keychain only (SecretStore), and in memory while the program runs; names and order are in the
    settings. Without a keychain a key is there for this run only, name and all. GUI thread. */
@@ -48,6 +48,11 @@ public:
     static constexpr int maxName = 100; //!< UTF-16 units
 
     DecryptionKeys(QSettings &settings, SecretStore &secrets, QObject *parent = nullptr);
+    ~DecryptionKeys() override;
+
+    [[nodiscard]] const std::shared_ptr<KeyRing> &ring() const { return m_ring; }
+    //! Uses \a values in place of the stored keys. For commands, which save none.
+    void useOnly(const std::vector<Secret> &values);
 
     [[nodiscard]] const std::vector<Key> &keys() const { return m_keys; }
 
@@ -68,7 +73,7 @@ public:
 
     //! The hex digits of a key as it was pasted. What is no key is left for problemOf() to name.
     [[nodiscard]] static Secret typed(const QString &text);
-    //! Why this cannot be a key: "key-empty", "key-length" (other than 64), "key-not-hex". Null: it can.
+    //! Why this cannot be a key: "key-empty", "key-length" (other than 32, 48 or 64), "key-not-hex". Null: it can.
     [[nodiscard]] static QString problemOf(QByteArrayView value);
     /*! Adds a key at the end; it can be used at once, and changed() comes again when the keychain has answered.
         Rejected, nothing added: the codes of problemOf(), those of problemOfName(), "key-known" (serverText: the name
@@ -97,6 +102,7 @@ private:
 
     QSettings &m_settings;
     QPointer<SecretStore> m_secrets;
+    std::shared_ptr<KeyRing> m_ring;
     std::vector<Key> m_keys;
     QHash<QString, Secret> m_values; //!< by id
     QStringList m_removed; //!< ids, so that another window's list does not bring them back

@@ -8,6 +8,8 @@
 #include "journal/entries/journalrescues.h"
 #include "redrive/redriverunner.h"
 #include "session/brokerkey.h"
+#include "change/chain/queuedecoders.h"
+#include "session/schemastore.h"
 
 #include <QTimer>
 
@@ -184,13 +186,32 @@ void Session::releaseBroker()
     m_broker.release()->deleteLater();
 }
 
+void Session::attachDecoders(Broker &broker)
+{
+    broker.setDecoders(std::make_shared<QueueDecoders>(m_journal.file(), brokerKey(m_profile), m_keys,
+                                                       SchemaStore::filesOf(m_journal.file(), {m_profile.id})));
+    m_letters.setDecoding(RepublishRules::of(&broker).payloadDecoding());
+}
+
+void Session::setKeyRing(const std::shared_ptr<KeyRing> &keys)
+{
+    if (std::exchange(m_keys, keys) != keys && m_broker)
+        attachDecoders(*m_broker);
+}
+
+void Session::reloadDecoders()
+{
+    m_letters.setDecoding(m_letters.decoding());
+    Q_EMIT decodersChanged();
+}
+
 void Session::attach(Broker *broker)
 {
     m_catalogue.setBroker(broker);
     m_siblings.census().setBroker(broker);
     m_counts.setBroker(broker);
     if (broker)
-        m_letters.setDecoding(RepublishRules::of(broker).searchDecoding());
+        attachDecoders(*broker);
     m_loader.setBroker(broker);
     m_depth.setBroker(broker);
     m_moves.setBroker(broker);

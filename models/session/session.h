@@ -26,6 +26,8 @@ class QThreadPool;
 
 namespace dlo {
 
+class KeyRing;
+
 //! The broker of \a profile, with its handled marks in \a journal.
 [[nodiscard]] Result<std::unique_ptr<Broker>> makeBroker(const ConnectionProfile &profile, const Credential &credential,
                                                          Journal &journal);
@@ -70,6 +72,9 @@ public:
     [[nodiscard]] QString broker() const; //!< as the journal knows it, see brokerKey()
     [[nodiscard]] Broker *client() const { return m_broker.get(); } //!< for models; null: none
 
+    void setKeyRing(const std::shared_ptr<KeyRing> &keys);
+    void reloadDecoders(); //!< after a queue's decoders or the keys have changed
+
     //! Makes the broker and probes. \a credential is kept in memory until the session closes. A second call reconnects;
     //! what was shown stays shown. While actions are under way the new broker waits for their answers: cut short, each
     //! would be of unknown outcome. Until then nothing new can begin (state Connecting).
@@ -84,7 +89,7 @@ public:
 
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] ActivityModel &activity() { return m_activity; }
-    [[nodiscard]] LetterTableModel &letters() { return m_letters; }
+    [[nodiscard]] auto &letters(this auto &self) { return self.m_letters; }
     [[nodiscard]] LetterLoader &loader() { return m_loader; }
     [[nodiscard]] DepthSampler &depth() { return m_depth; }
     [[nodiscard]] Redriver &redriver() { return m_redriver; }
@@ -117,6 +122,7 @@ Q_SIGNALS:
     void stateChanged();
     void dataChanged(); //!< of catalogue(), counts(), siblings() or listUpdater()
     void permissionsChanged();
+    void decodersChanged();
     void acted(const dlo::Verdict &verdict); //!< an action ended, of the session's own redriver or of a run
     void credentialNeeded(); //!< 401: the credential is missing or has expired; open() again with another
 
@@ -125,6 +131,7 @@ private:
     void replaceBroker(Result<std::unique_ptr<Broker>> made);
     void releaseBroker();
     void attach(Broker *broker);
+    void attachDecoders(Broker &broker);
     void openWaiting();
     QCoro::Task<void> probe();
     void onFinished(const Verdict &verdict);
@@ -133,6 +140,7 @@ private:
     Journal &m_journal;
     State m_state = State::Closed;
     BrokerInfo m_info;
+    std::shared_ptr<KeyRing> m_keys;
     quint64 m_generation = 0; //!< of the broker: the late probe of an earlier one is dropped
     // A part's constructor connects to those above it.
     ActivityModel m_activity;

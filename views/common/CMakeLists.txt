@@ -31,4 +31,6 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         widgetstate.h
         windowactions.cpp
         windowactions.h
+        filefield.cpp
+        filefield.h
     LINK dlo_views_text dlo_resources Qt6::Svg Qt6::Widgets)

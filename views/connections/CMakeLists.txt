@@ -20,8 +20,6 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         credentialdialog.h
         failureoptionsform.cpp
         failureoptionsform.h
-        filefield.cpp
-        filefield.h
         proxyform.cpp
         proxyform.h
         queuedialog.cpp

@@ -14,7 +14,7 @@
 #include "views/text/sentences.h"
 #include "views/connections/brokeroptions.h"
 #include "views/connections/failureoptionsform.h"
-#include "views/connections/filefield.h"
+#include "views/common/filefield.h"
 #include "views/connections/proxyform.h"
 
 #include <QCheckBox>

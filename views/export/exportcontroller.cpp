@@ -69,6 +69,7 @@ void ExportController::open(const LetterList &selected, const LetterList &all, c
         .shown = all,
         .head = headOf(*m_session),
         .columns = columnsOf(m_pane, *m_session),
+        .decoding = m_session->letters().decoding(),
         .isComplete = loader.state() == LetterLoader::State::Complete && loader.unseen().value_or(0) == 0,
         .unreadable = loader.unreadable(),
         .place = place,
@@ -96,7 +97,8 @@ LettersHead ExportController::headOf(Session &session)
 std::shared_ptr<const CsvColumns> ExportController::columnsOf(LettersPane &pane, const Session &session)
 {
     const LetterColumns &shown = pane.table()->columns();
-    return withHandledColumns(session.info().capabilities, LetterCsvColumns::of(shown.paths(), shown.showsExpiry()));
+    return withHandledColumns(session.info().capabilities,
+                              LetterCsvColumns::of(shown.paths(), shown.showsExpiry(), session.letters().decoding()));
 }
 
 bool ExportController::isExporting() const

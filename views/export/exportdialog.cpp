@@ -349,7 +349,7 @@ void ExportDialog::reflect()
              : survey() ? exporttexts::ofPayloads(*survey(), format())
                         : QString());
     show(m_ofDecrypted, decrypted > 0 ? u"⚠ "_s + exporttexts::ofDecrypted(decrypted) : QString());
-    m_decrypted->setVisible(decrypted > 0);
+    m_decrypted->setVisible(decrypted > 0 || (format() == ExportFormat::Letters && m_offer.decoding.hasDecrypted()));
     show(m_whyNot, whyNot());
     m_export->setEnabled(!m_running && survey() && whyNot().isEmpty());
     m_export->setDefault(true);
@@ -381,7 +381,8 @@ void ExportDialog::start()
                        .replace = m_replace->isChecked() || file() == m_mayReplace,
                        .decrypted = m_decrypted->isChecked() && m_decrypted->isVisibleTo(this),
                        .head = m_offer.head,
-                       .columns = m_offer.columns};
+                       .columns = m_offer.columns,
+                       .decoding = m_offer.decoding};
     what.head.exportedAt = QDateTime::currentMSecsSinceEpoch();
     m_mayReplace.clear();
     m_running = std::make_shared<Writing>();

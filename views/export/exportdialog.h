@@ -44,6 +44,7 @@ public:
         LetterList shown = {};
         LettersHead head = {}; //!< without the time
         std::shared_ptr<const CsvColumns> columns = {}; //!< of a table, besides its own
+        PayloadDecoding decoding = {};
         bool isComplete = true; //!< the list was read to its end
         qint64 unreadable = 0; //!< rows of the broker's answer that are not in the list
         QString place = {}; //!< not empty: \c shown is every dead letter of this queue or group, unfiltered

@@ -7,9 +7,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-std::shared_ptr<const CsvColumns> LetterCsvColumns::of(const std::vector<PayloadPath> &paths, bool expiry)
+std::shared_ptr<const CsvColumns> LetterCsvColumns::of(const std::vector<PayloadPath> &paths, bool expiry,
+                                                       const PayloadDecoding &decoding)
 {
-    return paths.empty() && !expiry ? nullptr : std::make_shared<const LetterCsvColumns>(paths, expiry);
+    return paths.empty() && !expiry ? nullptr : std::make_shared<const LetterCsvColumns>(paths, expiry, decoding);
 }
 
 QStringList LetterCsvColumns::names() const
@@ -28,7 +29,8 @@ void LetterCsvColumns::add(CsvRow &row, const DeadLetter &letter) const
         row.time(letter.expiresAt);
     const bool decrypted
         = letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
-    const auto payload = decrypted ? QByteArrayView() : letter.payload.view();
+    const auto decoded = m_paths.empty() ? std::nullopt : m_decoding.forExport(letter, false);
+    const auto payload = decrypted ? QByteArrayView() : decoded ? QByteArrayView(*decoded) : letter.payload.view();
     for (const PayloadValue &value : PayloadPath::allIn(payload, m_paths, letter.headers)) {
         if (value.kind == PayloadValue::Kind::Number)
             row.word(value.bytes); // exactly, and with its sign no formula

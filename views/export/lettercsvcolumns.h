@@ -5,6 +5,7 @@
 
 #include "exchange/lettercsv.h"
 #include "letters/payloadpath.h"
+#include "letters/payloaddecoding.h"
 
 #include <memory>
 #include <vector>
@@ -16,12 +17,14 @@ namespace dlo {
 class LetterCsvColumns final : public CsvColumns
 {
 public:
-    LetterCsvColumns(std::vector<PayloadPath> paths, bool expiry)
+    LetterCsvColumns(std::vector<PayloadPath> paths, bool expiry, PayloadDecoding decoding = {})
         : m_paths(std::move(paths))
         , m_expiry(expiry)
+        , m_decoding(std::move(decoding))
     { }
     //! Null when there is nothing besides.
-    [[nodiscard]] static std::shared_ptr<const CsvColumns> of(const std::vector<PayloadPath> &paths, bool expiry);
+    [[nodiscard]] static std::shared_ptr<const CsvColumns> of(const std::vector<PayloadPath> &paths, bool expiry,
+                                                              const PayloadDecoding &decoding = {});
 
     [[nodiscard]] QStringList names() const override;
     void add(CsvRow &row, const DeadLetter &letter) const override;
@@ -29,6 +32,7 @@ public:
 private:
     std::vector<PayloadPath> m_paths;
     bool m_expiry;
+    PayloadDecoding m_decoding;
 };
 
 } // namespace dlo

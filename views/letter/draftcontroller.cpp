@@ -33,6 +33,12 @@ std::chrono::milliseconds saveDelay(qint64 lastWrite)
     return std::clamp(4 * std::chrono::milliseconds(lastWrite), 1000ms, 10'000ms);
 }
 
+//! Neither keys nor a codec are stored with a draft.
+bool needsTransform(const DecoderStack &stack)
+{
+    return stack.has(DecoderId::Decrypt) || stack.has(DecoderId::Codec);
+}
+
 //! Two failures of one message in one consumer group.
 bool isSameMessage(const LetterKey &one, const LetterKey &other)
 {
@@ -153,6 +159,15 @@ void DraftController::showOriginal()
         m_schemaLoader.load(!m_viewMemory.restore());
 }
 
+void DraftController::reloadDecoders()
+{
+    const auto &shown = m_current.shown();
+    if (!shown || m_loading || m_current.isDecrypting() || m_payload.isEdited())
+        return;
+    m_payload.showPayload(*shown, false);
+    m_schemaLoader.load(true);
+}
+
 void DraftController::replaceWithOriginal()
 {
     dismissBanner();
@@ -205,7 +220,8 @@ void DraftController::scheduleSave()
 bool DraftController::mayBeSaved() const
 {
     auto *session = m_current.session();
-    return session && session->policy().draftRule(*m_current.listed(), m_payload.protection()) == DraftRule::Keep;
+    return session && !needsTransform(m_payload.stack())
+        && session->policy().draftRule(*m_current.listed(), m_payload.protection()) == DraftRule::Keep;
 }
 
 void DraftController::save()
@@ -256,7 +272,7 @@ QString DraftController::warning() const
         why = tr("the broker may have decrypted the payload");
         break;
     case DraftRule::Keep:
-        why = whyNotSaved();
+        why = needsTransform(m_payload.stack()) ? tr("decrypted text and codec output are not saved") : whyNotSaved();
         break;
     }
     return why.isEmpty() ? QString() : tr("Draft discarded on exit: %1.", "a reason").arg(why);
@@ -310,7 +326,9 @@ void DraftController::removeIfSent(const LetterId &id, const QByteArray &payload
         return;
     if (!draft->editsPayload())
         return remove(id);
-    if (std::max(draft->document.present().size(), draft->document.payload().size()) <= PayloadController::syncLimit) {
+    if (!needsTransform(draft->document.stack())
+        && std::max(draft->document.present().size(), draft->document.payload().size())
+            <= PayloadController::syncLimit) {
         if (draft->composed() == payload)
             remove(id);
         return;

@@ -35,6 +35,7 @@ public:
     void load(); //!< after CurrentLetter::select(): its draft, or else its payload
     void showOriginal(); //!< CurrentLetter::shown(), replacing the payload in the editor
     void replaceWithOriginal(); //!< the same, and forgets where the draft came from
+    void reloadDecoders(); //!< unless the payload is edited
     void capture(); //!< copies the editors' content into drafts()
     void flush(); //!< captures and saves
     void remove(const LetterId &id); //!< from memory, disk and the editors

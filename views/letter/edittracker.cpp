@@ -31,6 +31,7 @@ EditTracker::EditTracker(const CurrentLetter &current, const PayloadPanel &paylo
 void EditTracker::reset()
 {
     m_decoders.clear();
+    m_queueLayers.clear();
     m_timer.start();
 }
 
@@ -42,7 +43,12 @@ void EditTracker::trackDecoders()
         active.push_back(layer.id);
     const bool onlyRemoved = std::ranges::mismatch(active, m_decoders).in1 == active.end();
     if (!onlyRemoved || !document.isEdited()) {
-        m_schema = active.empty() ? QByteArray() : document.options().front().schema;
+        m_queueLayers = document.parts().layers;
+        const auto isOfQueue = [](const DecoderLayer &layer) {
+            return layer.options.isOfQueue || layer.id == DecoderId::Registry || layer.id == DecoderId::LocalSchema;
+        };
+        while (!m_queueLayers.empty() && !isOfQueue(m_queueLayers.back()))
+            m_queueLayers.pop_back();
         m_decoders = std::move(active);
     }
 }
@@ -60,7 +66,7 @@ std::optional<MessageEdit> EditTracker::edit() const
                                    .decoders = m_decoders,
                                    .decrypted = letter->protection != Protection::Plain
                                        || m_current.listed()->protection != Protection::Plain,
-                                   .schema = m_schema},
+                                   .queueLayers = m_queueLayers},
                        .headersEdited = m_headers.isEdited()};
 }
 

@@ -38,7 +38,7 @@ private:
     const HeadersView &m_headers;
     //! Outermost first. Removing a decoder after the edit does not remove it here.
     std::vector<DecoderId> m_decoders;
-    QByteArray m_schema; //!< of the first of them
+    std::vector<DecoderLayer> m_queueLayers; //!< PayloadEdit::queueLayers
     QTimer m_timer;
 };
 

@@ -219,6 +219,7 @@ void LetterPane::setSession(Session *session)
         };
         connect(&session->loader(), &LetterLoader::changed, this, onData);
         connect(session, &Session::dataChanged, this, onData);
+        connect(session, &Session::decodersChanged, this, [this] { m_drafts->reloadDecoders(); });
         connect(session, &Session::permissionsChanged, this, &LetterPane::updateState);
         connect(session, &Session::stateChanged, this, &LetterPane::updateState);
         connect(&session->redriver(), &Redriver::busyChanged, this, &LetterPane::updateState);
@@ -448,7 +449,7 @@ void LetterPane::updateState()
 {
     const auto *session = m_current->session();
     const auto &key = m_current->key();
-    m_schema->setProtection(m_payload->protection());
+    m_schema->setProtection(m_payload->shownProtection());
     m_schema->setEditorShown(m_payload->isTextShown());
     m_actionBar->setBusy(m_current->isBusy() || m_sending->isPreparing());
     m_actionBar->setLocked(session && session->writeLock().isLocked());

@@ -11,18 +11,59 @@
 #include "views/text/changesentences.h"
 #include "views/letter/currentletter.h"
 #include "views/payload/payloadviews.h"
+#include "views/payload/decodersdialog.h"
 
 namespace dlo {
+
+namespace {
+
+PayloadViews::QueueDecoding decodingOf(const Slice &payload, const SchemaContext &schemas)
+{
+    const auto decoded = SchemaPayload::of(payload.bytes(), schemas);
+    PayloadViews::QueueDecoding decoding;
+    if (decoded) {
+        for (const auto &layer : decoded->stack().layers())
+            decoding.layers.push_back({layer.id, layer.options});
+    } else if (const auto &error = decoded.error().error; !error && !schemas.chain) {
+        // The editor shows where the payload contradicts its schema.
+        decoding.layers.push_back(
+            {DecoderId::Registry, {.schema = registry::resolve(payload.view(), schemas).value_or(QByteArray())}});
+    } else if (!error || error->kind != ErrorKind::Cancelled) {
+        decoding.problem = changesentences::ofSchemaRefusal(decoded.error());
+    }
+    return decoding;
+}
+
+} // namespace
 
 SchemaLoader::SchemaLoader(const CurrentLetter &current, PayloadViews &views)
     : m_current(current)
     , m_views(views)
-{ }
+{
+    connect(&views, &PayloadViews::queueDecodersRequested, this, &SchemaLoader::openDialog);
+}
+
+void SchemaLoader::openDialog()
+{
+    const auto &letter = m_current.shown();
+    Session *session = m_current.session();
+    if (!letter || !session || !session->client())
+        return;
+    QStringList queues{letter->address.queue};
+    if (!letter->sourceQueue.isEmpty())
+        queues += letter->sourceQueue;
+    std::vector<DecoderId> shown;
+    std::ranges::transform(m_views.controller().document().stack().layers(), std::back_inserter(shown),
+                           &DecoderStack::Layer::id);
+    auto *dialog = new DecodersDialog(session->client()->decoders(), queues, shown, &m_views);
+    connect(dialog, &QDialog::accepted, session, &Session::reloadDecoders);
+    dialog->open();
+}
 
 void SchemaLoader::clear()
 {
     ++m_lookup;
-    m_views.setRegistrySchema({}, false);
+    m_views.setQueueDecoding({}, false);
 }
 
 void SchemaLoader::load(bool decode)
@@ -32,20 +73,13 @@ void SchemaLoader::load(bool decode)
     if (!letter || !m_current.session())
         return;
     const SchemaContext schemas = RepublishRules::of(m_current.session()->client()).schemasOf(*letter);
-    const auto id = registry::idOf(letter->payload.view(), schemas);
-    if (!id)
+    if (letter->protection == Protection::Envelope || !SchemaPayload::appliesTo(letter->payload.view(), schemas))
         return;
-    onWorker([payload = letter->payload, schemas] {
-        return registry::resolve(payload.view(), schemas);
-    }).then(this, [this, lookup = m_lookup, id = *id, decode](const Result<QByteArray> &schema) {
-        if (lookup != m_lookup)
-            return;
-        if (schema)
-            m_views.setRegistrySchema({.schema = *schema}, decode);
-        else if (schema.error().kind != ErrorKind::Cancelled)
-            m_views.setRegistrySchema(
-                {.problem = changesentences::ofSchemaRefusal(refusalOfLookup(schema.error(), id))}, false);
-    });
+    onWorker(decodingOf, letter->payload, schemas)
+        .then(this, [this, lookup = m_lookup, decode](const PayloadViews::QueueDecoding &decoding) {
+            if (lookup == m_lookup)
+                m_views.setQueueDecoding(decoding, decode);
+        });
 }
 
 } // namespace dlo

@@ -10,7 +10,7 @@ namespace dlo {
 class CurrentLetter;
 class PayloadViews;
 
-//! Fetches the schema that the current message names from the Schema Registry, and hands it to the payload views.
+//! Hands the payload views the decoders of the current message: its queue's, and its schema from the registry.
 class SchemaLoader : public QObject
 {
     Q_OBJECT
@@ -22,6 +22,8 @@ public:
     void load(bool decode);
 
 private:
+    void openDialog();
+
     const CurrentLetter &m_current;
     PayloadViews &m_views;
     quint64 m_lookup = 0;

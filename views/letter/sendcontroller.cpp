@@ -147,7 +147,8 @@ void SendController::confirm(const Prepared &prepared)
                       .typed = prepared.comparison.after,
                       .edited = m_payload.isEdited(),
                       .headers = m_headers.edited(),
-                      .isEnvelope = prepared.isEnvelope,
+                      .isEnvelope = prepared.isEnvelope && !m_payload.stack().plainText()
+                          && !m_current.session()->info().capabilities.deadLetterQueues,
                       .wrapper = m_current.isUnwrapped() ? m_current.listed()->payload.bytes() : QByteArray()},
                      *m_current.listed());
 }

@@ -155,7 +155,9 @@ void FilterBar::searchAsPhrase()
 void FilterBar::use()
 {
     m_useDelay.stop();
-    if (m_letters && !m_letters->filterError() && m_letters->filter() == m_line->text())
+    // The history is on disk, and the line may quote a decrypted payload.
+    if (m_letters && !m_letters->filterError() && m_letters->filter() == m_line->text()
+        && !m_letters->decoding().hasDecrypted())
         m_memory->use(m_line->text());
 }
 

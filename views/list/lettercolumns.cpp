@@ -488,7 +488,7 @@ void LetterColumns::askForPath()
 {
     if (!m_letters)
         return;
-    auto *dialog = new PayloadColumnDialog(m_letters->store(), m_view);
+    auto *dialog = new PayloadColumnDialog(m_letters->store(), m_letters->decoding(), m_view);
     connect(dialog, &PayloadColumnDialog::chosen, this, &LetterColumns::addPath);
     dialog->open();
 }

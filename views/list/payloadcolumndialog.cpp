@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *parent)
+PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, QWidget *parent)
     : QDialog(parent)
     , m_path(new QLineEdit(this))
     , m_list(new QListView(this))
@@ -40,8 +40,8 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, QWidget *pa
         m_path->setText(index.data().toString());
         choose();
     });
-    onWorker([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active()] {
-        return SearchVocabulary::of(sample, masks);
+    onWorker([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active(), decoding] {
+        return SearchVocabulary::of(sample, masks, decoding);
     }).then(this, [this](const SearchVocabulary &vocabulary) { offer(vocabulary); });
     for (qsizetype row = 0; row < std::min<qsizetype>(letters.size(), 20); ++row) {
         for (const Header &header : letters.entry(row).headers())

@@ -23,7 +23,7 @@ class PayloadColumnDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    PayloadColumnDialog(const LetterStore &letters, QWidget *parent);
+    PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, QWidget *parent);
 
 Q_SIGNALS:
     void chosen(const dlo::PayloadPath &path);

@@ -120,8 +120,9 @@ void SearchSuggester::learn()
     if (!m_letters || m_learning || mark == m_learned)
         return;
     m_learning = true;
-    onWorker([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active()] {
-        return SearchVocabulary::of(sample, masks);
+    onWorker([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active(),
+              decoding = m_letters->decoding()] {
+        return SearchVocabulary::of(sample, masks, decoding);
     }).then(this, [this, mark, generation = m_generation](const SearchVocabulary &vocabulary) {
         if (generation != m_generation)
             return;

@@ -85,8 +85,8 @@ void KeysDialog::buildLayout()
     m_result->setObjectName("keysResult"_L1);
     m_result->hide();
     auto *about = new PlainLabel(
-        tr("Payloads arrive encrypted if the broker's key has changed or the broker does not decrypt dead letters. "
-           "These keys are tried in order, and a decrypted payload is shown with the name of its key.\nKeys are stored "
+        tr("These keys open AES-GCM envelopes and JWE, as a whole payload or in a field. They are tried in "
+           "order.\nKeys are stored "
            "in the system keychain and in memory, never in a file. Their names and order are stored in the settings."),
         PlainLabel::Fit::Wrap, this);
     about->setObjectName("keysAbout"_L1);
@@ -138,9 +138,9 @@ QLayout *KeysDialog::addingRow()
     m_name->setAccessibleName(tr("Name of the new key"));
     m_name->setPlaceholderText(tr("Example: orders, before March"));
     m_value->setObjectName("keysValue"_L1);
-    m_value->setAccessibleName(tr("New key, 64 hex digits"));
+    m_value->setAccessibleName(tr("New key"));
     m_value->setEchoMode(QLineEdit::Password);
-    m_value->setPlaceholderText(tr("64 hex digits (the broker's QUEEN_ENCRYPTION_KEY)"));
+    m_value->setPlaceholderText(tr("AES key in hex or base64"));
     fieldlimit::guard(m_name, DecryptionKeys::maxName);
     fieldlimit::guard(m_value);
     m_problem->setObjectName("keysProblem"_L1);
@@ -277,9 +277,9 @@ QString KeysDialog::problem(const Error &error)
 {
     const auto &code = error.code;
     if (code == "key-not-hex"_L1)
-        return tr("A key must be 64 hex digits (0–9, a–f), or the same in base64.");
+        return tr("A key must be hex digits (0–9, a–f), or the same in base64.");
     if (code == "key-length"_L1 || code == "key-empty"_L1)
-        return tr("A key must have exactly 64 digits.");
+        return tr("A key must have 32, 48 or 64 digits.");
     if (code == "key-known"_L1)
         return tr("This key already exists as “%1”.").arg(visible(error.serverText));
     if (code == "key-name-taken"_L1)

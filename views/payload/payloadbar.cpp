@@ -163,6 +163,9 @@ void PayloadBar::addDecoder(DecoderId id, QMenu *menu)
 void PayloadBar::fillMenu()
 {
     m_menu->clear();
+    m_menu->addAction(tr("Decoders of this queue…"), this, &PayloadBar::queueDecodersRequested)
+        ->setObjectName("decodeQueue"_L1);
+    m_menu->addSeparator();
     if (!m_suggested.empty()) {
         m_menu->addSection(tr("Suggested"));
         for (const auto id : m_suggested)

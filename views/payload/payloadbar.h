@@ -39,6 +39,7 @@ Q_SIGNALS:
     void decodeChosen(dlo::DecoderId id);
     void schemaWanted(dlo::DecoderId id); //!< decode with a schema file
     void layersChosen(int count); //!< take off what is above
+    void queueDecodersRequested();
 
 private:
     void fillMenu();

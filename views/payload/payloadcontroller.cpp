@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo {
 
@@ -21,7 +22,8 @@ PayloadController::PayloadController(QObject *parent)
 
 bool PayloadController::isShort() const
 {
-    return std::max({m_document.payload().size(), m_document.present().size(), m_document.before().size()})
+    return !m_document.stack().has(DecoderId::Codec)
+        && std::max({m_document.payload().size(), m_document.present().size(), m_document.before().size()})
         <= syncLimit;
 }
 
@@ -148,11 +150,12 @@ void PayloadController::lookAtPart(bool looking)
     Q_EMIT shownChanged();
 }
 
-PayloadController::Done PayloadController::pushed(PayloadDocument document, const std::vector<DecoderId> &ids,
-                                                  const DecodeOptions &options)
+PayloadController::Done PayloadController::pushed(PayloadDocument document, const std::vector<DecoderLayer> &layers,
+                                                  qsizetype limit)
 {
     Done done{.document = std::move(document)};
-    for (const auto id : ids) {
+    for (auto [id, options] : layers) {
+        options.limit = std::min(options.limit, limit);
         if (auto pushed = done.document.push(id, options); !pushed) {
             done.problem = Problem{.id = id, .what = std::move(pushed.error())};
             break;
@@ -164,20 +167,28 @@ PayloadController::Done PayloadController::pushed(PayloadDocument document, cons
     return done;
 }
 
-void PayloadController::setRegistrySchema(const QByteArray &schema)
+void PayloadController::setQueueLayers(const std::vector<DecoderLayer> &layers)
 {
-    m_registrySchema = schema;
-    if (!schema.isEmpty())
+    m_queueLayers = layers;
+    if (!layers.empty())
         suggest();
+}
+
+std::vector<DecoderId> PayloadController::queueDecoders() const
+{
+    return m_queueLayers | std::views::transform(&DecoderLayer::id) | std::ranges::to<std::vector>();
 }
 
 void PayloadController::decode(const std::vector<DecoderId> &ids, const QByteArray &schema)
 {
-    const bool byRegistry = std::ranges::contains(ids, DecoderId::Registry);
-    run(isShort(), [document = m_document, ids, schema = byRegistry ? m_registrySchema : schema](qsizetype most) {
-        DecodeOptions options{.schema = schema};
-        options.limit = std::min(options.limit, most);
-        auto done = pushed(document, ids, options);
+    std::vector<DecoderLayer> layers;
+    for (std::size_t at = m_document.options().size(); const DecoderId id : ids) {
+        const bool isOfQueue = at < m_queueLayers.size() && m_queueLayers[at].id == id && schema.isEmpty();
+        layers.push_back(isOfQueue ? m_queueLayers[at] : DecoderLayer{id, {.schema = schema}});
+        ++at;
+    }
+    run(isShort() && !std::ranges::contains(ids, DecoderId::Codec), [document = m_document, layers](qsizetype most) {
+        auto done = pushed(document, layers, most);
         done.tooLong = most == syncLimit && done.tooLong;
         return done;
     });
@@ -350,9 +361,13 @@ void PayloadController::suggest()
         if (generation != m_generation)
             return;
         m_suggestions = suggestions;
-        if (!m_registrySchema.isEmpty() && m_document.options().empty()) {
-            m_suggestions.chain = {DecoderId::Registry};
-            m_suggestions.others.insert(m_suggestions.others.begin(), DecoderId::Registry);
+        const auto ofQueue = queueDecoders();
+        const auto &active = m_document.stack().layers();
+        if (const auto [next, last] = std::ranges::mismatch(ofQueue, active, {}, {}, &DecoderStack::Layer::id);
+            next != ofQueue.end() && last == active.end()) {
+            m_suggestions.chain = {next, ofQueue.end()};
+            std::erase(m_suggestions.others, *next);
+            m_suggestions.others.insert(m_suggestions.others.begin(), *next);
         }
         Q_EMIT suggestionsChanged();
     });

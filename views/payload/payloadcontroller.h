@@ -70,8 +70,9 @@ public:
     [[nodiscard]] const QByteArray &shown() const;
     [[nodiscard]] bool canEdit() const { return !m_working && !m_lookingAtPart && m_document.isEditable(); }
 
-    //! DecodeOptions::schema for DecoderId::Registry, which is then suggested; empty: none. Outlasts setDocument().
-    void setRegistrySchema(const QByteArray &schema);
+    //! The layers of the SchemaPayload, which are then suggested. They outlast setDocument().
+    void setQueueLayers(const std::vector<DecoderLayer> &layers);
+    [[nodiscard]] std::vector<DecoderId> queueDecoders() const;
     void decode(const std::vector<DecoderId> &ids, const QByteArray &schema = {});
     //! Takes decoders off until \a layers are left.
     void removeDownTo(std::size_t layers);
@@ -123,8 +124,8 @@ private:
     void tookEdit(const Edited &edited);
     void suggest();
     [[nodiscard]] bool isShort() const;
-    [[nodiscard]] static Done pushed(PayloadDocument document, const std::vector<DecoderId> &ids,
-                                     const DecodeOptions &options);
+    [[nodiscard]] static Done pushed(PayloadDocument document, const std::vector<DecoderLayer> &layers,
+                                     qsizetype limit);
     [[nodiscard]] static Edited composed(PayloadDocument document, const ViewEdit &edit, bool mustBeJson);
     [[nodiscard]] static ComposedPayload composedOf(const PayloadDocument &document);
     [[nodiscard]] static Suggestions suggestionsFor(const QByteArray &bytes, bool isXml);
@@ -134,7 +135,7 @@ private:
     ComposedPayload m_composed;
     std::optional<Problem> m_problem;
     Suggestions m_suggestions;
-    QByteArray m_registrySchema;
+    std::vector<DecoderLayer> m_queueLayers;
     quint64 m_generation = 0; //!< of documents
     quint64 m_edition = 0; //!< of edits
     std::optional<ViewEdit> m_next; //!< while a worker composes the one before: only the last counts

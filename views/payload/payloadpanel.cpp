@@ -385,6 +385,8 @@ void PayloadPanel::updateStatus()
         parts.append(tr("cannot be encoded"));
     } else if (known && !edited) {
         parts.append(sentences::size(composed.bytes.size()));
+    } else if (known && stack().plainText()) {
+        parts.append(tr("edited and encrypted again"));
     } else if (known) {
         const auto identical = locale.toString(composed.identicalBytes);
         parts.append(tr("%Ln byte(s) changed, %1 identical", nullptr, int(composed.changedBytes)).arg(identical));
@@ -394,6 +396,16 @@ void PayloadPanel::updateStatus()
     const auto status = parts.join(u" · "_s);
     m_status->setMaximumWidth(m_status->fontMetrics().horizontalAdvance(status) + 4);
     m_status->setText(status);
+}
+
+const DecoderStack &PayloadPanel::stack() const
+{
+    return m_views->controller().document().stack();
+}
+
+Protection PayloadPanel::shownProtection() const
+{
+    return stack().plainText() ? Protection::DecryptedHere : m_protection;
 }
 
 } // namespace dlo

@@ -5,6 +5,7 @@
 
 #include "brokers/values.h"
 #include "views/payload/payloadtext.h"
+#include "payload/decode/decoderstack.h"
 
 #include <QWidget>
 
@@ -52,6 +53,9 @@ public:
     [[nodiscard]] bool isLoading() const;
 
     //! In any view: the payload to be sent is not the one that came.
+    [[nodiscard]] const DecoderStack &stack() const;
+    //! protection(), or DecryptedHere while a decoder shows plain text.
+    [[nodiscard]] Protection shownProtection() const;
     [[nodiscard]] bool isEdited() const;
     //! What would be sent, as of a moment ago; of what is on the screen when isComposedCurrent().
     [[nodiscard]] const ComposedPayload &lastComposed() const;

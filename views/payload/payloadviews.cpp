@@ -89,6 +89,7 @@ void PayloadViews::connectBar()
     connect(m_bar, &PayloadBar::charsetChosen, this, &PayloadViews::chooseCharset);
     connect(m_bar, &PayloadBar::decodeChosen, this,
             [this](DecoderId id) { whenCurrent([this, id] { m_controller.decode({id}); }); });
+    connect(m_bar, &PayloadBar::queueDecodersRequested, this, &PayloadViews::queueDecodersRequested);
     connect(m_bar, &PayloadBar::schemaWanted, this, &PayloadViews::chooseSchema);
     connect(m_bar, &PayloadBar::layersChosen, this,
             [this](int count) { whenCurrent([this, count] { m_controller.removeDownTo(std::size_t(count)); }); });
@@ -98,7 +99,7 @@ void PayloadViews::connectBar()
     connect(m_lookAtPart, &QAction::triggered, this,
             [this] { whenCurrent([this] { m_controller.lookAtPart(!m_controller.isLookingAtPart()); }); });
     connect(m_hint, &Banner::dismissed, this, [this] {
-        m_registryProblem.clear();
+        m_decodingProblem.clear();
         m_controller.forgetProblem();
     });
 }
@@ -480,16 +481,16 @@ void PayloadViews::takeDocument(const QByteArray &payload)
     Q_EMIT stateChanged();
 }
 
-void PayloadViews::setRegistrySchema(const RegistrySchema &registry, bool decode)
+void PayloadViews::setQueueDecoding(const QueueDecoding &decoding, bool decode)
 {
-    m_controller.setRegistrySchema(registry.schema);
-    if (std::exchange(m_registryProblem, registry.problem) != registry.problem)
+    m_controller.setQueueLayers(decoding.layers);
+    if (std::exchange(m_decodingProblem, decoding.problem) != decoding.problem)
         updateHint();
-    if (!decode || registry.schema.isEmpty())
+    if (!decode || decoding.layers.empty())
         return;
     whenCurrent([this] {
         if (m_editable && !m_edited && !m_chosenByHand && m_controller.document().options().empty())
-            m_controller.decode({DecoderId::Registry});
+            m_controller.decode(m_controller.queueDecoders());
     });
 }
 
@@ -732,7 +733,8 @@ void PayloadViews::updateEdited()
 std::optional<PayloadViews::Look> PayloadViews::look() const
 {
     const auto &document = m_controller.document();
-    if (m_restoring || m_edited || isLoading() || (!m_chosenByHand && document.options().empty()))
+    if (m_restoring || m_edited || isLoading() || (!m_chosenByHand && document.options().empty())
+        || std::ranges::any_of(document.options(), &DecodeOptions::isOfQueue))
         return std::nullopt;
     Look look{.view = m_view, .charset = m_charset};
     for (std::size_t i = 0; i < document.options().size(); ++i)
@@ -797,8 +799,8 @@ void PayloadViews::updateHint()
                      m_controller.canDecodeMore() ? m_decodeMore : nullptr);
         return;
     }
-    if (layers.empty() && !m_registryProblem.isEmpty()) {
-        m_hint->show(Kind::Warning, {m_registryProblem, tr("The raw payload is shown and can be sent unchanged.")});
+    if (layers.empty() && !m_decodingProblem.isEmpty()) {
+        m_hint->show(Kind::Warning, {m_decodingProblem, tr("The raw payload is shown and can be sent unchanged.")});
         return;
     }
     if (const auto &chain = m_controller.suggestions().chain; !chain.empty() && m_editable) {

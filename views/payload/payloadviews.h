@@ -41,14 +41,14 @@ public:
 
     void showPayload(const Slice &payload, bool editable);
     void showDraft(const Draft &draft);
-    //! What the Schema Registry says about the payload. Stays until it is set again.
-    struct RegistrySchema
+    //! What the queue's decoders and the Schema Registry make of the payload. Stays until it is set again.
+    struct QueueDecoding
     {
-        QByteArray schema = {}; //!< registry::resolve()
-        QString problem = {}; //!< why there is none
+        std::vector<DecoderLayer> layers = {};
+        QString problem = {}; //!< why there are none
     };
     //! With \a decode, also decodes with it, unless the user has meanwhile edited or chosen a view.
-    void setRegistrySchema(const RegistrySchema &registry, bool decode);
+    void setQueueDecoding(const QueueDecoding &decoding, bool decode);
     void clear();
     void addTool(QWidget *tool); //!< above the payload, at the end
     void addBadge(QWidget *badge); //!< above the payload, before the tools
@@ -98,6 +98,7 @@ Q_SIGNALS:
     void stateChanged(); //!< what the notes say, and whether it is loading
     void positionChanged();
     void leaveRequested();
+    void queueDecodersRequested();
 
 private:
     void connectBar();
@@ -150,7 +151,7 @@ private:
     QTimer m_bytesTimer;
     PayloadView m_view = PayloadView::Json;
     TextCharset m_charset = TextCharset::Utf8;
-    QString m_registryProblem;
+    QString m_decodingProblem;
     std::function<void()> m_then; //!< waits for what was typed to be composed
     std::optional<Draft> m_restoring;
     std::optional<qsizetype> m_goTo; //!< in the text that is being put in

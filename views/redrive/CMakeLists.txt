@@ -71,4 +71,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         sentbeforeform.h
         startform.cpp
         startform.h
+        lookupform.cpp
+        lookupform.h
     LINK dlo_views_export dlo_views_send dlo_change dlo_plan dlo_watch)

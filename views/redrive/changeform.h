@@ -18,6 +18,8 @@ class QPlainTextEdit;
 
 namespace dlo {
 
+class LookupForm;
+
 //! What is done to the payload of each of many letters before it is sent: a Change as fields. objectName "changeForm".
 class ChangeForm : public QWidget
 {
@@ -25,8 +27,9 @@ class ChangeForm : public QWidget
 public:
     explicit ChangeForm(QWidget *parent);
 
-    //! As the fields are now.
-    [[nodiscard]] std::expected<Change, ChangeError> change() const;
+    //! As the fields are now. The error is a sentence.
+    [[nodiscard]] std::expected<Change, QString> change() const;
+    [[nodiscard]] LookupForm &lookup() const { return *m_lookup; }
     [[nodiscard]] bool isNone() const;
     //! Fills in the fields. What they cannot hold is offered whole, as one that is not edited here.
     void setChange(const Change &change);
@@ -42,8 +45,11 @@ private:
         Text,
         MergePatch,
         JsonPatch,
+        Lookup,
+        Convert,
         Given, //!< there only when the fields cannot hold it
     };
+    void buildConversion();
     void showFields();
     [[nodiscard]] ChangeSpecification specification() const;
 
@@ -54,6 +60,10 @@ private:
     QCheckBox *m_expression;
     QLineEdit *m_with;
     QPlainTextEdit *m_patch;
+    LookupForm *m_lookup;
+    QComboBox *m_conversion;
+    QLineEdit *m_fromFormat;
+    QLineEdit *m_toFormat;
     QLabel *m_decoders;
     Change m_given; //!< by setChange(); its decoders and its decrypted mark also hold for what is typed
 };

@@ -29,6 +29,7 @@
 #include "views/send/preflightpanel.h"
 #include "views/send/routeform.h"
 #include "views/text/visibletext.h"
+#include "views/redrive/lookupform.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -105,7 +106,7 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
         m_given.head.account = session->info().account;
     buildLayout(nullptr);
     m_preflight->setPolicy(head.sideEffects);
-    m_preflight->setKeepsRetryState(head.copy.keepsRetryState);
+    m_preflight->setChoices(head.copy);
     m_advanced->route().setChoice(head.copy.route);
     m_sentBefore->setWanted(head.knowsSentBefore);
     m_samples->setWhole(plan.whole);
@@ -274,6 +275,10 @@ void PlanDialog::connectFields()
     m_typing.setSingleShot(true);
     m_typing.setInterval(300);
     connect(&m_typing, &QTimer::timeout, this, &PlanDialog::takeChange);
+    connect(&m_form->lookup(), &LookupForm::templateRequested, this, [this](const QString &file) {
+        if (m_session)
+            m_form->lookup().writeTemplate(file, m_given.redrivePlan(), RepublishRules::of(m_session->client()));
+    });
     connect(m_form, &ChangeForm::changed, this, [this] {
         m_change.reset();
         m_changeError.clear();
@@ -365,16 +370,12 @@ void PlanDialog::setNotice(const QString &text)
 void PlanDialog::takeChange()
 {
     const auto made = m_form->change();
-    m_changeError = made ? QString() : changesentences::ofError(made.error());
+    m_changeError = made.error_or(QString());
     m_change = made ? std::optional(*made) : std::nullopt;
+    markChange();
     m_samples->setChange(m_form->isNone() ? std::nullopt : m_change);
-    showLine(m_decrypted,
-             made && made->specification().decrypted
-                 ? tr("The fix may contain decrypted values and is not written to disk, so this run cannot be "
-                      "resumed after a crash.")
-                 : QString());
     if (m_fix) {
-        m_fix->setChange(m_change);
+
         if (m_change)
             findScope();
         else
@@ -382,6 +383,20 @@ void PlanDialog::takeChange()
     }
     updateForm();
     recheck();
+}
+
+//! What is typed for decrypted payloads may quote them.
+void PlanDialog::markChange()
+{
+    if (m_change && m_scope)
+        m_change = m_change->marked(m_scope->decoders.mayDecrypt, m_scope->decoders.hasQueueDecoders);
+    showLine(m_decrypted,
+             m_change && m_change->specification().decrypted
+                 ? tr("The fix may contain decrypted values and is not written to disk, so this run cannot be "
+                      "resumed after a crash.")
+                 : QString());
+    if (m_fix)
+        m_fix->setChange(m_change);
 }
 
 //! What the user types here stays visible. A patch from a fix or a plan file may hold values of messages.
@@ -418,6 +433,7 @@ void PlanDialog::takeScope(const PlanScope &scope)
     const bool changed = !m_scope || m_scope->leftAloneRows != scope.leftAloneRows;
     m_scope = scope;
     if (isFirst) {
+        markChange();
         m_advanced->setDefaults(scope.pace);
         if (!m_isFromFile
             || (m_given.head.action == RedriveAction::Push && !m_given.head.statesPace)) // an import states no order
@@ -671,7 +687,7 @@ SavedPlan PlanDialog::plan() const
     head.reason = m_reason->text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
     head.pace = m_advanced->pace();
-    head.copy = {m_advanced->route().choice(), m_preflight->keepsRetryState(), m_given.head.copy.mapping};
+    head.copy = m_preflight->withChoices({.route = m_advanced->route().choice(), .mapping = m_given.head.copy.mapping});
     if (head.copy.mapping.isEmpty() && pushes() && m_session)
         head.copy.mapping = RepublishRules::of(m_session->client(), head.ids).mappingDigest();
     return plan;

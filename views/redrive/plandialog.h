@@ -73,6 +73,7 @@ private:
     void grow();
 
     void takeChange();
+    void markChange();
     void updateForm();
     void findScope();
     void takeScope(const PlanScope &scope);

@@ -22,6 +22,8 @@ PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> 
         scope.leftAlone = candidates.only(scope.leftAloneRows);
     }
     const auto unlike = QtConcurrent::run(unlikeInFidelity, scope.letters, can.headers);
+    if (action == RedriveAction::Republish || action == RedriveAction::Push)
+        scope.decoders = DecoderUse::of(candidates, rules);
     scope.totals = totalsOf(scope.letters, rules);
 
     if (scope.totals.ofSameMessage > 0)

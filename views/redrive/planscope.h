@@ -6,6 +6,7 @@
 #include "change/change.h"
 #include "redrive/plantotals.h"
 #include "redrive/redriveplan.h"
+#include "plan/changescope.h"
 
 #include <optional>
 #include <vector>
@@ -22,6 +23,7 @@ struct PlanScope
     PlanTotals totals = {};
     std::vector<DeadLetter> unlike = {}; //!< unlikeInFidelity()
     RedrivePace pace = {}; //!< defaultPace() of all candidates
+    DecoderUse decoders = {};
 };
 
 /*! With a \a fix, leaves out the \a candidates that it does not match, so that they neither count towards the error

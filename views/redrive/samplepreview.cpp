@@ -13,7 +13,7 @@ namespace {
 std::optional<QByteArray> decodedForPreview(QByteArray bytes, const std::vector<DecoderId> &decoders,
                                             const SchemaContext &schemas)
 {
-    if (registry::idOf(bytes, schemas) && (decoders.empty() || decoders.front() != DecoderId::Confluent)) {
+    if (SchemaPayload::appliesTo(bytes, schemas) && (decoders.empty() || decoders.front() != DecoderId::Confluent)) {
         if (const auto decoded = SchemaPayload::of(bytes, schemas))
             bytes = decoded->json();
     }
@@ -39,7 +39,7 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
     const auto original = rules.originalOf(letter);
     const auto before = original ? original->payload : letter.payload.bytes();
     SamplePreview preview{.sent = before, .wrapper = original ? letter.payload.bytes() : QByteArray()};
-    const SchemaContext schemas = rules.schemasOf(letter);
+    const SchemaContext schemas = rules.changeContextOf(withOriginal(letter, original));
     std::vector<DecoderId> decoders;
     if (change) {
         auto changed = change->apply(before, schemas);
@@ -57,14 +57,14 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
     preview.isChanged = preview.isChanged || preview.sent != before;
     preview.brokerRefusal = check ? check(preview.sent) : std::nullopt;
     preview.trouble = preview.brokerRefusal ? Trouble::BrokerRefuses : Trouble::None;
-    if (change && (!decoders.empty() || registry::idOf(before, schemas))) {
+    if (change && (!decoders.empty() || SchemaPayload::appliesTo(before, schemas))) {
         const auto decodedBefore = decodedForPreview(before, decoders, schemas);
         const auto decodedAfter = decodedForPreview(preview.sent, decoders, schemas);
         preview.isDecoded = decodedBefore && decodedAfter;
         if (decodedBefore && decodedAfter)
             preview.comparison = payloadtext::compare(*decodedBefore, *decodedAfter);
     }
-    if (preview.isChanged && registry::idOf(before, schemas)) {
+    if (preview.isChanged && SchemaPayload::appliesTo(before, schemas)) {
         const auto decoded = SchemaPayload::of(before, schemas);
         preview.isRewritten = decoded && decoded->rewrites();
     }

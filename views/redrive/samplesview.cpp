@@ -208,7 +208,7 @@ void SamplesView::showChosen()
     const auto rules = RepublishRules::of(m_session->client(), m_ids);
     const bool isInFile = m_whole && !letter->payload.isPresent();
     const bool decodes = m_change
-        && (!m_change->specification().decoders.empty() || rules.schemasOf(*letter).source
+        && (!m_change->specification().decoders.empty() || rules.schemasOf(*letter).source || rules.chainOf(*letter)
             || !letter->payload.view().startsWith('{'));
     if (!isInFile && !decodes && letter->payload.size() <= mostBytesAtOnce) {
         showPreview(previewOf(*letter, m_change, check, rules, m_keepsRetryState), whyNot);

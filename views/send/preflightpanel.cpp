@@ -43,6 +43,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_accept(new QCheckBox(tr("Delete payloads that cannot be restored"), this))
     , m_confirm(new QCheckBox(tr("Redrive again anyway"), this))
     , m_reset(new QCheckBox(tr("Reset the retry count in the payload"), this))
+    , m_plainText(new QCheckBox(tr("Send as plain text instead of encrypted"), this))
     , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_retry(new QPushButton(tr("Check &again"), this))
 {
@@ -64,6 +65,8 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     add(m_reset, "preflightReset"_L1);
     m_reset->setChecked(true);
     connect(m_reset, &QCheckBox::clicked, this, &PreflightPanel::restart);
+    add(m_plainText, "preflightPlainText"_L1);
+    connect(m_plainText, &QCheckBox::clicked, this, &PreflightPanel::restart);
     add(m_export, "preflightExport"_L1, Qt::AlignLeading);
     add(m_retry, "preflightRetry"_L1, Qt::AlignLeading);
     for (auto *button : {m_export, m_retry})
@@ -96,9 +99,17 @@ void PreflightPanel::setPolicy(SideEffectPolicy policy)
     m_force->setChecked(policy == SideEffectPolicy::Force);
 }
 
-void PreflightPanel::setKeepsRetryState(bool keeps)
+void PreflightPanel::setChoices(const CopyOptions &copy)
 {
-    m_reset->setChecked(!keeps);
+    m_reset->setChecked(!copy.keepsRetryState);
+    m_plainText->setChecked(copy.sendsPlainText);
+}
+
+CopyOptions PreflightPanel::withChoices(CopyOptions copy) const
+{
+    copy.keepsRetryState = keepsRetryState();
+    copy.sendsPlainText = m_plainText->isChecked();
+    return copy;
 }
 
 bool PreflightPanel::keepsRetryState() const
@@ -154,7 +165,7 @@ void PreflightPanel::restart()
         if (m_session->catalogue().readAt() > 0)
             m_readings->queues = m_session->queues();
         m_plan->sideEffects = policy();
-        m_plan->copy.keepsRetryState = keepsRetryState();
+        m_plan->copy = withChoices(m_plan->copy);
         m_preflight = m_session->runs().makePreflight(*m_plan, this);
         m_preflight->setMode(m_mode);
         m_preflight->setReadings(m_readings);
@@ -198,6 +209,7 @@ void PreflightPanel::showReport()
         m_confirm->setChecked(false);
     m_confirm->setVisible(!m_toConfirm.isEmpty());
     m_reset->setVisible(keepsRetryState() || found->resetsPayloads);
+    m_plainText->setVisible(m_plainText->isChecked() || found->mayDecrypt);
     m_export->setVisible(found->irreversible > 0);
     layout()->activate();
     Q_EMIT changed();

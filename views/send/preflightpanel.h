@@ -28,14 +28,15 @@ public:
     //! \a effectsName: the object name of its EffectsView.
     PreflightPanel(Session *session, const QString &effectsName, QWidget *parent);
 
-    //! Its side effect policy and CopyOptions::keepsRetryState are replaced by those chosen here.
+    //! Its side effect policy and the check boxes among its CopyOptions are replaced by those chosen here.
     void check(RedrivePlan plan);
     //! The plan is being edited: what is shown is out of date until the next check().
     void invalidate();
     //! The next plan has other letters.
     void forgetReadings();
     void setPolicy(SideEffectPolicy policy);
-    void setKeepsRetryState(bool keeps);
+    void setChoices(const CopyOptions &copy);
+    [[nodiscard]] CopyOptions withChoices(CopyOptions copy) const;
     [[nodiscard]] bool keepsRetryState() const;
 
     //! Null while it is being worked out, and when that failed.
@@ -73,6 +74,7 @@ private:
     QCheckBox *m_accept;
     QCheckBox *m_confirm;
     QCheckBox *m_reset;
+    QCheckBox *m_plainText;
     QPushButton *m_export;
     QPushButton *m_retry;
     Preflight::Mode m_mode = Preflight::Mode::Preview;

@@ -403,7 +403,7 @@ RedriveRequest SendDialog::request() const
         : RedriveRequest::republish(row, m_plan.payload, destination(), removesOriginal(), false, m_plan.headers);
     request.isUnwrapped = !m_plan.wrapper.isEmpty();
     request.sideEffects = m_preflight->confirmedPolicy();
-    request.copy = {m_route->choice(), m_preflight->keepsRetryState()};
+    request.copy = m_preflight->withChoices({m_route->choice()});
     return request;
 }
 

@@ -98,6 +98,24 @@ QString what(const ChangeError &error)
         return Tr::tr("“rename” needs two fields of the same object. Use “move” instead.");
     case Code::BadDecoders:
         return Tr::tr("The change cannot be applied through these decoders.");
+    case Code::BadField:
+        return detail.isEmpty()
+            ? Tr::tr("Specify the fields.")
+            : Tr::tr("“%1” is not a valid field here. Examples: customer.id, /lines/0/price").arg(detail);
+    case Code::MissingColumn:
+        return Tr::tr("The file has no column “%1”. If it has another heading, write FIELD=HEADING.").arg(detail);
+    case Code::DuplicateColumn:
+        return Tr::tr("The column “%1” occurs twice, or is used twice.").arg(detail);
+    case Code::BadQuotes:
+        return Tr::tr("A quoted cell is not closed, or text follows it.");
+    case Code::TooManyCells:
+        return Tr::tr("The row has more cells than the heading. A cell that contains the separator needs quotes.");
+    case Code::NoRows:
+        return Tr::tr("The file has no rows below its heading.");
+    case Code::BadDateFormat:
+        return Tr::
+            tr("“%1” is not a date format. Use iso, seconds, milliseconds or a pattern such as dd.MM.yyyy HH:mm:ss.")
+                .arg(detail);
     case Code::UnknownVersion:
     case Code::UnknownKind:
     case Code::UnknownMember:
@@ -133,6 +151,31 @@ QString schemaSentence(const Refusal &refusal)
         return Tr::tr("The schema has no field %1.", "a JSON Pointer").arg(path);
     case Code::ConflictingField:
         return Tr::tr("%1 is set twice, or together with another field of its oneof.", "a JSON Pointer").arg(path);
+    case Code::DecoderFailed:
+        return detail;
+    case Code::NotInQueueFormat:
+        return Tr::tr("The queue's decoder “%1” cannot read the payload.").arg(detail);
+    case Code::NoQueueDecoders:
+        return Tr::tr("The change was made with the queue's decoders, which are not set up here.");
+    case Code::NotDecrypted:
+        return Tr::tr("Plain text was chosen, but no key or decoder opens the whole payload, or it is not encrypted.");
+    case Code::NoLookupKey:
+        return Tr::tr("The message lacks the field to match.");
+    case Code::KeyNotInTable:
+        return Tr::tr("The CSV file has no row for the message.");
+    case Code::DuplicateKey:
+        return Tr::tr("The CSV file has several rows for the message.");
+    case Code::EmptyCell:
+        return Tr::tr("The cell for %1 is empty.").arg(path);
+    case Code::DamagedNumber:
+        return Tr::tr("A spreadsheet has damaged the key or value, as in 1.2E+15 or #N/A. Format the column as text "
+                      "and enter it again.");
+    case Code::AmbiguousType:
+        return Tr::tr("The type of %1 is ambiguous. Add :text, :number or :boolean to the field.").arg(path);
+    case Code::AmbiguousNumber:
+        return Tr::tr("The number for %1 is ambiguous: its separator may mark decimals or thousands.").arg(path);
+    case Code::NotConvertible:
+        return Tr::tr("The value for %1 does not have the expected type or format.").arg(path);
     default:
         return Tr::tr("The payload cannot be decoded with schema %1.").arg(detail);
     }
@@ -180,16 +223,7 @@ QString ofRefusal(Refusal::Code code)
         return Tr::tr("The payload is not in the encoding that the change expects.");
     case Code::NotEncodable:
         return Tr::tr("The changed payload cannot be encoded again without altering it.");
-    case Code::SchemaNotFound:
-    case Code::SchemaDenied:
-    case Code::RegistryUnavailable:
-    case Code::UnusableSchema:
-    case Code::SchemaMismatch:
-    case Code::InvalidField:
-    case Code::MissingField:
-    case Code::UnknownField:
-    case Code::ConflictingField:
-    case Code::NoRegistry:
+    default:
         return schemaSentence({.code = code});
     case Code::TooExpensive:
         break;

@@ -129,6 +129,12 @@ QString decoderName(DecoderId id)
         return DecoderTr::tr("message envelope");
     case DecoderId::Registry:
         return u"Schema Registry"_s;
+    case DecoderId::LocalSchema:
+        return DecoderTr::tr("schema file");
+    case DecoderId::Decrypt:
+        return DecoderTr::tr("decryption");
+    case DecoderId::Codec:
+        return DecoderTr::tr("codec");
     case DecoderId::AvroContainer:
         return DecoderTr::tr("Avro container");
     }
@@ -151,8 +157,12 @@ QStringList layerNotes(const DecoderStack::Layer &layer)
         sentences.append(fact(one));
     if (const auto more = note(layer.decoded.note); !more.isEmpty())
         sentences.append(more);
+    if (const QStringList &fields = layer.decoded.encryptedFields; !fields.isEmpty())
+        sentences.append(DecoderTr::tr("No key decrypts %1.").arg(visible(fields.mid(0, 5).join(u", "_s))));
     if (sentences.isEmpty())
         return {};
+    if (layer.id == DecoderId::LocalSchema || layer.id == DecoderId::Decrypt)
+        return {sentences.join(u' ')};
     return {
         DecoderTr::tr("%1: %2", "gzip: File name in it: order.json.").arg(decoderName(layer.id), sentences.join(u' '))};
 }
@@ -174,7 +184,8 @@ QString rewriting(std::span<const DecoderId> rewriting)
 {
     if (rewriting.empty())
         return {};
-    if (std::ranges::contains(rewriting, DecoderId::Registry))
+    if (std::ranges::contains(rewriting, DecoderId::Registry)
+        || std::ranges::contains(rewriting, DecoderId::LocalSchema))
         return DecoderTr::tr("Unedited fields will be encoded in different bytes. Their values stay the same.");
     QStringList names;
     for (const auto id : rewriting)
@@ -228,6 +239,7 @@ QString decodeProblem(DecoderId id, const DecodeProblem &problem)
     case Code::MissingField:
     case Code::UnknownField:
     case Code::ConflictingField:
+    case Code::TransformFailed:
     case Code::NotJson:
     case Code::BadValue:
     case Code::OneWay:
@@ -258,6 +270,7 @@ QString encodeProblem(DecoderId id, const DecodeProblem &problem)
     case Code::MissingField:
     case Code::UnknownField:
     case Code::ConflictingField:
+    case Code::TransformFailed:
         return changesentences::ofRefusal(refusalOfEncoding(problem));
     default:
         return DecoderTr::tr("Cannot encode as %1: error at byte %2 of the edited text.").arg(name, at);

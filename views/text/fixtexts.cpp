@@ -62,7 +62,14 @@ QString describe(const Change &fix, std::span<const FixOperation> steps)
         lines.append(describeStep(step));
     if (steps.size() > mostSteps)
         lines.append(Tr::tr("and %Ln more step(s)", nullptr, int(steps.size() - mostSteps)));
-    if (steps.empty())
+    if (const ChangeSpecification &of = fix.specification(); of.kind == ChangeSpecification::Kind::Lookup)
+        lines.append(
+            Tr::tr("%1: from a CSV file, by %2").arg(visible(of.lookup.set.join(u", ")), visible(of.lookup.match)));
+    else if (of.kind == ChangeSpecification::Kind::Convert)
+        lines.append(Tr::tr("%1: convert (%2)")
+                         .arg(visible(of.convert.place),
+                              QLatin1StringView(ConvertSpecification::names[std::size_t(of.convert.to)])));
+    else if (steps.empty())
         lines.append(Tr::tr("Custom change"));
     if (const auto &decoders = fix.specification().decoders; !decoders.empty())
         lines.append(Tr::tr("Decoded as %1 and encoded again").arg(sentences::decoderChain(decoders)));

@@ -220,6 +220,10 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("If the response is lost, retrying may create a duplicate.");
     case Effect::TravelsInPlainText:
         return plainText(report);
+    case Effect::EncryptedAgain:
+        return Tr::tr("Edited payloads are encrypted again with their key or codec, which may also set headers.");
+    case Effect::SentDecrypted:
+        return Tr::tr("Encrypted payloads are sent as plain text. Anyone who can read the destination can read them.");
     case Effect::MovesEnvelope:
         return Tr::tr(
             "The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker's key "

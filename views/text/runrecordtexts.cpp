@@ -50,6 +50,10 @@ QString patch(const RunNote &note)
         return Tr::tr("JSON Patch");
     case ChangeSpecification::Kind::MergePatch:
         return Tr::tr("JSON Merge Patch");
+    case ChangeSpecification::Kind::Lookup:
+        return Tr::tr("Values from a CSV file");
+    case ChangeSpecification::Kind::Convert:
+        return Tr::tr("Convert a field");
     case ChangeSpecification::Kind::Replace:
         break;
     }

@@ -128,7 +128,9 @@ Message refused(const Verdict &verdict)
 {
     if (const auto known = refusedHere(verdict.code))
         return *known;
-    if (const auto why = ofRefusal({verdict.code}); !why.isEmpty())
+    if (const auto why
+        = ofRefusal({verdict.code, verdict.code == VerdictCode::DoesNotApply ? verdict.detail : QString()});
+        !why.isEmpty())
         return {Tr::tr("Nothing was done. %1").arg(why), {}};
     if (verdict.code == VerdictCode::Journal && (!verdict.error || isJournalTrouble(verdict.error->code)))
         return {Tr::tr("Nothing was sent: the journal is unavailable."),

@@ -107,7 +107,7 @@ SavedPlan TrashRepublishDialog::plan() const
 {
     SavedPlan plan = m_plan;
     plan.head.knowsSentBefore = m_sentBefore->isWanted();
-    plan.head.copy.keepsRetryState = m_preflight->keepsRetryState();
+    plan.head.copy = m_preflight->withChoices(plan.head.copy);
     return plan;
 }
 

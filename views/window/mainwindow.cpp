@@ -403,8 +403,11 @@ void MainWindow::showStartPage()
 
 void MainWindow::showSession(Session *session)
 {
-    if (session)
+    if (session) {
         session->runs().setKeySource([keys = QPointer(m_keys)] { return DecryptionKeys::values(keys); });
+        session->setKeyRing(m_keys->ring());
+        connect(m_keys, &DecryptionKeys::changed, session, &Session::reloadDecoders, Qt::UniqueConnection);
+    }
     m_band->setSession(session);
     m_letters->setSession(session);
     m_many->setSession(session);

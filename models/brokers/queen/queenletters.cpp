@@ -249,6 +249,11 @@ bool looksLikeEnvelope(QByteArrayView payload)
     if (!answer)
         return false;
     const JsonMembers members(answer->root());
+    // The broker's IV has 16 bytes in Base64. With 12, or in hex, the producer has encrypted the payload.
+    const QByteArray iv = members.has("iv") ? members.find("iv")->toBytes().value_or(QByteArray()) : QByteArray();
+    if (!iv.endsWith('=')
+        && (iv.size() == 16 || iv.size() == 32 || (iv.size() == 24 && QByteArray::fromHex(iv).size() == 12)))
+        return false;
     static constexpr std::array<const char *, 3> names{"encrypted", "iv", "authTag"};
     return std::ranges::all_of(names, [&](const char *name) {
         const auto *value = members.find(name);

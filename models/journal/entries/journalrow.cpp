@@ -136,7 +136,7 @@ QString text(const QString &string)
 Result<qint64> insert(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter, const QString &key)
 {
     const PayloadKept kept = payloadKept(letter);
-    const bool keepSent = mayBeWritten(letter, entry.payload);
+    const bool keepSent = !entry.isPayloadSecret && mayBeWritten(letter, entry.payload);
     const bool keepHeaders = entry.headers && mayBeWritten(letter, *entry.headers);
     const QVariant hash = letter.payload.isPresent() ? hashOf(letter.payload.view(), file.idKey()) : QVariant();
     const bool isUnedited = entry.payload && hash.isValid() && letter.payload.view() == *entry.payload;

@@ -120,12 +120,14 @@ std::optional<CommonFields> findCommonFields(const CommonQuestion &question, QTh
     for (const quint32 row : ofGroup) {
         if (cancelled)
             return std::nullopt;
-        tally.addOfGroup(factsOf(maskedCopy(question.masks, (*letters.letters)[row].letter())));
+        tally.addOfGroup(
+            factsOf(maskedCopy(question.masks, letters.search.decoding().decoded((*letters.letters)[row]).letter())));
     }
     for (const quint32 row : ofRest) {
         if (cancelled)
             return std::nullopt;
-        tally.addOfRest(factsOf(maskedCopy(question.masks, (*letters.letters)[row].letter())));
+        tally.addOfRest(
+            factsOf(maskedCopy(question.masks, letters.search.decoding().decoded((*letters.letters)[row]).letter())));
     }
     result.fields = tally.result();
     std::erase_if(result.fields, [&](const CommonField &common) { return isAskedFor(common.field, question); });

@@ -37,14 +37,16 @@ QString textOf(const GroupBy &by, const LetterEntry &letter)
 
 } // namespace
 
-GroupReader::GroupReader(GroupBy by)
+GroupReader::GroupReader(GroupBy by, PayloadDecoding decoding)
     : m_by(std::move(by))
+    , m_decoding(std::move(decoding))
 { }
 
 quint32 GroupReader::numberOf(const LetterEntry &letter)
 {
     return m_by.kind == GroupBy::Kind::Field
-        ? numberOf(m_by.header.isEmpty() ? payloadValue(letter.payload(), m_by.place) : valueOf(m_by, letter))
+        ? numberOf(m_by.header.isEmpty() ? payloadValue(m_decoding.decoded(letter).payload(), m_by.place)
+                                         : valueOf(m_by, letter))
         : numberOfText(textOf(m_by, letter));
 }
 

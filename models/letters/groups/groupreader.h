@@ -5,6 +5,7 @@
 
 #include "letters/groups/groupby.h"
 #include "brokers/blocks/letterentry.h"
+#include "letters/payloaddecoding.h"
 
 #include <QHash>
 
@@ -17,7 +18,7 @@ namespace dlo {
 class GroupReader
 {
 public:
-    explicit GroupReader(GroupBy by);
+    explicit GroupReader(GroupBy by, PayloadDecoding decoding = {});
 
     //! The group's number among those seen so far, from 0.
     [[nodiscard]] quint32 numberOf(const LetterEntry &letter);
@@ -34,6 +35,7 @@ private:
     static constexpr qsizetype mostTexts = 20'000; //!< that are kept
 
     GroupBy m_by;
+    PayloadDecoding m_decoding;
     std::vector<GroupValue> m_groups;
     QHash<QByteArray, quint32> m_numbers; //!< by key
     QHash<QString, quint32> m_texts; //!< the same by error text or name

@@ -40,7 +40,11 @@ void LetterFollower::setLetters(LetterTableModel *letters)
         m_sortOrder = letters->sortOrder();
         connect(letters, &LetterTableModel::orderChanged, this, &LetterFollower::noteOrder);
         connect(letters, &LetterTableModel::totalChanged, this, [this] { note(Content); });
-        connect(letters, &LetterTableModel::dataChanged, this, [this] { note(Content); });
+        connect(letters, &LetterTableModel::dataChanged, this,
+                [this](const QModelIndex &, const QModelIndex &, const QList<int> &roles) {
+                    if (!roles.contains(LetterTableModel::PreviewRole)) // otherwise a cell has only been computed
+                        note(Content);
+                });
         connect(letters, &LetterTableModel::busyChanged, this, [this] {
             if (m_due)
                 schedule();

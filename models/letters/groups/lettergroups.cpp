@@ -50,7 +50,7 @@ Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &ch
               const std::atomic_bool &cancelled)
 {
     Part part;
-    GroupReader reader(by);
+    GroupReader reader(by, snapshot.search.decoding());
     for (size_t row = chunk.from; row < chunk.to; ++row) {
         if (row % cancelEvery == 0 && cancelled)
             return part;
@@ -195,7 +195,7 @@ std::optional<std::vector<qint8>> lettersOfGroup(const LetterSnapshot &snapshot,
 {
     std::vector<qint8> result(snapshot.letters->size(), qint8(-1));
     forEachChunk(pool, chunksOf(result.size(), pool), [&](const Chunk &chunk) {
-        GroupReader reader(by);
+        GroupReader reader(by, snapshot.search.decoding());
         for (size_t row = chunk.from; row < chunk.to; ++row) {
             if (row % cancelEvery == 0 && cancelled)
                 return;

@@ -13,6 +13,7 @@ namespace dlo {
 LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QString &line)
 {
     LetterSnapshot snapshot{.letters = model.store().snapshot()};
+    snapshot.search.setDecoding(model.decoding());
     if (of == Of::Shown || of == Of::InRange)
         snapshot.failedBetween = model.failedBetween();
     if (of == Of::All || of == Of::InRange)

@@ -41,7 +41,7 @@ void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const Mask
         if (!group.value.text.isEmpty())
             unchecked.insert(group.value.key, &group);
     }
-    GroupReader reader(groups.by);
+    GroupReader reader(groups.by, snapshot.search.decoding());
     for (const LetterEntry &letter : *snapshot.letters) {
         if (cancelled || unchecked.isEmpty())
             return;
@@ -51,7 +51,8 @@ void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const Mask
         const bool isReadable = letter.payload() && letter.protection() != Protection::Envelope;
         if (!group || (!isReadable && !group->maskedText.isEmpty()))
             continue;
-        group->maskedText = maskedTextOfGroup(groups.by, group->value, letter.letter(), rules);
+        group->maskedText
+            = maskedTextOfGroup(groups.by, group->value, snapshot.search.decoding().decoded(letter).letter(), rules);
         if (isReadable || group->maskedText.isEmpty())
             unchecked.remove(group->value.key);
     }

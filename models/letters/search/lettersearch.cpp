@@ -19,10 +19,9 @@ namespace dlo {
 
 namespace {
 
-bool hasPayload(const LetterEntry &letter, const TextPattern &pattern)
+bool hasPayload(QByteArrayView payload, const TextPattern &pattern)
 {
     const auto matches = [&pattern](QByteArrayView bytes) { return pattern.matches(bytes); };
-    const QByteArrayView payload = letter.payload().value_or(QByteArrayView());
     if (matches(payload))
         return true;
     const auto record = RecordEnvelope::of(payload);
@@ -68,10 +67,10 @@ bool hasSignature(const LetterEntry &letter, const TextPattern &pattern)
     return pattern.matches(signatures.current) || (signatures.legacy && pattern.matches(*signatures.legacy));
 }
 
-bool hasAnywhere(const LetterEntry &letter, const TextPattern &pattern)
+bool hasOutsidePayload(const LetterEntry &letter, const TextPattern &pattern)
 {
-    return hasPayload(letter, pattern) || hasError(letter, pattern) || hasId(letter, pattern)
-        || pattern.matches(letter.traceId()) || pattern.matches(letter.queue()) || pattern.matches(letter.failedGroup())
+    return hasError(letter, pattern) || hasId(letter, pattern) || pattern.matches(letter.traceId())
+        || pattern.matches(letter.queue()) || pattern.matches(letter.failedGroup())
         || pattern.matches(letter.partition().value_or(QString())) || pattern.matches(letter.partitionId())
         || hasHeader(letter, pattern);
 }
@@ -97,9 +96,9 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     case SearchField::Trace:
         return pattern.matches(letter.traceId());
     case SearchField::Payload:
-        return hasPayload(letter, pattern);
+        return false; // see SearchEvaluation::testText()
     default:
-        return hasAnywhere(letter, pattern);
+        return hasOutsidePayload(letter, pattern);
     }
 }
 
@@ -132,7 +131,7 @@ SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchSt
 class SearchEvaluation
 {
 public:
-    SearchEvaluation(const LetterEntry &letter, const SearchDecoding &decoding)
+    SearchEvaluation(const LetterEntry &letter, const PayloadDecoding &decoding)
         : m_letter(letter)
         , m_decoding(decoding)
     { }
@@ -155,21 +154,31 @@ public:
         case SearchNode::Kind::Json:
             break;
         }
-        const bool isInStored = node.json->holds(stored());
         // "$" alone asks whether the stored bytes are JSON.
-        return isInStored || node.spelled == u'$' ? SearchMatch(isInStored) : testDecoded(*node.json);
+        if (node.spelled == u'$')
+            return SearchMatch(node.json->holds(stored()));
+        return !hasChain() && node.json->holds(stored()) ? SearchMatch(true) : testDecoded(node);
     }
 
 private:
     [[nodiscard]] QByteArrayView stored() const { return m_letter.payload().value_or(QByteArrayView()); }
 
-    const std::optional<QByteArray> &decoded()
+    //! Cipher text contains short words by chance, so then only the decoded payload is searched.
+    bool hasChain()
     {
-        if (!std::exchange(m_isDecoded, true) && m_letter.payload() && m_letter.protection() != Protection::Envelope)
-            m_decoded = m_decoding.decode ? m_decoding.decode(m_letter)
-                                          : readablePayload(QByteArray::fromRawData(stored().data(), stored().size()));
+        if (!m_hasChain)
+            m_hasChain = m_decoding.hasChain(m_letter);
+        return *m_hasChain;
+    }
+
+    const std::optional<ReadablePayload> &decoded()
+    {
+        if (!std::exchange(m_isDecoded, true))
+            m_decoded = m_decoding.read(m_letter, hasChain());
         return m_decoded;
     }
+
+    bool isUntested(const QByteArray &text) { return hasChain() || text != stored(); }
 
     SearchMatch testOperands(const SearchNode &node, Observed decisive)
     {
@@ -189,32 +198,41 @@ private:
         const bool isFound = hasText(m_letter, field, pattern);
         if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
             return SearchMatch(isFound);
-        const auto &text = decoded();
-        return text && text->isValidUtf8()
-            ? SearchMatch(text->constData() != stored().data() && pattern.matches(QByteArrayView(*text)))
-            : SearchMatch::unknown(SearchGap::Payload);
+        if (!hasChain() && hasPayload(stored(), pattern))
+            return SearchMatch(true);
+        const auto &read = decoded();
+        if (!read || !read->text.isValidUtf8())
+            return SearchMatch::unknown(SearchGap::Payload);
+        const bool isInDecoded = isUntested(read->text) && pattern.matches(QByteArrayView(read->text));
+        return isInDecoded || read->encryptedFields.isEmpty() ? SearchMatch(isInDecoded)
+                                                              : SearchMatch::unknown(SearchGap::Payload);
     }
 
-    SearchMatch testDecoded(const JsonTest &json)
+    SearchMatch testDecoded(const SearchNode &node)
     {
-        const auto &text = decoded();
-        if (!text || text->size() > JsonIndex::maxText)
+        const auto mayReach = [&path = node.spelled](const QString &field) {
+            return path.contains(field.section(u'/', -1)) || path.contains(u'*') || path.contains(".."_L1);
+        };
+        const auto &read = decoded();
+        if (!read || read->text.size() > JsonIndex::maxText || std::ranges::any_of(read->encryptedFields, mayReach))
             return SearchMatch::unknown(SearchGap::Payload);
-        if (text->constData() != stored().data() && json.holds(*text))
+        const QByteArray &text = read->text;
+        if (isUntested(text) && node.json->holds(text))
             return SearchMatch(true);
         // JSON that is still inside a string could not be decoded.
-        QByteArrayView inner = QByteArrayView(*text).trimmed();
+        QByteArrayView inner = QByteArrayView(text).trimmed();
         const bool isQuoted = inner.startsWith('"');
         while (isQuoted && (inner.startsWith('"') || inner.startsWith('\\')))
             inner = inner.sliced(1);
-        const bool isBroken = startsLikeJson(inner) && (isQuoted || !jsontext::validate(*text));
+        const bool isBroken = startsLikeJson(inner) && (isQuoted || !jsontext::validate(text));
         return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 
     const LetterEntry &m_letter;
-    const SearchDecoding &m_decoding;
+    const PayloadDecoding &m_decoding;
     bool m_isDecoded = false;
-    std::optional<QByteArray> m_decoded;
+    std::optional<bool> m_hasChain;
+    std::optional<ReadablePayload> m_decoded;
 };
 
 bool usesAny(const SearchNode &node, std::initializer_list<SearchField> fields)
@@ -278,6 +296,8 @@ QString LetterSearch::spelledOut(const QString &exists) const
 
 bool LetterSearch::isQuickFor(const LetterEntry &letter) const
 {
+    if (m_decoding.hasChain(letter))
+        return false;
     return !needsPayload() || (!m_decoding.mayWait && isTextPayload(letter.payload().value_or(QByteArrayView())));
 }
 

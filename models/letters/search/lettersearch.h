@@ -6,6 +6,7 @@
 #include "brokers/blocks/letterentry.h"
 #include "letters/search/searcherror.h"
 #include "core/observation.h"
+#include "letters/payloaddecoding.h"
 
 #include <QDateTime>
 #include <QString>
@@ -23,14 +24,6 @@ enum class SearchGap : std::uint8_t
 {
     Payload, //!< missing, encrypted, not decodable, or invalid JSON
     FailureTime,
-};
-
-//! How a connection decodes payloads for a filter.
-struct SearchDecoding
-{
-    //! See readablePayload(), which is used if this is empty.
-    std::function<std::optional<QByteArray>(const LetterEntry &)> decode = {};
-    bool mayWait = false; //!< for a registry
 };
 
 /*! The search language of the list of dead letters, read from one line:
@@ -67,7 +60,8 @@ public:
     [[nodiscard]] bool isObvious() const { return m_isObvious; }
     //! The line with every operator and quote written out. \a exists wraps a JSON path that stands alone.
     [[nodiscard]] QString spelledOut(const QString &exists = QStringLiteral("%1")) const;
-    void setDecoding(SearchDecoding decoding) { m_decoding = std::move(decoding); }
+    void setDecoding(PayloadDecoding decoding) { m_decoding = std::move(decoding); }
+    [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
     //! Testing \a letter takes no registry lookup and no binary decoder.
     [[nodiscard]] bool isQuickFor(const LetterEntry &letter) const;
     Observation<SearchGap> test(const LetterEntry &letter) const;
@@ -77,7 +71,7 @@ public:
 private:
     std::shared_ptr<const SearchNode> m_root;
     bool m_isObvious = true;
-    SearchDecoding m_decoding;
+    PayloadDecoding m_decoding;
 };
 
 } // namespace dlo

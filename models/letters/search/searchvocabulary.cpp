@@ -130,7 +130,8 @@ std::vector<LetterStore::Entry> SearchVocabulary::sample(const LetterStore &stor
     return letters;
 }
 
-SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &letters, const MaskRules &masks)
+SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &letters, const MaskRules &masks,
+                                      const PayloadDecoding &decoding)
 {
     SearchVocabulary vocabulary;
     Tally queues;
@@ -141,7 +142,7 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
     QHash<QString, QString> folded; // errors repeat, and folding one takes its time
     const size_t step = std::max<size_t>(1, letters.size() / size_t(mostPayloads));
     for (size_t i = 0; i < letters.size(); ++i) {
-        const LetterEntry &letter = letters[i];
+        const LetterEntry letter = i % step == 0 || !masks.isEmpty() ? decoding.decoded(letters[i]) : letters[i];
         queues.add(letter.queue());
         groups.add(letter.failedGroup());
         partitions.add(letter.partition().value_or(letter.partitionId()));

@@ -18,8 +18,62 @@
 #include "payload/decode/xmlindent.h"
 #include "payload/decode/zlibcodec.h"
 #include "payload/decode/zstdcodec.h"
+#include <ranges>
+#include <array>
+#include <algorithm>
 
 namespace dlo::decoder {
+
+namespace {
+
+struct DecoderName
+{
+    const char *name;
+    DecoderId id;
+};
+
+constexpr auto decoderNames = std::to_array<DecoderName>({{"decrypt", DecoderId::Decrypt},
+                                                          {"codec", DecoderId::Codec},
+                                                          {"schema", DecoderId::LocalSchema},
+                                                          {"base64", DecoderId::Base64},
+                                                          {"base64Url", DecoderId::Base64Url},
+                                                          {"urlEncoding", DecoderId::UrlEncoding},
+                                                          {"gzip", DecoderId::Gzip},
+                                                          {"zlib", DecoderId::Zlib},
+                                                          {"deflate", DecoderId::Deflate},
+                                                          {"zstd", DecoderId::Zstd},
+                                                          {"lz4", DecoderId::Lz4},
+                                                          {"snappy", DecoderId::Snappy},
+                                                          {"cbor", DecoderId::Cbor},
+                                                          {"messagePack", DecoderId::MessagePack},
+                                                          {"bson", DecoderId::Bson},
+                                                          {"xml", DecoderId::Xml},
+                                                          {"jsonInString", DecoderId::JsonInString},
+                                                          {"avroSingleObject", DecoderId::AvroSingleObject},
+                                                          {"confluent", DecoderId::Confluent},
+                                                          {"wrappedBody", DecoderId::WrappedBody}});
+
+} // namespace
+
+QLatin1StringView nameOf(DecoderId id)
+{
+    const auto found = std::ranges::find(decoderNames, id, &DecoderName::id);
+    return QLatin1StringView(found == decoderNames.end() ? "" : found->name);
+}
+
+std::optional<DecoderId> named(const QString &name)
+{
+    for (const DecoderName &each : decoderNames) {
+        if (name == QLatin1StringView(each.name))
+            return each.id;
+    }
+    return std::nullopt;
+}
+
+std::vector<DecoderId> allNamed()
+{
+    return decoderNames | std::views::transform(&DecoderName::id) | std::ranges::to<std::vector>();
+}
 
 DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &options)
 {
@@ -64,6 +118,10 @@ DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &opt
         return decodeAvro(bytes, AvroFraming::Confluent, options);
     case DecoderId::WrappedBody:
         return decodeWrappedBody(bytes, limit);
+    case DecoderId::Decrypt:
+    case DecoderId::Codec:
+        return options.transform ? options.transform->decode(bytes) : problem(Code::NotThis, 0);
+    case DecoderId::LocalSchema:
     case DecoderId::Registry:
         return registry::decode(bytes, options);
     case DecoderId::AvroContainer:
@@ -72,7 +130,8 @@ DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &opt
     return problem(Code::NotThis, 0);
 }
 
-EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original, const QByteArray &schema)
+EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original, const QByteArray &schema,
+                    const Transform *transform)
 {
     using namespace codec;
     switch (id) {
@@ -110,6 +169,10 @@ EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original
         return encodeAvro(edited, AvroFraming::Confluent, original);
     case DecoderId::WrappedBody:
         return encodeWrappedBody(edited, original);
+    case DecoderId::Decrypt:
+    case DecoderId::Codec:
+        return transform ? transform->encode(edited, original) : problem(Code::OneWay, 0);
+    case DecoderId::LocalSchema:
     case DecoderId::Registry:
         return registry::encode(edited, original, schema);
     case DecoderId::Jwt:

@@ -4,10 +4,12 @@
 #pragma once
 
 #include "payload/decode/decodelimit.h"
+#include "core/registeredschema.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QString>
+#include <QStringList>
 
 #include <cstdint>
 #include <expected>
@@ -37,7 +39,11 @@ enum class DecoderId : std::uint8_t
     Confluent,
     WrappedBody,
     Registry, //!< by a schema from the Schema Registry, see registrycodec.h
-    AvroContainer
+    AvroContainer,
+    LocalSchema, //!< by a schema file, see registry::packLocal()
+    // These need a DecodeOptions::transform.
+    Decrypt,
+    Codec
 };
 
 //! The way back, weakest last: the weakest of a stack is the largest.
@@ -90,6 +96,9 @@ struct Decoded
     bool cutAtLimit = false;
     Note note = Note::None;
     std::vector<DecodedFact> facts = {};
+    bool isDecrypted = false; //!< must stay off the disk
+    QStringList encryptedFields = {}; //!< JSON Pointers of those that no key opens
+    HeaderValues newHeaders = {}; //!< a codec set them when it encoded these bytes
 };
 
 //! Why bytes could not be decoded, or an edited text not be encoded. A view makes the sentence.
@@ -119,7 +128,8 @@ struct DecodeProblem
         InvalidField,
         MissingField,
         UnknownField,
-        ConflictingField //!< given twice, or a second one of a Protobuf oneof
+        ConflictingField, //!< given twice, or a second one of a Protobuf oneof
+        TransformFailed //!< expected is a sentence
     };
     Code code = Code::NotThis;
     qsizetype offset = 0; //!< byte in what was to be decoded (or as the code says)
@@ -139,6 +149,23 @@ enum class ValueForm : std::uint8_t
     Encoded //!< as any other extension or tag, in base64
 };
 
+//! A decoder that needs more than the bytes, such as keys or another process. Thread-safe; may wait.
+class Transform
+{
+public:
+    Transform() = default;
+    Q_DISABLE_COPY_MOVE(Transform)
+    virtual ~Transform() = default;
+
+    [[nodiscard]] virtual DecodeResult decode(QByteArrayView bytes) const = 0;
+    [[nodiscard]] virtual EncodeResult encode(QByteArrayView edited, QByteArrayView original) const = 0;
+
+    [[nodiscard]] static std::unexpected<DecodeProblem> failure(const QString &sentence)
+    {
+        return std::unexpected(DecodeProblem{.code = DecodeProblem::Code::TransformFailed, .expected = sentence});
+    }
+};
+
 struct DecodeOptions
 {
     static constexpr qsizetype defaultLimit = 64 * qsizetype(1024) * 1024;
@@ -146,6 +173,16 @@ struct DecodeOptions
     qsizetype limit = defaultLimit; //!< bytes of the result
     QByteArray schema = {}; //!< Avro schema as JSON, for AvroSingleObject and Confluent; registry::resolve()
     ValueForm values = ValueForm::Readable;
+    std::shared_ptr<const Transform> transform = nullptr;
+    bool isOfQueue = false; //!< from the queue's DecoderChain, so a fix need not name it
+    bool operator==(const DecodeOptions &) const = default;
+};
+
+struct DecoderLayer
+{
+    DecoderId id = DecoderId::Base64;
+    DecodeOptions options = {};
+    bool operator==(const DecoderLayer &) const = default;
 };
 
 /*! Decoders of payloads: bytes in, bytes out. Pure functions, any thread; no network, no files. Whatever the bytes are,
@@ -168,7 +205,12 @@ inline constexpr QByteArrayView bigNumberKey("$bignum");
    and choice of %xx, compression level, escapes of a JSON string, widths of binary numbers. Parts that were not edited
    keep their bytes where the format allows it. */
 [[nodiscard]] EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original,
-                                  const QByteArray &schema = {});
+                                  const QByteArray &schema = {}, const Transform *transform = nullptr);
+
+//! As files and commands spell it. Empty for those that they cannot name.
+[[nodiscard]] QLatin1StringView nameOf(DecoderId id);
+[[nodiscard]] std::optional<DecoderId> named(const QString &name);
+[[nodiscard]] std::vector<DecoderId> allNamed();
 
 //! Decoders that fit the content, the likeliest first; rather none than a wrong one. Looks at payloads above 16 MiB
 //! only by their first bytes.

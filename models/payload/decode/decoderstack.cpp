@@ -39,7 +39,7 @@ std::expected<void, DecodeProblem> DecoderStack::push(DecoderId id, const Decode
     if (!decoded) {
         return std::unexpected(std::move(decoded.error()));
     }
-    m_layers.push_back({.id = id, .decoded = std::move(*decoded), .schema = options.schema});
+    m_layers.push_back({.id = id, .decoded = std::move(*decoded), .options = options});
     return {};
 }
 
@@ -63,7 +63,7 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
 {
     Composed result{.bytes = edited, .reversal = reversal()};
     for (auto layer = m_layers.size(); layer-- > 0;) {
-        const auto &[id, decoded, schema] = m_layers[layer];
+        const auto &[id, decoded, options] = m_layers[layer];
         if (result.bytes == decoded.bytes) {
             result.bytes = m_payload;
             result.rewriting.clear();
@@ -72,7 +72,7 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
         if (decoded.reversal == Reversal::None) {
             return std::unexpected(LayerProblem{layer, {.code = DecodeProblem::Code::OneWay}});
         }
-        auto encoded = decoder::encode(id, result.bytes, under(layer), schema);
+        auto encoded = decoder::encode(id, result.bytes, under(layer), options.schema, options.transform.get());
         if (!encoded) {
             return std::unexpected(LayerProblem{layer, std::move(encoded.error())});
         }
@@ -82,6 +82,18 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
         }
     }
     return result;
+}
+
+bool DecoderStack::has(DecoderId id) const
+{
+    return std::ranges::contains(m_layers, id, &Layer::id);
+}
+
+const QByteArray *DecoderStack::plainText() const
+{
+    const auto last = std::find_if(m_layers.rbegin(), m_layers.rend(),
+                                   [](const Layer &layer) { return layer.decoded.isDecrypted; });
+    return last == m_layers.rend() ? nullptr : &last->decoded.bytes;
 }
 
 } // namespace dlo

@@ -20,7 +20,7 @@ public:
     {
         DecoderId id;
         Decoded decoded;
-        QByteArray schema = {}; //!< DecodeOptions::schema
+        DecodeOptions options = {};
     };
 
     DecoderStack() = default;
@@ -39,6 +39,10 @@ public:
     [[nodiscard]] const std::vector<Layer> &layers() const { return m_layers; }
     //! The weakest of all layers; Exact without any. None means: to be looked at, not to be edited.
     [[nodiscard]] Reversal reversal() const;
+
+    [[nodiscard]] bool has(DecoderId id) const;
+    //! The bytes of the last layer that decrypts. Null: none does.
+    [[nodiscard]] const QByteArray *plainText() const;
 
     struct Composed
     {

@@ -30,14 +30,32 @@ using typed::Index;
 
 constexpr QByteArrayView unknownKey("$unknown");
 
-struct IgnoredSyntaxErrors : pb::io::ErrorCollector
+struct FirstSyntaxError : pb::io::ErrorCollector
 {
-    void AddError(int /*line*/, int /*column*/, const std::string & /*message*/) override { }
+    FileFault fault;
+
+    void AddError(int line, int column, const std::string &message) override
+    {
+        if (fault.line == 0)
+            fault = {.line = line + 1, .column = column + 1, .detail = QString::fromStdString(message)};
+    }
 };
+
+void listMessages(const pb::RepeatedPtrField<pb::DescriptorProto> &messages, const std::string &scope,
+                  const QList<quint64> &parent, ProtobufSchema::Outline &outline)
+{
+    for (int i = 0; i < messages.size(); ++i) {
+        const std::string name = scope.empty() ? messages[i].name() : scope + '.' + messages[i].name();
+        const auto path = parent + QList{quint64(i)};
+        if (!messages[i].options().map_entry())
+            outline.messages.insert(QString::fromStdString(name), path);
+        listMessages(messages[i].nested_type(), name, path, outline);
+    }
+}
 
 bool nestsTooDeeply(const QByteArray &source)
 {
-    IgnoredSyntaxErrors errors;
+    FirstSyntaxError errors;
     pb::io::ArrayInputStream input(source.data(), int(source.size()));
     pb::io::Tokenizer tokens(&input, &errors);
     int braces = 0;
@@ -82,7 +100,7 @@ void moveMapEntriesLast(pb::RepeatedPtrField<pb::DescriptorProto> &messages)
     }
 }
 
-std::expected<pb::FileDescriptorProto, DecodeLimit> readProtoFile(const QByteArray &text)
+std::expected<pb::FileDescriptorProto, DecodeLimit> readProtoFile(const QByteArray &text, FirstSyntaxError &errors)
 {
     pb::FileDescriptorProto file;
     if (const auto binary = QByteArray::fromBase64Encoding(text, QByteArray::AbortOnBase64DecodingErrors)) {
@@ -94,10 +112,11 @@ std::expected<pb::FileDescriptorProto, DecodeLimit> readProtoFile(const QByteArr
     if (nestsTooDeeply(text)) {
         return std::unexpected(DecodeLimit::ProtobufDeclarations);
     }
-    IgnoredSyntaxErrors errors;
     pb::io::ArrayInputStream input(text.data(), int(text.size()));
     pb::io::Tokenizer tokens(&input, &errors);
-    if (!pb::compiler::Parser().Parse(&tokens, &file)) {
+    pb::compiler::Parser parser;
+    parser.RecordErrorsTo(&errors);
+    if (!parser.Parse(&tokens, &file)) {
         return std::unexpected(DecodeLimit::None);
     }
     moveMapEntriesLast(*file.mutable_message_type());
@@ -483,7 +502,8 @@ std::expected<ProtobufSchema, DecodeLimit> ProtobufSchema::parse(const Registere
         if (const auto *known = types.pool.FindFileByName(name.toStdString())) {
             return known;
         }
-        auto file = readProtoFile(text);
+        FirstSyntaxError errors;
+        auto file = readProtoFile(text, errors);
         if (!file) {
             types.exceeded = file.error();
             return nullptr;
@@ -542,6 +562,37 @@ EncodeResult ProtobufSchema::fromJson(QByteArrayView text, std::span<const quint
             }
             return QByteArray::fromStdString(bytes);
         });
+}
+
+std::expected<ProtobufSchema::Outline, FileFault> ProtobufSchema::outline(const QByteArray &text)
+{
+    const pb::LogSilencer silencer;
+    FirstSyntaxError errors;
+    const auto file = readProtoFile(text, errors);
+    if (!file)
+        return std::unexpected(errors.fault);
+    Outline outline;
+    for (const std::string &name : file->dependency()) {
+        if (!pb::DescriptorPool::generated_pool()->FindFileByName(name))
+            outline.imports += QByteArray::fromStdString(name);
+    }
+    listMessages(file->message_type(), file->package(), {}, outline);
+    return outline;
+}
+
+std::vector<RegisteredSchema::Reference> ProtobufSchema::filesOfSet(const QByteArray &bytes)
+{
+    const pb::LogSilencer silencer;
+    pb::FileDescriptorSet set;
+    std::vector<RegisteredSchema::Reference> files;
+    if (!set.ParseFromArray(bytes.data(), int(bytes.size())))
+        return files;
+    for (const auto &file : set.file()) {
+        if (!pb::DescriptorPool::generated_pool()->FindFileByName(file.name()))
+            files.push_back({QByteArray::fromStdString(file.name()),
+                             QByteArray::fromStdString(file.SerializeAsString()).toBase64()});
+    }
+    return files;
 }
 
 } // namespace dlo::codec

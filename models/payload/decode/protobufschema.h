@@ -5,6 +5,7 @@
 
 #include "core/registeredschema.h"
 #include "payload/decode/codec.h"
+#include "core/userfile.h"
 
 #include <memory>
 #include <span>
@@ -30,6 +31,16 @@ public:
     //! \a path: the index of a message in the file, then of those nested in it.
     [[nodiscard]] DecodeResult toJson(QByteArrayView data, std::span<const quint64> path, qsizetype limit) const;
     [[nodiscard]] EncodeResult fromJson(QByteArrayView text, std::span<const quint64> path) const;
+
+    struct Outline
+    {
+        QByteArrayList imports = {}; //!< without the well-known ones
+        QMap<QString, QList<quint64>> messages = {}; //!< paths, by full name
+    };
+    //! Of one RegisteredSchema::text. The error has no file name.
+    [[nodiscard]] static std::expected<Outline, FileFault> outline(const QByteArray &text);
+    //! The files of a FileDescriptorSet. Empty: \a bytes are none.
+    [[nodiscard]] static std::vector<RegisteredSchema::Reference> filesOfSet(const QByteArray &bytes);
 
     struct Types;
 

@@ -168,12 +168,19 @@ std::expected<Framed, DecodeProblem> frameOf(QByteArrayView payload, const QByte
     }
     codec::ByteReader reader(header.isEmpty() ? payload : QByteArrayView(header));
     const auto id = readSchemaId(reader, !header.isEmpty());
-    if (!id || id->toText() != framed.id) {
+    const bool isLocal = framed.id.isEmpty();
+    if (!isLocal && (!id || id->toText() != framed.id)) {
         return problem(Code::SchemaMismatch, 0);
     }
     framed.schema = compiledSchema(packed);
     if (const auto *unusable = std::get_if<DecodeProblem>(framed.schema.get())) {
         return std::unexpected(*unusable);
+    }
+    // No Protobuf message begins with 0, so that is the registry's prefix. An Avro record may.
+    if (isLocal && (!id || !std::holds_alternative<codec::ProtobufSchema>(*framed.schema))) {
+        while (stream.status() == QDataStream::Ok && !stream.atEnd())
+            stream >> framed.messagePath.emplace_back();
+        return framed;
     }
     if (std::holds_alternative<codec::ProtobufSchema>(*framed.schema)) {
         auto path = readMessagePath(reader);
@@ -264,6 +271,17 @@ Result<QByteArray> resolve(QByteArrayView payload, const SchemaContext &context)
     });
 }
 
+QByteArray packLocal(const RegisteredSchema &schema, const QList<quint64> &messagePath)
+{
+    QByteArray resolved;
+    QDataStream stream(&resolved, QIODevice::WriteOnly);
+    stream.setVersion(QDataStream::Qt_6_0);
+    stream << QByteArray() << QByteArray() << packSchema(schema); // as resolve(), without ID and header
+    for (const quint64 index : messagePath)
+        stream << index;
+    return resolved;
+}
+
 DecodeResult decode(QByteArrayView payload, const DecodeOptions &options)
 {
     const auto framed = frameOf(payload, options.schema);
@@ -285,6 +303,7 @@ DecodeResult decode(QByteArrayView payload, const DecodeOptions &options)
     }
     if (decoded) {
         decoded->facts.insert(decoded->facts.begin(), {{Fact::SchemaId, framed->id}, {Fact::SchemaType, type}});
+        std::erase(decoded->facts, DecodedFact{Fact::SchemaId});
     }
     // The writers normalise field order, packing, explicit defaults, block sizes and padding. JSON is kept as it is.
     if (decoded && decoded->reversal == Reversal::Exact && !std::holds_alternative<JsonRules>(*framed->schema)) {

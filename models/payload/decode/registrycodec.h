@@ -25,6 +25,9 @@ inline constexpr QLatin1StringView valueHeader("__value_schema_id");
 //! Requires idOf(). Waits for the registry: call it on a worker.
 [[nodiscard]] Result<QByteArray> resolve(QByteArrayView payload, const SchemaContext &context);
 
+//! DecodeOptions::schema for DecoderId::LocalSchema. \a messagePath: see ProtobufSchema::toJson().
+[[nodiscard]] QByteArray packLocal(const RegisteredSchema &schema, const QList<quint64> &messagePath = {});
+
 [[nodiscard]] DecodeResult decode(QByteArrayView payload, const DecodeOptions &options);
 //! With the prefix of \a original, if it has one.
 [[nodiscard]] EncodeResult encode(QByteArrayView json, QByteArrayView original, const QByteArray &schema);

@@ -77,6 +77,22 @@ AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const
     return finding;
 }
 
+bool AttachedSchemas::rejectsType(const QStringList &queues, const QByteArray &json, const QString &pointer)
+{
+    const auto isOfType = [&pointer](const SchemaViolation &violation) {
+        return violation.pointer == pointer
+            && QStringList{u"type"_s, u"enum"_s, u"anyOf"_s, u"oneOf"_s}.contains(violation.keyword);
+    };
+    for (const QString &queue : queues) {
+        for (const auto &schema : schemasOf(queue)) {
+            if (schema
+                && std::ranges::any_of(schema->validate(json).value_or(JsonSchemaCheck::Report()).violations, isOfType))
+                return true;
+        }
+    }
+    return false;
+}
+
 bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after)
 {
     if (!startsLikeJson(before))

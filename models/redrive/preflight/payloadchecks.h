@@ -40,6 +40,8 @@ public:
 
     [[nodiscard]] Finding check(const QStringList &queues, const QByteArray &payload, const SchemaContext &registry);
 
+    [[nodiscard]] bool rejectsType(const QStringList &queues, const QByteArray &json, const QString &pointer);
+
 private:
     using Schemas = QList<std::optional<JsonSchemaCheck>>; //!< nothing: unusable
 

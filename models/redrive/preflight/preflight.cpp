@@ -15,6 +15,8 @@
 #include "redrive/serverredrivecheck.h"
 #include "journal/repeatfailures.h"
 #include "letters/serialindex.h"
+#include "change/chain/decoderchain.h"
+#include "change/readablepayload.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -48,6 +50,7 @@ struct Preflight::Rules
     RepublishRules republish = {};
     std::shared_ptr<AttachedSchemas> schemas = nullptr;
     bool hasChange = false;
+    bool hasValuePerMessage = false;
 };
 
 //! One letter on its way to its row.
@@ -67,6 +70,7 @@ struct Preflight::Case
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
     bool changesEnvelope = false;
+    bool mayBeDecrypted = false;
     bool isMissed = false; //!< the change leaves the payload as it is
 
     //! For a worker.
@@ -86,11 +90,15 @@ struct Preflight::Case
         verdict.newTransactionId = message.item.transactionId;
         isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
         isChanged = message.content.payload != message.content.unedited;
-        checkSchema(message.content.payload, rules);
+        checkSchema(message.content.isSentDecrypted ? request.payload : message.content.payload, rules);
         isMissed = rules.hasChange && request.payload == message.content.unedited;
-        changesEnvelope = isChanged && changesOnlyEnvelope(message.content.unedited, message.content.payload);
+        const auto chain = rules.republish.chainOf(request.letter);
+        mayBeDecrypted = chain && chain->mayDecrypt() && request.letter.protection != Protection::Envelope;
+        if (message.content.plainText)
+            effects.insert(message.content.isSentDecrypted ? Effect::SentDecrypted : Effect::EncryptedAgain);
+        changesEnvelope = isChanged && !chain && changesOnlyEnvelope(message.content.unedited, message.content.payload);
         constexpr Row allCompared = 2000; // then a sample
-        if (isChanged && (row < allCompared || row % 97 == 0))
+        if (isChanged && !rules.hasValuePerMessage && (row < allCompared || row % 97 == 0))
             filled = filledFields(message.content.unedited, message.content.payload,
                                   rules.republish.schemasOf(request.letter, verdict.to.queue));
     }
@@ -232,7 +240,8 @@ QCoro::Task<void> Preflight::run()
                       m_known,
                       RepublishRules::of(m_broker, m_plan->ids),
                       m_schemas,
-                      bool(m_plan->payloadBySchema)};
+                      bool(m_plan->payloadBySchema),
+                      m_plan->hasValuePerMessage};
     std::deque<QFuture<Cases>> ahead;
     do {
         if (!m_broker)
@@ -256,7 +265,8 @@ QCoro::Task<void> Preflight::run()
         if (!self || !isRunning())
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
-    if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed())
+    if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed()
+        && co_await decodeSamples())
         end(State::Finished);
 }
 
@@ -862,11 +872,34 @@ void Preflight::countSending(const Case &letter)
     ++m_report.changed;
     if (m_report.samples.size() == PreflightReport::mostSamples)
         return;
-    if (request.letter.protection == Protection::Plain)
-        m_report.samples.push_back(
-            {letter.verdict.letter, false, letter.message.content.unedited, letter.message.content.payload});
-    else
+    const OutgoingMessage &content = letter.message.content;
+    if (request.letter.protection == Protection::Plain && !content.plainText) {
+        const SchemaContext schemas = RepublishRules::of(m_broker, m_plan->ids).schemasOf(request.letter, queue);
+        m_report.samples.push_back({letter.verdict.letter, false, content.unedited, content.payload, schemas});
+    } else {
         m_report.samples.push_back({letter.verdict.letter, true});
+    }
+}
+
+QCoro::Task<bool> Preflight::decodeSamples()
+{
+    if (m_mode != Mode::DryRun || m_report.samples.empty())
+        co_return true;
+    const QPointer<Preflight> self(this);
+    auto decoding = QtConcurrent::run([samples = m_report.samples] mutable {
+        for (PreflightReport::Sample &sample : samples) {
+            const auto before = readPayload(sample.before, sample.schemas);
+            const auto after = readPayload(sample.after, sample.schemas);
+            if (before && after && !before->isDecrypted && before->text != after->text)
+                std::tie(sample.before, sample.after) = std::pair(before->text, after->text);
+        }
+        return samples;
+    });
+    auto samples = co_await qCoro(decoding).takeResult();
+    if (!self || !isRunning())
+        co_return false;
+    m_report.samples = std::move(samples);
+    co_return true;
 }
 
 void Preflight::countRedrives(const DeadLetter &letter, const LetterKey &key)
@@ -903,6 +936,7 @@ void Preflight::countPayloadFindings(const Case &letter)
     }
     m_changesEnvelope = m_changesEnvelope || letter.changesEnvelope;
     m_missed += letter.isMissed ? 1 : 0;
+    m_report.mayDecrypt = m_report.mayDecrypt || letter.mayBeDecrypted;
     for (const FilledField &field : letter.filled) {
         if (m_filled.contains(field) && !m_report.filledFields.contains(field.first)) {
             m_report.filledFields.append(field.first);

@@ -105,6 +105,7 @@ private:
     QCoro::Task<bool> prepare();
     QCoro::Task<bool> checkOtherRedrives();
     QCoro::Task<bool> countPassed();
+    QCoro::Task<bool> decodeSamples();
     QCoro::Task<bool> checkBatch(Cases cases, Rules rules);
     QCoro::Task<bool> recoverPayloads(Cases cases, Rules rules);
     QCoro::Task<bool> askJournal(Cases cases);

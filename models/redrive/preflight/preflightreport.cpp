@@ -165,6 +165,10 @@ QString codeName(Effect effect)
         return u"resets-retry-state"_s;
     case Effect::TravelsInPlainText:
         return u"plain-text"_s;
+    case Effect::EncryptedAgain:
+        return u"encrypted-again"_s;
+    case Effect::SentDecrypted:
+        return u"sent-decrypted"_s;
     case Effect::MovesEnvelope:
         return u"moves-envelope"_s;
     case Effect::SideEffectsUnchecked:

@@ -40,6 +40,7 @@ enum class Effect : std::uint8_t
     DestinationRoleUnchecked,
     KeepsRetryState, //!< PreflightReport::keptRetryState
     TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
+    SentDecrypted, //!< CopyOptions::sendsPlainText
     MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)
     SideEffectsUnchecked, //!< the queue has unreadable rows, and the action is forced
     OrderUnchecked, //!< messages of one source have no positions that could be compared
@@ -50,6 +51,7 @@ enum class Effect : std::uint8_t
     AccountUnchecked, //!< the plan does not say which account it was made for
     AllGroupsSeeCopy, //!< every consumer group of the destination receives it, also those that had succeeded
     ReprintsJson, //!< FateReason::BrokerReprints
+    EncryptedAgain,
     Unwrapped, //!< PreflightReport::unwrapped
     StripsHeaders, //!< PreflightReport::strippedHeaders
     ResetsRetryState, //!< PreflightReport::resetRetryState
@@ -86,6 +88,7 @@ struct PreflightReport
         bool isEncrypted = false; //!< then the payloads are left out
         QByteArray before = {};
         QByteArray after = {};
+        SchemaContext schemas = {}; //!< a dry run ends by decoding both with it
     };
     static constexpr std::size_t mostSamples = 3;
 
@@ -120,6 +123,7 @@ struct PreflightReport
     QMap<QString, qsizetype> resetRetryState = {}; //!< messages, by header name or JSON Pointer
     QMap<QString, qsizetype> keptRetryState = {};
     bool resetsPayloads = false;
+    bool mayDecrypt = false; //!< CopyOptions::sendsPlainText would make a difference
     std::map<Trait, CopyRules::Rule> differences = {}; //!< ActionPreview::differences()
     std::optional<PreparedMessage> prepared = std::nullopt; //!< of a plan with one letter
     QStringList emptyMappedFields = {}; //!< in every unwrapped message

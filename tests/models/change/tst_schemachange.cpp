@@ -40,10 +40,11 @@ private Q_SLOTS:
     {
         const SchemaContext schemas{.source = versionSchema};
         const auto original = QByteArray::fromHex("00000000010e");
-        const auto derived = deriveFix({.original = original,
-                                        .edited = QByteArray::fromHex("000000000106"),
-                                        .decoders = {DecoderId::Registry},
-                                        .schema = registry::resolve(original, schemas).value()});
+        const auto derived = deriveFix(
+            {.original = original,
+             .edited = QByteArray::fromHex("000000000106"),
+             .decoders = {DecoderId::Registry},
+             .queueLayers = {{DecoderId::Registry, {.schema = registry::resolve(original, schemas).value()}}}});
         QVERIFY(derived && derived->specification().decoders.empty());
         const Change fix = Change::fromJson(derived->toJson()).value();
         QCOMPARE(fix.apply(QByteArray::fromHex("0000000002020e"), schemas).value().bytes.toHex(), "00000000020206"_ba);

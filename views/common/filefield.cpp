@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/connections/filefield.h"
+#include "views/common/filefield.h"
 
 #include "views/common/fieldlimit.h"
 

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "change/chain/decryption.h"
+
+#include "change/chain/encryptedvalue.h"
+#include "change/exactstring.h"
+#include "change/jsonsplice.h"
+#include "change/pointerpath.h"
+
+namespace dlo {
+
+namespace {
+
+struct EncryptedField
+{
+    JsonIndex::Token token = 0;
+    EncryptedValue value;
+    QByteArray shown = {}; //!< JSON; empty if it stays encrypted
+    bool isText = false; //!< \c shown is its content as a string
+};
+
+std::optional<EncryptedValue> wholePayload(QByteArrayView bytes, const std::expected<JsonIndex, JsonError> &json)
+{
+    return json ? EncryptedValue::ofJson(*json, 0)
+                : EncryptedValue::ofJwe(bytes).or_else([bytes] { return EncryptedValue::ofBytes(bytes); });
+}
+
+std::vector<EncryptedField> encryptedFields(const JsonIndex &json, std::span<const Secret> keys)
+{
+    std::vector<EncryptedField> fields;
+    for (JsonIndex::Token token = 1; token < json.count() && fields.size() <= Decryption::maxFields; ++token) {
+        auto value = json.isName(token) ? std::nullopt : EncryptedValue::ofJson(json, token);
+        if (!value)
+            continue;
+        const auto plain = value->decrypt(keys);
+        EncryptedField &field = fields.emplace_back(token, *std::move(value));
+        token = json.last(token);
+        if (!plain || !plain->isValidUtf8())
+            continue;
+        const auto inner = JsonIndex::of(*plain);
+        field.isText = !inner || (!inner->isContainer(0) && !inner->isString(0));
+        field.shown = field.isText ? exactstring::quoted(*plain) : plain->trimmed();
+    }
+    return fields;
+}
+
+EncodeResult encryptAgain(const EncryptedValue &value, const QByteArray &plain)
+{
+    if (auto encrypted = value.encrypt(plain))
+        return *std::move(encrypted);
+    return Transform::failure(Decryption::tr("The payload could not be encrypted."));
+}
+
+//! Whether an array on the way has another length, so that the path may mean another element.
+bool isShifted(const JsonIndex &before, const JsonIndex &after, std::span<const QByteArray> path)
+{
+    const auto length = [&path](const JsonIndex &json) {
+        qsizetype count = 0;
+        if (const auto array = pointerpath::find(json, path); array && json.isArray(*array))
+            json.forEach(*array, [&count](JsonIndex::Token, JsonIndex::Token) { return ++count > 0; });
+        return count;
+    };
+    while (!path.empty()) {
+        path = path.first(path.size() - 1);
+        if (length(before) != length(after))
+            return true;
+    }
+    return false;
+}
+
+EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, const std::vector<EncryptedField> &fields)
+{
+    const auto moved = [&before](const EncryptedField &field) {
+        return Transform::failure(Decryption::tr("The encrypted field %1 cannot be moved, copied or removed.")
+                                      .arg(before.pointerOf(field.token)));
+    };
+    Splices encrypted;
+    for (const EncryptedField &field : fields) {
+        const QString pointer = before.pointerOf(field.token);
+        const auto path = pointerpath::parse(pointer.toUtf8()).value_or(pointerpath::Segments());
+        const auto now = pointerpath::find(after, path);
+        if (field.shown.isEmpty()) { // it may be removed, or replaced with another encrypted value
+            if (now
+                && (!EncryptedValue::ofJson(after, *now)
+                    || after.last(*now) - *now != before.last(field.token) - field.token))
+                return Transform::failure(Decryption::tr("No key decrypts %1, so it cannot be changed.").arg(pointer));
+            continue;
+        }
+        if (!now || path.empty() || !pointerpath::find(before, path) || isShifted(before, after, path))
+            return moved(field);
+        const QByteArrayView value = after.value(*now);
+        auto again = value == field.shown
+            ? EncodeResult(before.value(field.token).toByteArray())
+            : encryptAgain(field.value,
+                           field.isText && after.isString(*now) ? exactstring::unescape(value) : value.toByteArray());
+        if (!again)
+            return again;
+        encrypted.emplace(*now, *std::move(again));
+    }
+    QByteArray result = spliced(after, encrypted);
+    for (const EncryptedField &field : fields) {
+        if (field.shown.size() > 2 && result.count(field.shown) > before.text().count(field.shown))
+            return moved(field);
+    }
+    return result;
+}
+
+} // namespace
+
+Decryption::Decryption(std::vector<Secret> keys)
+    : m_keys(std::move(keys))
+{ }
+
+DecodeResult Decryption::decode(QByteArrayView bytes) const
+{
+    const auto json = JsonIndex::ofView(bytes);
+    if (auto whole = wholePayload(bytes, json); whole || !json) {
+        if (auto plain = whole ? whole->decrypt(m_keys) : std::nullopt)
+            return Decoded{.bytes = *std::move(plain), .isDecrypted = true};
+        return failure(m_keys.empty() ? tr("The payload is encrypted, and there is no decryption key.")
+                                      : tr("No key decrypts the payload. It may also be damaged."));
+    }
+    const auto fields = encryptedFields(*json, m_keys);
+    if (fields.empty())
+        return std::unexpected(DecodeProblem());
+    if (fields.size() > maxFields)
+        return failure(tr("The payload has more than %L1 encrypted fields.").arg(maxFields));
+    Splices opened;
+    QStringList closed;
+    for (const EncryptedField &field : fields) {
+        if (field.shown.isEmpty())
+            closed += json->pointerOf(field.token);
+        else
+            opened.emplace(field.token, field.shown);
+    }
+    return Decoded{.bytes = spliced(*json, opened), .isDecrypted = !opened.empty(), .encryptedFields = closed};
+}
+
+EncodeResult Decryption::encode(QByteArrayView edited, QByteArrayView original) const
+{
+    const auto before = JsonIndex::ofView(original);
+    if (auto whole = wholePayload(original, before); whole || !before) {
+        return whole && whole->decrypt(m_keys) ? encryptAgain(*whole, edited.toByteArray())
+                                               : std::unexpected(DecodeProblem{.code = DecodeProblem::Code::OneWay});
+    }
+    const auto after = JsonIndex::ofView(edited);
+    if (!after)
+        return std::unexpected(DecodeProblem{.code = DecodeProblem::Code::NotJson, .offset = after.error().offset});
+    return encryptFields(*before, *after, encryptedFields(*before, m_keys));
+}
+
+} // namespace dlo

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "change/changespecification.h"
+#include "change/jsonpath/query.h"
+#include "change/pointerpath.h"
+#include "change/refusal.h"
+#include "change/replacement.h"
+
+namespace dlo {
+
+//! The JSON number for \a text, with its digits. A comma may be the decimal sign, unless it could group thousands.
+[[nodiscard]] std::expected<QByteArray, Refusal::Code> numberFromText(const QByteArray &text, bool mayGroupWithDots);
+
+//! Converts the values at one place of each payload. Immutable; any thread.
+class Conversion
+{
+public:
+    [[nodiscard]] static std::expected<Conversion, ChangeError> of(const ConvertSpecification &specification);
+    [[nodiscard]] std::expected<Replacement::Result, Refusal> apply(const JsonIndex &document) const;
+
+private:
+    [[nodiscard]] std::expected<std::vector<JsonIndex::Token>, Refusal> select(const JsonIndex &document) const;
+    [[nodiscard]] std::expected<QByteArray, Refusal::Code> converted(const JsonIndex &document,
+                                                                     JsonIndex::Token value) const;
+
+    ConvertSpecification m_specification;
+    pointerpath::Segments m_path;
+    std::optional<jsonpath::Query> m_query;
+};
+
+} // namespace dlo

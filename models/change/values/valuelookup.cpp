@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "change/values/valuelookup.h"
+
+#include "change/exactstring.h"
+#include "change/jsonpatch.h"
+#include "change/specificationtext.h"
+#include "change/values/conversion.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+//! Missing and null objects on the way are created.
+std::expected<QByteArray, Refusal::Code> withValueAt(const JsonIndex &document, std::span<const QByteArray> path,
+                                                     QByteArray token)
+{
+    for (; path.size() > 1; path = path.first(path.size() - 1)) {
+        if (const auto parent = pointerpath::find(document, path.first(path.size() - 1));
+            parent && !document.isNull(*parent))
+            break;
+        token = '{' + exactstring::quoted(path.back()) + ':' + token + '}';
+        if (pointerpath::index(path.back())) // an array or an object?
+            return std::unexpected(Refusal::Code::PathNotFound);
+    }
+    const QByteArray operation = pointerpath::find(document, path) ? "replace"_ba : "create"_ba;
+    const auto patch
+        = JsonPatch::of(R"([{"op":")" + operation + R"(","path":)"
+                        + exactstring::quoted(pointerpath::write(path).toUtf8()) + R"(,"value":)" + token + "}]");
+    if (!patch)
+        return std::unexpected(Refusal::Code::NotConvertible);
+    Work work;
+    JsonEdit edit(document, work);
+    const auto applied = patch->apply(edit);
+    return applied ? edit.result() : std::unexpected(applied.error().code);
+}
+
+std::optional<ValueType> typeOfValue(const JsonIndex &document, std::optional<JsonIndex::Token> value)
+{
+    if (!value || document.isNull(*value))
+        return std::nullopt;
+    if (document.isString(*value))
+        return ValueType::Text;
+    return document.kind(*value) == JsonTokenKind::Number ? ValueType::Number : ValueType::Boolean;
+}
+
+} // namespace
+
+std::expected<std::vector<LookupField>, ChangeError> ValueLookup::fieldsOf(const LookupSpecification &specification)
+{
+    std::vector<LookupField> fields;
+    for (const QString &text : QStringList(specification.match)
+             + (specification.set.isEmpty() ? QStringList(QString()) : specification.set)) {
+        const auto field = LookupField::of(text);
+        if (!field || (!fields.empty() && field->path.empty()))
+            return std::unexpected(
+                ChangeError{.code = ChangeError::Code::BadField, .part = ChangeError::Part::Place, .detail = text});
+        fields.push_back(*field);
+    }
+    return fields;
+}
+
+std::expected<ValueLookup, ChangeError> ValueLookup::of(const LookupSpecification &specification, const QByteArray &csv)
+{
+    const auto fields = fieldsOf(specification);
+    if (!fields)
+        return std::unexpected(fields.error());
+    QStringList columns;
+    std::ranges::transform(*fields, std::back_inserter(columns), &LookupField::column);
+    auto table = LookupTable::of(csv, columns);
+    if (!table)
+        return std::unexpected(table.error());
+    if (table->reducedCsv().size() > specificationtext::maxText)
+        return std::unexpected(ChangeError{.code = ChangeError::Code::TooLarge, .offset = specificationtext::maxText});
+    ValueLookup lookup;
+    lookup.m_fields = *fields;
+    lookup.m_table = *std::move(table);
+    return lookup;
+}
+
+ValueLookup::Json ValueLookup::tokenOf(const QByteArray &text, ValueType type) const
+{
+    if (type == ValueType::Text)
+        return exactstring::quoted(text);
+    if (type == ValueType::Number)
+        return numberFromText(text, m_table.mayGroupWithDots());
+    const QByteArray word = text.toLower();
+    return word == "true" || word == "false" ? Json(word) : std::unexpected(Refusal::Code::NotConvertible);
+}
+
+ValueLookup::Json ValueLookup::withCell(const QByteArray &json, const LookupField &field, const LookupTable::Cell &cell,
+                                        const SchemaContext &message) const
+{
+    using enum Refusal::Code;
+    const auto document = JsonIndex::of(json);
+    if (!document || cell.text.isEmpty())
+        return std::unexpected(document ? EmptyCell : TooDeep);
+    const auto existing = pointerpath::find(*document, field.path);
+    if (existing && document->isContainer(*existing))
+        return std::unexpected(NotConvertible);
+    const auto put = [&](const QByteArray &token) { return withValueAt(*document, field.path, token); };
+    if (const auto type = field.type ? field.type : typeOfValue(*document, existing))
+        return tokenOf(cell.text, *type).and_then(put);
+    std::vector<Json> candidates;
+    for (const ValueType type : {ValueType::Text, ValueType::Number, ValueType::Boolean}) {
+        const Json token = tokenOf(cell.text, type);
+        if (token == std::unexpected(NotConvertible))
+            continue;
+        Json tried = put(token.value_or("0"_ba));
+        if (!tried)
+            return tried;
+        if (!message.rejectsType || !message.rejectsType(*tried, pointerpath::write(field.path)))
+            candidates.push_back(token ? tried : token);
+    }
+    return candidates.size() == 1 ? candidates.front()
+                                  : std::unexpected(candidates.empty() ? NotConvertible : AmbiguousType);
+}
+
+std::expected<Replacement::Result, Refusal> ValueLookup::apply(const JsonIndex &document,
+                                                               const SchemaContext &message) const
+{
+    const auto key = m_fields.front().keyIn(&document, message);
+    const auto row = key ? m_table.rowOf(*key) : std::unexpected(Refusal::Code::NoLookupKey);
+    if (!row)
+        return std::unexpected(Refusal{.code = row.error()});
+    Replacement::Result result{.bytes = document.text()};
+    for (std::size_t i = 1; i < m_fields.size(); ++i) {
+        const Json changed = withCell(result.bytes, m_fields[i], (**row)[i], message);
+        if (!changed)
+            return std::unexpected(Refusal{.code = changed.error(), .pointer = pointerpath::write(m_fields[i].path)});
+        result.places += std::exchange(result.bytes, *changed) == *changed ? 0 : 1;
+    }
+    return result;
+}
+
+} // namespace dlo

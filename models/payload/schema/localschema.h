@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "payload/schema/schemafile.h"
+
+namespace dlo {
+
+//! A .proto file with its imports, a descriptor set or an Avro schema.
+struct LocalSchema
+{
+    static constexpr qsizetype maxBytes = qsizetype(8) * 1024 * 1024; //!< of all its files
+    static constexpr qsizetype maxFiles = 200;
+
+    QString file = {}; //!< where it was read from
+    QString type = {}; //!< the Protobuf message
+    QByteArray packed = {}; //!< registry::packLocal()
+
+    //! \a type may lack its package, or be empty if there is only one. Blocks.
+    [[nodiscard]] static std::expected<LocalSchema, schemafile::Fault> read(const QString &file, const QString &type);
+};
+
+} // namespace dlo

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/lookupform.h"
+
+#include "change/values/valuelookup.h"
+#include "core/userfile.h"
+#include "core/workerresult.h"
+#include "plan/lookuptemplate.h"
+#include "views/common/filefield.h"
+#include "views/send/dialogparts.h"
+#include "views/text/changesentences.h"
+
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+std::expected<Change, QString> readLookup(const QString &file, const LookupSpecification &lookup)
+{
+    const auto text = userfile::read(file, {.limit = Change::maxSpecification});
+    if (!text)
+        return std::unexpected(text.error().sentence());
+    return Change::of({.kind = ChangeSpecification::Kind::Lookup, .text = *text, .lookup = lookup})
+        .transform_error([&](const ChangeError &error) {
+            return FileFault::at(file, *text, error.offset, changesentences::ofError(error)).sentence();
+        });
+}
+
+} // namespace
+
+LookupForm::LookupForm(QWidget *parent)
+    : QWidget(parent)
+    , m_match(new QLineEdit(this))
+    , m_set(new QLineEdit(this))
+    , m_file(new FileField(u"lookupFile"_s, tr("CSV file"), tr("CSV files (*.csv *.tsv *.txt);;All files (*)"), this))
+    , m_reload(plainButton("lookupReload"_L1, tr("Reload"), this))
+    , m_template(plainButton("lookupTemplate"_L1, tr("Save template…"), this))
+    , m_status(wrappedLabel("lookupStatus"_L1, this))
+{
+    m_match->setObjectName("lookupMatch"_L1);
+    m_match->setPlaceholderText(tr("orderId, key or header:NAME. For another heading: orderId=Order no."));
+    m_set->setObjectName("lookupSet"_L1);
+    m_set->setPlaceholderText(u"customer.id, amount:number"_s);
+    m_template->setToolTip(tr("Write a CSV file with the matched field of each message, even if it was decrypted"));
+    m_status->hide();
+    auto *file = new QHBoxLayout;
+    file->addWidget(m_file, 1);
+    file->addWidget(m_reload);
+    file->addWidget(m_template);
+    auto *form = new QFormLayout(this);
+    form->setContentsMargins(0, 0, 0, 0);
+    form->addRow(tr("Match:"), m_match);
+    form->addRow(tr("Set:"), m_set);
+    form->addRow(tr("CSV file:"), file);
+    form->addRow(m_status);
+
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(200);
+    connect(&m_typing, &QTimer::timeout, this, &LookupForm::read);
+    for (auto *edit : {m_match, m_set})
+        connect(edit, &QLineEdit::textChanged, this, &LookupForm::invalidate);
+    connect(m_file, &FileField::changed, this, &LookupForm::invalidate);
+    connect(m_reload, &QPushButton::clicked, this, &LookupForm::invalidate);
+    connect(m_template, &QPushButton::clicked, this, &LookupForm::askForTemplate);
+    invalidate();
+}
+
+LookupSpecification LookupForm::specification() const
+{
+    return {m_match->text(), m_set->text().split(u',')};
+}
+
+void LookupForm::invalidate()
+{
+    ++m_reading;
+    m_typing.stop();
+    const auto fields = ValueLookup::fieldsOf(specification());
+    m_template->setEnabled(fields.has_value());
+    if (!fields) {
+        m_change = std::unexpected(changesentences::ofError(fields.error()));
+    } else if (m_file->file().isEmpty()) {
+        m_change = std::unexpected(tr("Choose a CSV file, or save a template to fill in."));
+    } else {
+        m_change = std::unexpected(tr("Reading the CSV file…"));
+        m_typing.start();
+    }
+    Q_EMIT changed();
+}
+
+void LookupForm::read()
+{
+    onWorker(readLookup, m_file->file(), specification())
+        .then(this, [this, reading = m_reading](const std::expected<Change, QString> &change) {
+            if (reading != m_reading)
+                return;
+            m_change = change;
+            Q_EMIT changed();
+        });
+}
+
+void LookupForm::askForTemplate()
+{
+    auto *dialog = new QFileDialog(this, tr("Save template"), u"values.csv"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(u"csv"_s);
+    connect(dialog, &QFileDialog::fileSelected, this, &LookupForm::templateRequested);
+    dialog->open();
+}
+
+void LookupForm::writeTemplate(const QString &file, const RedrivePlan &plan, const RepublishRules &rules)
+{
+    const auto fields = ValueLookup::fieldsOf(specification());
+    if (!fields)
+        return;
+    onWorker([=] {
+        const auto table = LookupTemplate::of(*fields, plan, rules);
+        return table.write(file).transform([&table] { return table; });
+    }).then(this, [this, file](const Result<LookupTemplate> &table) {
+        if (!table)
+            return showLine(m_status, tr("Could not save the template: %1").arg(table.error().serverText));
+        QStringList status{tr("Saved %Ln row(s). Fill in the file, then choose Reload.", nullptr, int(table->rows))};
+        if (table->withoutKey > 0)
+            status += tr("The field was not found in %Ln message(s).", nullptr, int(table->withoutKey));
+        if (table->hasDecryptedKeys)
+            status += tr("The file contains decrypted values.");
+        showLine(m_status, status.join(u' '));
+        m_file->setFile(file);
+        invalidate();
+    });
+}
+
+} // namespace dlo

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "change/change.h"
+#include "redrive/redriveplan.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QLineEdit;
+class QPushButton;
+
+namespace dlo {
+
+class FileField;
+class PlainLabel;
+
+//! The fields of a change that takes its values from a CSV file. The file is read on a worker.
+class LookupForm final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit LookupForm(QWidget *parent);
+
+    //! The error is a sentence.
+    [[nodiscard]] const std::expected<Change, QString> &change() const { return m_change; }
+    void writeTemplate(const QString &file, const RedrivePlan &plan, const RepublishRules &rules);
+
+Q_SIGNALS:
+    void changed();
+    void templateRequested(const QString &file);
+
+private:
+    [[nodiscard]] LookupSpecification specification() const;
+    void invalidate();
+    void read();
+    void askForTemplate();
+
+    QLineEdit *m_match;
+    QLineEdit *m_set;
+    FileField *m_file;
+    QPushButton *m_reload;
+    QPushButton *m_template;
+    PlainLabel *m_status;
+    QTimer m_typing;
+    quint64 m_reading = 0;
+    std::expected<Change, QString> m_change;
+};
+
+} // namespace dlo
