@@ -19,6 +19,7 @@
 #include "watch/alertwatch.h"
 #include "watch/depthrecorder.h"
 #include "repeats/repeatfailuremonitor.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QEvent>
@@ -110,7 +111,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         m_window->showError(rules.error());
     else if (const QStringList &unknown = m_alertRules->unknownSettings(); !unknown.isEmpty())
         m_window->showError({.kind = ErrorKind::Malformed,
-                             .code = u"unknown-settings"_s,
+                             .code = codeName(ErrorCode::UnknownSettings),
                              .serverText = unknown.join(u'\n').left(Error::maxServerText),
                              .component = Component::Settings});
     if (!loaded)

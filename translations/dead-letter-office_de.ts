@@ -8260,6 +8260,36 @@
         <source>Edited payloads are encrypted again with their key or codec, which may also set headers.</source>
         <translation>Bearbeitete Payloads werden mit ihrem Schlüssel oder Codec neu verschlüsselt, der dabei auch Header setzen kann.</translation>
     </message>
+    <message>
+        <source>Replayed %1.</source>
+        <comment>a message ID</comment>
+        <translation>Replay für %1 ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Discarded %1.</source>
+        <comment>a message ID</comment>
+        <translation>%1 verworfen.</translation>
+    </message>
+    <message>
+        <source>Deleted %1.</source>
+        <comment>a message ID</comment>
+        <translation>%1 gelöscht.</translation>
+    </message>
+    <message>
+        <source>Republished %1.</source>
+        <comment>a message ID</comment>
+        <translation>%1 neu veröffentlicht.</translation>
+    </message>
+    <message>
+        <source>Republished %1. Original kept.</source>
+        <comment>a message ID</comment>
+        <translation>%1 neu veröffentlicht. Original behalten.</translation>
+    </message>
+    <message>
+        <source>%1 Also deleted in: %2</source>
+        <comment>a result; consumer groups</comment>
+        <translation>%1 Auch gelöscht in: %2</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11613,18 +11643,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::DryRunView</name>
     <message>
-        <source>Dry run passed: %1 ready to replay.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Replay.</translation>
-    </message>
-    <message>
-        <source>Dry run passed: %1 ready to delete.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Löschen.</translation>
-    </message>
-    <message>
-        <source>Dry run passed: %1 ready to republish.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Neuveröffentlichen.</translation>
-    </message>
-    <message>
         <source>Dry run: %1</source>
         <translation>Probelauf: %1</translation>
     </message>
@@ -11671,16 +11689,16 @@ Nicht verfügbar: %2</translation>
         <source>Dry run pending</source>
         <translation>Probelauf steht aus</translation>
     </message>
-    <message>
-        <source>Dry run passed: %1 ready to discard.</source>
-        <translation>Probelauf bestanden: %1 bereit zum Verwerfen.</translation>
-    </message>
     <message numerus="yes">
         <source>Dry run: %1 ready, with %Ln warning(s).</source>
         <translation>
             <numerusform>Probelauf: %1 bereit, mit %Ln Warnung.</numerusform>
             <numerusform>Probelauf: %1 bereit, mit %Ln Warnungen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Dry run passed: %1 ready.</source>
+        <translation>Probelauf bestanden: %1 bereit.</translation>
     </message>
 </context>
 <context>
@@ -18709,31 +18727,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::VerdictController</name>
     <message>
-        <source>Replayed %1.</source>
-        <comment>a message ID</comment>
-        <translation>Replay für %1 ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Deleted %1.</source>
-        <comment>a message ID</comment>
-        <translation>%1 gelöscht.</translation>
-    </message>
-    <message>
-        <source>Republished %1.</source>
-        <comment>a message ID</comment>
-        <translation>%1 neu veröffentlicht.</translation>
-    </message>
-    <message>
-        <source>Republished %1. Original kept.</source>
-        <comment>a message ID</comment>
-        <translation>%1 neu veröffentlicht. Original behalten.</translation>
-    </message>
-    <message>
-        <source>%1 Also deleted in: %2</source>
-        <comment>a result; consumer groups</comment>
-        <translation>%1 Auch gelöscht in: %2</translation>
-    </message>
-    <message>
         <source>&amp;Send again…</source>
         <translation>Erne&amp;ut senden…</translation>
     </message>
@@ -18754,11 +18747,6 @@ Nicht verfügbar: %2</translation>
         <source>Another message (%1): %2</source>
         <comment>which dead letter, and what happened to it</comment>
         <translation>Andere Nachricht (%1): %2</translation>
-    </message>
-    <message>
-        <source>Discarded %1.</source>
-        <comment>a message ID</comment>
-        <translation>%1 verworfen.</translation>
     </message>
 </context>
 <context>

@@ -24,6 +24,7 @@
 #include "repeats/readcheck.h"
 #include "change/chain/queuedecoders.h"
 #include "session/schemastore.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -206,7 +207,7 @@ const Result<void> &CommandContext::loadProfiles()
 
 ExitCode CommandContext::failProfiles(const Error &error)
 {
-    if (error.code != "profiles-unreadable"_L1)
+    if (error.code != ErrorCode::ProfilesUnreadable)
         return m_out.fail(error);
     return m_out.fail(ExitCode::File,
                       u"Cannot read the saved connections. %1 The file was left unchanged."_s.arg(error.serverText),

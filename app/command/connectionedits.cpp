@@ -17,6 +17,7 @@
 #include "session/profileentry.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
+#include "core/errorcode.h"
 
 #include <QFileInfo>
 #include <QUuid>
@@ -164,7 +165,7 @@ ExitCode checkNewProfile(CommandContext &context, const ConnectionProfile &profi
     if (problem.with == Certificate)
         return context.out().failUsage(u"This connection needs both --cert-file and --key-file."_s);
     if (problem.with == File)
-        return context.out().fail(ExitCode::File, problem.sentence, {.code = u"tls-file"_s});
+        return context.out().fail(ExitCode::File, problem.sentence, {.code = codeName(ErrorCode::TlsFile)});
     for (const QString &file : {profile.caFile, profile.clientCertificateFile, profile.clientKeyFile}) {
         if (!file.isEmpty() && (!QFileInfo(file).isFile() || file.startsWith("/dev/"_L1)))
             return commandfiles::fail(context, {.cause = FileFault::Cause::NotRegular, .file = file});

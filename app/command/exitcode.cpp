@@ -4,6 +4,7 @@
 #include "command/exitcode.h"
 
 #include "journal/journal.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -13,7 +14,7 @@ ExitCode exitCodeOf(const Error &error)
 {
     if (isJournalTrouble(error.code))
         return ExitCode::Journal;
-    if (error.code == "no-keychain"_L1 || error.code == "keychain-denied"_L1)
+    if (error.code == ErrorCode::NoKeychain || error.code == ErrorCode::KeychainDenied)
         return ExitCode::Credential;
     if (error.code.startsWith("profiles-"_L1))
         return ExitCode::Failed;

@@ -11,6 +11,7 @@
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "core/platform.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -49,7 +50,7 @@ ExitCode exportFailed(CommandContext *context, const QString &file, const QStrin
                                why.isEmpty()
                                    ? u"Cannot write to %1. No reason was reported; the disk may be full."_s.arg(name)
                                    : u"Cannot write to %1: %2."_s.arg(name, why),
-                               {.code = u"file-not-written"_s, .serverText = why});
+                               {.code = codeName(ErrorCode::FileNotWritten), .serverText = why});
 }
 
 QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *connection, LetterStream *stream,
@@ -100,7 +101,7 @@ ExitCode tellWritten(CommandContext *context, const QString &file, const LetterS
         context->out().note(u"Omitted %1. Use --decrypted to include decrypted payloads."_s.arg(
             counted(sink.leftOut(), u"payload", u"payloads")));
     if (sink.tooLarge() > 0)
-        context->out().warn(u"letter-too-large"_s,
+        context->out().warn(codeName(ErrorCode::LetterTooLarge),
                             u"%1 the line size limit of %2 MiB and could not be exported."_s.arg(
                                 counted(sink.tooLarge(), u"message exceeds", u"messages exceed"),
                                 QString::number(lettersfile::longestLine >> 20)));
@@ -150,11 +151,11 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
     const QFileInfo there(file);
     if (!isStandardOutput(file) && there.isDir())
         co_return context->out().fail(ExitCode::Output, u"\"%1\" is a folder."_s.arg(file),
-                                      {.code = u"file-is-folder"_s});
+                                      {.code = codeName(ErrorCode::FileIsFolder)});
     if (!isStandardOutput(file) && !context->arguments().has(u"overwrite"_s) && (there.exists() || there.isSymLink()))
         co_return context->out().fail(ExitCode::Output,
                                       u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file),
-                                      {.code = u"file-exists"_s});
+                                      {.code = codeName(ErrorCode::FileExists)});
     const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();

@@ -9,6 +9,7 @@
 #include "core/typedvalue.h"
 #include "views/text/changesentences.h"
 #include "views/text/fixtexts.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -45,7 +46,7 @@ std::expected<SavedFix, ExitCode> savedFixNamed(CommandContext &context, const Q
     return std::unexpected(context.out().fail(
         ExitCode::Usage,
         u"There is no saved fix \"%1\".%2 See dead-letter-office fixes."_s.arg(name, didYouMean(name, names)),
-        {.code = u"fix-not-found"_s}));
+        {.code = codeName(ErrorCode::FixNotFound)}));
 }
 
 CommandPage fixesPage()

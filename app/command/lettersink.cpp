@@ -5,6 +5,7 @@
 
 #include "exchange/lettercsv.h"
 #include "views/text/visibletext.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -41,7 +42,7 @@ Result<void> LetterSink::add(const DeadLetter &letter, const std::optional<QByte
     const bool table = m_format == ExportFormat::Csv;
     auto done = table ? dlo::writeAll(m_device, cells(lettercsv::row(letter, m_columns.get()).bytes))
                       : m_writer.add(letter, use, decoded);
-    if (!done && done.error().code == "letter-too-large"_L1) {
+    if (!done && done.error().code == ErrorCode::LetterTooLarge) {
         ++m_tooLarge;
         return {};
     }

@@ -3,6 +3,8 @@
 
 #include "command/letterstream.h"
 
+#include "core/errorcode.h"
+
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -42,11 +44,12 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         if (!role)
             co_return fail(role.error());
         if (*role == QueueRole::Unknown)
-            co_return fail(
-                {.kind = ErrorKind::Rejected, .code = u"queue-role-unknown"_s, .component = Component::Program});
+            co_return fail({.kind = ErrorKind::Rejected,
+                            .code = codeName(ErrorCode::QueueRoleUnknown),
+                            .component = Component::Program});
         if (*role != QueueRole::DeadLetter) {
             Error live{.kind = ErrorKind::Rejected,
-                       .code = u"live-queue"_s,
+                       .code = codeName(ErrorCode::LiveQueue),
                        .component = Component::Program}; // serverText: its DLQ, if known
             if (m_broker.info().capabilities.can(Ability::ListQueues)) {
                 const QStringList names{*m_query.queue};
@@ -65,7 +68,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         if (!page)
             co_return fail(page.error());
         if (!m_pages.take(*page))
-            co_return fail({.kind = ErrorKind::Malformed, .code = u"endless-pages"_s});
+            co_return fail({.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::EndlessPages)});
         m_unseen = page->unseen.value_or(0);
         m_report = page->report;
         if (m_check) {

@@ -5,6 +5,7 @@
 
 #include "brokers/queuemarking.h"
 #include "command/jsonrecord.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -53,7 +54,7 @@ ExitCode reportMarkProblem(CommandOutput &out, const queuemarking::Check &checke
     return out.fail(
         ExitCode::NotFound,
         u"The broker has no queue \"%1\"."_s.arg(checked.problem == NoQueue ? checked.queue : checked.destination),
-        {.code = u"no-queue"_s});
+        {.code = codeName(ErrorCode::NoQueue)});
 }
 
 QCoro::Task<ExitCode> addMark(CommandContext *context, ConnectionProfile profile, QString queue)

@@ -13,6 +13,7 @@
 #include "session/brokerkey.h"
 #include "redrive/plantotals.h"
 #include "views/text/planfiletexts.h"
+#include "core/errorcode.h"
 
 #include <QCoroFuture>
 #include <QFile>
@@ -29,12 +30,12 @@ namespace {
 ExitCode failPlanWrite(CommandOutput &out, const QString &file, const PlanWritten &written)
 {
     const Error &error = *written.error;
-    if (error.code == "file-exists"_L1)
+    if (error.code == ErrorCode::FileExists)
         return out.fail(ExitCode::Output, u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file), error);
     if (file == "-"_L1 && error.serverText == qt_error_string(EPIPE))
         return ExitCode::Output; // the reader has gone, and gives its own reason
     const QString name = file == "-"_L1 ? u"standard output"_s : u'"' + file + u'"';
-    const QString why = error.code == "change-decrypted"_L1
+    const QString why = error.code == ErrorCode::ChangeDecrypted
         ? u"the change contains decrypted values; use --decrypted to write them."_s
         : error.serverText.isEmpty() ? planfiletexts::ofWritten(written).what
                                      : QString(error.serverText + u'.');

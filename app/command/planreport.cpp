@@ -9,6 +9,7 @@
 #include "views/text/componentsentences.h"
 #include "command/preflightoutput.h"
 #include "views/text/preflightsentences.h"
+#include "core/errorcode.h"
 
 #include <array>
 
@@ -39,7 +40,7 @@ QString optionHint(VerdictCode code)
 
 QString optionHint(const Error &error)
 {
-    if (error.code == "fifo-needs-group"_L1 || error.code == "kafka-destination-partition"_L1)
+    if (error.code == ErrorCode::FifoNeedsGroup || error.code == ErrorCode::KafkaDestinationPartition)
         return u" Write the plan with --to-queue and --to-partition."_s;
     return isReadRisk(error) ? u" To accept the risk, use --read-anyway."_s : QString();
 }

@@ -8,6 +8,7 @@
 #include "command/origin.h"
 #include "command/progressline.h"
 #include "views/text/preflightsentences.h"
+#include "core/errorcode.h"
 
 #include <utility>
 
@@ -55,11 +56,11 @@ PlanRun::~PlanRun() = default;
 
 ExitCode PlanRun::notLaunched(const Error &error)
 {
-    if (error.code == "being-purged"_L1)
+    if (error.code == ErrorCode::BeingPurged)
         return m_context.out().fail(
             ExitCode::Refused, u"Nothing was sent: another window or process is purging this queue's dead letters."_s,
             error);
-    if (error.code == "payloads-not-read"_L1)
+    if (error.code == ErrorCode::PayloadsNotRead)
         return m_context.out().fail(
             exitCodeOf(error),
             u"Nothing was sent. Cannot read the remaining messages from the DLQ: %1"_s.arg(error.serverText), error);

@@ -6,6 +6,7 @@
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "views/text/sentences.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <array>
@@ -54,13 +55,13 @@ GapText gapTextOf(const SurveyedDepth &depth)
     case SurveyedDepth::Gap::NotReported:
         return {u"not-reported"_s, depth.error ? sentences::ofError(*depth.error).what : u"depth not reported"_s};
     case SurveyedDepth::Gap::NoSuchQueue:
-        return {u"no-queue"_s, u"no such queue"_s};
+        return {codeName(ErrorCode::NoQueue), u"no such queue"_s};
     case SurveyedDepth::Gap::NoDlqMatches:
         return {u"no-dlq"_s, u"matches no DLQ"_s};
     case SurveyedDepth::Gap::NotADlq:
-        return {u"live-queue"_s, u"not known to be a DLQ; name its DLQ, or see the mark command"_s};
+        return {codeName(ErrorCode::LiveQueue), u"not known to be a DLQ; name its DLQ, or see the mark command"_s};
     case SurveyedDepth::Gap::RoleUncertain:
-        return {u"queue-role-unknown"_s, u"may be a DLQ; mark it, or name the DLQs to check"_s};
+        return {codeName(ErrorCode::QueueRoleUnknown), u"may be a DLQ; mark it, or name the DLQs to check"_s};
     case SurveyedDepth::Gap::NoQueueList:
         return {u"discovery-incomplete"_s, u"the queues cannot be listed; name the DLQs to check"_s};
     case SurveyedDepth::Gap::NoSuchGroup:

@@ -8,6 +8,7 @@
 #include "core/typedvalue.h"
 #include "exchange/letterline.h"
 #include "views/text/sentences.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -103,7 +104,7 @@ QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QStrin
         if (queues && !std::ranges::contains(*queues, *name, &Queue::name))
             co_return context->out().fail(ExitCode::NotFound,
                                           u"The broker has no queue \"%1\"."_s.arg(queue) + pastedNameHint(queue),
-                                          {.code = u"no-queue"_s});
+                                          {.code = codeName(ErrorCode::NoQueue)});
     }
     if (const QString group = context->arguments().value(u"group"_s); !group.isEmpty())
         co_await warnOfUnknownGroup(context, broker, *name, group);

@@ -7,6 +7,7 @@
 #include "command/counted.h"
 #include "command/queuecheck.h"
 #include "views/text/sentences.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <map>
@@ -73,7 +74,7 @@ ExitCode reportUnmatched(CommandOutput &out, const QueueSelection &selection)
     if (unmatched.isEmpty())
         return ExitCode::Done;
     return out.fail(ExitCode::NotFound, u"The broker has no queue %1."_s.arg(unmatched.join(u" or "_s)),
-                    {.code = u"no-queue"_s});
+                    {.code = codeName(ErrorCode::NoQueue)});
 }
 
 QString countText(std::optional<qint64> count)

@@ -7,6 +7,7 @@
 #include "command/planopening.h"
 #include "core/typedvalue.h"
 #include "journal/journal.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -33,19 +34,19 @@ CommandPage ResumeCommand::page()
 
 ExitCode ResumeCommand::notTaken(qint64 id, const Error &error)
 {
-    if (error.code == "claimed"_L1)
+    if (error.code == ErrorCode::Claimed)
         return out().fail(ExitCode::Refused,
                           u"Run %1 is in progress in another window or process and can be stopped "
                           "there. Nothing was changed."_s.arg(id),
                           error);
-    if (error.code == "settled"_L1)
+    if (error.code == ErrorCode::Settled)
         return out().fail(ExitCode::NotFound, u"There is no unfinished run %1."_s.arg(id), error);
-    if (error.code == "order-in-doubt"_L1)
+    if (error.code == ErrorCode::OrderInDoubt)
         return out().fail(ExitCode::Refused,
                           u"Messages of run %1 would overtake a message whose outcome is unknown. "
                           "Nothing was sent. Use `resolve` first."_s.arg(id),
                           error);
-    if (error.code == "run-not-kept"_L1)
+    if (error.code == ErrorCode::RunNotKept)
         return out().fail(ExitCode::File,
                           u"The plan of run %1 was not stored. Abandon the run with --stop, then "
                           "run the original plan file again. Messages that were already sent are "

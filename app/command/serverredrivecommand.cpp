@@ -15,6 +15,7 @@
 #include "session/moverules.h"
 #include "views/text/sentences.h"
 #include "views/text/preflightsentences.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -52,11 +53,12 @@ ExitCode refuseMove(CommandContext &context, MoveObstacle obstacle, const MoveRe
     case MoveObstacle::None:
         break;
     case MoveObstacle::NoSuchQueue:
-        return refused(u"no-queue"_s, noQueue.arg(request.queue), ExitCode::NotFound);
+        return refused(codeName(ErrorCode::NoQueue), noQueue.arg(request.queue), ExitCode::NotFound);
     case MoveObstacle::NoSuchDestination:
-        return refused(u"no-queue"_s, noQueue.arg(request.destination.value_or(QString())), ExitCode::NotFound);
+        return refused(codeName(ErrorCode::NoQueue), noQueue.arg(request.destination.value_or(QString())),
+                       ExitCode::NotFound);
     case MoveObstacle::LiveQueue:
-        return refused(u"live-queue"_s,
+        return refused(codeName(ErrorCode::LiveQueue),
                        u"\"%1\" is not known to be a DLQ, so its messages may be live."_s.arg(request.queue));
     case MoveObstacle::OnlyMarked:
         return refused(u"only-marked"_s,
@@ -67,7 +69,8 @@ ExitCode refuseMove(CommandContext &context, MoveObstacle obstacle, const MoveRe
     case MoveObstacle::OwnDestination:
         return refused(u"own-destination"_s, u"The destination is the DLQ itself."_s);
     case MoveObstacle::TypeMismatch:
-        return refused(u"queue-type-mismatch"_s, u"The DLQ and the destination must both be FIFO or both standard."_s);
+        return refused(codeName(ErrorCode::QueueTypeMismatch),
+                       u"The DLQ and the destination must both be FIFO or both standard."_s);
     case MoveObstacle::AlreadyRunning:
         return refused(u"already-running"_s,
                        u"A server-side redrive of \"%1\" is already running, and the broker allows only one at a "

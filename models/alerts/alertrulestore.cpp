@@ -6,6 +6,7 @@
 #include "alerts/alertrulejson.h"
 #include "alerts/alertwebhook.h"
 #include "storage/lockedfile.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -61,7 +62,7 @@ Result<void> AlertRuleStore::read()
     const SettingsObject &content = **stored;
     const auto version = content.object()["version"_L1].toInt(-1);
     if (version > formatVersion)
-        return fail(storeError(ErrorKind::Malformed, u"alert-rules-newer"_s, m_file));
+        return fail(storeError(ErrorKind::Malformed, codeName(ErrorCode::AlertRulesNewer), m_file));
     if (version < 1)
         return file.unreadable(content.fault(tr("Expected a “version” number."), "version"_L1));
     const auto rules = content.list("rules"_L1);
@@ -114,9 +115,9 @@ const AlertRule *AlertRuleStore::find(const QString &id) const
 Result<void> AlertRuleStore::put(const AlertRule &rule, Target target)
 {
     if (rule.id.isEmpty() || rule.webhook.unsaved || !alertrules::faults(rule).empty())
-        return fail(storeError(ErrorKind::Rejected, u"alert-rule"_s, {}));
+        return fail(storeError(ErrorKind::Rejected, codeName(ErrorCode::AlertRule), {}));
     if (!find(rule.id) && qsizetype(m_rules.size()) >= alertrules::mostRules)
-        return fail(storeError(ErrorKind::Rejected, u"too-many-rules"_s, {}));
+        return fail(storeError(ErrorKind::Rejected, codeName(ErrorCode::TooManyRules), {}));
     return update([this, rule, target] {
         const auto found = std::ranges::find(m_rules, rule.id, &AlertRule::id);
         if (found == m_rules.end())

@@ -3,6 +3,8 @@
 
 #include "brokers/endpointoptions.h"
 
+#include "core/errorcode.h"
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -49,7 +51,7 @@ QStringList enteredQueues(const QMap<QString, QString> &options)
 Error otherAccountError(const QString &bound, const QString &actual)
 {
     return {.kind = ErrorKind::Rejected,
-            .code = u"other-account"_s,
+            .code = codeName(ErrorCode::OtherAccount),
             .serverText = bound + u'\n' + actual,
             .component = Component::Program};
 }
@@ -57,14 +59,14 @@ Error otherAccountError(const QString &bound, const QString &actual)
 Error unknownAccountError(const QString &bound)
 {
     return {.kind = ErrorKind::Rejected,
-            .code = u"account-unknown"_s,
+            .code = codeName(ErrorCode::AccountUnknown),
             .serverText = bound,
             .component = Component::Program};
 }
 
 bool isAccountError(const Error &error)
 {
-    return error.code == "other-account"_L1 || error.code == "account-unknown"_L1;
+    return error.code == ErrorCode::OtherAccount || error.code == ErrorCode::AccountUnknown;
 }
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #include "brokers/headerrules.h"
 
 #include "json/jsoncheck.h"
+#include "core/errorcode.h"
 
 #include <QSet>
 #include <QStringDecoder>
@@ -79,15 +80,16 @@ QString misformed(HeaderForm form, const QByteArray &value)
     case HeaderForm::Bytes:
         break;
     case HeaderForm::Text:
-        return isUtf8(value) ? QString() : u"header-value-not-text"_s;
+        return isUtf8(value) ? QString() : codeName(ErrorCode::HeaderValueNotText);
     case HeaderForm::Integer:
-        return isInteger(value) ? QString() : u"header-value-not-integer"_s;
+        return isInteger(value) ? QString() : codeName(ErrorCode::HeaderValueNotInteger);
     case HeaderForm::Number:
-        return isNumber(value) ? QString() : u"header-value-not-number"_s;
+        return isNumber(value) ? QString() : codeName(ErrorCode::HeaderValueNotNumber);
     case HeaderForm::Boolean:
-        return value == "true" || value == "false" ? QString() : u"header-value-not-boolean"_s;
+        return value == "true" || value == "false" ? QString() : codeName(ErrorCode::HeaderValueNotBoolean);
     case HeaderForm::Json:
-        return jsoncheck::check(value).fault == jsoncheck::Fault::None ? QString() : u"header-value-not-json"_s;
+        return jsoncheck::check(value).fault == jsoncheck::Fault::None ? QString()
+                                                                       : codeName(ErrorCode::HeaderValueNotJson);
     }
     return {};
 }
@@ -142,7 +144,7 @@ public:
         const auto *type = m_rules.type(header.type);
         auto problem = ofName(header, type);
         if (problem.code.isEmpty() && !m_rules.types.empty() && !type)
-            problem.code = u"header-type-unknown"_s;
+            problem.code = codeName(ErrorCode::HeaderTypeUnknown);
         return problem.code.isEmpty() ? ofValue(header, type) : problem;
     }
 
@@ -151,20 +153,20 @@ private:
     {
         const bool isProperty = type && !type->names.isEmpty();
         if (m_rules.isReserved(header.name) || (type && type->readOnly && !std::ranges::contains(m_own, header)))
-            return {.code = u"header-name-reserved"_s};
+            return {.code = codeName(ErrorCode::HeaderNameReserved)};
         if (header.name.isEmpty() && (m_rules.names != HeaderNames::Any || isProperty))
-            return {.code = u"header-name-empty"_s};
+            return {.code = codeName(ErrorCode::HeaderNameEmpty)};
         if (!isValidName(m_rules.names, header.name))
-            return {.code = u"header-name-invalid"_s};
+            return {.code = codeName(ErrorCode::HeaderNameInvalid)};
         if (m_rules.longestName > 0 && !(type && type->check) && header.name.toUtf8().size() > m_rules.longestName)
-            return {.code = u"header-name-too-long"_s, .limit = m_rules.longestName};
+            return {.code = codeName(ErrorCode::HeaderNameTooLong), .limit = m_rules.longestName};
         if (isProperty && !type->names.contains(header.name))
-            return {.code = u"header-name-not-of-type"_s};
+            return {.code = codeName(ErrorCode::HeaderNameNotOfType)};
         auto &seen = isProperty ? m_properties : m_names;
         const bool repeated = seen.contains(header.name);
         seen.insert(header.name);
         if (repeated && (isProperty || !m_rules.duplicates))
-            return {.code = u"header-name-repeated"_s};
+            return {.code = codeName(ErrorCode::HeaderNameRepeated)};
         return {};
     }
 
@@ -172,14 +174,14 @@ private:
     {
         if (type && type->check) {
             const QString code = type->check(header);
-            return {.code = code, .limit = code == "header-name-too-long"_L1 ? m_rules.longestName : 0};
+            return {.code = code, .limit = code == ErrorCode::HeaderNameTooLong ? m_rules.longestName : 0};
         }
         if (!header.value)
-            return {.code = m_rules.nulls ? QString() : u"header-value-null"_s};
+            return {.code = m_rules.nulls ? QString() : codeName(ErrorCode::HeaderValueNull)};
         if (header.value->isEmpty() && !m_rules.empties)
-            return {.code = u"header-value-empty"_s};
+            return {.code = codeName(ErrorCode::HeaderValueEmpty)};
         if (m_rules.longestValue > 0 && header.value->size() > m_rules.longestValue)
-            return {.code = u"header-value-too-long"_s, .limit = m_rules.longestValue};
+            return {.code = codeName(ErrorCode::HeaderValueTooLong), .limit = m_rules.longestValue};
         return {.code = misformed(type ? type->form : m_rules.untypedForm, *header.value)};
     }
 
@@ -226,7 +228,8 @@ std::vector<HeaderProblem> problems(const HeaderRules &rules, const std::vector<
 {
     if (!rules.carried) {
         const bool fine = rules.neverDropped ? headers.empty() : headers == own;
-        return fine ? std::vector<HeaderProblem>() : std::vector<HeaderProblem>{{.code = u"headers-not-carried"_s}};
+        return fine ? std::vector<HeaderProblem>()
+                    : std::vector<HeaderProblem>{{.code = codeName(ErrorCode::HeadersNotCarried)}};
     }
     std::vector<HeaderProblem> found;
     Checker checker(rules, own);
@@ -251,9 +254,9 @@ std::vector<HeaderProblem> problems(const HeaderRules &rules, const std::vector<
             ownBytes += sizeOf(header);
     }
     if (rules.mostHeaders > 0 && count > std::max(rules.mostHeaders, ownCount))
-        found.push_back({.code = u"headers-too-many"_s, .limit = rules.mostHeaders});
+        found.push_back({.code = codeName(ErrorCode::HeadersTooMany), .limit = rules.mostHeaders});
     if (rules.mostBytes > 0 && bytes > std::max(rules.mostBytes, ownBytes))
-        found.push_back({.code = u"headers-too-large"_s, .limit = rules.mostBytes});
+        found.push_back({.code = codeName(ErrorCode::HeadersTooLarge), .limit = rules.mostBytes});
     return found;
 }
 

@@ -6,6 +6,7 @@
 #include "json/jsoncheck.h"
 #include "json/jsonindex.h"
 #include "json/jsonstring.h"
+#include "core/errorcode.h"
 
 #include <QStringDecoder>
 
@@ -185,12 +186,12 @@ JsonMembers JsonMembers::object(QByteArrayView key)
 Result<JsonAnswer> JsonAnswer::read(QByteArray body)
 {
     if (isWebPage(body))
-        return fail(malformed(u"html"_s));
+        return fail(malformed(codeName(ErrorCode::Html)));
     if (body.trimmed().isEmpty())
         return fail(malformed(u"empty-answer"_s));
     auto index = JsonIndex::of(body, indexedLevels);
     if (!index)
-        return fail(malformed(u"invalid-json"_s, u"byte %1"_s.arg(jsoncheck::check(body).offset)));
+        return fail(malformed(codeName(ErrorCode::InvalidJson), u"byte %1"_s.arg(jsoncheck::check(body).offset)));
     JsonAnswer answer;
     answer.m_page = std::make_shared<const QByteArray>(std::move(body)); // shares its bytes with the index
     answer.m_index = std::make_shared<const JsonIndex>(std::move(*index));
@@ -258,7 +259,7 @@ Error malformed(const QString &code, const QString &what)
 
 Error wrongMember(const QString &name)
 {
-    return malformed(u"wrong-member"_s, name);
+    return malformed(codeName(ErrorCode::WrongMember), name);
 }
 
 } // namespace dlo::jsonread

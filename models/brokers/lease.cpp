@@ -3,6 +3,8 @@
 
 #include "brokers/lease.h"
 
+#include "core/errorcode.h"
+
 #include <QPointer>
 
 namespace dlo {
@@ -49,7 +51,7 @@ private:
 
 Error leaseLostError()
 {
-    return {.kind = ErrorKind::Conflict, .code = QStringLiteral("lease-lost")};
+    return {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::LeaseLost)};
 }
 
 std::shared_ptr<Lease> makeDirectLease(const QObject *broker, Settler settle)

@@ -4,6 +4,7 @@
 #include "brokers/schemaregistry.h"
 
 #include "brokers/jsonread.h"
+#include "core/errorcode.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
@@ -249,7 +250,7 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
         seen.insert({link.name, linkPath});
         if (seen.size() > maxReferences)
             co_return fail({.kind = ErrorKind::TooLarge,
-                            .code = u"too-many-references"_s,
+                            .code = codeName(ErrorCode::TooManyReferences),
                             .component = Component::SchemaRegistry});
         auto document = co_await get(serialized ? QByteArray(linkPath + "&format=serialized") : linkPath);
         if (!document)
@@ -257,8 +258,9 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
         document->subject = subject;
         bytes += document->text.size();
         if (bytes > maxSchemaBytes)
-            co_return fail(
-                {.kind = ErrorKind::TooLarge, .code = u"too-large"_s, .component = Component::SchemaRegistry});
+            co_return fail({.kind = ErrorKind::TooLarge,
+                            .code = codeName(ErrorCode::TooLarge),
+                            .component = Component::SchemaRegistry});
         open.push_back({.name = link.name, .document = *std::move(document)});
     }
     co_return std::make_shared<const RegisteredSchema>(std::move(schema));

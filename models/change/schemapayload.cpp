@@ -7,6 +7,7 @@
 #include "payload/decode/registrycodec.h"
 #include "change/chain/decoderchain.h"
 #include "change/jsonequal.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -23,7 +24,7 @@ Refusal refusalOfLookup(const Error &error, const SchemaId &id)
     } else if (error.kind == ErrorKind::TooLarge) {
         refusal.code = Refusal::Code::UnusableSchema;
         refusal.limit
-            = error.code == u"too-many-references" ? DecodeLimit::RegistryReferences : DecodeLimit::RegistrySize;
+            = error.code == ErrorCode::TooManyReferences ? DecodeLimit::RegistryReferences : DecodeLimit::RegistrySize;
     }
     return refusal;
 }

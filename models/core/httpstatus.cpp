@@ -3,6 +3,8 @@
 
 #include "core/httpstatus.h"
 
+#include "core/errorcode.h"
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -16,7 +18,7 @@ bool mayHaveBeenCarriedOut(int status)
 
 QString codeOf(int status)
 {
-    return status == 413 ? u"too-large"_s : QString();
+    return status == 413 ? codeName(ErrorCode::TooLarge) : QString();
 }
 
 //! A page for a browser says nothing to a person who reads an error message.
@@ -76,7 +78,7 @@ QString defaultErrorCode(ErrorKind kind, int status)
     case ErrorKind::Unavailable:
         return status == 500 ? u"server-error"_s : u"unavailable"_s;
     default:
-        return status == 413 ? u"too-large"_s : u"refused"_s;
+        return status == 413 ? codeName(ErrorCode::TooLarge) : u"refused"_s;
     }
 }
 

@@ -9,6 +9,7 @@
 #include "core/networkerror.h"
 #include "core/tlsfiles.h"
 #include "core/uploaddevice.h"
+#include "core/errorcode.h"
 
 #include <QLocale>
 #include <QHttp1Configuration>
@@ -355,7 +356,8 @@ void HttpTransfer::release()
 Result<HttpResponse> HttpTransfer::evaluate()
 {
     if (m_loginRejected)
-        return fail({.kind = ErrorKind::Network, .code = u"proxy-authentication"_s, .serverText = m_proxyName});
+        return fail(
+            {.kind = ErrorKind::Network, .code = codeName(ErrorCode::ProxyAuthentication), .serverText = m_proxyName});
     if (!m_reply)
         return fail(stopped(m_stopReason.value_or(ErrorKind::Cancelled), 0));
     const int status = statusOf(*m_reply);
@@ -430,9 +432,9 @@ Error HttpTransfer::stopped(ErrorKind reason, int status) const
     if (reason == ErrorKind::Timeout)
         code = u"timeout"_s;
     else if (reason == ErrorKind::TooLarge)
-        code = u"too-large"_s;
+        code = codeName(ErrorCode::TooLarge);
     else if (reason == ErrorKind::Malformed)
-        code = u"decompression"_s;
+        code = codeName(ErrorCode::Decompression);
     else if (reason == ErrorKind::Network)
         code = u"cut-short"_s;
     return {.kind = reason,

@@ -3,6 +3,8 @@
 
 #include "core/networkerror.h"
 
+#include "core/errorcode.h"
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -61,7 +63,7 @@ NetworkFailure failureOf(QNetworkReply::NetworkError error, int status, const QS
     case QNetworkReply::ProxyNotFoundError:
         return {ErrorKind::Network, u"proxy-not-found"_s, true};
     case QNetworkReply::ProxyAuthenticationRequiredError:
-        return {ErrorKind::Network, u"proxy-authentication"_s, true};
+        return {ErrorKind::Network, codeName(ErrorCode::ProxyAuthentication), true};
     case QNetworkReply::ProxyConnectionClosedError:
     case QNetworkReply::ProxyTimeoutError:
         return {ErrorKind::Network, u"proxy"_s, false};
@@ -71,7 +73,7 @@ NetworkFailure failureOf(QNetworkReply::NetworkError error, int status, const QS
     case QNetworkReply::ContentReSendError: // it would have been sent again, which UploadDevice refuses
         return {ErrorKind::Network, status > 0 ? u"cut-short"_s : u"connection-closed"_s, false};
     case QNetworkReply::UnknownContentError:
-        return {ErrorKind::Malformed, u"decompression"_s, false};
+        return {ErrorKind::Malformed, codeName(ErrorCode::Decompression), false};
     case QNetworkReply::ProtocolFailure:
         return {ErrorKind::Malformed, u"not-http"_s, false};
     default:
@@ -99,7 +101,7 @@ NetworkFailure blameProxy(NetworkFailure failure, QNetworkReply::NetworkError er
     if (error >= QNetworkReply::ProxyConnectionRefusedError && error <= QNetworkReply::UnknownProxyError
         && failure.code.startsWith("proxy"_L1))
         return {ErrorKind::Network, failure.code, true};
-    return {ErrorKind::Network, forwarded ? u"proxy"_s : u"proxy-tunnel"_s, true};
+    return {ErrorKind::Network, forwarded ? u"proxy"_s : codeName(ErrorCode::ProxyTunnel), true};
 }
 
 } // namespace dlo

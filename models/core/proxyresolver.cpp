@@ -5,6 +5,7 @@
 
 #include "core/accessmanager.h"
 #include "core/workerresult.h"
+#include "core/errorcode.h"
 
 #include <QPointer>
 
@@ -29,7 +30,8 @@ Result<void> ProxyResolver::setOptions(const ProxyOptions &options)
 {
     const auto settings = ProxySettings::parse(options.setting);
     if (!settings)
-        return fail({.kind = ErrorKind::Rejected, .code = u"bad-proxy"_s, .component = Component::Program});
+        return fail(
+            {.kind = ErrorKind::Rejected, .code = codeName(ErrorCode::BadProxy), .component = Component::Program});
     m_settings = *settings;
     m_password = options.password;
     return {};

@@ -3,6 +3,8 @@
 
 #include "core/redirectpolicy.h"
 
+#include "core/errorcode.h"
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -51,11 +53,11 @@ Result<std::optional<HttpRequest>> redirected(const HttpRequest &request, const 
         return std::nullopt;
     QUrl target = request.url.resolved(QUrl::fromEncoded(location));
     if ((target.scheme() != "http"_L1 && target.scheme() != "https"_L1) || target.host().isEmpty())
-        return refuse(ErrorKind::Rejected, u"redirect-refused"_s, response.status, target);
+        return refuse(ErrorKind::Rejected, codeName(ErrorCode::RedirectRefused), response.status, target);
     if (request.url.scheme() == "https"_L1 && target.scheme() == "http"_L1)
         return refuse(ErrorKind::Tls, u"redirect-to-http"_s, response.status, target);
     if (followed >= maxRedirects)
-        return refuse(ErrorKind::Rejected, u"too-many-redirects"_s, response.status, target);
+        return refuse(ErrorKind::Rejected, codeName(ErrorCode::TooManyRedirects), response.status, target);
     target.setUserInfo({});
     target.setFragment({});
 

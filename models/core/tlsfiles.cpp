@@ -4,6 +4,7 @@
 #include "core/tlsfiles.h"
 
 #include "core/userfile.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -29,7 +30,7 @@ constexpr qint64 largestTlsFile = qint64(4) * 1024 * 1024; // a CA bundle has so
 std::unexpected<Error> badFile(const FileFault &fault)
 {
     return fail({.kind = ErrorKind::Tls,
-                 .code = u"tls-file"_s,
+                 .code = codeName(ErrorCode::TlsFile),
                  .serverText = fault.sentence().left(Error::maxServerText),
                  .component = Component::File});
 }

@@ -4,6 +4,7 @@
 #include "core/userfile.h"
 
 #include "core/platform.h"
+#include "core/errorcode.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -125,9 +126,9 @@ QString FileFault::code() const
     case Cause::Missing:
     case Cause::NotRegular:
     case Cause::Unreadable:
-        return u"file-not-read"_s;
+        return codeName(ErrorCode::FileNotRead);
     case Cause::Folder:
-        return u"file-is-folder"_s;
+        return codeName(ErrorCode::FileIsFolder);
     case Cause::Empty:
         return u"file-empty"_s;
     case Cause::TooLarge:

@@ -4,6 +4,7 @@
 #include "depth/depthcsv.h"
 
 #include "exchange/csvrow.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -16,7 +17,7 @@ File::File(const QString &name)
 Error File::error() const
 {
     return {.kind = ErrorKind::Unavailable,
-            .code = u"file-not-written"_s,
+            .code = codeName(ErrorCode::FileNotWritten),
             .serverText = m_file.errorString().left(Error::maxServerText),
             .component = Component::File};
 }

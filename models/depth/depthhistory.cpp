@@ -7,6 +7,7 @@
 #include "depth/depthpack.h"
 #include "depth/depthreader.h"
 #include "depth/depthrollup.h"
+#include "core/errorcode.h"
 
 #include <QRandomGenerator>
 #include <QVariant>
@@ -44,7 +45,7 @@ Take isToBeTaken(const DepthReadingOf &reading, EpochMs lastAt, bool isFree)
 
 bool isCorrupt(const Error &error)
 {
-    return error.code == "depth-history-corrupt"_L1;
+    return error.code == ErrorCode::DepthHistoryCorrupt;
 }
 
 } // namespace
@@ -114,7 +115,7 @@ Result<void> DepthHistory::keep(std::vector<DepthReadingOf> readings)
     auto written = onFile([this] { return write(); });
     if (!written) {
         m_brokers.clear(); // what was made in the transaction is not there
-        m_writing = DepthTrouble{.code = u"depth-history-waits"_s, .text = written.error().serverText};
+        m_writing = DepthTrouble{.code = codeName(ErrorCode::DepthHistoryWaits), .text = written.error().serverText};
         return written;
     }
     m_waiting.clear();

@@ -5,6 +5,7 @@
 
 #include "core/workerresult.h"
 #include "storage/serialworker.h"
+#include "core/errorcode.h"
 
 #include <QCoroFuture>
 #include <QElapsedTimer>
@@ -28,7 +29,7 @@ public:
     {
         return m_thread->run([file = m_file, todo = std::move(function)]() mutable {
             auto result = todo(*file);
-            if (!result && result.error().code == "drafts-corrupt"_L1)
+            if (!result && result.error().code == ErrorCode::DraftsCorrupt)
                 file->close(); // the next call opens it again, finds that out and puts it aside
             return std::pair(std::move(result), file->takeAside());
         });
@@ -86,7 +87,7 @@ void DraftStore::writeNext()
         QElapsedTimer time;
         time.start();
         auto saved = file.save(make());
-        if (!saved && saved.error().code == "drafts-corrupt"_L1)
+        if (!saved && saved.error().code == ErrorCode::DraftsCorrupt)
             return fail(saved.error());
         return Written{.saved = std::move(saved), .took = time.elapsed()};
     });

@@ -5,6 +5,7 @@
 
 #include "exchange/lettercsv.h"
 #include "exchange/letterswriter.h"
+#include "core/errorcode.h"
 
 #include <QBuffer>
 #include <QFileInfo>
@@ -65,7 +66,7 @@ public:
         if (done) {
             count(m_outcome.written, payloadOf(letter), letter.protection);
             m_outcome.leftOut += leaveOut ? 1 : 0;
-        } else if (done.error().code == "letter-too-large"_L1) {
+        } else if (done.error().code == ErrorCode::LetterTooLarge) {
             ++m_outcome.tooLarge;
             if (m_outcome.tooLargeIds.size() < ExportOutcome::mostIds)
                 m_outcome.tooLargeIds.append(letter.rowId);

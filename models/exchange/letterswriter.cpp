@@ -3,6 +3,8 @@
 
 #include "exchange/letterswriter.h"
 
+#include "core/errorcode.h"
+
 #include <QBuffer>
 #include <QFileInfo>
 #include <QIODevice>
@@ -28,16 +30,18 @@ std::optional<Error> whyNotWritable(const QString &file, bool replace)
 {
     const QFileInfo there(file);
     if (there.isDir())
-        return Error{.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s, .component = Component::File};
+        return Error{
+            .kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::FileIsFolder), .component = Component::File};
     if (!replace && (there.exists() || there.isSymLink()))
-        return Error{.kind = ErrorKind::Conflict, .code = u"file-exists"_s, .component = Component::File};
+        return Error{
+            .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::FileExists), .component = Component::File};
     return std::nullopt;
 }
 
 Error notWritten(const QString &words)
 {
     return {.kind = ErrorKind::Unavailable,
-            .code = u"file-not-written"_s,
+            .code = codeName(ErrorCode::FileNotWritten),
             .serverText = words.left(Error::maxServerText),
             .component = Component::File};
 }
@@ -57,7 +61,8 @@ Result<void> LettersWriter::begin(const LettersHead &head)
 {
     auto line = letterline::writeHead(head);
     if (line.size() > lettersfile::longestHead)
-        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s, .component = Component::File});
+        return fail(
+            {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::HeadTooLarge), .component = Component::File});
     return addLines(line.append('\n'), 0);
 }
 
@@ -73,7 +78,8 @@ Result<void> LettersWriter::encode(QByteArray &lines, const DeadLetter &letter, 
         }
     }
     lines.truncate(begin);
-    return fail({.kind = ErrorKind::TooLarge, .code = u"letter-too-large"_s, .component = Component::File});
+    return fail(
+        {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::LetterTooLarge), .component = Component::File});
 }
 
 Result<void> LettersWriter::add(const DeadLetter &letter, letterline::PayloadUse use,

@@ -4,6 +4,7 @@
 #include "journal/instancelock.h"
 
 #include "core/platform.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QFile>
@@ -19,7 +20,10 @@ namespace dlo {
 namespace {
 Error lockError(const QString &text)
 {
-    return {.kind = ErrorKind::Unavailable, .code = u"journal"_s, .serverText = text, .component = Component::Journal};
+    return {.kind = ErrorKind::Unavailable,
+            .code = codeName(ErrorCode::Journal),
+            .serverText = text,
+            .component = Component::Journal};
 }
 } // namespace
 

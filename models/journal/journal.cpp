@@ -11,6 +11,7 @@
 #include "journal/entries/pendingremovals.h"
 #include "journal/repeatfailures.h"
 #include "journal/runtable.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -36,8 +37,8 @@ Journal::~Journal() = default;
 
 bool isJournalTrouble(const QString &code)
 {
-    return code == "journal"_L1 || code == "journal-corrupt"_L1 || code == "journal-foreign"_L1
-        || code == "journal-newer"_L1 || code == "journal-older"_L1 || code == "journal-gone"_L1;
+    return code == ErrorCode::Journal || code == ErrorCode::JournalCorrupt || code == ErrorCode::JournalForeign
+        || code == ErrorCode::JournalNewer || code == ErrorCode::JournalOlder || code == ErrorCode::JournalGone;
 }
 
 void Journal::note(const std::optional<Error> &error, const Secret &idKey)

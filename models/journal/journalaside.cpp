@@ -7,6 +7,7 @@
 #include "journal/instancelock.h"
 #include "journal/journalsql.h"
 #include "storage/setaside.h"
+#include "core/errorcode.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -48,7 +49,8 @@ Result<QString> move(const QString &file)
     if (const auto locked = lock.acquire(); !locked)
         return fail(locked.error());
     if (lock.hasOthers() || InstanceLock(file).hasOthers())
-        return fail({.kind = ErrorKind::Conflict, .code = u"journal-in-use"_s, .component = Component::Journal});
+        return fail(
+            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::JournalInUse), .component = Component::Journal});
     QString name = targetName(file);
     QSaveFile marker(markerFile(file));
     const QByteArray bytes = name.toUtf8();

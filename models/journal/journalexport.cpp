@@ -7,6 +7,7 @@
 #include "exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+#include "core/errorcode.h"
 
 #include <QFileInfo>
 
@@ -22,13 +23,15 @@ Result<void> JournalExportFile::begin()
 {
     const QFileInfo there(m_what.file);
     if (there.isDir())
-        return fail({.kind = ErrorKind::Unavailable, .code = u"file-is-folder"_s, .component = Component::File});
+        return fail(
+            {.kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::FileIsFolder), .component = Component::File});
     if (!m_what.replace && (there.exists() || there.isSymLink()))
-        return fail({.kind = ErrorKind::Conflict, .code = u"file-exists"_s, .component = Component::File});
+        return fail(
+            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::FileExists), .component = Component::File});
     m_file = std::make_unique<QSaveFile>(m_what.file);
     if (!m_file->open(QIODevice::WriteOnly)) {
         return fail({.kind = ErrorKind::Unavailable,
-                     .code = u"file-not-written"_s,
+                     .code = codeName(ErrorCode::FileNotWritten),
                      .serverText = m_file->errorString().left(Error::maxServerText),
                      .component = Component::File});
     }
@@ -76,7 +79,7 @@ Result<void> JournalExportFile::end()
     }
     if (!m_file->commit()) {
         return fail({.kind = ErrorKind::Unavailable,
-                     .code = u"file-not-written"_s,
+                     .code = codeName(ErrorCode::FileNotWritten),
                      .serverText = writeTrouble(*m_file),
                      .component = Component::File});
     }

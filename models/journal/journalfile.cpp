@@ -7,6 +7,7 @@
 #include "journal/journalaside.h"
 #include "journal/journalkey.h"
 #include "journal/journalschema.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -33,7 +34,7 @@ Result<void> JournalFile::open()
     } else if (platform::fileIdentity(m_path) != m_identity) {
         // SQLite would go on writing to a file that the next start cannot find.
         m_trouble = journalError(u"the file was removed or replaced while it was in use"_s);
-        m_trouble->code = u"journal-gone"_s;
+        m_trouble->code = codeName(ErrorCode::JournalGone);
     }
     return m_trouble ? fail(*m_trouble) : Result<void>();
 }
@@ -81,8 +82,9 @@ Result<QString> JournalFile::keepAside()
 {
     const auto opened = open();
     if (opened)
-        return fail({.kind = ErrorKind::Conflict, .code = u"journal-works"_s, .component = Component::Journal});
-    if (opened.error().code == "journal"_L1) // the file may be whole: this passes, or the user must fix it
+        return fail(
+            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::JournalWorks), .component = Component::Journal});
+    if (opened.error().code == ErrorCode::Journal) // the file may be whole: this passes, or the user must fix it
         return fail(opened.error());
     close();
     QDir().mkpath(QFileInfo(m_path).absolutePath()); // it may have gone with the file

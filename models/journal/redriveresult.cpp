@@ -6,6 +6,7 @@
 #include "journal/journal.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/lease.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -62,7 +63,7 @@ QString nameOf(ErrorKind kind)
     case ErrorKind::Malformed:
         return u"malformed"_s;
     case ErrorKind::TooLarge:
-        return u"too-large"_s;
+        return codeName(ErrorCode::TooLarge);
     case ErrorKind::Cancelled:
         return u"cancelled"_s;
     }
@@ -128,13 +129,13 @@ HaltReason troubleOf(const Error &error)
     case ErrorKind::Network:
     case ErrorKind::Timeout:
         // Of a list that is too long the broker knows nothing.
-        return error.code == "list-too-long"_L1 ? HaltReason::None : HaltReason::Network;
+        return error.code == ErrorCode::ListTooLong ? HaltReason::None : HaltReason::Network;
     case ErrorKind::RateLimited:
         return HaltReason::RateLimited;
     case ErrorKind::Unavailable:
         return HaltReason::Unavailable;
     case ErrorKind::Conflict: // passes with the visibility time-out; after a crash it is our own doing
-        return error.code == "held-by-another"_L1 ? HaltReason::HeldByAnother : HaltReason::None;
+        return error.code == ErrorCode::HeldByAnother ? HaltReason::HeldByAnother : HaltReason::None;
     default:
         return HaltReason::None;
     }

@@ -6,6 +6,7 @@
 #include "journal/entries/entrywriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+#include "core/errorcode.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -187,7 +188,7 @@ Result<void> note(JournalFile &file, qint64 id, RunRecord::State state, const Re
               .changedRows();
     if (!changed.value_or(false))
         return fail(changed.error_or(
-            Error{.kind = ErrorKind::Conflict, .code = u"claimed"_s, .component = Component::Journal}));
+            Error{.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Claimed), .component = Component::Journal}));
     return {};
 }
 
@@ -203,9 +204,11 @@ Result<RunRecord> takeOver(JournalFile &file, qint64 id)
     if (!found)
         return fail(found.error());
     if (found->empty() || found->front().state != RunRecord::State::Open)
-        return fail({.kind = ErrorKind::Conflict, .code = u"settled"_s, .component = Component::Journal});
+        return fail(
+            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Settled), .component = Component::Journal});
     if (std::exchange(found->front().isWorkedOn, true))
-        return fail({.kind = ErrorKind::Conflict, .code = u"claimed"_s, .component = Component::Journal});
+        return fail(
+            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Claimed), .component = Component::Journal});
     return file.query(u"UPDATE runs SET owner=? WHERE id=?"_s, {file.owner(), id}).result(found->front());
 }
 

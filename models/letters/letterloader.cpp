@@ -6,6 +6,7 @@
 #include "letters/lettertablemodel.h"
 #include "brokers/blocks/spillfile.h"
 #include "brokers/queueroles.h"
+#include "core/errorcode.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -29,7 +30,7 @@ constexpr size_t mostWaiting = 5'000;
 
 Error endlessPagesError()
 {
-    return {.kind = ErrorKind::Malformed, .code = u"endless-pages"_s};
+    return {.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::EndlessPages)};
 }
 
 } // namespace
@@ -440,7 +441,7 @@ void LetterLoader::fail(Error error)
     // Cancelled: the connection was closed. Nothing went wrong, nor does it matter after stop().
     if (error.kind == ErrorKind::Cancelled || m_state == State::Stopped) {
         interrupt(State::Stopped);
-    } else if (error.code == "reading-moves-letters"_L1) {
+    } else if (error.code == ErrorCode::ReadingMovesLetters) {
         hold(Held::MovesLetters);
     } else if (isReadRisk(error)) {
         m_error = std::move(error);

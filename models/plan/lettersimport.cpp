@@ -4,6 +4,7 @@
 #include "plan/lettersimport.h"
 
 #include "exchange/payloadspool.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QFile>
@@ -139,13 +140,13 @@ private:
         const QLocale locale;
         if (std::ssize(m_letters) >= m_request.mostLetters) {
             const auto why = tr("The file exceeds the limit of %1 messages. Split it into smaller files.");
-            return ImportFault{u"plan-too-many-letters"_s,
+            return ImportFault{codeName(ErrorCode::PlanTooManyLetters),
                                {.line = line, .detail = why.arg(locale.toString(m_request.mostLetters))}};
         }
         if (m_held <= m_request.mostHeld)
             return std::nullopt;
         const auto why = tr("The headers and other fields exceed the limit of %1. Split the file into smaller ones.");
-        return ImportFault{u"plan-too-large"_s,
+        return ImportFault{codeName(ErrorCode::PlanTooLarge),
                            {.line = line, .detail = why.arg(locale.formattedDataSize(m_request.mostHeld, 0))}};
     }
 
@@ -158,7 +159,7 @@ private:
             const auto place = m_spool->add(std::exchange(letter.payload, {}).bytes());
             if (!place) {
                 const auto why = tr("Cannot write a temporary file in %1: %2. Set TMPDIR to a folder with more space.");
-                return ImportFault{u"file-not-written"_s,
+                return ImportFault{codeName(ErrorCode::FileNotWritten),
                                    {.detail = why.arg(QDir::tempPath(), m_spool->errorString())}};
             }
             kept.place = *place;

@@ -6,6 +6,7 @@
 #include "exchange/jsonmembers.h"
 #include "exchange/jsonmemberwrite.h"
 #include "exchange/letterline.h"
+#include "core/errorcode.h"
 
 #include <array>
 #include <chrono>
@@ -51,12 +52,12 @@ PlanFault faultOf(const LineProblem &problem)
 {
     switch (problem.code) {
     case Code::MissingMember:
-        return malformed(u"plan-missing-member"_s, problem.member);
+        return malformed(codeName(ErrorCode::PlanMissingMember), problem.member);
     case Code::WrongMember:
     case Code::DuplicateMember:
         return malformed(u"plan-wrong-member"_s, problem.member);
     default:
-        return malformed(u"plan-foreign"_s);
+        return malformed(codeName(ErrorCode::PlanForeign));
     }
 }
 
@@ -121,7 +122,7 @@ public:
         if (of.problem())
             note(faultOf(*of.problem()));
         if (const auto other = names.empty() ? std::nullopt : unknown(read, names))
-            note(malformed(u"plan-unknown-member"_s, QString::fromUtf8(other->left(100))));
+            note(malformed(codeName(ErrorCode::PlanUnknownMember), QString::fromUtf8(other->left(100))));
     }
     void note(PlanFault what)
     {
@@ -326,14 +327,15 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
 {
     const auto object = JsonObject::read(line);
     if (!object)
-        return std::unexpected(malformed(u"plan-foreign"_s));
+        return std::unexpected(malformed(codeName(ErrorCode::PlanForeign)));
     JsonMembers start(*object);
     const auto format = start.bytes("format");
     const auto version = start.integer("version", 1);
     if (!format || *format != planfile::format || !version)
-        return std::unexpected(malformed(isLettersFile(line) ? u"plan-letters-file"_s : u"plan-foreign"_s));
+        return std::unexpected(
+            malformed(isLettersFile(line) ? codeName(ErrorCode::PlanLettersFile) : codeName(ErrorCode::PlanForeign)));
     if (*version > planfile::newestVersion)
-        return std::unexpected(malformed(u"plan-newer"_s));
+        return std::unexpected(malformed(codeName(ErrorCode::PlanNewer)));
     PlanHead head{.statesPace = true};
     Reading reading;
     const auto names = std::span<const QByteArrayView>(headNames).first(namesOfVersion[std::size_t(*version) - 1]);

@@ -4,6 +4,7 @@
 #include "plan/planletters.h"
 
 #include "exchange/letterline.h"
+#include "core/errorcode.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -109,7 +110,7 @@ void PlanLetters::share(QString &text)
 std::optional<PlanFault> PlanLetters::add(ReadLetter read)
 {
     if (count() >= m_what.mostLetters)
-        return planFault(ErrorKind::TooLarge, u"plan-too-many-letters"_s);
+        return planFault(ErrorKind::TooLarge, codeName(ErrorCode::PlanTooManyLetters));
     DeadLetter &letter = read.letter;
     m_places.push_back({qHash(letter.key()), read.offset, read.size, sumOf(read)});
     const auto payload = letter.payload.size();
@@ -131,7 +132,7 @@ std::optional<PlanFault> PlanLetters::add(ReadLetter read)
     }
     m_held += heldBytes(letter) - letter.payload.size();
     if (m_held > m_what.mostHeld)
-        return planFault(ErrorKind::TooLarge, u"plan-too-large"_s, read.line);
+        return planFault(ErrorKind::TooLarge, codeName(ErrorCode::PlanTooLarge), read.line);
     m_letters.push_back(std::move(letter));
     return std::nullopt;
 }
@@ -140,7 +141,7 @@ std::expected<SavedPlan, PlanFault> PlanLetters::finish(PlanHead head)
 {
     const QFileInfo now(m_what.file);
     if (m_isRereadable && (stampOf(m_what.file) != m_stamp || !now.exists()))
-        return std::unexpected(planFault(ErrorKind::Conflict, u"plan-file-changed"_s));
+        return std::unexpected(planFault(ErrorKind::Conflict, codeName(ErrorCode::PlanFileChanged)));
     m_plan.head = std::move(head);
     m_plan.letters = std::move(m_letters);
     if (m_payloadsHeld < m_plan.payloadBytes) {

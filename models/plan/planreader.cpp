@@ -7,6 +7,7 @@
 #include "exchange/letterline.h"
 #include "plan/planhead.h"
 #include "plan/planletters.h"
+#include "core/errorcode.h"
 
 #include <utility>
 
@@ -18,12 +19,12 @@ namespace {
 
 PlanFault damaged(qint64 line = 0)
 {
-    return planFault(ErrorKind::Malformed, u"plan-damaged"_s, line);
+    return planFault(ErrorKind::Malformed, codeName(ErrorCode::PlanDamaged), line);
 }
 
 PlanFault incomplete()
 {
-    return planFault(ErrorKind::Malformed, u"plan-incomplete"_s);
+    return planFault(ErrorKind::Malformed, codeName(ErrorCode::PlanIncomplete));
 }
 
 PlanFault lineTooLong(const QString &file, qint64 line, qsizetype limit)
@@ -48,7 +49,7 @@ std::expected<PlanHead, PlanFault> readPlanHead(BoundedLines &lines, const QStri
     if (const auto &fault = lines.fault(); !line && fault)
         return std::unexpected(planFault(*fault));
     if (!line)
-        return std::unexpected(planFault(ErrorKind::Malformed, u"plan-empty"_s));
+        return std::unexpected(planFault(ErrorKind::Malformed, codeName(ErrorCode::PlanEmpty)));
     if (line->tooLong)
         return std::unexpected(lineTooLong(file, line->number, planfile::longestHead));
     auto head = planhead::read(line->bytes);

@@ -7,6 +7,7 @@
 #include "exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "plan/planhead.h"
+#include "core/errorcode.h"
 
 #include <QFileInfo>
 #include <QSaveFile>
@@ -30,16 +31,19 @@ std::optional<Error> whyNotToFile(const PlanWriting &what)
     const QFileInfo there(what.file);
     if (!what.plan.file.isEmpty() && there.exists()
         && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
-        return Error{.kind = ErrorKind::Conflict, .code = u"plan-file-in-use"_s, .component = Component::File};
+        return Error{
+            .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::PlanFileInUse), .component = Component::File};
     return whyNotWritable(what.file, what.replace);
 }
 
 std::optional<Error> whyNotStorable(const PlanWriting &what)
 {
     if (what.plan.head.change.specification().decrypted && !what.decrypted)
-        return Error{.kind = ErrorKind::Rejected, .code = u"change-decrypted"_s, .component = Component::Program};
+        return Error{
+            .kind = ErrorKind::Rejected, .code = codeName(ErrorCode::ChangeDecrypted), .component = Component::Program};
     if (qint64(what.plan.letters.size()) > planfile::mostLetters)
-        return Error{.kind = ErrorKind::TooLarge, .code = u"plan-too-many-letters"_s, .component = Component::File};
+        return Error{
+            .kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::PlanTooManyLetters), .component = Component::File};
     return std::nullopt;
 }
 
@@ -87,7 +91,8 @@ Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWrit
         head.who = journalrow::userName();
     auto line = planhead::write(head);
     if (line.size() > planfile::longestHead)
-        return fail({.kind = ErrorKind::TooLarge, .code = u"head-too-large"_s, .component = Component::File});
+        return fail(
+            {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::HeadTooLarge), .component = Component::File});
     if (auto begun = writer.addLines(line.append('\n'), 0); !begun)
         return begun;
 

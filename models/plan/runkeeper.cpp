@@ -11,6 +11,7 @@
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/redriverunner.h"
 #include "redrive/redrivelanes.h"
+#include "core/errorcode.h"
 
 #include <QCoroFuture>
 #include <QDir>
@@ -114,8 +115,8 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     m_record.counts.add(qsizetype(plan.letters.size()));
     if (const auto purged = co_await journalqueries::isBeingPurged(journal, m_record.broker, plan.letters);
         !purged || *purged)
-        co_return fail(purged.error_or(
-            Error{.kind = ErrorKind::Conflict, .code = u"being-purged"_s, .component = Component::Program}));
+        co_return fail(purged.error_or(Error{
+            .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::BeingPurged), .component = Component::Program}));
     if (!self)
         co_return runStopped();
     const QString folder = keptplan::folderOf(*m_journal);
@@ -239,7 +240,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
     const auto taken = co_await journal->takeOverRun(id);
     if (!taken)
         co_return fail(taken.error());
-    Error error{.kind = ErrorKind::Conflict, .code = u"run-not-kept"_s, .component = Component::Program};
+    Error error{.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::RunNotKept), .component = Component::Program};
     if (journal && !taken->planFile.isEmpty()) {
         const PlanOpening what{.file = taken->planFile};
         auto reading = QtConcurrent::run([what] { return openPlan(what); });
@@ -257,8 +258,9 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
                 co_return runStopped();
             if (!keepsOrder) {
                 co_await journal->leaveRun(id);
-                co_return fail(
-                    {.kind = ErrorKind::Conflict, .code = u"order-in-doubt"_s, .component = Component::Program});
+                co_return fail({.kind = ErrorKind::Conflict,
+                                .code = codeName(ErrorCode::OrderInDoubt),
+                                .component = Component::Program});
             }
             if (rest.plan.letters.empty())
                 co_await close(journal, *taken, RunRecord::State::Ended, rest.before);

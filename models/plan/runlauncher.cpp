@@ -6,6 +6,7 @@
 #include "exchange/letterline.h"
 #include "plan/brokerpayloads.h"
 #include "plan/keptplan.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -74,7 +75,7 @@ QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
             m_keeper->leave();
             const Error &error = whole.error();
             co_return fail({.kind = error.kind,
-                            .code = u"payloads-not-read"_s,
+                            .code = codeName(ErrorCode::PayloadsNotRead),
                             .serverText = error.serverText.isEmpty() ? error.code : error.serverText,
                             .component = error.component});
         }

@@ -6,6 +6,7 @@
 #include "brokers/queueroles.h"
 #include "journal/repeatfailures.h"
 #include "letters/letterpages.h"
+#include "core/errorcode.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -94,12 +95,12 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
             co_return fail(page.error());
         sawAll = sawAll && page->tellsAll();
         if (!pages->take(*page) || limit.hasExpired())
-            co_return fail(canaryError(u"list-too-long"_s, {}, ErrorKind::Timeout));
+            co_return fail(canaryError(codeName(ErrorCode::ListTooLong), {}, ErrorKind::Timeout));
         auto visiting
             = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
         co_await qCoro(visiting).waitForFinished();
     }
-    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = u"not-seen"_s});
+    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotSeen)});
 }
 
 enum class Progress : std::uint8_t
@@ -248,7 +249,7 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
         if (worst.first == Progress::Consumed)
             co_return {};
         if (worst.first == Progress::NoConsumer || grace.hasExpired())
-            co_return fail(canaryError(u"not-consumed"_s, worst.second));
+            co_return fail(canaryError(codeName(ErrorCode::NotConsumed), worst.second));
         co_await QCoro::sleepFor(std::chrono::seconds(1));
     }
 }
@@ -295,13 +296,14 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
             watched->withoutDlq.insert(destination);
     }
     if (!watched->withoutDlq.isEmpty())
-        co_return fail(canaryError(u"no-dead-letter-queue"_s, *watched->withoutDlq.cbegin(), ErrorKind::NotFound));
+        co_return fail(
+            canaryError(codeName(ErrorCode::NoDeadLetterQueue), *watched->withoutDlq.cbegin(), ErrorKind::NotFound));
     if (!read)
         co_return fail(read.error());
     if (!search->unattributedIn.isEmpty())
-        co_return fail(canaryError(u"not-attributed"_s, search->unattributedIn));
+        co_return fail(canaryError(codeName(ErrorCode::NotAttributed), search->unattributedIn));
     if (!watched->busyRetryQueue.isEmpty())
-        co_return fail(canaryError(u"in-retry-queue"_s, watched->busyRetryQueue));
+        co_return fail(canaryError(codeName(ErrorCode::InRetryQueue), watched->busyRetryQueue));
     co_return consumed.transform([] { return 0; });
 }
 

@@ -4,6 +4,7 @@
 #include "redrive/queueactions.h"
 
 #include "redrive/recovery.h"
+#include "core/errorcode.h"
 
 #include <QDeadlineTimer>
 
@@ -93,7 +94,8 @@ QCoro::Task<> resolvePurge(Action *action)
         if (!page)
             error = page.error();
         else if (limit.hasExpired())
-            error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program};
+            error = Error{
+                .kind = ErrorKind::Timeout, .code = codeName(ErrorCode::ListTooLong), .component = Component::Program};
     }
     reader.reset();
     if (left == Left::Older)

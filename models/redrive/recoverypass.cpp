@@ -3,6 +3,8 @@
 
 #include "redrive/recoverypass.h"
 
+#include "core/errorcode.h"
+
 #include <QDateTime>
 #include <QDeadlineTimer>
 
@@ -14,7 +16,7 @@ namespace {
 
 Error incompleteCensus()
 {
-    return {.kind = ErrorKind::Unavailable, .code = u"not-seen"_s};
+    return {.kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::NotSeen)};
 }
 
 QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QString queue, QDeadlineTimer limit)
@@ -39,7 +41,9 @@ QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QS
                 census.transactionIds.insert(letter.transactionId);
         }
         if (!reader->atEnd() && limit.hasExpired())
-            co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program});
+            co_return fail({.kind = ErrorKind::Timeout,
+                            .code = codeName(ErrorCode::ListTooLong),
+                            .component = Component::Program});
     }
     co_return census;
 }

@@ -176,4 +176,16 @@ bool ActionPolicy::marksHandled(const LetterKey &letter) const
     return m_session.info().capabilities.settlementOf(letter) == Settlement::MarkHandled;
 }
 
+bool ActionPolicy::previewReadsOnRequest() const
+{
+    const Capabilities &can = m_session.info().capabilities;
+    return can.reading != ReadEffect::None && can.settlement != Settlement::Acknowledge;
+}
+
+bool ActionPolicy::hasFailureTimes() const
+{
+    const Capabilities &can = m_session.info().capabilities;
+    return can.reading != ReadEffect::Received || can.hasExchanges;
+}
+
 } // namespace dlo

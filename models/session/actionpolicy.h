@@ -36,6 +36,9 @@ public:
     [[nodiscard]] RedriveAction preferredRedrive() const;
     //! A message stays on the broker and is marked instead of deleted; without \a letter, as a rule.
     [[nodiscard]] bool marksHandled(const LetterKey &letter = {}) const;
+    //! A preview does not read the queue, but the user may ask for that.
+    [[nodiscard]] bool previewReadsOnRequest() const;
+    [[nodiscard]] bool hasFailureTimes() const; //!< as a rule
 
     //! \a letter null: nothing (or more than one) is selected.
     [[nodiscard]] Permission may(RedriveAction action, const DeadLetter *letter) const;

@@ -7,6 +7,7 @@
 #include "session/secretstore.h"
 #include "change/chain/keyring.h"
 #include "payload/aesgcm.h"
+#include "core/errorcode.h"
 
 #include <QCoroSignal>
 #include <QSettings>
@@ -184,21 +185,21 @@ Secret DecryptionKeys::typed(const QString &text)
 QString DecryptionKeys::problemOf(QByteArrayView value)
 {
     if (value.isEmpty())
-        return u"key-empty"_s;
+        return codeName(ErrorCode::KeyEmpty);
     if (!std::ranges::all_of(value, [](uchar c) { return std::isxdigit(c) != 0; }))
-        return u"key-not-hex"_s;
-    return AesGcmMessage::isKey(value) ? QString() : u"key-length"_s;
+        return codeName(ErrorCode::KeyNotHex);
+    return AesGcmMessage::isKey(value) ? QString() : codeName(ErrorCode::KeyLength);
 }
 
 QString DecryptionKeys::problemOfName(const QString &name, const QString &id) const
 {
     if (name.trimmed().isEmpty())
-        return u"key-name-empty"_s;
+        return codeName(ErrorCode::KeyNameEmpty);
     if (name.size() > maxName)
-        return u"key-name-long"_s;
+        return codeName(ErrorCode::KeyNameLong);
     const bool taken = std::ranges::any_of(
         m_keys, [&](const Key &key) { return key.id != id && key.name.compare(name.trimmed()) == 0; });
-    return taken ? u"key-name-taken"_s : QString();
+    return taken ? codeName(ErrorCode::KeyNameTaken) : QString();
 }
 
 Result<void> DecryptionKeys::add(const QString &name, const Secret &value)
@@ -208,10 +209,10 @@ Result<void> DecryptionKeys::add(const QString &name, const Secret &value)
     if (const auto problem = problemOfName(name); !problem.isNull())
         return fail(rejected(problem));
     if (m_keys.size() >= size_t(maxKeys))
-        return fail(rejected(u"too-many-keys"_s));
+        return fail(rejected(codeName(ErrorCode::TooManyKeys)));
     for (const Key &key : m_keys) {
         if (m_values.value(key.id).reveal().compare(value.reveal(), Qt::CaseInsensitive) == 0)
-            return fail(rejected(u"key-known"_s, key.name));
+            return fail(rejected(codeName(ErrorCode::KeyKnown), key.name));
     }
     const auto id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_keys.push_back({.id = id, .name = name.trimmed(), .place = Place::ThisRun});

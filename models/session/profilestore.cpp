@@ -6,6 +6,7 @@
 #include "brokers/endpointoptions.h"
 #include "session/profileentry.h"
 #include "storage/lockedfile.h"
+#include "core/errorcode.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -100,7 +101,8 @@ Error ProfileStore::faultsError() const
     QStringList sentences;
     for (const Fault &fault : m_faults)
         sentences << fault.sentence;
-    return storeError(ErrorKind::Malformed, u"profiles-faulty"_s, sentences.join(u'\n').left(Error::maxServerText));
+    return storeError(ErrorKind::Malformed, codeName(ErrorCode::ProfilesFaulty),
+                      sentences.join(u'\n').left(Error::maxServerText));
 }
 
 const ConnectionProfile *ProfileStore::find(const QString &id) const

@@ -6,6 +6,7 @@
 #include "change/exactstring.h"
 #include "json/jsonindex.h"
 #include "storage/lockedfile.h"
+#include "core/errorcode.h"
 
 #include <QSet>
 
@@ -72,13 +73,13 @@ private:
 
     [[nodiscard]] std::unexpected<Error> damaged(Token at, const QString &why) const
     {
-        return fixesError(ErrorKind::Malformed, u"fixes-damaged"_s,
+        return fixesError(ErrorKind::Malformed, codeName(ErrorCode::FixesDamaged),
                           FileFault::at(m_file, m_index.text(), m_index.begin(at), why).sentence());
     }
 
     [[nodiscard]] std::unexpected<Error> newer() const
     {
-        return fixesError(ErrorKind::Malformed, u"fixes-newer"_s, m_file);
+        return fixesError(ErrorKind::Malformed, codeName(ErrorCode::FixesNewer), m_file);
     }
 
     //! Empty for anything but an object with distinct names.
@@ -142,7 +143,7 @@ Result<QString> validFixName(const QString &typed)
 {
     QString name = typed.trimmed();
     if (name.isEmpty() || name.size() > SavedFix::longestName || !name.isValidUtf16())
-        return fixesError(ErrorKind::Rejected, u"fix-name-invalid"_s);
+        return fixesError(ErrorKind::Rejected, codeName(ErrorCode::FixNameInvalid));
     return name;
 }
 
@@ -159,10 +160,10 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::read() const
     if (json)
         return *json ? FixesReader(**json, m_file).fixes() : Fixes();
     if (json.error().cause == FileFault::Cause::TooLarge)
-        return fixesError(ErrorKind::TooLarge, u"fixes-too-large"_s, json.error().sentence());
+        return fixesError(ErrorKind::TooLarge, codeName(ErrorCode::FixesTooLarge), json.error().sentence());
     auto failure = file.unreadable(json.error());
     if (failure.error().kind == ErrorKind::Malformed)
-        failure.error().code = u"fixes-damaged"_s;
+        failure.error().code = codeName(ErrorCode::FixesDamaged);
     return failure;
 }
 
@@ -171,8 +172,9 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::update(Edit edit) const
 {
     LockedFile file(m_file, fixesName);
     if (const auto locked = file.lock(fixesLockWait); !locked)
-        return file.isLockedByOther() ? fixesError(ErrorKind::Unavailable, u"fixes-locked"_s, locked.error().serverText)
-                                      : fail(locked.error());
+        return file.isLockedByOther()
+            ? fixesError(ErrorKind::Unavailable, codeName(ErrorCode::FixesLocked), locked.error().serverText)
+            : fail(locked.error());
     auto fixes = read();
     if (!fixes)
         return fixes;
@@ -180,7 +182,7 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::update(Edit edit) const
         return fail(edited.error());
     const QByteArray bytes = fixesText(*fixes);
     if (bytes.size() > largest)
-        return fixesError(ErrorKind::TooLarge, u"fixes-too-large"_s);
+        return fixesError(ErrorKind::TooLarge, codeName(ErrorCode::FixesTooLarge));
     if (const auto saved = file.write(bytes, QFileDevice::ReadOwner | QFileDevice::WriteOwner); !saved)
         return fail(saved.error());
     return fixes;
@@ -192,12 +194,12 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::save(SavedFix fix, SaveFixOptions 
     if (!name)
         return fail(name.error());
     if (fix.change.specification().decrypted && !options.decrypted)
-        return fixesError(ErrorKind::Rejected, u"fix-decrypted"_s);
+        return fixesError(ErrorKind::Rejected, codeName(ErrorCode::FixDecrypted));
     fix.name = *name;
     return update([&](Fixes &fixes) -> Result<void> {
         const auto replaced = std::erase_if(fixes, [&](const SavedFix &other) { return other.name == *name; });
         if (replaced > 0 && !options.replace)
-            return fixesError(ErrorKind::Conflict, u"fix-name-taken"_s);
+            return fixesError(ErrorKind::Conflict, codeName(ErrorCode::FixNameTaken));
         fixes.push_back(std::move(fix));
         return {};
     });
@@ -211,9 +213,9 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::rename(const QString &name, const 
     return update([&](Fixes &fixes) -> Result<void> {
         const auto fix = std::ranges::find(fixes, name, &SavedFix::name);
         if (fix == fixes.end())
-            return fixesError(ErrorKind::NotFound, u"fix-not-found"_s);
+            return fixesError(ErrorKind::NotFound, codeName(ErrorCode::FixNotFound));
         if (*wanted != name && std::ranges::contains(fixes, *wanted, &SavedFix::name))
-            return fixesError(ErrorKind::Conflict, u"fix-name-taken"_s);
+            return fixesError(ErrorKind::Conflict, codeName(ErrorCode::FixNameTaken));
         fix->name = *wanted;
         return {};
     });
@@ -223,7 +225,7 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::remove(const QString &name) const
 {
     return update([&](Fixes &fixes) -> Result<void> {
         if (std::erase_if(fixes, [&](const SavedFix &fix) { return fix.name == name; }) == 0)
-            return fixesError(ErrorKind::NotFound, u"fix-not-found"_s);
+            return fixesError(ErrorKind::NotFound, codeName(ErrorCode::FixNotFound));
         return {};
     });
 }

@@ -3,6 +3,8 @@
 
 #include "session/secretstore.h"
 
+#include "core/errorcode.h"
+
 #include <QCoroSignal>
 #include <qt6keychain/keychain.h>
 
@@ -35,7 +37,7 @@ QCoro::Task<Result<void>> runJob(QKeychain::Job *job)
                         .component = Component::Keychain});
     Error error = noKeychainError(job->errorString());
     if (job->error() == QKeychain::AccessDenied || job->error() == QKeychain::AccessDeniedByUser)
-        error.code = u"keychain-denied"_s;
+        error.code = codeName(ErrorCode::KeychainDenied);
     co_return fail(error);
 }
 
@@ -44,14 +46,14 @@ QCoro::Task<Result<void>> runJob(QKeychain::Job *job)
 Error noKeychainError(const QString &reason)
 {
     return {.kind = ErrorKind::Unavailable,
-            .code = u"no-keychain"_s,
+            .code = codeName(ErrorCode::NoKeychain),
             .serverText = reason,
             .component = Component::Keychain};
 }
 
 bool isNoKeychain(const Error &error)
 {
-    return error.code == "no-keychain"_L1;
+    return error.code == ErrorCode::NoKeychain;
 }
 
 QCoro::Task<Result<Secret>> KeychainSecretStore::read(QString profileId)

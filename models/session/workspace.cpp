@@ -9,6 +9,7 @@
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
+#include "core/errorcode.h"
 
 #include <QPointer>
 #include <QScopedPointer>
@@ -246,7 +247,7 @@ QCoro::Task<Result<QString>> Workspace::keepJournalAside()
 Result<void> Workspace::refuseWhileBusy(const QString &profileId) const
 {
     if (isBusy(profileId))
-        return fail({.kind = ErrorKind::Conflict, .code = QStringLiteral("busy"), .component = Component::Program});
+        return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Busy), .component = Component::Program});
     return {};
 }
 

@@ -6,6 +6,7 @@
 #include "alerts/alertcommand.h"
 
 #include "core/privatefiles.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 #include <QProcess>
@@ -27,9 +28,9 @@ CommandRunner::~CommandRunner()
 void CommandRunner::start(const AlertCommand &command, const AlertRecord &alert)
 {
     if (alertcommand::fault(command)) {
-        Q_EMIT ended(alert, u"command-refused"_s, {});
+        Q_EMIT ended(alert, codeName(ErrorCode::CommandRefused), {});
     } else if (m_waiting.size() >= mostWaiting) {
-        Q_EMIT ended(alert, u"command-many"_s, {});
+        Q_EMIT ended(alert, codeName(ErrorCode::CommandMany), {});
     } else {
         m_waiting.push_back({command, alert});
         startNext();
@@ -67,14 +68,15 @@ void CommandRunner::run(const Wanted &wanted)
     connect(process, &QProcess::errorOccurred, this,
             [this, process, alert = wanted.alert](QProcess::ProcessError error) {
                 if (error == QProcess::FailedToStart)
-                    end(process, alert, u"command-start"_s, process->errorString());
+                    end(process, alert, codeName(ErrorCode::CommandStart), process->errorString());
             });
     connect(process, &QProcess::finished, this,
             [this, process, limit, alert = wanted.alert](int exitCode, QProcess::ExitStatus status) {
                 if (status == QProcess::CrashExit)
-                    end(process, alert, limit->isActive() ? u"command-crash"_s : u"command-time"_s, {});
+                    end(process, alert,
+                        limit->isActive() ? codeName(ErrorCode::CommandCrash) : codeName(ErrorCode::CommandTime), {});
                 else if (exitCode != 0)
-                    end(process, alert, u"command-exit"_s, QString::number(exitCode));
+                    end(process, alert, codeName(ErrorCode::CommandExit), QString::number(exitCode));
                 else
                     end(process, alert, {}, {});
             });

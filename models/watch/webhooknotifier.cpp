@@ -10,6 +10,7 @@
 #include "session/proxypasswords.h"
 #include "session/workspace.h"
 #include "watch/webhooksecrets.h"
+#include "core/errorcode.h"
 
 #include <QCryptographicHash>
 
@@ -126,7 +127,7 @@ void WebhookNotifier::submit(const Message &message)
         const Message dropped = m_waiting.front();
         m_waiting.pop_front();
         if (!dropped.isReported)
-            Q_EMIT ended(dropped.alert, u"webhook-keychain"_s, dropped.webhook.host);
+            Q_EMIT ended(dropped.alert, codeName(ErrorCode::WebhookKeychain), dropped.webhook.host);
     }
 }
 
@@ -163,7 +164,7 @@ void WebhookNotifier::retryWaiting()
         if (trySend(message))
             continue;
         if (!std::exchange(message.isReported, true))
-            Q_EMIT ended(message.alert, u"webhook-keychain"_s, message.webhook.host);
+            Q_EMIT ended(message.alert, codeName(ErrorCode::WebhookKeychain), message.webhook.host);
         if (!message.test)
             m_waiting.push_back(message);
     }

@@ -5,6 +5,7 @@
 
 #include "alerts/alertwebhook.h"
 #include "session/secretstore.h"
+#include "core/errorcode.h"
 
 #include <QPointer>
 
@@ -55,7 +56,7 @@ QCoro::Task<Result<void>> WebhookSecrets::put(AlertRule rule)
     const auto id = co_await store(*unsaved);
     if (!self || !id) {
         co_return fail({.kind = ErrorKind::Unavailable,
-                        .code = u"webhook-not-saved"_s,
+                        .code = codeName(ErrorCode::WebhookNotSaved),
                         .serverText = id ? QString() : id.error().serverText,
                         .component = Component::Keychain});
     }
@@ -99,7 +100,7 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
         if (self && id)
             co_await m_keychain.remove(*id);
         co_return Error{.kind = ErrorKind::Unavailable,
-                        .code = u"webhook-not-migrated"_s,
+                        .code = codeName(ErrorCode::WebhookNotMigrated),
                         .serverText = rule.name,
                         .component = Component::Keychain};
     }
@@ -111,7 +112,7 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
         co_return std::nullopt;
     if (!read) {
         co_return Error{.kind = read.error().kind,
-                        .code = u"webhook-unreadable"_s,
+                        .code = codeName(ErrorCode::WebhookUnreadable),
                         .serverText = rule.name,
                         .component = Component::Keychain};
     }

@@ -4,6 +4,7 @@
 #include "watch/webhooksender.h"
 
 #include "alerts/alertwebhook.h"
+#include "core/errorcode.h"
 
 #include <QHostAddress>
 #include <QPointer>
@@ -48,10 +49,10 @@ void WebhookSender::send(Delivery delivery)
         delivery.finished = [](bool) { };
     if (alertwebhook::fault(delivery.target, delivery.format)) {
         delivery.finished(false);
-        Q_EMIT ended(delivery.alert, u"webhook-refused"_s, {});
+        Q_EMIT ended(delivery.alert, codeName(ErrorCode::WebhookRefused), {});
     } else if (m_waiting.size() >= mostWaiting) {
         delivery.finished(true);
-        Q_EMIT ended(delivery.alert, u"webhook-many"_s, {});
+        Q_EMIT ended(delivery.alert, codeName(ErrorCode::WebhookMany), {});
     } else {
         const auto id = webhookbody::alertId(delivery.alert);
         m_waiting.emplace_back(id, std::move(delivery));
@@ -133,7 +134,7 @@ void WebhookSender::report(const Delivery &delivery, const Result<HttpResponse> 
     const auto body = shown(QString::fromUtf8(response->body));
     const QString detail = QString::number(response->status) + (body.isEmpty() ? QString() : " (%1)"_L1.arg(body));
     if (response->status / 100 != 2)
-        Q_EMIT ended(delivery.alert, u"webhook-status"_s, detail);
+        Q_EMIT ended(delivery.alert, codeName(ErrorCode::WebhookStatus), detail);
     else if (delivery.event == Event::Fired || delivery.event == Event::Test)
         Q_EMIT ended(delivery.alert, {}, detail);
 }

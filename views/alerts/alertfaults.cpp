@@ -11,6 +11,7 @@
 #include "views/text/visibletext.h"
 #include "views/alerts/alertcontext.h"
 #include "watch/rulequeue.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -62,21 +63,21 @@ QString ofWebhook(std::optional<alertwebhook::Fault> fault)
 
 QString why(const QString &code, const QString &detail)
 {
-    if (code == "command-refused"_L1 || code == "webhook-refused"_L1)
+    if (code == ErrorCode::CommandRefused || code == ErrorCode::WebhookRefused)
         return Tr::tr("The rule's settings are not allowed. Open the rule for details.");
-    if (code == "command-start"_L1)
+    if (code == ErrorCode::CommandStart)
         return Tr::tr("Could not start the program: %1").arg(visible(detail));
-    if (code == "command-time"_L1)
+    if (code == ErrorCode::CommandTime)
         return Tr::tr("The program timed out after 30 seconds and was terminated.");
-    if (code == "command-crash"_L1)
+    if (code == ErrorCode::CommandCrash)
         return Tr::tr("The program crashed.");
-    if (code == "command-exit"_L1)
+    if (code == ErrorCode::CommandExit)
         return Tr::tr("The program exited with code %1.").arg(visible(detail));
-    if (code == "command-many"_L1 || code == "webhook-many"_L1)
+    if (code == ErrorCode::CommandMany || code == ErrorCode::WebhookMany)
         return Tr::tr("Too many alert actions are already running.");
-    if (code == "webhook-keychain"_L1)
+    if (code == ErrorCode::WebhookKeychain)
         return Tr::tr("Its URL could not be read from the keychain. Alerts are sent once the keychain is unlocked.");
-    if (code == "webhook-status"_L1)
+    if (code == ErrorCode::WebhookStatus)
         return Tr::tr("The server responded with status %1.").arg(visible(detail));
     return Tr::tr("No response: %1").arg(visible(detail.isEmpty() ? code : detail));
 }

@@ -14,6 +14,7 @@
 #include "views/causes/groupstable.h"
 #include "views/causes/grouptexts.h"
 #include "session/session.h"
+#include "core/errorcode.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -383,7 +384,7 @@ void CausesPane::openCommon(CommonQuestion question, const QString &title)
 void CausesPane::showNotesError(const Error &error)
 {
     const QString what
-        = error.code == u"notes-unreadable"_s ? tr("Could not load the notes.") : tr("Could not save the note.");
+        = error.code == ErrorCode::NotesUnreadable ? tr("Could not load the notes.") : tr("Could not save the note.");
     m_banner->show(Banner::Kind::Error,
                    {error.serverText.isEmpty() ? what : what + u' ' + visible(error.serverText),
                     tr("Your text is kept until you quit. Saving is retried with the next note.")});

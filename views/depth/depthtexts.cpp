@@ -5,6 +5,7 @@
 
 #include "core/displaytime.h"
 #include "views/text/visibletext.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -86,17 +87,17 @@ QString length(EpochMs length)
 
 sentences::Message trouble(const DepthKeeper::Trouble &trouble)
 {
-    if (trouble.code == "depth-history-corrupt"_L1)
+    if (trouble.code == ErrorCode::DepthHistoryCorrupt)
         return aside(Tr::tr("The depth history file is damaged."), trouble.keptAside);
-    if (trouble.code == "depth-history-newer"_L1)
+    if (trouble.code == ErrorCode::DepthHistoryNewer)
         return aside(Tr::tr("The depth history file was written by a newer version of Dead Letter Office."),
                      trouble.keptAside);
-    if (trouble.code == "depth-history-foreign"_L1)
+    if (trouble.code == ErrorCode::DepthHistoryForeign)
         return aside(Tr::tr("The depth history file belongs to another application."), trouble.keptAside);
-    if (trouble.code == "depth-history-locked"_L1)
+    if (trouble.code == ErrorCode::DepthHistoryLocked)
         return {Tr::tr("The depth history file is in use by another application."),
                 Tr::tr("Earlier history is not shown, and new samples will be lost on exit.")};
-    if (trouble.code == "depth-history-waits"_L1)
+    if (trouble.code == ErrorCode::DepthHistoryWaits)
         return {Tr::tr("The depth history cannot be saved at the moment."),
                 Tr::tr("New samples are kept in memory and saved later. Free up disk space: unsaved samples are lost "
                        "on exit.")};

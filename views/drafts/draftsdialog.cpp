@@ -16,6 +16,7 @@
 #include "views/letter/draftrecords.h"
 #include "views/letter/letterpane.h"
 #include "views/common/plaintextdelegate.h"
+#include "core/errorcode.h"
 
 #include <QClipboard>
 #include <QCoroFuture>
@@ -323,7 +324,7 @@ void DraftsDialog::say(const Error &error)
 {
     if (error.kind == ErrorKind::Cancelled)
         return;
-    if (error.code == "no-draft"_L1)
+    if (error.code == ErrorCode::NoDraft)
         m_banner->show(Banner::Kind::Info,
                        {tr("This draft no longer exists. It was sent or discarded in another window."), {}});
     else

@@ -13,6 +13,7 @@
 #include "views/drafts/draftsdialog.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 
@@ -44,9 +45,9 @@ void DraftsNotice::connectStore()
 {
     connect(m_store, &DraftStore::changed, this, &DraftsNotice::mark);
     connect(m_store, &DraftStore::unusable, this, [this](const Error &error) {
-        const bool inUse = error.code == "drafts-in-use"_L1;
+        const bool inUse = error.code == ErrorCode::DraftsInUse;
         const auto why
-            = error.code == "drafts-full"_L1 ? tr("No space is left for drafts.") : visible(error.serverText);
+            = error.code == ErrorCode::DraftsFull ? tr("No space is left for drafts.") : visible(error.serverText);
         show(Kind::Warning,
              {inUse ? tr("Cannot save drafts: the drafts file is damaged or from a newer version, and another window "
                          "is using it.")
@@ -54,10 +55,10 @@ void DraftsNotice::connectStore()
               tr("Your edits will be lost on exit. Drafts file: %1").arg(QDir::toNativeSeparators(m_file))});
     });
     connect(m_store, &DraftStore::putAside, this, [this](const QString &name, const QString &code) {
-        const auto what = code == "drafts-newer"_L1
+        const auto what = code == ErrorCode::DraftsNewer
             ? tr("The drafts file is from a newer version of Dead Letter Office.")
-            : code == "drafts-foreign"_L1 ? tr("The drafts file belongs to another application.")
-                                          : tr("The drafts file is damaged.");
+            : code == ErrorCode::DraftsForeign ? tr("The drafts file belongs to another application.")
+                                               : tr("The drafts file is damaged.");
         show(Kind::Warning,
              {what, tr("A new file was created. The old one is kept as %1.").arg(QDir::toNativeSeparators(name))});
     });

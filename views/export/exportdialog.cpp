@@ -13,6 +13,7 @@
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/export/exporttexts.h"
+#include "core/errorcode.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -431,7 +432,7 @@ void ExportDialog::finish(const ExportOutcome &outcome)
     m_running.reset();
     m_progressTimer.stop();
     reflectRunning();
-    const bool exists = outcome.error && outcome.error->code == "file-exists"_L1;
+    const bool exists = outcome.error && outcome.error->code == ErrorCode::FileExists;
     m_replace->setVisible(exists);
     m_replace->setChecked(false);
     auto kind = exporttexts::isIncomplete(outcome) ? Banner::Kind::Warning : Banner::Kind::Success;

@@ -4,6 +4,7 @@
 #include "views/export/exporttexts.h"
 
 #include "views/text/visibletext.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -49,12 +50,12 @@ sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
         return {Tr::tr("Stopped after %1 of %2. No file was written.")
                     .arg(number(outcome.written.letters), letters(target.letters)),
                 {}};
-    if (error.code == "file-exists"_L1)
+    if (error.code == ErrorCode::FileExists)
         return {Tr::tr("%1 already exists. Nothing was written.").arg(file),
                 Tr::tr("Choose a different name, or select “Replace the existing file”.")};
-    if (error.code == "file-is-folder"_L1)
+    if (error.code == ErrorCode::FileIsFolder)
         return {Tr::tr("%1 is a folder. Nothing was written.").arg(file), Tr::tr("Add a file name.")};
-    if (error.code == "head-too-large"_L1)
+    if (error.code == ErrorCode::HeadTooLarge)
         return {Tr::tr("The queue and consumer group names exceed the limit of %1 for the first line of a JSONL "
                        "export. Nothing was written.")
                     .arg(sentences::size(lettersfile::longestHead)),

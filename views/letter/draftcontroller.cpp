@@ -12,6 +12,7 @@
 #include "views/letter/letternotice.h"
 #include "views/payload/headersview.h"
 #include "views/payload/payloadpanel.h"
+#include "core/errorcode.h"
 
 #include <QAction>
 #include <QCoroFuture>
@@ -283,11 +284,11 @@ QString DraftController::whyNotSaved() const
     const auto trouble = m_store->trouble(*m_current.id());
     if (!trouble)
         return {};
-    if (trouble->code == "draft-too-large"_L1)
+    if (trouble->code == ErrorCode::DraftTooLarge)
         return tr("it is larger than %1").arg(sentences::size(DraftRecord::maxBytes));
-    if (trouble->code == "drafts-full"_L1)
+    if (trouble->code == ErrorCode::DraftsFull)
         return tr("another window's drafts use all the available space");
-    if (trouble->code == "drafts-in-use"_L1)
+    if (trouble->code == ErrorCode::DraftsInUse)
         return tr("the drafts file is damaged or from a newer version, and another window is using it");
     return tr("the drafts file cannot be written (%1)").arg(visible(trouble->serverText));
 }
@@ -393,7 +394,7 @@ QCoro::Task<void> DraftController::read(LetterId id)
         m_current.showLatest();
         showOriginal();
         Q_EMIT originalRestored();
-        if (record || record.error().code != "no-draft"_L1) // otherwise another window has deleted or sent it
+        if (record || record.error().code != ErrorCode::NoDraft) // otherwise another window has deleted or sent it
             m_banner.show(Banner::Kind::Warning,
                           {tr("Could not read the draft of this message."),
                            tr("It is still listed under “Drafts”. Editing the payload replaces it.")});

@@ -47,45 +47,6 @@ Banner::Kind kindOf(const Verdict &verdict)
     return Banner::Kind::Error;
 }
 
-//! One line for a plain success. Empty if the user should read the whole verdict.
-QString summaryOf(const Verdict &verdict)
-{
-    if (verdict.outcome != Outcome::Done || verdict.code != VerdictCode::None)
-        return {};
-    constexpr qsizetype longestId = 20;
-    const auto &key = verdict.letter;
-    const auto &whole = !verdict.name.isEmpty() ? verdict.name
-        : key.transactionId.isEmpty()           ? key.rowId
-                                                : key.transactionId;
-    const auto id = visible(whole.size() > longestId ? whole.left(longestId - 1) + u'…' : whole);
-    QString summary;
-    if (verdict.action == RedriveAction::Replay)
-        summary = VerdictController::tr("Replayed %1.", "a message ID").arg(id);
-    else if (verdict.action == RedriveAction::Remove && verdict.settlement == Settlement::MarkHandled)
-        summary = VerdictController::tr("Discarded %1.", "a message ID").arg(id);
-    else if (verdict.action == RedriveAction::Remove)
-        summary = VerdictController::tr("Deleted %1.", "a message ID").arg(id);
-    else if (verdict.action != RedriveAction::Republish)
-        return {};
-    else if (verdict.removed || verdict.letterGone)
-        summary = VerdictController::tr("Republished %1.", "a message ID").arg(id);
-    else
-        summary = VerdictController::tr("Republished %1. Original kept.", "a message ID").arg(id);
-    if (!verdict.removed || !verdict.takesOthers)
-        return summary;
-
-    // The side effect belongs in the line. If it cannot be named exactly, the full text explains what is known.
-    const qint64 named = verdict.otherGroups.size();
-    if (verdict.rowsRemoved ? *verdict.rowsRemoved != named + 1 : verdict.otherGroupsMayBeMore)
-        return {};
-    if (named == 0)
-        return summary;
-    QStringList groups;
-    for (const auto &group : verdict.otherGroups)
-        groups.append(sentences::groupName(group));
-    return VerdictController::tr("%1 Also deleted in: %2", "a result; consumer groups")
-        .arg(summary, groups.join(u", "_s));
-}
 } // namespace
 
 VerdictController::VerdictController(const CurrentLetter &current, const LetterActions &actions,
@@ -160,7 +121,7 @@ void VerdictController::show(const Verdict &verdict, Subject subject)
     else if (subject == Subject::Other)
         message.what = tr("Another message (%1): %2", "which dead letter, and what happened to it")
                            .arg(entrytexts::letterName(verdict.letter, verdict.name), message.what);
-    if (const auto summary = summaryOf(verdict); summary.isEmpty())
+    if (const auto summary = sentences::summaryOf(verdict); summary.isEmpty())
         m_banner.showFull(kindOf(verdict), message, actionFor(verdict, subject));
     else
         m_banner.showSummary(summary, message, actionFor(verdict, subject));

@@ -32,6 +32,7 @@
 #include <QSettings>
 #include <QToolButton>
 #include <QVBoxLayout>
+#include <QTimeZone>
 
 #include <algorithm>
 #include <utility>
@@ -299,7 +300,12 @@ void LettersPane::showLetter(const LetterKey &key)
 
 void LettersPane::showFailedBetween(qint64 from, qint64 to)
 {
-    m_filter->setFailedBetween(std::pair(from, to));
+    const auto time
+        = [](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, QTimeZone::UTC).toString(Qt::ISODate); };
+    if (m_session && !m_session->policy().hasFailureTimes())
+        m_filter->setText(u"enqueued:%1..%2"_s.arg(time(from), time(to)));
+    else
+        m_filter->setFailedBetween(std::pair(from, to));
     focusList();
 }
 
@@ -347,7 +353,7 @@ void LettersPane::reflectScope()
     if (can.deadLetterQueues)
         absent << LetterTableModel::TransactionId;
     m_table->columns().setAbsent(absent);
-    m_expiry->watch().setCountsOverdue(can.settlement == Settlement::MarkHandled || !can.deadLetterQueues);
+    m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !can.deadLetterQueues);
 }
 
 void LettersPane::reflectLoading()

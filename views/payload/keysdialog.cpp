@@ -11,6 +11,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
 #include "views/payload/payloadeditor.h"
+#include "core/errorcode.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -276,19 +277,19 @@ void KeysDialog::reflect()
 QString KeysDialog::problem(const Error &error)
 {
     const auto &code = error.code;
-    if (code == "key-not-hex"_L1)
+    if (code == ErrorCode::KeyNotHex)
         return tr("A key must be hex digits (0–9, a–f), or the same in base64.");
-    if (code == "key-length"_L1 || code == "key-empty"_L1)
+    if (code == ErrorCode::KeyLength || code == ErrorCode::KeyEmpty)
         return tr("A key must have 32, 48 or 64 digits.");
-    if (code == "key-known"_L1)
+    if (code == ErrorCode::KeyKnown)
         return tr("This key already exists as “%1”.").arg(visible(error.serverText));
-    if (code == "key-name-taken"_L1)
+    if (code == ErrorCode::KeyNameTaken)
         return tr("A key with this name already exists.");
-    if (code == "key-name-long"_L1)
+    if (code == ErrorCode::KeyNameLong)
         return fieldlimit::sentence(DecryptionKeys::maxName);
-    if (code == "key-name-empty"_L1)
+    if (code == ErrorCode::KeyNameEmpty)
         return tr("Enter a name for the key.");
-    if (code == "too-many-keys"_L1)
+    if (code == ErrorCode::TooManyKeys)
         return tr("The limit is %Ln key(s). Remove one first.", nullptr, DecryptionKeys::maxKeys);
     return sentences::ofError(error).what;
 }

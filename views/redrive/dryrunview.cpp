@@ -49,13 +49,7 @@ QString dryRunResult(const Preflight &dryRun)
     if (dryRunPassed(dryRun)) {
         if (const auto warnings = int(dryRun.report().warnings()); warnings > 0)
             return DryRunView::tr("Dry run: %1 ready, with %Ln warning(s).", nullptr, warnings).arg(all);
-        if (dryRun.plan().action == RedriveAction::Replay)
-            return DryRunView::tr("Dry run passed: %1 ready to replay.").arg(all);
-        if (dryRun.plan().action == RedriveAction::Remove && dryRun.report().settlement == Settlement::MarkHandled)
-            return DryRunView::tr("Dry run passed: %1 ready to discard.").arg(all);
-        if (dryRun.plan().action == RedriveAction::Remove)
-            return DryRunView::tr("Dry run passed: %1 ready to delete.").arg(all);
-        return DryRunView::tr("Dry run passed: %1 ready to republish.").arg(all);
+        return DryRunView::tr("Dry run passed: %1 ready.").arg(all);
     }
     if (dryRun.state() == Preflight::State::Finished) {
         counts.alsoRemoved = 0; // named among the side effects

@@ -10,6 +10,7 @@
 #include "views/text/visibletext.h"
 #include "views/text/fixtexts.h"
 #include "views/send/dialogparts.h"
+#include "core/errorcode.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -131,7 +132,7 @@ QCoro::Task<void> FixForm::save()
         co_return;
     m_isSaving = false;
     m_replace->setChecked(false);
-    m_replace->setVisible(!saved && saved.error().code == "fix-name-taken"_L1);
+    m_replace->setVisible(!saved && saved.error().code == ErrorCode::FixNameTaken);
     if (saved) {
         m_offerSave->setFocus();
         m_fields->hide();

@@ -157,9 +157,7 @@ void PlanDialog::buildLayout(FixForm *fix)
         !m_fix && !m_isFromFile && (action == RedriveAction::Replay || action == RedriveAction::Republish))
         rows->addWidget(methodRow(*m_session, action, false));
     // Outside the body, so that the result and the warnings never scroll out of sight.
-    const Capabilities &offered = m_session->info().capabilities;
-    m_dryRun
-        = new DryRunView(offered.reading != ReadEffect::None && offered.settlement != Settlement::Acknowledge, this);
+    m_dryRun = new DryRunView(m_session->policy().previewReadsOnRequest(), this);
     rows->addWidget(m_dryRun);
     m_lost = addSheetLine(rows, "planLost"_L1);
     m_preflight = new PreflightPanel(m_session, u"planEffects"_s, this);

@@ -9,6 +9,7 @@
 #include "views/text/planfiletexts.h"
 #include "views/redrive/lookthrough.h"
 #include "views/send/dialogparts.h"
+#include "core/errorcode.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -160,7 +161,7 @@ void SavePlanDialog::finish(const PlanWritten &written)
     auto kind = written.leftOut > 0 ? Banner::Kind::Warning : Banner::Kind::Success;
     if (written.error)
         kind = written.error->kind == ErrorKind::Cancelled ? Banner::Kind::Info : Banner::Kind::Error;
-    const bool exists = written.error && written.error->code == "file-exists"_L1;
+    const bool exists = written.error && written.error->code == ErrorCode::FileExists;
     m_replace->setVisible(exists);
     end(kind, planfiletexts::ofWritten(written));
     if (exists)

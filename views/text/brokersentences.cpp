@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -21,21 +22,21 @@ std::optional<Message> ofQueueName(const Error &error)
     const auto readAnyway
         = Tr::tr("Use --read-anyway to read it once. If it is a DLQ, run `dead-letter-office mark QUEUE` "
                  "for a saved connection, or add `--option deadLetterQueues=QUEUE` to --url or --kind.");
-    if (error.code == "live-queue"_L1) {
+    if (error.code == ErrorCode::LiveQueue) {
         const QString itsDlq = said.isEmpty()
             ? QString()
             : QString(Tr::tr("The dead letters of this queue are in “%1”. Use that name instead.").arg(said) + u' ');
         return Message{itsDlq + whyNot(Reason::LiveQueue) + u' ' + readAnyway, {}};
     }
-    if (error.code == "queue-role-unknown"_L1)
+    if (error.code == ErrorCode::QueueRoleUnknown)
         return Message{
             Tr::tr("Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.")
                 + u' ' + readAnyway,
             {}};
-    if (error.code == "queue-url-other-server"_L1)
+    if (error.code == ErrorCode::QueueUrlOtherServer)
         return Message{Tr::tr("The queue URL points to %1, which is not part of this connection.").arg(said),
                        Tr::tr("Use the queue name, or choose the connection that the queue belongs to.")};
-    if (error.code == "cannot-be-addressed"_L1 || error.code == "empty-name"_L1)
+    if (error.code == ErrorCode::CannotBeAddressed || error.code == ErrorCode::EmptyName)
         return Message{Tr::tr("The name or ID is not valid for this broker type. The request was not sent."),
                        Tr::tr("Check the spelling.")};
     return std::nullopt;
@@ -44,39 +45,39 @@ std::optional<Message> ofQueueName(const Error &error)
 std::optional<Message> ofReceiving(const Error &error)
 {
     const auto later = Tr::tr("Try again later.");
-    if (error.code == "held-by-another"_L1)
+    if (error.code == ErrorCode::HeldByAnother)
         return Message{
             Tr::tr("The message could not be received: another consumer or an interrupted run may hold it. Nothing was "
                    "deleted. Try again when its visibility timeout has expired or that consumer has disconnected."),
             {}};
-    if (error.code == "lease-lost"_L1)
+    if (error.code == ErrorCode::LeaseLost)
         return Message{Tr::tr("The broker took back the reserved message. It is still in the DLQ."), later};
-    if (error.code == "not-seen"_L1)
+    if (error.code == ErrorCode::NotSeen)
         return Message{Tr::tr("Not all messages in the DLQ were visible, so it is unknown whether this one is there."),
                        later};
     const QString queue = visible(error.serverText);
-    if (error.code == "not-attributed"_L1)
+    if (error.code == ErrorCode::NotAttributed)
         return Message{Tr::tr("“%1” has new dead letters that may be the redriven messages.").arg(queue), {}};
-    if (error.code == "in-retry-queue"_L1)
+    if (error.code == ErrorCode::InRetryQueue)
         return Message{Tr::tr("The redriven messages may be waiting in the retry queue “%1”.").arg(queue), {}};
-    if (error.code == "not-consumed"_L1)
+    if (error.code == ErrorCode::NotConsumed)
         return Message{
             Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(queue), {}};
-    if (error.code == "no-dead-letter-queue"_L1)
+    if (error.code == ErrorCode::NoDeadLetterQueue)
         return Message{Tr::tr("No DLQ of “%1” is known to keep a message that fails.").arg(queue),
                        Tr::tr("Check that it has a DLQ, and that the DLQ has no consumer and is not full.")};
-    if (error.code == "delayed"_L1 || error.code == "not-received"_L1)
+    if (error.code == ErrorCode::Delayed || error.code == ErrorCode::NotReceived)
         return Message{Tr::tr("The message could not be received: the broker did not deliver it. Nothing was deleted."),
                        later};
-    if (error.code == "in-flight-limit"_L1)
+    if (error.code == ErrorCode::InFlightLimit)
         return Message{Tr::tr("The queue has reached its limit of in-flight messages, so no more can be received. "
                               "Nothing was deleted."),
                        Tr::tr("Redrive or delete the messages that are listed, or use a server-side redrive.")};
-    if (error.code == "receive-response-lost"_L1)
+    if (error.code == ErrorCode::ReceiveResponseLost)
         return Message{Tr::tr("The response to a receive request was lost. The message may be hidden until its "
                               "visibility timeout expires. Nothing was deleted."),
                        later};
-    if (error.code == "reading-moves-letters"_L1)
+    if (error.code == ErrorCode::ReadingMovesLetters)
         return Message{Tr::tr("This queue has its own redrive policy. Reading it may move messages to another queue."),
                        Tr::tr("You can still choose to read it in the window.")};
     return std::nullopt;
@@ -84,14 +85,14 @@ std::optional<Message> ofReceiving(const Error &error)
 
 std::optional<Message> ofSending(const Error &error)
 {
-    if (error.code == "no-queue"_L1 || error.code == "blank-partition"_L1)
+    if (error.code == ErrorCode::NoQueue || error.code == ErrorCode::BlankPartition)
         return Message{Tr::tr("The queue or partition name is blank."), Tr::tr("Check the destination.")};
-    if (error.code == "fifo-needs-group"_L1)
+    if (error.code == ErrorCode::FifoNeedsGroup)
         return Message{Tr::tr("A FIFO queue requires a message group ID."), Tr::tr("Specify a message group ID.")};
-    if (error.code == "too-large"_L1 && error.kind == ErrorKind::Rejected)
+    if (error.code == ErrorCode::TooLarge && error.kind == ErrorKind::Rejected)
         return Message{Tr::tr("The payload and attributes exceed this queue's maximum message size."),
                        Tr::tr("Reduce the size or choose another queue.")};
-    if (error.kind == ErrorKind::Forbidden && error.code == "html"_L1)
+    if (error.kind == ErrorKind::Forbidden && error.code == ErrorCode::Html)
         return Message{Tr::tr("The request was rejected by something other than the broker, possibly a proxy."),
                        Tr::tr("Check the address and the proxy.")};
     return std::nullopt;
@@ -99,17 +100,17 @@ std::optional<Message> ofSending(const Error &error)
 
 std::optional<Message> ofPolicy(const Error &error)
 {
-    if (error.code == "own-dead-letter-queue"_L1)
+    if (error.code == ErrorCode::OwnDeadLetterQueue)
         return Message{Tr::tr("A queue cannot be its own DLQ."), {}};
-    if (error.code == "queue-type-mismatch"_L1 || error.code == "queue_type_mismatch"_L1)
+    if (error.code == ErrorCode::QueueTypeMismatch || error.code == "queue_type_mismatch"_L1)
         return Message{Tr::tr("A queue and its DLQ must be of the same type, standard or FIFO."), {}};
-    if (error.code == "receive-count"_L1)
+    if (error.code == ErrorCode::ReceiveCount)
         return Message{Tr::tr("The maximum receive count must be between 1 and 1,000."), {}};
-    if (error.code == "unknown-queue"_L1)
+    if (error.code == ErrorCode::UnknownQueue)
         return Message{Tr::tr("The broker has no such queue."), Tr::tr("Check the name, or refresh.")};
-    if (error.code == "bad-token"_L1)
+    if (error.code == ErrorCode::BadToken)
         return Message{visible(error.serverText), {}};
-    if (error.code == "bad-option"_L1)
+    if (error.code == ErrorCode::BadOption)
         return Message{
             Tr::tr("A path or name in the connection settings is invalid: %1").arg(visible(error.serverText)),
             Tr::tr("Edit the connection to correct it.")};

@@ -15,6 +15,7 @@
 #include "session/savedfixesfile.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 
@@ -346,25 +347,25 @@ QString ofNoFix(NoFix reason)
 QString ofSavedFixesError(const Error &error)
 {
     const QString text = visible(error.serverText);
-    if (error.code == "fixes-damaged"_L1)
+    if (error.code == ErrorCode::FixesDamaged)
         return Tr::tr("The saved fixes are damaged. %1 Repair or remove the file; it has not been changed.").arg(text);
-    if (error.code == "fixes-newer"_L1)
+    if (error.code == ErrorCode::FixesNewer)
         return Tr::tr("The saved fixes in %1 need a newer version of Dead Letter Office.").arg(text);
-    if (error.code == "fixes-unreadable"_L1)
+    if (error.code == ErrorCode::FixesUnreadable)
         return Tr::tr("The saved fixes could not be read: %1").arg(text);
-    if (error.code == "fixes-locked"_L1)
+    if (error.code == ErrorCode::FixesLocked)
         return Tr::tr("Another process is writing the saved fixes. Try again.");
-    if (error.code == "fixes-too-large"_L1)
+    if (error.code == ErrorCode::FixesTooLarge)
         return text.isEmpty()
             ? Tr::tr("The saved fixes would exceed the limit of %1.").arg(sentences::size(SavedFixesFile::largest))
             : text;
-    if (error.code == "fix-name-invalid"_L1)
+    if (error.code == ErrorCode::FixNameInvalid)
         return Tr::tr("Enter a name of at most %1 characters.").arg(SavedFix::longestName);
-    if (error.code == "fix-name-taken"_L1)
+    if (error.code == ErrorCode::FixNameTaken)
         return Tr::tr("A fix with this name already exists.");
-    if (error.code == "fix-not-found"_L1)
+    if (error.code == ErrorCode::FixNotFound)
         return Tr::tr("The fix no longer exists.");
-    if (error.code == "fix-decrypted"_L1)
+    if (error.code == ErrorCode::FixDecrypted)
         return Tr::tr("The fix contains decrypted values, which would be saved unencrypted.");
     return Tr::tr("The saved fixes could not be written: %1").arg(text);
 }

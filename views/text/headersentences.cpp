@@ -6,6 +6,7 @@
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
+#include "core/errorcode.h"
 
 #include <QLocale>
 #include <QStringDecoder>
@@ -30,58 +31,58 @@ QString quoted(const QString &text)
 //! Of a whole list, or of a value; the limit is in the sentence.
 QString limited(const QString &code, qint64 limit)
 {
-    if (code == "headers-too-many"_L1)
+    if (code == ErrorCode::HeadersTooMany)
         return Tr::tr("The number of headers exceeds this broker's limit of %1.").arg(QLocale().toString(limit));
-    if (code == "headers-too-large"_L1)
+    if (code == ErrorCode::HeadersTooLarge)
         return Tr::tr("The total header size exceeds this broker's limit of %1.").arg(size(limit));
-    if (code == "header-name-too-long"_L1)
+    if (code == ErrorCode::HeaderNameTooLong)
         return Tr::tr("The name exceeds this broker's limit of %1.").arg(size(limit));
-    if (code == "header-value-too-long"_L1)
+    if (code == ErrorCode::HeaderValueTooLong)
         return Tr::tr("The value exceeds this broker's limit of %1.").arg(size(limit));
     return {};
 }
 
 QString ofName(const QString &code)
 {
-    if (code == "header-name-empty"_L1)
+    if (code == ErrorCode::HeaderNameEmpty)
         return Tr::tr("The name must not be empty.");
-    if (code == "header-name-invalid"_L1)
+    if (code == ErrorCode::HeaderNameInvalid)
         return Tr::tr("The name contains characters or misplaced dots that this broker does not accept.");
-    if (code == "header-name-reserved"_L1)
+    if (code == ErrorCode::HeaderNameReserved)
         return Tr::tr("This name is reserved by the broker.");
-    if (code == "header-name-repeated"_L1)
+    if (code == ErrorCode::HeaderNameRepeated)
         return Tr::tr("This broker does not accept duplicate names.");
-    if (code == "header-name-not-of-type"_L1)
+    if (code == ErrorCode::HeaderNameNotOfType)
         return Tr::tr("Unknown property. Choose another name or type.");
     return {};
 }
 
 QString ofValue(const QString &code)
 {
-    if (code == "header-type-unknown"_L1)
+    if (code == ErrorCode::HeaderTypeUnknown)
         return Tr::tr("This broker does not support this type. Choose another one.");
-    if (code == "header-value-null"_L1)
+    if (code == ErrorCode::HeaderValueNull)
         return Tr::tr("This broker does not accept null values.");
-    if (code == "header-value-empty"_L1)
+    if (code == ErrorCode::HeaderValueEmpty)
         return Tr::tr("This broker does not accept empty values.");
-    if (code == "header-value-not-text"_L1)
+    if (code == ErrorCode::HeaderValueNotText)
         return Tr::tr("A value of this type must be valid UTF-8.");
-    if (code == "header-value-not-integer"_L1)
+    if (code == ErrorCode::HeaderValueNotInteger)
         return Tr::tr("The value must be an integer of at most 64 bits.");
-    if (code == "header-value-not-number"_L1)
+    if (code == ErrorCode::HeaderValueNotNumber)
         return Tr::tr("The value must be a number.");
-    if (code == "header-value-not-boolean"_L1)
+    if (code == ErrorCode::HeaderValueNotBoolean)
         return Tr::tr("The value must be true or false.");
-    if (code == "header-value-not-json"_L1)
+    if (code == ErrorCode::HeaderValueNotJson)
         return Tr::tr("The value must be valid JSON.");
-    if (code == "header-value-not-of-type"_L1)
+    if (code == ErrorCode::HeaderValueNotOfType)
         return Tr::tr("The value, or one nested in it, is invalid or too large for its type.");
     return {};
 }
 
 QString problemText(const QString &code, qint64 limit)
 {
-    if (code == "headers-not-carried"_L1)
+    if (code == ErrorCode::HeadersNotCarried)
         return Tr::tr("Messages published to this broker cannot have headers.");
     for (const auto &text : {limit > 0 ? limited(code, limit) : QString(), ofName(code), ofValue(code)}) {
         if (!text.isEmpty())

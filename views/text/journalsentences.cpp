@@ -4,6 +4,7 @@
 #include "views/text/sentences.h"
 
 #include "views/text/sentencescontext.h"
+#include "core/errorcode.h"
 
 #include <QDir>
 
@@ -22,27 +23,28 @@ QString withReason(const QString &what, const QString &reason)
 
 bool canBeKeptAside(const Error &error)
 {
-    return error.code == "journal-corrupt"_L1 || error.code == "journal-foreign"_L1 || error.code == "journal-newer"_L1
-        || error.code == "journal-older"_L1 || error.code == "journal-gone"_L1;
+    return error.code == ErrorCode::JournalCorrupt || error.code == ErrorCode::JournalForeign
+        || error.code == ErrorCode::JournalNewer || error.code == ErrorCode::JournalOlder
+        || error.code == ErrorCode::JournalGone;
 }
 
 Message ofJournal(const Error &error, const QString &file)
 {
     const auto path = QDir::toNativeSeparators(file);
     const auto readOnly = Tr::tr("Messages can be read, but not sent or deleted.");
-    if (error.code == "journal-corrupt"_L1)
+    if (error.code == ErrorCode::JournalCorrupt)
         return {withReason(Tr::tr("The journal %1 is corrupt. %2").arg(path, readOnly), error.serverText),
                 Tr::tr("Restore an intact copy and refresh, or set the file aside and start a new journal.")};
-    if (error.code == "journal-gone"_L1)
+    if (error.code == ErrorCode::JournalGone)
         return {Tr::tr("The journal %1 was deleted or replaced while in use. %2").arg(path, readOnly),
                 Tr::tr("Restore the journal and refresh, or set aside any file in its place and start a new journal.")};
-    if (error.code == "journal-foreign"_L1)
+    if (error.code == ErrorCode::JournalForeign)
         return {Tr::tr("The journal file %1 is another program's database. %2").arg(path, readOnly),
                 Tr::tr("Restore the journal and refresh, or set the file aside and start a new journal.")};
-    if (error.code == "journal-newer"_L1)
+    if (error.code == ErrorCode::JournalNewer)
         return {Tr::tr("The journal %1 was written by a newer version of Dead Letter Office. %2").arg(path, readOnly),
                 Tr::tr("Use the newer version, or set the file aside and start a new journal.")};
-    if (error.code == "journal-older"_L1)
+    if (error.code == ErrorCode::JournalOlder)
         return {Tr::tr("The journal %1 was written by an early development version that did not record the broker of "
                        "each action. %2")
                     .arg(path, readOnly),

@@ -6,6 +6,7 @@
 #include "views/text/visibletext.h"
 #include "views/text/changesentences.h"
 #include "views/text/plantexts.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -37,9 +38,9 @@ sentences::Message ofHead(const PlanFault &fault)
     if (fault.change)
         return {Tr::tr("Cannot open the plan: its patch is invalid. %1").arg(changesentences::ofError(*fault.change)),
                 next};
-    if (fault.error.code == "plan-unknown-member"_L1)
+    if (fault.error.code == ErrorCode::PlanUnknownMember)
         return {Tr::tr("Cannot open the plan: the unknown field “%1” may affect the run.").arg(member), next};
-    if (fault.error.code == "plan-missing-member"_L1)
+    if (fault.error.code == ErrorCode::PlanMissingMember)
         return {Tr::tr("Cannot open the plan: the field “%1” is missing.").arg(member), next};
     return {Tr::tr("Cannot open the plan: the field “%1” has an invalid value.").arg(member), next};
 }
@@ -68,34 +69,34 @@ sentences::Message ofFault(const PlanFault &fault)
         return {Tr::tr("Stopped. The file was not opened."), {}};
     if (fault.file)
         return {visible(fault.file->sentence()), Tr::tr("Check the file or choose another.")};
-    if (code == "plan-empty"_L1)
+    if (code == ErrorCode::PlanEmpty)
         return {Tr::tr("The file is empty."), Tr::tr("Choose another file.")};
-    if (code == "plan-letters-file"_L1)
+    if (code == ErrorCode::PlanLettersFile)
         return {Tr::tr("The file contains exported messages, not a plan."),
                 Tr::tr("Use “Import messages…” to publish them to a queue.")};
-    if (code == "plan-foreign"_L1)
+    if (code == ErrorCode::PlanForeign)
         return {Tr::tr("The file is not a Dead Letter Office plan."), Tr::tr("Choose another file.")};
-    if (code == "plan-newer"_L1)
+    if (code == ErrorCode::PlanNewer)
         return {Tr::tr("Cannot open the file: it was created by a newer version of Dead Letter Office."),
                 Tr::tr("Open it in that version.")};
-    if (code == "plan-incomplete"_L1)
+    if (code == ErrorCode::PlanIncomplete)
         return {Tr::tr("Cannot open the file: it is truncated."), Tr::tr("Copy it again from its source.")};
-    if (code == "plan-damaged"_L1)
+    if (code == ErrorCode::PlanDamaged)
         return {Tr::tr("Cannot open the plan: it is damaged or was modified%1. Partial plans are not run.")
                     .arg(whereIn(fault)),
                 Tr::tr("Copy it again from its source, or create a new plan.")};
-    if (code == "plan-too-many-letters"_L1)
+    if (code == ErrorCode::PlanTooManyLetters)
         return {Tr::tr("Cannot open the plan: it exceeds the limit of %1 messages.").arg(number(planfile::mostLetters)),
                 Tr::tr("Split it into smaller plans.")};
-    if (code == "plan-too-large"_L1)
+    if (code == ErrorCode::PlanTooLarge)
         return {Tr::tr("Cannot open the plan: its headers and other fields exceed the limit of %1.")
                     .arg(QLocale().formattedDataSize(planfile::mostHeld, 0)),
                 Tr::tr("Split it into smaller plans.")};
-    if (code == "plan-file-changed"_L1)
+    if (code == ErrorCode::PlanFileChanged)
         return {Tr::tr("Cannot open the file: it changed while being read."), Tr::tr("Try again.")};
-    if (code == "file-is-folder"_L1)
+    if (code == ErrorCode::FileIsFolder)
         return {Tr::tr("The path is a folder."), Tr::tr("Choose a file.")};
-    if (code == "file-not-read"_L1)
+    if (code == ErrorCode::FileNotRead)
         return {Tr::tr("Cannot open the file: %1").arg(visible(fault.error.serverText)),
                 Tr::tr("Check the file or choose another.")};
     return ofHead(fault);
@@ -113,30 +114,30 @@ sentences::Message ofWritten(const PlanWritten &written)
     const auto nothing = Tr::tr("Nothing was saved.");
     if (written.error->kind == ErrorKind::Cancelled)
         return {Tr::tr("Stopped. %1").arg(nothing), {}};
-    if (code == "file-exists"_L1)
+    if (code == ErrorCode::FileExists)
         return {Tr::tr("The file already exists. %1").arg(nothing),
                 Tr::tr("Choose another name or select “Replace the existing file”.")};
-    if (code == "change-decrypted"_L1)
+    if (code == ErrorCode::ChangeDecrypted)
         return {nothing, decryptedChange()};
-    if (code == "plan-file-in-use"_L1)
+    if (code == ErrorCode::PlanFileInUse)
         return {Tr::tr("This plan reads its messages from that file. %1").arg(nothing), Tr::tr("Choose another name.")};
-    if (code == "file-is-folder"_L1)
+    if (code == ErrorCode::FileIsFolder)
         return {Tr::tr("The path is a folder. %1").arg(nothing), Tr::tr("Add a file name.")};
-    if (code == "plan-file-changed"_L1 || code == "plan-file-not-read"_L1)
+    if (code == ErrorCode::PlanFileChanged || code == ErrorCode::PlanFileNotRead)
         return {Tr::tr("The source file has changed since it was opened. %1").arg(nothing),
                 Tr::tr("Open the plan again.")};
-    if (code == "file-not-written"_L1)
+    if (code == ErrorCode::FileNotWritten)
         return {Tr::tr("Could not write the file: %1. %2").arg(visible(written.error->serverText), nothing),
                 Tr::tr("Choose another location or free up disk space.")};
-    if (code == "head-too-large"_L1)
+    if (code == ErrorCode::HeadTooLarge)
         return {Tr::tr("The payload change exceeds the limit of %1. %2")
                     .arg(sentences::size(planfile::longestHead), nothing),
                 {}};
-    if (code == "letter-too-large"_L1)
+    if (code == ErrorCode::LetterTooLarge)
         return {Tr::tr("Message %1 exceeds the line size limit of %2. %3")
                     .arg(visible(written.rowId), sentences::size(lettersfile::longestLine), nothing),
                 Tr::tr("Create a plan without it.")};
-    if (code == "plan-too-many-letters"_L1)
+    if (code == ErrorCode::PlanTooManyLetters)
         return {Tr::tr("The plan exceeds the limit of %1 messages. %2").arg(number(planfile::mostLetters), nothing),
                 Tr::tr("Split it into smaller plans.")};
     return {Tr::tr("Could not write the file: %1. %2").arg(visible(code), nothing), {}};

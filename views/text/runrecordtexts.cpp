@@ -9,6 +9,7 @@
 #include "views/text/visibletext.h"
 #include "views/text/runcontext.h"
 #include "repeats/runnote.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -83,10 +84,10 @@ QString whyNotRun(const Session *session, RedriveAction action)
 
 sentences::Message notBegun(const Error &error)
 {
-    if (error.code == "being-purged"_L1)
+    if (error.code == ErrorCode::BeingPurged)
         return {Tr::tr("Nothing was sent: the DLQ is being purged."),
                 Tr::tr("Wait for the purge to finish, then refresh.")};
-    if (error.code == "payloads-not-read"_L1)
+    if (error.code == ErrorCode::PayloadsNotRead)
         return {Tr::tr("Nothing was sent: could not read the remaining messages from the DLQ. %1")
                     .arg(visible(error.serverText)),
                 Tr::tr("Check the connection, then resume the run in “Runs”.")};
@@ -101,14 +102,14 @@ sentences::Message notBegun(const Error &error)
 sentences::Message runError(const Error &error)
 {
     const auto nothing = Tr::tr("Nothing was sent.");
-    if (error.code == "claimed"_L1)
+    if (error.code == ErrorCode::Claimed)
         return {Tr::tr("Another window or process is using this run. %1").arg(nothing), {}};
-    if (error.code == "settled"_L1)
+    if (error.code == ErrorCode::Settled)
         return {Tr::tr("This run has no remaining messages. %1").arg(nothing), {}};
-    if (error.code == "order-in-doubt"_L1)
+    if (error.code == ErrorCode::OrderInDoubt)
         return {Tr::tr("Messages in this run would overtake one whose outcome is unknown. %1").arg(nothing),
                 Tr::tr("Resolve it first in “Unfinished actions”.")};
-    if (error.code == "run-not-kept"_L1)
+    if (error.code == ErrorCode::RunNotKept)
         return {Tr::tr("This run's plan was not stored because it was too large or contained decrypted values. %1")
                     .arg(nothing),
                 Tr::tr("Open the plan file or apply the fix again. Messages already sent are not sent again.")};

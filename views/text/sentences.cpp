@@ -8,6 +8,7 @@
 #include "views/text/componentsentences.h"
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -17,13 +18,13 @@ namespace {
 
 Message ofMalformed(const Error &error)
 {
-    if (error.code == "wrong-member"_L1)
+    if (error.code == ErrorCode::WrongMember)
         return {Tr::tr("The response has an unexpected format."),
                 Tr::tr("Refresh. If the error persists, this broker version may be unsupported.")};
-    if (error.code == "endless-pages"_L1)
+    if (error.code == ErrorCode::EndlessPages)
         return {Tr::tr("The broker keeps returning the same messages, so the list never ends."),
                 Tr::tr("Select a single queue or consumer group, or try again shortly.")};
-    if (error.code == "decompression"_L1)
+    if (error.code == ErrorCode::Decompression)
         return {Tr::tr("The response could not be decompressed."),
                 Tr::tr("Refresh. If the error persists, check any proxy or gateway in front of the broker.")};
     return {Tr::tr("The response is not from this type of broker."),
@@ -33,16 +34,16 @@ Message ofMalformed(const Error &error)
 //! Conflicts with another action or window of this program.
 std::optional<Message> ofOwnConflict(const Error &error)
 {
-    if (error.code == "claimed"_L1)
+    if (error.code == ErrorCode::Claimed)
         return Message{Tr::tr("Another window is processing this message."),
                        Tr::tr("Wait for it to finish, then refresh.")};
-    if (error.code == "busy"_L1)
+    if (error.code == ErrorCode::Busy)
         return Message{Tr::tr("An action is in progress. Nothing was changed."),
                        Tr::tr("Wait for it to finish, then try again.")};
-    if (error.code == "journal-in-use"_L1)
+    if (error.code == ErrorCode::JournalInUse)
         return Message{Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it."),
                        Tr::tr("Close the other Dead Letter Office windows first.")};
-    if (error.code == "journal-works"_L1)
+    if (error.code == ErrorCode::JournalWorks)
         return Message{Tr::tr("The journal is available again and was not moved.")};
     return std::nullopt;
 }
@@ -56,10 +57,10 @@ QString adviceWhileUnavailable(const Error &error)
 
 Message ofProxy(const Error &error)
 {
-    if (error.code == "proxy-authentication"_L1)
+    if (error.code == ErrorCode::ProxyAuthentication)
         return {Tr::tr("The proxy requires a login, or rejected the username or password."),
                 Tr::tr("Edit the connection and enter the proxy's username and password under “Network”.")};
-    if (error.code == "proxy-tunnel"_L1)
+    if (error.code == ErrorCode::ProxyTunnel)
         return {Tr::tr("The proxy did not open a connection to the server."),
                 Tr::tr("Check the server's address, and that the proxy allows its host and port.")};
     const QString advice = Tr::tr("Check the connection's proxy settings and the network, then refresh.");
@@ -72,9 +73,9 @@ Message ofKind(const Error &error)
 {
     if (isProxyError(error))
         return ofProxy(error);
-    if (error.code == "bad-proxy"_L1)
+    if (error.code == ErrorCode::BadProxy)
         return {Tr::tr("The proxy setting is invalid."), Tr::tr("Edit the connection and correct it under “Network”.")};
-    if (error.code == "tls-file"_L1)
+    if (error.code == ErrorCode::TlsFile)
         return {Tr::tr("A certificate or key file could not be read."),
                 Tr::tr("Check this connection's TLS settings.")};
     if (const auto conflict = error.kind == ErrorKind::Conflict ? ofOwnConflict(error) : std::nullopt)
@@ -107,9 +108,9 @@ Message ofKind(const Error &error)
     case ErrorKind::Unavailable:
         return {Tr::tr("The broker is temporarily unable to handle the request."), adviceWhileUnavailable(error)};
     case ErrorKind::Rejected:
-        if (error.code == "too-many-redirects"_L1)
+        if (error.code == ErrorCode::TooManyRedirects)
             return {Tr::tr("The request failed after too many redirects.")};
-        if (error.code == "redirect-refused"_L1)
+        if (error.code == ErrorCode::RedirectRefused)
             return {Tr::tr("The request was redirected to an address that is not a broker.")};
         return {Tr::tr("The broker rejected the request.")};
     case ErrorKind::Malformed:
@@ -134,7 +135,8 @@ QString withServerWords(const QString &sentence, const Error &error)
     if (said.size() > longest)
         said = said.left(longest) + u'…';
     // One arg() for all: the server's words may hold "%1" themselves.
-    if (error.kind == ErrorKind::Malformed && (error.code == "wrong-member"_L1 || error.code == "invalid-json"_L1))
+    if (error.kind == ErrorKind::Malformed
+        && (error.code == ErrorCode::WrongMember || error.code == ErrorCode::InvalidJson))
         return Tr::tr("%1 Location: “%2”.").arg(sentence, said); // our word for where it is, not the server's
     return error.httpStatus > 0
         ? Tr::tr("%1 Response (HTTP %3): “%2”").arg(sentence, said, QString::number(error.httpStatus))
@@ -145,15 +147,15 @@ QString withServerWords(const QString &sentence, const Error &error)
 std::optional<Message> ofProfiles(const Error &error)
 {
     const auto &said = error.serverText;
-    if (error.code == "profiles-not-saved"_L1)
+    if (error.code == ErrorCode::ProfilesNotSaved)
         return Message{Tr::tr("The connections could not be saved. Nothing was changed. Reason: “%1”").arg(said),
                        Tr::tr("Check the settings folder's free space and permissions, then try again. Another window "
                               "may also be saving.")};
-    if (error.code == "unknown-settings"_L1)
+    if (error.code == ErrorCode::UnknownSettings)
         return Message{said, {}};
-    if (error.code == "profiles-faulty"_L1)
+    if (error.code == ErrorCode::ProfilesFaulty)
         return Message{said, Tr::tr("Edit the connection, or correct the file and restart Dead Letter Office.")};
-    if (error.code != "profiles-unreadable"_L1)
+    if (error.code != ErrorCode::ProfilesUnreadable)
         return std::nullopt;
     if (error.kind == ErrorKind::Malformed)
         return Message{Tr::tr("The connections file is damaged and was left unchanged. %1").arg(said),
@@ -252,31 +254,31 @@ QString refusal(const Broker::Refusal &refusal)
     if (refusal.code == maskmarker::refusalCode)
         return Tr::tr("The payload or a header contains the masked text %1. Replace it with the real value.")
             .arg(maskmarker::text);
-    if (refusal.code == "invalid-json"_L1)
+    if (refusal.code == ErrorCode::InvalidJson)
         return Tr::tr("The payload is not valid JSON, which this broker requires.");
-    if (refusal.code == "too-large"_L1)
+    if (refusal.code == ErrorCode::TooLarge)
         return Tr::tr("The payload exceeds this broker's size limit.");
-    if (refusal.code == "empty-payload"_L1)
+    if (refusal.code == ErrorCode::EmptyPayload)
         return Tr::tr("This broker does not accept an empty payload.");
     const auto located = [&refusal](const QString &withOffset, const QString &without) {
         return refusal.offset < 0 ? without : withOffset.arg(refusal.offset);
     };
-    if (refusal.code == "invalid-utf8"_L1)
+    if (refusal.code == ErrorCode::InvalidUtf8)
         return located(Tr::tr("The payload has invalid UTF-8 at byte %1, which this broker cannot store."),
                        Tr::tr("The payload has invalid UTF-8, which this broker cannot store."));
-    if (refusal.code == "lone-surrogate"_L1)
+    if (refusal.code == ErrorCode::LoneSurrogate)
         return located(Tr::tr("This broker cannot store the unpaired surrogate (\\ud800–\\udfff) at byte %1."),
                        Tr::tr("This broker cannot store an unpaired surrogate (\\ud800–\\udfff)."));
-    if (refusal.code == "nul-character"_L1)
+    if (refusal.code == ErrorCode::NulCharacter)
         return located(Tr::tr("This broker cannot store the character \\u0000 at byte %1."),
                        Tr::tr("This broker cannot store the character \\u0000."));
-    if (refusal.code == "number-overflow"_L1)
+    if (refusal.code == ErrorCode::NumberOverflow)
         return located(Tr::tr("The number at byte %1 is too large for this broker."),
                        Tr::tr("A number in the payload is too large for this broker."));
-    if (refusal.code == "character-not-allowed"_L1)
+    if (refusal.code == ErrorCode::CharacterNotAllowed)
         return located(Tr::tr("This broker does not accept the character at byte %1."),
                        Tr::tr("This broker does not accept a character in the payload."));
-    if (refusal.code == "too-deep"_L1)
+    if (refusal.code == ErrorCode::TooDeep)
         return located(Tr::tr("The payload exceeds this broker's nesting limit at byte %1."),
                        Tr::tr("The payload exceeds this broker's nesting limit."));
     return Tr::tr("This broker would reject the payload (%1).").arg(refusal.code);

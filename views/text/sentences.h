@@ -41,6 +41,8 @@ struct Message
 [[nodiscard]] QString whyNot(Reason reason);
 //! The answer to "what happened to this letter?"; never says "failed" of what is unknown.
 [[nodiscard]] Message ofVerdict(const Verdict &verdict);
+//! One line for a plain success. Empty if the user should read the whole verdict.
+[[nodiscard]] QString summaryOf(const Verdict &verdict);
 //! What is wrong with a search line, and how it is written instead.
 [[nodiscard]] QString ofSearchError(const SearchError &error);
 //! "Line 3, column 5: a comma is missing before this value."

@@ -5,6 +5,7 @@
 
 #include "session/brokerkey.h"
 #include "views/text/visibletext.h"
+#include "core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -108,12 +109,12 @@ sentences::Message ofExport(const JournalExportOutcome &outcome, const QString &
         const auto &error = *outcome.error;
         if (error.kind == ErrorKind::Cancelled)
             return {.what = Tr::tr("Export stopped. No file was written.")};
-        if (error.code == "file-is-folder"_L1)
+        if (error.code == ErrorCode::FileIsFolder)
             return {.what = Tr::tr("Export failed: %1 is a folder.").arg(name), .next = Tr::tr("Choose another name.")};
-        if (error.code == "file-exists"_L1)
+        if (error.code == ErrorCode::FileExists)
             return {.what = Tr::tr("Export failed: %1 already exists.").arg(name),
                     .next = Tr::tr("Choose another name.")};
-        if (error.code == "file-not-written"_L1)
+        if (error.code == ErrorCode::FileNotWritten)
             return {.what = Tr::tr("Export failed: could not write %1: %2").arg(name, visible(error.serverText))};
         return sentences::ofError(error);
     }

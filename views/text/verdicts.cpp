@@ -9,6 +9,7 @@
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
 #include "views/text/preflightsentences.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -166,8 +167,8 @@ Message failed(const Verdict &verdict)
     if (verdict.code == VerdictCode::ReadOnly)
         return {Tr::tr("The connection was locked before anything was sent."), Tr::tr("Unlock it and try again.")};
     return {Tr::tr("The action failed. Nothing changed, and the dead letter was kept.%1").arg(because(verdict)),
-            verdict.error && verdict.error->code == "not-reached"_L1 ? ofError(*verdict.error).next
-                                                                     : Tr::tr("It is safe to try again.")};
+            verdict.error && verdict.error->code == ErrorCode::NotReached ? ofError(*verdict.error).next
+                                                                          : Tr::tr("It is safe to try again.")};
 }
 
 Message duplicate(const Verdict &verdict)
@@ -391,6 +392,44 @@ Message ofVerdict(const Verdict &verdict)
         message.what = Tr::tr("%1 The journal could not be updated and still lists this action as unfinished.")
                            .arg(message.what);
     return message;
+}
+
+QString summaryOf(const Verdict &verdict)
+{
+    if (verdict.outcome != Outcome::Done || verdict.code != VerdictCode::None)
+        return {};
+    constexpr qsizetype longestId = 20;
+    const auto &key = verdict.letter;
+    const auto &whole = !verdict.name.isEmpty() ? verdict.name
+        : key.transactionId.isEmpty()           ? key.rowId
+                                                : key.transactionId;
+    const auto id = visible(whole.size() > longestId ? whole.left(longestId - 1) + u'…' : whole);
+    QString summary;
+    if (verdict.action == RedriveAction::Replay)
+        summary = Tr::tr("Replayed %1.", "a message ID").arg(id);
+    else if (verdict.action == RedriveAction::Remove && verdict.settlement == Settlement::MarkHandled)
+        summary = Tr::tr("Discarded %1.", "a message ID").arg(id);
+    else if (verdict.action == RedriveAction::Remove)
+        summary = Tr::tr("Deleted %1.", "a message ID").arg(id);
+    else if (verdict.action != RedriveAction::Republish)
+        return {};
+    else if (verdict.removed || verdict.letterGone)
+        summary = Tr::tr("Republished %1.", "a message ID").arg(id);
+    else
+        summary = Tr::tr("Republished %1. Original kept.", "a message ID").arg(id);
+    if (!verdict.removed || !verdict.takesOthers)
+        return summary;
+
+    // The side effect belongs in the line. If it cannot be named exactly, the full text explains what is known.
+    const qint64 named = verdict.otherGroups.size();
+    if (verdict.rowsRemoved ? *verdict.rowsRemoved != named + 1 : verdict.otherGroupsMayBeMore)
+        return {};
+    if (named == 0)
+        return summary;
+    QStringList groups;
+    for (const auto &group : verdict.otherGroups)
+        groups.append(groupName(group));
+    return Tr::tr("%1 Also deleted in: %2", "a result; consumer groups").arg(summary, groups.join(u", "_s));
 }
 
 } // namespace dlo::sentences

@@ -11,6 +11,7 @@
 #include "brokers/ezgh/ezghsender.h"
 #include "brokers/failures/failurereader.h"
 #include "brokers/sourceresolver.h"
+#include "core/errorcode.h"
 
 #include <utility>
 
@@ -183,10 +184,10 @@ QCoro::Task<Result<PurgeReceipt>> EzghClient::purge(QString queue, std::optional
     if (!ezgh->link.routes().purgeConfirmed)
         co_return fail(missingAbilityError());
     if (queue.isEmpty())
-        co_return fail(rejected(u"empty-name"_s));
+        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
     // There are no groups: a purge of one would be a purge of all.
     if (group)
-        co_return fail(rejected(u"cannot-be-addressed"_s));
+        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
     const auto queueId = co_await ezgh->idOf(queue);
     if (!queueId)
         co_return fail(queueId.error());
@@ -212,7 +213,7 @@ QCoro::Task<Result<void>> EzghClient::setPolicy(QString queue, std::optional<Red
     const Directory known = listed ? **listed : Directory({{.id = *source}, {.id = *target}});
     const auto *row = known.find(*source);
     if (!row)
-        co_return fail(rejected(u"unknown-queue"_s));
+        co_return fail(rejected(codeName(ErrorCode::UnknownQueue)));
     std::optional<QueueRow::Redrive> redrive;
     if (policy) {
         if (const auto code = policyRefusal(known, *source, {*target, policy->maxReceiveCount}); !code.isEmpty())

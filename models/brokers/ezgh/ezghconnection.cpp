@@ -6,6 +6,7 @@
 #include "brokers/jsonread.h"
 #include "brokers/queueroles.h"
 #include "core/offload.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -88,7 +89,8 @@ Result<QString> EzghConnection::canonicalName(const QString &queue) const
     const QUrl url(queue);
     if (const auto id = link.paths().queueIdOf(url))
         return shown(*id).value_or(*id);
-    return fail(rejected(u"queue-url-other-server"_s, url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)));
+    return fail(
+        rejected(codeName(ErrorCode::QueueUrlOtherServer), url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)));
 }
 
 bool EzghConnection::lacksListRoute() const
@@ -156,7 +158,7 @@ QCoro::Task<Result<EzghConnection::SharedDirectory>> EzghConnection::directory()
 QCoro::Task<Result<QString>> EzghConnection::idOf(QString queue)
 {
     if (queue.isEmpty())
-        co_return fail(rejected(u"empty-name"_s));
+        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
     const auto name = canonicalName(queue);
     if (!name)
         co_return fail(name.error());
@@ -172,7 +174,7 @@ QCoro::Task<Result<QString>> EzghConnection::idOf(QString queue)
         co_return fail(listed.error());
     if (const auto *row = (*listed)->find(queue))
         co_return row->id;
-    co_return fail({.kind = ErrorKind::NotFound, .code = u"unknown-queue"_s});
+    co_return fail({.kind = ErrorKind::NotFound, .code = codeName(ErrorCode::UnknownQueue)});
 }
 
 } // namespace dlo::ezgh

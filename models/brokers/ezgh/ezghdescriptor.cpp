@@ -6,6 +6,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/ezgh/ezghclient.h"
 #include "brokers/typedcredential.h"
+#include "core/errorcode.h"
 
 #include <QRegularExpression>
 
@@ -32,7 +33,7 @@ public:
         if (endpoint.credential.kind == CredentialKind::Ambient) {
             if (const auto key = typedCredential(CredentialKind::ApiKey, {}, qgetenv("EZGH_API_KEY")); !key)
                 return fail({.kind = ErrorKind::Rejected,
-                             .code = u"bad-token"_s,
+                             .code = codeName(ErrorCode::BadToken),
                              .serverText = u"EZGH_API_KEY: "_s + key.error()});
         }
         return withTls(std::make_unique<EzghClient>(endpoint, *routes), endpoint.tls);
@@ -68,7 +69,7 @@ public:
         if (error.code == "no-queue-list"_L1)
             return Explanation{tr("The server at this address has no endpoint for listing queues."),
                                tr("Check the URL, or edit the connection and enter the queue IDs.")};
-        if (error.code == "not-reached"_L1)
+        if (error.code == ErrorCode::NotReached)
             return Explanation{
                 tr("The message could not be received: others in its queue or FIFO message group are ahead "
                    "of it. Nothing was deleted."),

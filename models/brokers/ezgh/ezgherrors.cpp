@@ -5,6 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "core/httpstatus.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -77,7 +78,7 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
         return fail(errorOf(*response, intent));
     // Somebody between answered, after the request went on or instead of it.
     if (isWebPage(response->body)) {
-        Error error = malformed(u"html"_s);
+        Error error = malformed(codeName(ErrorCode::Html));
         error.httpStatus = response->status;
         error.mayHaveHappened = intent == Intent::Change;
         return fail(error);

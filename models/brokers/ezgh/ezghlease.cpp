@@ -4,6 +4,7 @@
 #include "brokers/ezgh/ezghlease.h"
 
 #include "brokers/ezgh/ezghmessages.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -35,7 +36,7 @@ QCoro::Task<Result<Reservation>> EzghLease::reserve(DeadLetter letter)
     if (!routes.receiveConfirmed || !routes.deleteConfirmed)
         co_return fail(missingAbilityError());
     if (!isAddressable(letter))
-        co_return fail(rejected(u"cannot-be-addressed"_s));
+        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
     const QString queueId = letter.address.partitionId;
     if (isHeld(queueId, letter.messageId))
         co_return Reservation::Held;
@@ -89,7 +90,7 @@ QCoro::Task<Result<Reservation>> EzghLease::hold(QString queueId, QString messag
         co_return fail(known.error());
     // Each receive counts, and what was received too often would be moved on.
     if (const auto *row = (*known)->find(queueId); row && row->redrive)
-        co_return fail(rejected(u"reading-moves-letters"_s));
+        co_return fail(rejected(codeName(ErrorCode::ReadingMovesLetters)));
     const auto now = m_ezgh->link.clock().now();
     m_receipts.removeIf([now](const auto &each) { return each.value().visibleAt <= now; });
     if (m_receipts.contains({queueId, messageId})) // too short to act on, but hidden still
@@ -106,7 +107,7 @@ QCoro::Task<Result<Reservation>> EzghLease::hold(QString queueId, QString messag
         if (*count == 0)
             co_return co_await notHeld(queueId, messageId);
     }
-    co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
+    co_return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotReached)});
 }
 
 //! One batch; how many came.
@@ -124,7 +125,7 @@ QCoro::Task<Result<size_t>> EzghLease::receive(QString queueId, QString wanted)
     const auto visibleAt = m_ezgh->link.clock().now() + surelyVisible;
     for (const Held &each : *received) {
         if (each.receipt.isEmpty() && each.messageId == wanted)
-            co_return fail({.kind = ErrorKind::Malformed, .code = u"wrong-member"_s});
+            co_return fail({.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::WrongMember)});
         if (!each.receipt.isEmpty())
             m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + receiptLife, visibleAt});
     }
@@ -141,7 +142,7 @@ QCoro::Task<Result<Reservation>> EzghLease::notHeld(QString queueId, QString mes
             co_return fail(page.error());
         const auto there = std::ranges::find(page->letters, messageId, &DeadLetter::messageId);
         if (there != page->letters.end() && there->state == LetterState::InFlight)
-            co_return fail({.kind = ErrorKind::Conflict, .code = u"held-by-another"_s});
+            co_return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::HeldByAnother)});
         // It is behind others of its FIFO group, or delayed; or it may be a row that cannot be read.
         if (there != page->letters.end() || !page->unreadable.empty())
             break;
@@ -149,7 +150,7 @@ QCoro::Task<Result<Reservation>> EzghLease::notHeld(QString queueId, QString mes
             co_return Reservation::Gone;
         at = page->next->token;
     }
-    co_return fail({.kind = ErrorKind::Conflict, .code = u"not-reached"_s});
+    co_return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotReached)});
 }
 
 } // namespace dlo::ezgh

@@ -4,6 +4,7 @@
 #include "brokers/ezgh/ezghlink.h"
 
 #include "core/typedvalue.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <utility>
@@ -52,7 +53,7 @@ QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query que
 {
     const auto url = m_paths.to(route, ids, query);
     if (!url)
-        co_return fail(rejected(u"cannot-be-addressed"_s));
+        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
     const bool change = intent == Intent::Change;
     HttpRequest request{.verb = route.verb,
                         .url = *url,

@@ -5,6 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "json/jsonwrite.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <array>
@@ -191,13 +192,13 @@ QString policyRefusal(const Directory &directory, const QString &queue, const Re
     const auto *source = directory.find(queue);
     const auto *target = directory.find(policy.deadLetterQueue);
     if (policy.maxReceiveCount < 1 || policy.maxReceiveCount > mostReceives)
-        return u"receive-count"_s;
+        return codeName(ErrorCode::ReceiveCount);
     if (!source || !target)
-        return u"unknown-queue"_s;
+        return codeName(ErrorCode::UnknownQueue);
     if (source == target)
-        return u"own-dead-letter-queue"_s;
+        return codeName(ErrorCode::OwnDeadLetterQueue);
     if (source->fifo && target->fifo && *source->fifo != *target->fifo)
-        return u"queue-type-mismatch"_s;
+        return codeName(ErrorCode::QueueTypeMismatch);
     return {};
 }
 

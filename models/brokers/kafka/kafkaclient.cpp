@@ -13,6 +13,7 @@
 #include "brokers/kafka/kafkareader.h"
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/sourceresolver.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -120,7 +121,7 @@ QCoro::Task<Result<QueueRole>> KafkaClient::role(QString queue)
 Result<QString> KafkaClient::canonicalName(const QString &queue) const
 {
     if (queue.isEmpty())
-        return fail(adapter::rejected(u"empty-name"_s));
+        return fail(adapter::rejected(codeName(ErrorCode::EmptyName)));
     if (!isTopicName(queue))
         return fail(adapter::rejected(clienterror::badTopicName));
     return queue;

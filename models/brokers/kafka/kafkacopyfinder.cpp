@@ -4,6 +4,7 @@
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkasender.h"
+#include "core/errorcode.h"
 
 #include <QCoroTimer>
 #include <QDateTime>
@@ -41,7 +42,7 @@ QCoro::Task<Result<Fetched>> visitRecords(std::shared_ptr<KafkaConnection> kafka
         if (!step || step->atEnd)
             co_return step;
     }
-    co_return fail({.kind = ErrorKind::Timeout, .code = u"list-too-long"_s});
+    co_return fail({.kind = ErrorKind::Timeout, .code = codeName(ErrorCode::ListTooLong)});
 }
 
 /*! \a time as the broker's clock had it, at the earliest. That clock is now past the topic's newest record, which

@@ -15,6 +15,7 @@
 #include "brokers/kafka/topicroles.h"
 #include "core/accessmanager.h"
 #include "brokers/kafka/kafkapartitioner.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -35,11 +36,11 @@ public:
         for (const BrokerOption &each : options()) {
             const QString value = endpoint.options.value(each.key);
             if (each.validate && !value.isEmpty() && !each.validate(value).isEmpty())
-                return fail(adapter::rejected(u"bad-option"_s, each.key));
+                return fail(adapter::rejected(codeName(ErrorCode::BadOption), each.key));
         }
         if (const QString name = endpoint.options.value(partitionerOption);
             !name.isEmpty() && !partitionerNames().contains(name))
-            return fail(adapter::rejected(u"bad-option"_s, partitionerOption));
+            return fail(adapter::rejected(codeName(ErrorCode::BadOption), partitionerOption));
         auto settings = settingsOf(endpoint);
         if (!settings)
             return fail(settings.error());

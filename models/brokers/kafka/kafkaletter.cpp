@@ -3,6 +3,8 @@
 
 #include "brokers/kafka/kafkaletter.h"
 
+#include "core/errorcode.h"
+
 #include <QHash>
 #include <QtEndian>
 
@@ -244,16 +246,19 @@ private:
 QString rowProblem(const Header &row)
 {
     if (const NumberType *type = numberTypeNamed(row.type))
-        return binaryNumber(*type, row.value) ? QString() : u"header-value-not-of-type"_s;
+        return binaryNumber(*type, row.value) ? QString() : codeName(ErrorCode::HeaderValueNotOfType);
     if (row.type == latin1NameType)
-        return QString::fromLatin1(row.name.toLatin1()) == row.name ? QString() : u"header-name-invalid"_s;
+        return QString::fromLatin1(row.name.toLatin1()) == row.name ? QString()
+                                                                    : codeName(ErrorCode::HeaderNameInvalid);
     if (row.type != rowtype::record)
-        return row.type == rowtype::bytes || row.type == rowtype::origin ? QString() : u"header-type-unknown"_s;
+        return row.type == rowtype::bytes || row.type == rowtype::origin ? QString()
+                                                                         : codeName(ErrorCode::HeaderTypeUnknown);
     if (row.name == nullValueRow)
-        return row.value ? u"header-value-not-of-type"_s : QString();
+        return row.value ? codeName(ErrorCode::HeaderValueNotOfType) : QString();
     if (row.name == keepTimestampRow)
-        return row.value == "true"_ba || row.value == "false"_ba ? QString() : u"header-value-not-boolean"_s;
-    return row.name == keyRow ? QString() : u"header-name-not-of-type"_s;
+        return row.value == "true"_ba || row.value == "false"_ba ? QString()
+                                                                 : codeName(ErrorCode::HeaderValueNotBoolean);
+    return row.name == keyRow ? QString() : codeName(ErrorCode::HeaderNameNotOfType);
 }
 
 const Header *lastRow(const std::vector<Header> &rows, QLatin1StringView name, bool isHeader)

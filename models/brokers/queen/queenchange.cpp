@@ -6,6 +6,7 @@
 #include "json/jsonwrite.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenjson.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -146,7 +147,7 @@ Result<ReplayReceipt> readReplay(const HttpResponse &response, const DeadLetter 
 {
     if (response.status >= 200 && response.status < 300) {
         if (isWebPage(response.body))
-            return fail(unknownOutcome(malformed(u"html"_s), response.status));
+            return fail(unknownOutcome(malformed(codeName(ErrorCode::Html)), response.status));
         const auto complaint = readComplaint(response.body);
         if (complaint.success != false && complaint.error.isEmpty())
             return readReceipt(response, letter);

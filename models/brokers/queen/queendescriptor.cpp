@@ -6,6 +6,7 @@
 #include "brokers/queen/queenclient.h"
 #include "core/accessmanager.h"
 #include "brokers/queen/queenoptions.h"
+#include "core/errorcode.h"
 
 #include <QRegularExpression>
 
@@ -43,7 +44,7 @@ public:
             if (const QString value = endpoint.options.value(option.key);
                 !value.isEmpty() && !option.validate(value).isEmpty())
                 return fail({.kind = ErrorKind::Rejected,
-                             .code = u"bad-option"_s,
+                             .code = codeName(ErrorCode::BadOption),
                              .serverText = option.key,
                              .component = Component::Program});
         }

@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenjson.h"
 #include "core/httpstatus.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <array>
@@ -142,7 +143,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
     if (complaint.code == u"raft_phase1_unsupported")
         error.kind = ErrorKind::RouteMissing;
     if (response.status == 413 && complaint.code != u"name_too_long")
-        error.code = u"too-large"_s;
+        error.code = codeName(ErrorCode::TooLarge);
     if (response.status == 409)
         error.code = complaint.reason.isEmpty() ? u"conflict"_s : complaint.reason;
     if (complaint.code == u"no_body")
@@ -170,7 +171,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
 std::optional<Error> errorInside(const HttpResponse &response)
 {
     if (isWebPage(response.body))
-        return Error{.kind = ErrorKind::Malformed, .httpStatus = response.status, .code = u"html"_s};
+        return Error{.kind = ErrorKind::Malformed, .httpStatus = response.status, .code = codeName(ErrorCode::Html)};
     if (response.body.size() > longestComplaint || !response.body.trimmed().startsWith('{'))
         return std::nullopt;
     const auto complaint = readComplaint(response.body);
@@ -207,7 +208,7 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
 bool isBusy(const HttpResponse &response)
 {
     const QString code = response.status == 503 ? readComplaint(response.body).code : QString();
-    return code == u"busy" || code == u"memory_pressure";
+    return code == ErrorCode::Busy || code == u"memory_pressure";
 }
 
 std::optional<Reason> refusalReason(const Error &error)

@@ -4,6 +4,7 @@
 #include "brokers/queen/queenheaders.h"
 
 #include "json/jsonwrite.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -59,7 +60,7 @@ void appendHeaders(QByteArray &out, const std::vector<Header> &headers)
 QString headerRefusal(HeaderRules rules, const std::vector<Header> &headers)
 {
     if (!rules.carried)
-        return headers.empty() ? QString() : u"headers-not-carried"_s;
+        return headers.empty() ? QString() : codeName(ErrorCode::HeadersNotCarried);
     rules.mostHeaders = 0;
     rules.mostBytes = qsizetype(64) * 1024; // the highest QUEEN_MAX_HEADER_BYTES
     const auto problems = headerrules::problems(rules, headers, {});

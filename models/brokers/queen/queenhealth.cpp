@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenjson.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -39,7 +40,7 @@ Error notQueen(const HttpResponse &response)
 {
     return {.kind = ErrorKind::Malformed,
             .httpStatus = response.status,
-            .code = isWebPage(response.body) ? u"html"_s : u"not-queen"_s};
+            .code = isWebPage(response.body) ? codeName(ErrorCode::Html) : u"not-queen"_s};
 }
 
 } // namespace

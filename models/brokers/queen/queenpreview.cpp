@@ -6,6 +6,7 @@
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenunlisted.h"
 #include "core/offload.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -102,7 +103,7 @@ QCoro::Task<std::vector<ActionNote>> QueenPreview::notes(Pace /*pace*/)
         if (!m_broker)
             break;
         if ((co_await m_broker->mayDropFailures(queue)).value_or(false))
-            warn(u"no-dead-letter-queue"_s,
+            warn(codeName(ErrorCode::NoDeadLetterQueue),
                  tr("“%1” has its DLQ turned off. A message that fails again may be lost.").arg(queue));
     }
     if (m_lookupFailed || !groups)

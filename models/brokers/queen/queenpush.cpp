@@ -9,6 +9,7 @@
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenstored.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -123,36 +124,36 @@ std::optional<Broker::Refusal> refusalOf(QByteArrayView payload, Generation gene
 {
     const auto limit = largestBody(generation);
     if (limit > 0 && payload.size() > limit - roomForTheRest)
-        return Broker::Refusal{.code = u"too-large"_s, .offset = limit - roomForTheRest};
+        return Broker::Refusal{.code = codeName(ErrorCode::TooLarge), .offset = limit - roomForTheRest};
     const auto report = jsoncheck::check(payload, deepestPayload);
     switch (report.fault) {
     case jsoncheck::Fault::InvalidUtf8:
-        return Broker::Refusal{.code = u"invalid-utf8"_s, .offset = report.offset};
+        return Broker::Refusal{.code = codeName(ErrorCode::InvalidUtf8), .offset = report.offset};
     case jsoncheck::Fault::InvalidJson:
-        return Broker::Refusal{.code = u"invalid-json"_s, .offset = report.offset};
+        return Broker::Refusal{.code = codeName(ErrorCode::InvalidJson), .offset = report.offset};
     case jsoncheck::Fault::TooDeep:
-        return Broker::Refusal{.code = u"too-deep"_s, .offset = report.offset};
+        return Broker::Refusal{.code = codeName(ErrorCode::TooDeep), .offset = report.offset};
     case jsoncheck::Fault::None:
         break;
     }
     // PostgreSQL's jsonb holds neither: the first is refused with 400, the second is buffered and tried for ever
     // (observed, F, F2). A number that no double holds is refused too (F).
     if (generation == Generation::Cpp015 && report.loneSurrogate >= 0)
-        return Broker::Refusal{.code = u"lone-surrogate"_s, .offset = report.loneSurrogate};
+        return Broker::Refusal{.code = codeName(ErrorCode::LoneSurrogate), .offset = report.loneSurrogate};
     if (generation == Generation::Cpp015 && report.nulCharacter >= 0)
-        return Broker::Refusal{.code = u"nul-character"_s, .offset = report.nulCharacter};
+        return Broker::Refusal{.code = codeName(ErrorCode::NulCharacter), .offset = report.nulCharacter};
     if (const auto overflow = generation == Generation::Cpp015 ? firstOverflow(payload) : -1; overflow >= 0)
-        return Broker::Refusal{.code = u"number-overflow"_s, .offset = overflow};
+        return Broker::Refusal{.code = codeName(ErrorCode::NumberOverflow), .offset = overflow};
     return std::nullopt;
 }
 
 QString destinationRefusal(const Destination &to, Generation generation)
 {
     if (to.queue.trimmed().isEmpty())
-        return u"no-queue"_s;
+        return codeName(ErrorCode::NoQueue);
     const QString partition = to.partition.isEmpty() ? u"Default"_s : to.partition;
     if (partition.trimmed().isEmpty())
-        return u"blank-partition"_s;
+        return codeName(ErrorCode::BlankPartition);
     for (const auto &name : {to.queue, partition}) {
         const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
         if (!name.isValidUtf16() || std::ranges::any_of(name, isControl))
@@ -166,12 +167,12 @@ QString destinationRefusal(const Destination &to, Generation generation)
 QString nameRefusal(const PushItem &item, Generation generation)
 {
     if (item.to.queue.isEmpty())
-        return u"no-queue"_s;
+        return codeName(ErrorCode::NoQueue);
     for (const auto &name : {item.to.queue, item.to.partition, item.transactionId}) {
         if (!name.isValidUtf16())
-            return u"lone-surrogate"_s;
+            return codeName(ErrorCode::LoneSurrogate);
         if (name.contains(QChar(u'\0')))
-            return u"nul-character"_s;
+            return codeName(ErrorCode::NulCharacter);
     }
     if (generation == Generation::Cpp015 && item.transactionId.toUcs4().size() > longestTransactionId)
         return u"transaction-id-too-long"_s;

@@ -7,6 +7,7 @@
 #include "brokers/rabbitmq/rabbitcopy.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/sha256.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <array>
@@ -93,11 +94,11 @@ QString setPropertyRow(BasicProperties &properties, const Header &row, fields::P
 {
     const auto slot = std::ranges::find(propertySlots(), row.name, &PropertySlot::name);
     if (slot == propertySlots().end())
-        return u"header-name-not-of-type"_s;
+        return codeName(ErrorCode::HeaderNameNotOfType);
     if ((properties._flags & slot->flag) != 0)
-        return u"header-name-repeated"_s;
+        return codeName(ErrorCode::HeaderNameRepeated);
     if (!row.value)
-        return u"header-value-null"_s;
+        return codeName(ErrorCode::HeaderValueNull);
     properties._flags |= slot->flag;
     bool fits = *row.value == emptyTableValue;
     if (slot->text) {
@@ -108,19 +109,20 @@ QString setPropertyRow(BasicProperties &properties, const Header &row, fields::P
     } else if (slot->time) {
         fits = readUnsigned(properties.*slot->time, *row.value);
     }
-    return fits ? QString() : u"header-value-not-of-type"_s;
+    return fits ? QString() : codeName(ErrorCode::HeaderValueNotOfType);
 }
 
 QString appendTableRow(amqp_table_t &table, const Header &row, fields::Pool &pool)
 {
     if (!fields::isType(row.type))
-        return u"header-type-unknown"_s;
+        return codeName(ErrorCode::HeaderTypeUnknown);
     const auto key = fields::keyOf(row);
     if (!key)
-        return row.name.isValidUtf16() ? u"header-name-too-long"_s : u"header-name-invalid"_s;
+        return row.name.isValidUtf16() ? codeName(ErrorCode::HeaderNameTooLong)
+                                       : codeName(ErrorCode::HeaderNameInvalid);
     const auto value = fields::encodeValue(row, pool);
     if (!value)
-        return u"header-value-not-of-type"_s;
+        return codeName(ErrorCode::HeaderValueNotOfType);
     table.entries[table.num_entries++] = {.key = pool.copy(*key), .value = *value};
     return {};
 }

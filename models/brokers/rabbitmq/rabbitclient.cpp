@@ -14,6 +14,7 @@
 #include "brokers/rabbitmq/rabbitsender.h"
 #include "brokers/rabbitmq/rabbitpreview.h"
 #include "brokers/sourceresolver.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <utility>
@@ -130,7 +131,7 @@ QCoro::Task<Result<bool>> RabbitClient::mayDropFailures(QString queue)
 Result<QString> RabbitClient::canonicalName(const QString &queue) const
 {
     if (queue.isEmpty())
-        return fail(adapter::rejected(u"empty-name"_s));
+        return fail(adapter::rejected(codeName(ErrorCode::EmptyName)));
     if (queue.toUtf8().size() > maxNameBytes)
         return fail(adapter::rejected(amqperror::nameTooLong));
     return queue;
@@ -185,7 +186,7 @@ QCoro::Task<Result<PurgeReceipt>> RabbitClient::purge(QString queue, std::option
     const auto passes = m_passes;
     const bool isMarked = deadLetterMarks().contains(queue);
     if (group && group->isEmpty())
-        co_return fail(adapter::rejected(u"empty-name"_s));
+        co_return fail(adapter::rejected(codeName(ErrorCode::EmptyName)));
     if (const auto name = canonicalName(queue); !name)
         co_return fail(name.error());
     if (group)
@@ -246,7 +247,7 @@ Broker::PayloadCheck RabbitClient::payloadCheck() const
     return [](QByteArrayView payload) -> std::optional<Refusal> {
         constexpr qsizetype mostBytes = qsizetype(512) * 1024 * 1024;
         if (payload.size() > mostBytes)
-            return Refusal{.code = u"too-large"_s, .offset = mostBytes};
+            return Refusal{.code = codeName(ErrorCode::TooLarge), .offset = mostBytes};
         return std::nullopt;
     };
 }

@@ -10,6 +10,7 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbiterrortext.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -31,7 +32,9 @@ public:
     {
         const QString managementUrl = endpoint.options.value(managementUrlOption);
         if (!managementUrl.isEmpty() && !managementUrlProblem(managementUrl).isEmpty())
-            return fail({.kind = ErrorKind::Rejected, .code = u"bad-option"_s, .serverText = managementUrlOption});
+            return fail({.kind = ErrorKind::Rejected,
+                         .code = codeName(ErrorCode::BadOption),
+                         .serverText = managementUrlOption});
         const AmqpSettings amqp = amqpSettingsOf(endpoint);
         if (amqp.user.isEmpty() && (!amqp.encrypted || amqp.tls.clientCertificateFile.isEmpty()))
             return fail({.kind = ErrorKind::Auth, .code = clienterror::noLogin});

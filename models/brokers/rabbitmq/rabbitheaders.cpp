@@ -6,6 +6,7 @@
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqpfields.h"
 #include "json/jsoncheck.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ QString encodingProblem(const Header &row)
 QString nestedProblem(const Header &row)
 {
     if (row.value && jsoncheck::check(*row.value).fault != jsoncheck::Fault::None)
-        return u"header-value-not-json"_s;
+        return codeName(ErrorCode::HeaderValueNotJson);
     return encodingProblem(row);
 }
 

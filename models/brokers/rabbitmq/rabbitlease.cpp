@@ -5,6 +5,7 @@
 
 #include "brokers/markhandled.h"
 #include "brokers/rabbitmq/passerrors.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -67,7 +68,7 @@ private:
             return fail(closedError());
         const auto id = RowId::parse(letter.rowId);
         if (!id)
-            return fail({.kind = ErrorKind::Rejected, .code = u"cannot-be-addressed"_s});
+            return fail({.kind = ErrorKind::Rejected, .code = codeName(ErrorCode::CannotBeAddressed)});
         if (id->streamOffset && !m_context->services().marks())
             return fail({.kind = ErrorKind::Rejected, .code = passerror::noMarks});
         if (const auto error = m_context->services().amqpError(); error && !id->streamOffset)

@@ -11,6 +11,7 @@
 #include "brokers/sqs/sqsreader.h"
 #include "brokers/sqs/sqssender.h"
 #include "brokers/sourceresolver.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 #include <utility>
@@ -206,7 +207,7 @@ QCoro::Task<std::optional<std::chrono::seconds>> SqsClient::dedupWindow(QString 
 QCoro::Task<Result<PurgeReceipt>> SqsClient::purge(QString queue, std::optional<QString> group)
 {
     if (queue.isEmpty() || (group && group->isEmpty()))
-        co_return fail(rejected(u"empty-name"_s));
+        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
     if (const auto name = canonicalName(queue); !name)
         co_return fail(name.error());
     if (group)
@@ -231,18 +232,19 @@ QCoro::Task<Result<void>> SqsClient::setPolicy(QString queue, std::optional<Redr
     if (policy
         && canonicalName(policy->deadLetterQueue).value_or(policy->deadLetterQueue)
             == canonicalName(queue).value_or(queue))
-        co_return fail(rejected(u"own-dead-letter-queue"_s));
+        co_return fail(rejected(codeName(ErrorCode::OwnDeadLetterQueue)));
     if (policy && (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives))
-        co_return fail(rejected(u"receive-count"_s));
+        co_return fail(rejected(codeName(ErrorCode::ReceiveCount)));
     const auto source = co_await catalogue->knownFacts(queue);
     const auto target = source && policy ? co_await catalogue->knownFacts(policy->deadLetterQueue) : source;
     if (!target) {
         const bool unknown
-            = target.error().kind == ErrorKind::NotFound || target.error().code == u"cannot-be-addressed";
-        co_return fail(unknown ? rejected(u"unknown-queue"_s, target.error().serverText) : target.error());
+            = target.error().kind == ErrorKind::NotFound || target.error().code == ErrorCode::CannotBeAddressed;
+        co_return fail(unknown ? rejected(codeName(ErrorCode::UnknownQueue), target.error().serverText)
+                               : target.error());
     }
     if (target->fifo != source->fifo)
-        co_return fail(rejected(u"queue-type-mismatch"_s));
+        co_return fail(rejected(codeName(ErrorCode::QueueTypeMismatch)));
     const auto body = writePolicy(source->url, policy ? target->arn : QString(), policy ? policy->maxReceiveCount : 1);
     auto done = co_await sqs->link->change(
         {.operation = operation::setQueueAttributes, .body = body, .queueUrl = source->url}, readNothing);

@@ -8,6 +8,7 @@
 #include "brokers/sqs/sqsclient.h"
 #include "brokers/sqs/sqspermissions.h"
 #include "brokers/sqs/sqsqueues.h"
+#include "core/errorcode.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -112,12 +113,12 @@ public:
         if (error.code == "no-region"_L1)
             return Explanation{tr("No region is set."), tr("Enter the region in the connection settings.")};
         const auto bound = escape(error.serverText.section(u'\n', 0, 0));
-        if (error.code == "other-account"_L1)
+        if (error.code == ErrorCode::OtherAccount)
             return Explanation{
                 tr("This connection is bound to AWS account %1, but the credentials belong to account %2.")
                     .arg(bound, escape(error.serverText.section(u'\n', 1))),
                 tr("Use credentials for the bound account, or edit the connection and rebind it.")};
-        if (error.code == "account-unknown"_L1)
+        if (error.code == ErrorCode::AccountUnknown)
             return Explanation{
                 tr("This connection is bound to AWS account %1, and the account of the credentials could "
                    "not be determined.")

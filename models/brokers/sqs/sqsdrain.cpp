@@ -3,6 +3,8 @@
 
 #include "brokers/sqs/sqsdrain.h"
 
+#include "core/errorcode.h"
+
 #include <algorithm>
 
 namespace dlo::sqs {
@@ -90,7 +92,7 @@ QCoro::Task<> SqsDrain::receiveOnce(std::shared_ptr<Round> round, std::chrono::s
         if (!m_overLimit) // the messages in flight are all someone else's
             round->error = Error{.kind = ErrorKind::Conflict,
                                  .httpStatus = caught.error().httpStatus,
-                                 .code = QStringLiteral("in-flight-limit"),
+                                 .code = codeName(ErrorCode::InFlightLimit),
                                  .serverText = caught.error().serverText};
     } else if (!caught) {
         round->error = round->error.value_or(caught.error());

@@ -4,6 +4,7 @@
 #include "brokers/sqs/sqserrors.h"
 
 #include "brokers/jsonread.h"
+#include "core/errorcode.h"
 
 #include <QLocale>
 #include <QTimeZone>
@@ -171,7 +172,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
         error.retryAfter = purgeRule;
     if (error.code.isEmpty()) {
         // Nothing that SQS says. Who is behind a 5xx or a 401, 403, 407 is known by its number all the same.
-        error.code = jsonread::isWebPage(response.body) ? u"html"_s : u"not-sqs"_s;
+        error.code = jsonread::isWebPage(response.body) ? codeName(ErrorCode::Html) : u"not-sqs"_s;
         if (error.kind == ErrorKind::Rejected)
             error.kind = ErrorKind::Malformed;
     }

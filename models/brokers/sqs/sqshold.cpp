@@ -4,6 +4,7 @@
 #include "brokers/sqs/sqshold.h"
 
 #include "brokers/sqs/sqsvisibility.h"
+#include "core/errorcode.h"
 
 #include <QUuid>
 
@@ -35,7 +36,7 @@ bool refusesAttemptId(const Error &error)
 
 bool isInternalError(const Error &error)
 {
-    return error.kind == ErrorKind::Unavailable && error.code != u"html" && error.code != u"not-sqs";
+    return error.kind == ErrorKind::Unavailable && error.code != ErrorCode::Html && error.code != u"not-sqs";
 }
 
 } // namespace

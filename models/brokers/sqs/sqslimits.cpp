@@ -5,6 +5,7 @@
 
 #include "brokers/sqs/sqsmd5.h"
 #include "json/utf8.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -39,11 +40,11 @@ std::optional<Broker::Refusal> characterRefusal(QByteArrayView text)
         }
         const auto length = utf8::sequenceLength(text.data() + at, text.data() + text.size());
         if (length == 0)
-            return Broker::Refusal{.code = u"invalid-utf8"_s, .offset = at};
+            return Broker::Refusal{.code = codeName(ErrorCode::InvalidUtf8), .offset = at};
         if (c == 0)
-            return Broker::Refusal{.code = u"nul-character"_s, .offset = at};
+            return Broker::Refusal{.code = codeName(ErrorCode::NulCharacter), .offset = at};
         if (isForbiddenByte(c) || (length == 3 && isNonCharacter(text.sliced(at, length))))
-            return Broker::Refusal{.code = u"character-not-allowed"_s, .offset = at};
+            return Broker::Refusal{.code = codeName(ErrorCode::CharacterNotAllowed), .offset = at};
         at += length;
     }
     return std::nullopt;
@@ -102,11 +103,11 @@ CopyRules rulesOfMoves()
 std::optional<Broker::Refusal> payloadRefusal(QByteArrayView payload, qint64 longest)
 {
     if (payload.isEmpty())
-        return Broker::Refusal{.code = u"empty-payload"_s, .offset = 0};
+        return Broker::Refusal{.code = codeName(ErrorCode::EmptyPayload), .offset = 0};
     if (auto refusal = characterRefusal(payload))
         return refusal;
     if (payload.size() > longest)
-        return Broker::Refusal{.code = u"too-large"_s, .offset = std::max<qint64>(longest, 0)};
+        return Broker::Refusal{.code = codeName(ErrorCode::TooLarge), .offset = std::max<qint64>(longest, 0)};
     return std::nullopt;
 }
 
@@ -114,9 +115,9 @@ std::optional<HeaderProblem> attributeProblem(const std::vector<Header> &attribu
 {
     for (int row = 0; const auto &attribute : attributes) {
         if (attribute.type.toUtf8().size() > longestType)
-            return HeaderProblem{.code = u"header-type-unknown"_s, .row = row};
+            return HeaderProblem{.code = codeName(ErrorCode::HeaderTypeUnknown), .row = row};
         if (!isBinaryType(attribute.type) && characterRefusal(attribute.value.value_or(QByteArray())))
-            return HeaderProblem{.code = u"header-value-not-text"_s, .row = row};
+            return HeaderProblem{.code = codeName(ErrorCode::HeaderValueNotText), .row = row};
         ++row;
     }
     return std::nullopt;

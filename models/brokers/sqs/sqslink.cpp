@@ -6,6 +6,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/sqs/sqspermissions.h"
 #include "brokers/sqs/sqsqueues.h"
+#include "core/errorcode.h"
 
 #include <QPointer>
 #include <QRandomGenerator>
@@ -40,7 +41,7 @@ bool isAboutTime(const Complaint &complaint)
 //! Refused by SQS itself, not by something in front of it.
 bool isDeniedBySqs(const Error &error)
 {
-    return error.kind == ErrorKind::Forbidden && error.code != u"html" && error.code != u"not-sqs";
+    return error.kind == ErrorKind::Forbidden && error.code != ErrorCode::Html && error.code != u"not-sqs";
 }
 
 } // namespace

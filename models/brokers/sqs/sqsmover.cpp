@@ -4,6 +4,7 @@
 #include "brokers/sqs/sqsmover.h"
 
 #include "brokers/sqs/sqsmoves.h"
+#include "core/errorcode.h"
 
 #include <algorithm>
 
@@ -60,7 +61,7 @@ QCoro::Task<Result<std::vector<MoveTask>>> SqsMover::moves(QString queue)
         co_return fail(facts.error());
     const auto answer = co_await m_sqs->link->send(
         {.operation = operation::listMessageMoveTasks, .body = writeListMoves(facts->arn), .queueUrl = facts->url});
-    if (!answer && answer.error().httpStatus == 500 && answer.error().code == "html"_L1) {
+    if (!answer && answer.error().httpStatus == 500 && answer.error().code == ErrorCode::Html) {
         Error error = answer.error(); // how moto answers a call that it lacks; SQS gives its errors a type
         error.kind = ErrorKind::RouteMissing;
         co_return fail(error);
@@ -83,7 +84,7 @@ QCoro::Task<Result<MoveTask>> SqsMover::startMove(MoveRequest request)
     if (!target)
         co_return fail(target.error());
     if (target->fifo != source->fifo)
-        co_return fail(rejected(u"queue-type-mismatch"_s));
+        co_return fail(rejected(codeName(ErrorCode::QueueTypeMismatch)));
     const auto before = co_await moves(request.queue);
     // Without the permission to look it is still safe to start, because SQS refuses a second task.
     if (!before && before.error().kind != ErrorKind::Forbidden)

@@ -3,6 +3,8 @@
 
 #include "brokers/sqs/sqssearch.h"
 
+#include "core/errorcode.h"
+
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -65,7 +67,7 @@ QCoro::Task<> SqsSearch::run()
     for (const auto &wanted : std::exchange(m_wanted, {})) {
         // It is held, but its timeout is about to expire and could not be extended.
         const bool isThere = end && m_hold->holds(wanted->rowId);
-        wanted->result = isThere ? fail(notHad(u"not-received"_s, m_hold->facts())) : end;
+        wanted->result = isThere ? fail(notHad(codeName(ErrorCode::NotReceived), m_hold->facts())) : end;
         wanted->found.open();
     }
     Turns::leave(m_hold->turns());
@@ -101,20 +103,20 @@ SqsSearch::Found SqsSearch::judge(const SqsDrain::End &end) const
 {
     const QueueFacts &now = end.facts;
     if (end.missed == 0)
-        return end.countIsStale || !now.visible ? fail(notHad(u"not-received"_s, now)) : Found();
+        return end.countIsStale || !now.visible ? fail(notHad(codeName(ErrorCode::NotReceived), now)) : Found();
     switch (end.reason) {
     case UnseenReason::InFlightLimit:
-        return fail(notHad(u"in-flight-limit"_s, now));
+        return fail(notHad(codeName(ErrorCode::InFlightLimit), now));
     case UnseenReason::LostResponse:
-        return fail(notHad(u"receive-response-lost"_s, now));
+        return fail(notHad(codeName(ErrorCode::ReceiveResponseLost), now));
     case UnseenReason::Hidden:
         if (now.inFlight.value_or(0) > m_hold->heldCount())
-            return fail(notHad(u"held-by-another"_s, now));
-        return fail(notHad(now.delayed.value_or(0) > 0 ? u"delayed"_s : u"behind-its-group"_s, now));
+            return fail(notHad(codeName(ErrorCode::HeldByAnother), now));
+        return fail(notHad(now.delayed.value_or(0) > 0 ? codeName(ErrorCode::Delayed) : u"behind-its-group"_s, now));
     default:
         break;
     }
-    return fail(notHad(u"not-received"_s, now));
+    return fail(notHad(codeName(ErrorCode::NotReceived), now));
 }
 
 } // namespace dlo::sqs

@@ -5,6 +5,7 @@
 
 #include "brokers/sqs/sqslimits.h"
 #include "core/offload.h"
+#include "core/errorcode.h"
 
 #include <QUuid>
 
@@ -24,7 +25,7 @@ std::optional<Error> refusalOf(const PushItem &item, const QueueFacts &queue)
         return rejected(problems.front().code, u"row %1"_s.arg(problems.front().row));
     if (const auto problem = attributeProblem(item.headers)) {
         const Header &attribute = item.headers.at(std::size_t(problem->row));
-        const auto character = problem->code == "header-value-not-text"_L1
+        const auto character = problem->code == ErrorCode::HeaderValueNotText
             ? payloadRefusal(attribute.value.value_or(QByteArray()))
             : std::nullopt;
         return rejected(problem->code,
@@ -32,7 +33,7 @@ std::optional<Error> refusalOf(const PushItem &item, const QueueFacts &queue)
                                   : attribute.name);
     }
     if (queue.fifo && item.to.partition.isEmpty())
-        return rejected(u"fifo-needs-group"_s);
+        return rejected(codeName(ErrorCode::FifoNeedsGroup));
     if (!item.to.partition.isEmpty() && !isToken(item.to.partition))
         return rejected(u"partition-invalid"_s);
     if (queue.fifo && !item.transactionId.isEmpty() && !isToken(item.transactionId))
@@ -50,7 +51,7 @@ QCoro::Task<Result<void>> checkDestination(std::shared_ptr<SqsConnection> sqs, D
     if (const auto error = refusalOf({.to = to}, *facts))
         co_return fail(*error);
     if (const auto most = facts->longestMessage.value_or(longestMessage); bytes > most)
-        co_return fail(rejected(u"too-large"_s));
+        co_return fail(rejected(codeName(ErrorCode::TooLarge)));
     co_return Result<void>();
 }
 

@@ -8,6 +8,7 @@
 #include "journal/entries/journalrow.h"
 #include "journal/entries/pendingremovals.h"
 #include "journal/journalschema.h"
+#include "core/errorcode.h"
 
 #include <QDateTime>
 
@@ -146,7 +147,7 @@ Result<void> update(JournalFile &file, const EntryUpdate &change)
     if (!changed)
         return fail(changed.error());
     if (!*changed)
-        return conflict(u"claimed"_s);
+        return conflict(codeName(ErrorCode::Claimed));
     const bool removed = step == Step::Done ? code != VerdictCode::GoneMeanwhile : code == VerdictCode::GoneUnproven;
     return isOpen(step) ? Result<void>() : pendingremovals::close(file, change.id, removed);
 }
@@ -160,13 +161,13 @@ Result<JournalEntry> takeOver(JournalFile &file, qint64 id)
         if (!open)
             return fail(open.error());
         if (open->empty())
-            return conflict(u"settled"_s);
+            return conflict(codeName(ErrorCode::Settled));
         const auto taken = file.query(u"UPDATE entries SET owner=? WHERE id=? AND owner IS NULL"_s, {file.owner(), id})
                                .changedRows();
         if (!taken)
             return fail(taken.error());
         if (!*taken)
-            return conflict(u"claimed"_s);
+            return conflict(codeName(ErrorCode::Claimed));
         return std::move(open->front());
     });
     if (entry)

@@ -281,14 +281,6 @@ bool LetterSearch::needsPayload() const
     return m_root && usesAny(*m_root, {SearchField::Anywhere, SearchField::Payload, SearchField::Size});
 }
 
-bool LetterSearch::needsFailure() const
-{
-    return m_root
-        && usesAny(*m_root,
-                   {SearchField::Anywhere, SearchField::Error, SearchField::Signature, SearchField::Failed,
-                    SearchField::Retries, SearchField::Queue});
-}
-
 QString LetterSearch::spelledOut(const QString &exists) const
 {
     return m_root ? spellOut(*m_root, exists) : QString();

@@ -7,6 +7,7 @@
 #include "redrive/preconditions.h"
 #include "json/jsonprecision.h"
 #include "redrive/fidelity.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -114,7 +115,7 @@ QString codeName(Effect effect)
 {
     switch (effect) {
     case Effect::LiveQueue:
-        return u"live-queue"_s;
+        return codeName(ErrorCode::LiveQueue);
     case Effect::Irreversible:
         return u"irreversible"_s;
     case Effect::OtherGroupsRowsGo:

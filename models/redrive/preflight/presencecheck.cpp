@@ -7,6 +7,7 @@
 #include "letters/manyletters.h"
 #include "brokers/messageidentity.h"
 #include "redrive/sourceorder.h"
+#include "core/errorcode.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -66,8 +67,8 @@ struct PresenceCheck::Pass
     {
         if (isCompleteFor(letter))
             return std::nullopt;
-        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = u"not-seen"_s}
-                          : Error{.kind = ErrorKind::Malformed, .code = u"wrong-member"_s};
+        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::NotSeen)}
+                          : Error{.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::WrongMember)};
     }
 
     void keep(const DeadLetter &row, const LetterKey &key)
@@ -328,7 +329,8 @@ void PresenceCheck::take(Pass &pass, const Result<LetterPage> &page)
     pass.someHidden = page->unseen.value_or(0) > 0;
     pass.atEnd = pass.reader->atEnd();
     if (!pass.atEnd && pass.limit.hasExpired())
-        pass.error = Error{.kind = ErrorKind::Timeout, .code = u"list-too-long"_s, .component = Component::Program};
+        pass.error = Error{
+            .kind = ErrorKind::Timeout, .code = codeName(ErrorCode::ListTooLong), .component = Component::Program};
 }
 
 } // namespace dlo

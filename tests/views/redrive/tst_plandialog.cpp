@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY2(text("planSummary").startsWith(u"Replay 30 messages · orders · "_s), qPrintable(text("planSummary")));
         QVERIFY(text("planDetails").endsWith(u"Consumer groups: 1."_s));
         QVERIFY2(text("planDetails").startsWith(u"Failed between "_s), qPrintable(text("planDetails")));
-        QCOMPARE(text("dryRunResult"), u"Dry run passed: 30 ready to replay."_s);
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 30 ready."_s);
         QVERIFY(find<QTreeView>("dryRunTable")->isHidden());
         QVERIFY(!find<QSpinBox>("paceAtOnce")->isVisible());
         QCOMPARE(text("planAdvancedSummary"), QString());
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Held);
         m_flow->ask(RedriveAction::Republish, LetterEntry::ofAll(m_letters));
         m_broker->take(m_letters[0].key());
-        QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready."_s);
         QVERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"Not checked"_s));
         auto *read = find<QPushButton>("dryRunReadQueue");
         QVERIFY(read->isVisible());
@@ -133,7 +133,7 @@ private Q_SLOTS:
         const auto readings = m_broker->pages.count();
         find<PreflightPanel>("preflightPanel")->forgetReadings(); // as when an edited fix matches other messages
         find<QCheckBox>("planKeep")->click();
-        QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready to republish."_s);
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready."_s);
         QCOMPARE(m_broker->pages.count(), readings);
         QVERIFY(read->isVisible());
     }

@@ -225,12 +225,12 @@ private Q_SLOTS:
     {
         const auto needs = [](const QString &line) {
             const LetterSearch search = read(line).value_or(LetterSearch());
-            return std::pair(search.needsPayload(), search.needsFailure());
+            return search.needsPayload();
         };
-        QCOMPARE(needs(u"group:a or id:b"_s), std::pair(false, false));
-        QCOMPARE(needs(u"group:a not /a"_s), std::pair(true, false));
-        QCOMPARE(needs(u"error:a"_s), std::pair(false, true));
-        QCOMPARE(needs(u"a"_s), std::pair(true, true));
+        QCOMPARE(needs(u"group:a or id:b"_s), false);
+        QCOMPARE(needs(u"group:a not /a"_s), true);
+        QCOMPARE(needs(u"error:a"_s), false);
+        QCOMPARE(needs(u"a"_s), true);
     }
 };
 
