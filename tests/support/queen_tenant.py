@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any, Self
 from unittest import mock
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "build/test-clients"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "build/test-clients"))
 import httpx
 from local_server import ServerError
 from queen import Queen

@@ -4,10 +4,8 @@
 #include "change/chain/chainsettings.h"
 
 #include "payload/decode/decoderstack.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
+#include "change/exactstring.h"
+#include "change/pointerpath.h"
 
 using namespace Qt::StringLiterals;
 
@@ -32,36 +30,55 @@ QString ChainSettings::problem() const
 
 QByteArray ChainSettings::toJson() const
 {
-    QJsonObject object{{"version"_L1, 1}, {"decoders"_L1, QJsonArray::fromStringList(stepNames())}};
+    const auto text = [](const QString &value) { return exactstring::quoted(value.toUtf8()); };
+    const auto list = [&text](const QStringList &values) -> QByteArray {
+        QByteArrayList tokens;
+        std::ranges::transform(values, std::back_inserter(tokens), text);
+        return '[' + tokens.join(',') + ']';
+    };
+    QByteArray json = R"({"version":1,"decoders":)" + list(stepNames());
     if (has(DecoderId::Codec))
-        object.insert("codec"_L1,
-                      QJsonObject{{"command"_L1, QJsonArray::fromStringList(codec.words)},
-                                  {"folder"_L1, codec.folder},
-                                  {"secret"_L1, codec.isSecret}});
+        json += R"(,"codec":{"command":)" + list(codec.words) + R"(,"folder":)" + text(codec.folder) + R"(,"secret":)"
+            + (codec.isSecret ? "true}" : "false}");
     if (has(DecoderId::LocalSchema))
-        object.insert("schema"_L1,
-                      QJsonObject{{"file"_L1, schema.file},
-                                  {"type"_L1, schema.type},
-                                  {"packed"_L1, QString::fromLatin1(schema.packed.toBase64())}});
-    return QJsonDocument(object).toJson();
+        json += R"(,"schema":{"file":)" + text(schema.file) + R"(,"type":)" + text(schema.type) + R"(,"packed":)"
+            + exactstring::quoted(schema.packed.toBase64()) + '}';
+    return json + "}\n";
 }
 
 std::optional<ChainSettings> ChainSettings::fromJson(const QByteArray &json)
 {
-    const QJsonDocument document = QJsonDocument::fromJson(json);
-    const QJsonValue codec = document["codec"_L1];
-    const QJsonValue schema = document["schema"_L1];
-    ChainSettings settings{.codec = {codec["command"_L1].toVariant().toStringList(), codec["folder"_L1].toString(),
-                                     codec["secret"_L1].toBool(true)},
-                           .schema = {schema["file"_L1].toString(), schema["type"_L1].toString(),
-                                      QByteArray::fromBase64(schema["packed"_L1].toString().toLatin1())}};
-    for (const QString &name : document["decoders"_L1].toVariant().toStringList()) {
+    const auto document = JsonIndex::of(json);
+    if (!document || !document->isObject(0))
+        return std::nullopt;
+    const auto at
+        = [&document](const QByteArray &path) { return pointerpath::find(*document, path.split('.')).value_or(0); };
+    const auto text = [&document](JsonIndex::Token value) {
+        return document->isString(value) ? exactstring::shown(exactstring::unescape(document->token(value)))
+                                         : QString();
+    };
+    const auto list = [&](JsonIndex::Token array) {
+        QStringList values;
+        if (document->isArray(array)) {
+            document->forEach(array, [&](JsonIndex::Token, JsonIndex::Token value) {
+                values += text(value);
+                return true;
+            });
+        }
+        return values;
+    };
+    ChainSettings settings{
+        .codec = {list(at("codec.command")), text(at("codec.folder")), document->token(at("codec.secret")) != "false"},
+        .schema = {text(at("schema.file")), text(at("schema.type")),
+                   QByteArray::fromBase64(text(at("schema.packed")).toLatin1())}};
+    for (const QString &name : list(at("decoders"))) {
         const auto id = decoder::named(name);
         if (!id)
             return std::nullopt;
         settings.steps.push_back(*id);
     }
-    const bool isUsable = document["version"_L1] == 1 && !settings.steps.empty() && settings.problem().isEmpty();
+    const bool isUsable
+        = document->token(at("version")) == "1" && !settings.steps.empty() && settings.problem().isEmpty();
     return isUsable ? std::optional(settings) : std::nullopt;
 }
 

@@ -8,9 +8,6 @@
 #include "change/pointerpath.h"
 #include "payload/decode/decoder.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
-
 #include <algorithm>
 #include <cctype>
 
@@ -101,8 +98,10 @@ std::optional<EncryptedValue> EncryptedValue::ofJwe(QByteArrayView text)
     if (parts.size() != 5)
         return std::nullopt;
     const ByteSpelling spelling{.base64 = jweBase64};
-    const QJsonObject header = QJsonDocument::fromJson(spelling.read(parts[0])).object();
-    if (!header.contains("enc"_L1)) // no key opens the other algorithms, but they are encrypted all the same
+    const auto header = JsonIndex::of(spelling.read(parts[0]));
+    if (!header
+        || stringMember(*header, 0, {"enc"_ba})
+            == 0) // no key opens the other algorithms, but they are encrypted all the same
         return std::nullopt;
     EncryptedValue value({spelling.read(parts[2]), spelling.read(parts[3]), spelling.read(parts[4]), parts[0]},
                          [spelling, wrappedKey = parts[1]](const AesGcmMessage &message) {
@@ -110,7 +109,7 @@ std::optional<EncryptedValue> EncryptedValue::ofJwe(QByteArrayView text)
                                                    spelling.write(message.cipherText), spelling.write(message.tag)}
                                  .join('.');
                          });
-    value.m_isDeflated = header.value("zip"_L1) == "DEF"_L1;
+    value.m_isDeflated = header->token(stringMember(*header, 0, {"zip"_ba})) == R"("DEF")";
     return value;
 }
 

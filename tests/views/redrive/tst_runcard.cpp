@@ -114,6 +114,14 @@ private Q_SLOTS:
         QVERIFY(isDialogOpen());
     }
 
+    void isNotGreenWhileTheConsumersLag()
+    {
+        republishAndCheck();
+        m_broker->setGroups({{.name = u"billing"_s, .queue = threeLetters().front().address.queue, .lag = 3}});
+        m_session->catalogue().refreshGroups();
+        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+    }
+
     void survivesARestart()
     {
         republishAndCheck();
