@@ -59,7 +59,7 @@ int main(int argc, char **argv)
     require(broker.has_value(), "making a broker");
     (*broker)->setDecoders(std::make_shared<QueueDecoders>(folder.filePath(u"journal"_s), QString(), nullptr));
     require((*broker)->decoders()->save(u"orders"_s, {{DecoderId::Codec}, command}).has_value(), "saving");
-    LetterTableModel model;
+    LetterTableModel model(nullptr);
     model.setDecoding(RepublishRules::of(broker->get()).payloadDecoding());
     model.append(encryptedLetters(command, requestFile));
     waitUntil([&model] { return !model.isBusy(); });
