@@ -7937,10 +7937,6 @@
         <source>This broker&apos;s DLQs are read only on request. Each complete read checks for repeat failures.</source>
         <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Jedes vollständige Lesen prüft auf erneute Fehlschläge.</translation>
     </message>
-    <message>
-        <source>Messages are still failing (last failure: %1). Unless the cause is fixed, they will fail again.</source>
-        <translation>Es schlagen weiterhin Nachrichten fehl (zuletzt: %1). Ist die Ursache nicht behoben, schlagen sie erneut fehl.</translation>
-    </message>
     <message numerus="yes">
         <source>The broker may have rounded long numbers in %Ln message(s).</source>
         <translation>
@@ -7959,13 +7955,6 @@
     <message>
         <source>The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.</source>
         <translation>Der Broker schreibt JSON neu: Schlüssel werden sortiert, Dezimalzahlen behalten etwa 15 Stellen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
-        <translation>
-            <numerusform>Die Ursache tritt weiterhin auf (zuletzt: %1). Ist sie nicht behoben, schlägt %Ln unveränderte Nachricht erneut fehl.</numerusform>
-            <numerusform>Die Ursache tritt weiterhin auf (zuletzt: %1). Ist sie nicht behoben, schlagen %Ln unveränderte Nachrichten erneut fehl.</numerusform>
-        </translation>
     </message>
     <message>
         <source>The broker removed the dead letter, but the copy is only in its spool and may never arrive.</source>
@@ -8229,10 +8218,6 @@
         <translation>Die Zahl für %1 ist mehrdeutig: Ihr Trennzeichen kann Dezimalstellen oder Tausender markieren.</translation>
     </message>
     <message>
-        <source>The value for %1 does not have the expected type or format.</source>
-        <translation>Der Wert für %1 hat nicht den erwarteten Typ oder das erwartete Format.</translation>
-    </message>
-    <message>
         <source>%1: from a CSV file, by %2</source>
         <translation>%1: aus einer CSV-Datei, nach %2</translation>
     </message>
@@ -8289,6 +8274,29 @@
         <source>%1 Also deleted in: %2</source>
         <comment>a result; consumer groups</comment>
         <translation>%1 Auch gelöscht in: %2</translation>
+    </message>
+    <message>
+        <source>The value for %1 does not have the expected type or format, or the field is an object or array.</source>
+        <translation>Der Wert für %1 hat nicht den erwarteten Typ oder das erwartete Format, oder das Feld ist ein Objekt oder Array.</translation>
+    </message>
+    <message>
+        <source>Messages are still failing (last seen: %1). Unless the cause is fixed, they will fail again.</source>
+        <translation>Nachrichten schlagen weiterhin fehl (zuletzt gesehen: %1). Ohne Behebung der Ursache schlagen sie erneut fehl.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
+        <translation>
+            <numerusform>Die Ursache tritt weiterhin auf (zuletzt gesehen: %1). Ohne Behebung schlägt %Ln unveränderte Nachricht erneut fehl.</numerusform>
+            <numerusform>Die Ursache tritt weiterhin auf (zuletzt gesehen: %1). Ohne Behebung schlagen %Ln unveränderte Nachrichten erneut fehl.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These messages differ in what is encrypted. A value for a field that is missing or not encrypted is sent as plain text.</source>
+        <translation>Diese Nachrichten sind unterschiedlich verschlüsselt. Ein Wert für ein fehlendes oder unverschlüsseltes Feld wird im Klartext gesendet.</translation>
+    </message>
+    <message>
+        <source>Redrive ID: %1.</source>
+        <translation>Redrive-ID: %1.</translation>
     </message>
 </context>
 <context>
@@ -8658,10 +8666,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Wählen Sie eine Zeile, um Anfrage und Antwort zu sehen.</translation>
     </message>
     <message>
-        <source>No requests yet.</source>
-        <translation>Noch keine Anfragen.</translation>
-    </message>
-    <message>
         <source>Open a connection to see its requests and responses.</source>
         <translation>Öffnen Sie eine Verbindung, um Anfragen und Antworten zu sehen.</translation>
     </message>
@@ -8676,6 +8680,10 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     <message>
         <source>Response %1:</source>
         <translation>Antwort %1:</translation>
+    </message>
+    <message>
+        <source>No HTTP requests yet. AMQP and Kafka traffic is not listed.</source>
+        <translation>Noch keine HTTP-Anfragen. AMQP- und Kafka-Verkehr wird nicht aufgeführt.</translation>
     </message>
 </context>
 <context>
@@ -11208,6 +11216,10 @@ Nicht verfügbar: %2</translation>
         <source>DLQ partition</source>
         <translation>DLQ-Partition</translation>
     </message>
+    <message>
+        <source>Source offset</source>
+        <translation>Quell-Offset</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DiffView</name>
@@ -12056,6 +12068,10 @@ Nicht verfügbar: %2</translation>
         <comment>which letters are shown</comment>
         <translation>%1: Zeitraum aufheben</translation>
     </message>
+    <message>
+        <source>First sent %1</source>
+        <translation>Zuerst gesendet %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::FailureBars</name>
@@ -12099,16 +12115,16 @@ Nicht verfügbar: %2</translation>
         <translation>Eigene &amp;Zuordnung:</translation>
     </message>
     <message>
-        <source>Failure reasons from AWS services and common frameworks are detected automatically. Add a mapping if your consumers use their own format.</source>
-        <translation>Fehlergründe von AWS-Diensten und gängigen Frameworks werden automatisch erkannt. Fügen Sie eine Zuordnung hinzu, wenn Ihre Consumer ein eigenes Format verwenden.</translation>
-    </message>
-    <message>
         <source>One “field = source” per line. A source is a header name or a JSON Pointer into the payload. Fields: %1.</source>
         <translation>Ein „Feld = Quelle“ pro Zeile. Eine Quelle ist ein Header-Name oder ein JSON Pointer in die Payload. Felder: %1.</translation>
     </message>
     <message>
         <source>Failure mapping: %1</source>
         <translation>Fehlerzuordnung: %1</translation>
+    </message>
+    <message>
+        <source>Failure reasons from the broker and common frameworks are detected automatically. Add a mapping if your consumers use their own format.</source>
+        <translation>Fehlergründe des Brokers und gängiger Frameworks werden automatisch erkannt. Fügen Sie eine Zuordnung hinzu, wenn Ihre Consumer ein eigenes Format verwenden.</translation>
     </message>
 </context>
 <context>
@@ -12303,6 +12319,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Consumers receive a new message, not the dead letter itself.</source>
         <translation>Consumer erhalten eine neue Nachricht, nicht den Dead Letter selbst.</translation>
+    </message>
+    <message>
+        <source>Deduplication ID (FIFO)</source>
+        <translation>Deduplizierungs-ID (FIFO)</translation>
     </message>
 </context>
 <context>
@@ -14231,6 +14251,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Failed at %1</source>
         <translation>Fehlgeschlagen: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln receive(s), including reads</source>
+        <translation>
+            <numerusform>%Ln Empfang, Lesen eingerechnet</numerusform>
+            <numerusform>%Ln Empfänge, Lesen eingerechnet</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16490,8 +16517,8 @@ Nicht verfügbar: %2</translation>
         <translation>Nächster gelisteter Ablauf</translation>
     </message>
     <message>
-        <source>As of %1. F5 updates this.</source>
-        <translation>Stand: %1. F5 aktualisiert.</translation>
+        <source>Last full refresh: %1. F5 updates this.</source>
+        <translation>Letzte vollständige Aktualisierung: %1. F5 aktualisiert.</translation>
     </message>
 </context>
 <context>
@@ -19481,6 +19508,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The framework&apos;s own count stays in the message.</source>
         <translation>Der Zähler des Frameworks bleibt in der Nachricht.</translation>
+    </message>
+    <message>
+        <source>deduplication ID (FIFO)</source>
+        <translation>Deduplizierungs-ID (FIFO)</translation>
     </message>
 </context>
 <context>

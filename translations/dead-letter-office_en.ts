@@ -808,13 +808,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
-        <translation>
-            <numerusform>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message will fail again.</numerusform>
-            <numerusform>The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged messages will fail again.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Out of order: later messages were sent ahead of %Ln unfinished message(s).</source>
         <translation>
             <numerusform>Out of order: later messages were sent ahead of %Ln unfinished message.</numerusform>
@@ -833,6 +826,13 @@
         <translation>
             <numerusform>Not checked: %Ln payload against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
             <numerusform>Not checked: %Ln payloads against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
+        <translation>
+            <numerusform>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message will fail again.</numerusform>
+            <numerusform>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged messages will fail again.</numerusform>
         </translation>
     </message>
 </context>
@@ -1241,6 +1241,13 @@
         <translation>
             <numerusform>%Ln retry</numerusform>
             <numerusform>%Ln retries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln receive(s), including reads</source>
+        <translation>
+            <numerusform>%Ln receive, including reads</numerusform>
+            <numerusform>%Ln receives, including reads</numerusform>
         </translation>
     </message>
 </context>

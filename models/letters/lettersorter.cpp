@@ -116,16 +116,17 @@ bool isValueBefore(const PayloadValue &a, const PayloadValue &b, Qt::SortOrder o
 
 } // namespace
 
-LetterSorter::LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column)
+LetterSorter::LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column, bool usesSendTime)
     : m_search(std::move(search))
     , m_failedBetween(failedBetween)
     , m_column(std::move(column))
+    , m_usesSendTime(usesSendTime)
 { }
 
 Observed LetterSorter::test(const LetterEntry &letter) const
 {
     if (m_failedBetween) {
-        const auto at = letter.failureTime();
+        const auto at = m_usesSendTime ? letter.ageFrom() : letter.failureTime();
         if (!at || *at < m_failedBetween->first || *at > m_failedBetween->second) {
             return at ? Observed::No : Observed::Unknown;
         }

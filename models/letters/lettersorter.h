@@ -31,7 +31,7 @@ public:
         Qt::SortOrder order = Qt::AscendingOrder;
     };
 
-    LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column);
+    LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column, bool usesSendTime = false);
 
     [[nodiscard]] bool hasFilter() const { return !m_search.isEmpty() || m_failedBetween; }
     [[nodiscard]] bool sortsByPayload() const { return m_column.path.has_value(); }
@@ -56,6 +56,7 @@ private:
     LetterSearch m_search;
     FailedBetween m_failedBetween;
     Column m_column;
+    bool m_usesSendTime;
 };
 
 } // namespace dlo

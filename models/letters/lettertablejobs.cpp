@@ -78,7 +78,8 @@ LetterSorter LetterTableModel::sorter() const
             m_failedBetween,
             {.column = m_sortColumn,
              .path = path >= 0 ? std::optional(payloadPaths()[size_t(path)]) : std::nullopt,
-             .order = m_sortOrder}};
+             .order = m_sortOrder},
+            m_rangeUsesSendTime};
 }
 
 bool LetterTableModel::isSmall(qsizetype firstRow, bool readsPayloads) const

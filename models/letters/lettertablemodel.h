@@ -105,6 +105,9 @@ public:
     //! are.
     void setFilter(const QString &line);
     [[nodiscard]] QString filter() const { return m_filter; }
+    //! For messages without a failure time. Takes effect with the next range.
+    void setRangeUsesSendTime(bool uses) { m_rangeUsesSendTime = uses; }
+    [[nodiscard]] bool rangeUsesSendTime() const { return m_rangeUsesSendTime; }
     void setDecoding(PayloadDecoding decoding);
     [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
     //! Hidden because the filter could not be tested on them, see SearchGap.
@@ -202,6 +205,7 @@ private:
     QString m_filter;
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
     PayloadDecoding m_decoding;
+    bool m_rangeUsesSendTime = false;
     qsizetype m_untested = 0;
     std::optional<SearchError> m_filterError;
     FailedBetween m_failedBetween;

@@ -182,10 +182,10 @@ bool ActionPolicy::previewReadsOnRequest() const
     return can.reading != ReadEffect::None && can.settlement != Settlement::Acknowledge;
 }
 
-bool ActionPolicy::hasFailureTimes() const
+bool ActionPolicy::countsOnlyReceives() const
 {
     const Capabilities &can = m_session.info().capabilities;
-    return can.reading != ReadEffect::Received || can.hasExchanges;
+    return can.reading == ReadEffect::Received && !can.hasExchanges;
 }
 
 } // namespace dlo

@@ -38,7 +38,8 @@ public:
     [[nodiscard]] bool marksHandled(const LetterKey &letter = {}) const;
     //! A preview does not read the queue, but the user may ask for that.
     [[nodiscard]] bool previewReadsOnRequest() const;
-    [[nodiscard]] bool hasFailureTimes() const; //!< as a rule
+    //! The broker reports no failure time, and a receive count that includes our reads in place of retries.
+    [[nodiscard]] bool countsOnlyReceives() const;
 
     //! \a letter null: nothing (or more than one) is selected.
     [[nodiscard]] Permission may(RedriveAction action, const DeadLetter *letter) const;

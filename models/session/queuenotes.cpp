@@ -23,12 +23,22 @@ QString firstQueueNames(const QStringList &names)
     return names.mid(0, most).join(u", "_s) + (names.size() > most ? u", …"_s : QString());
 }
 
+std::optional<qint64> largestLag(const Queue &queue, const std::vector<ConsumerGroup> &groups)
+{
+    std::optional<qint64> lag;
+    for (const ConsumerGroup &group : groups) {
+        if (!group.committed.isEmpty() && group.queue == queue.name && !queue.isDeadLetterQueue())
+            lag = std::max(lag, group.lag);
+    }
+    return lag;
+}
+
 } // namespace
 
-QueueNotes::QueueNotes(const Queue &queue)
+QueueNotes::QueueNotes(const Queue &queue, const std::vector<ConsumerGroup> &groups)
     : m_type(queue.type)
     , m_consumers(queue.consumers)
-    , m_backlog(queue.policy || queue.consumers ? queue.pending : std::nullopt)
+    , m_backlog(queue.policy || queue.consumers ? queue.pending : largestLag(queue, groups))
     // Without queue types, the sources follow from redrive policies, which have a dialog of their own.
     , m_sources(queue.type.isEmpty() ? QStringList() : queue.sources)
     , m_errorQueue(queue.errorQueue)

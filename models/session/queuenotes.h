@@ -20,7 +20,7 @@ public:
     };
 
     QueueNotes() = default;
-    explicit QueueNotes(const Queue &queue);
+    explicit QueueNotes(const Queue &queue, const std::vector<ConsumerGroup> &groups = {});
 
     [[nodiscard]] Badge badge() const;
     [[nodiscard]] QString text() const; //!< translated plain text, one fact a line; may be empty

@@ -144,7 +144,7 @@ void QueueTreeModel::updateSession(const QString &profileId)
     for (Wanted &row : queueRows) {
         if (const Queue *queue = listed.value(row.key)) {
             row.mark = queue->marked ? std::optional(queue->defaultDestination) : std::nullopt;
-            row.notes = QueueNotes(*queue);
+            row.notes = QueueNotes(*queue, session->catalogue().groups());
         }
     }
     sync(connection, queueRows);

@@ -12,6 +12,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
+#include "views/common/widgetstate.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -368,6 +369,10 @@ void AlertRuleForm::offerNames()
         for (const auto &group : session->catalogue().groups())
             groups.insert(group.name);
     }
+    const Session *only = m_workspace.session(chosen);
+    setFormRowVisible(m_group,
+                      !only || !only->isReady() || only->info().capabilities.lettersHaveGroups()
+                          || !m_group->currentText().isEmpty());
     m_filling = true;
     for (const auto &[box, names] : {std::pair(m_queue, queues), std::pair(m_group, groups)}) {
         QStringList sorted(names.begin(), names.end());

@@ -6,6 +6,7 @@
 #include <QDataStream>
 #include <QHeaderView>
 #include <QSet>
+#include <QFormLayout>
 
 namespace dlo {
 
@@ -162,6 +163,14 @@ bool isValidDockState(const QByteArray &state)
 bool isValidHeaderState(const QByteArray &state)
 {
     return WidgetStateReader(state).readHeader();
+}
+
+void setFormRowVisible(QWidget *field, bool visible)
+{
+    for (auto *form : field->parentWidget()->findChildren<QFormLayout *>()) {
+        if (form->indexOf(field) >= 0)
+            form->setRowVisible(field, visible);
+    }
 }
 
 } // namespace dlo

@@ -13,4 +13,7 @@ namespace dlo {
 //! The same for QHeaderView::saveState() of a horizontal header.
 [[nodiscard]] bool isValidHeaderState(const QByteArray &state);
 
+//! With its label. Does nothing if \a field is in no form of its parent.
+void setFormRowVisible(QWidget *field, bool visible);
+
 } // namespace dlo

@@ -34,7 +34,7 @@ FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     const auto note = [this](const QString &text) { return new PlainLabel(text, PlainLabel::Fit::Wrap, this); };
 
     auto *column = new QVBoxLayout(this);
-    column->addWidget(note(tr("Failure reasons from AWS services and common frameworks are detected automatically. "
+    column->addWidget(note(tr("Failure reasons from the broker and common frameworks are detected automatically. "
                               "Add a mapping if your consumers use their own format.")));
     column->addWidget(label);
     column->addWidget(m_mapping);

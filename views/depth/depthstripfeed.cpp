@@ -47,7 +47,7 @@ void DepthStripFeed::follow()
     m_session = m_pane->session();
     m_selected = m_pane->keys();
     m_forecasts.clear();
-    m_readAt = 0;
+    m_readAt = m_historyFrom = 0;
     if (m_session) {
         // Queued, so that the sample has been passed to the history before that is read.
         connect(&m_session->depth(), &DepthSampler::sampled, this, &DepthStripFeed::refresh, Qt::QueuedConnection);
@@ -64,11 +64,16 @@ void DepthStripFeed::refresh()
         return;
     const EpochMs now = m_session->depth().now();
     const auto keys = m_selected.isEmpty() ? m_selected : countedKeys();
-    const bool isDue = m_history.isEmpty() || std::abs(now - m_readAt) >= stripReadInterval;
+    if (keys != m_loader.keys())
+        m_historyFrom = 0;
+    const EpochMs length = std::clamp<EpochMs>(now - m_historyFrom, DepthSpan::least, DepthStrip::range);
+    const bool isDue = m_history.isEmpty() || length < m_readLength / 2
+        || std::abs(now - m_readAt) >= std::min(stripReadInterval, length / DepthStrip::sparklineWidth);
     if (keys != m_loader.keys() || (isDue && !m_loader.isReading())) {
         m_readAt = now;
         m_loader.setKeys(keys);
-        m_loader.read(DepthSpan::last(DepthStrip::range, now), DepthStrip::sparklineWidth);
+        m_readLength = length;
+        m_loader.read(DepthSpan::last(length, now), DepthStrip::sparklineWidth);
     }
     publish();
 }
@@ -82,6 +87,10 @@ void DepthStripFeed::onLoaded()
         curves.push_back(&series.curve);
     m_history.clear();
     for (const auto &run : depthsums::sum(curves, loaded.bucket).runs) {
+        if (m_history.isEmpty() && !run.empty() && run.front().at - stripReadInterval > m_historyFrom) {
+            m_historyFrom = run.front().at - stripReadInterval;
+            QMetaObject::invokeMethod(this, &DepthStripFeed::refresh, Qt::QueuedConnection);
+        }
         QList<QPointF> &line = m_history.emplace_back();
         for (const DepthPoint &point : run) {
             if (point.most > point.last) // a peak that was redriven within one pixel

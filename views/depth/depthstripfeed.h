@@ -16,7 +16,7 @@ class DepthStrip;
 class Session;
 
 /*! Keeps a DepthStrip current for the session and queues that a DepthPane is set to, without the pane's help. The value
-   and trend follow each poll; the history is read once a minute. GUI thread. */
+   and trend follow each poll; the history is read at least once a minute. GUI thread. */
 class DepthStripFeed final : public QObject
 {
     Q_OBJECT
@@ -45,6 +45,8 @@ private:
     QList<DepthKey> m_selected; //!< empty: all queues
     QList<QList<QPointF>> m_history; //!< the sum of the loaded curves
     EpochMs m_readAt = 0;
+    EpochMs m_historyFrom = 0; //!< a short history is read at a finer resolution, and more often
+    EpochMs m_readLength = 0;
 };
 
 } // namespace dlo

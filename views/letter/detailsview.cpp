@@ -135,6 +135,7 @@ void DetailsView::setNumbersPartitions(bool numbers)
         row->copy->setAccessibleName(tr("Copy: %1").arg(title));
         row->copy->setToolTip(row->copy->accessibleName());
     };
+    retitle(u"sequence"_s, numbers ? tr("Source offset") : tr("Sequence number"));
     retitle(u"partition"_s, numbers ? tr("Source partition") : tr("Partition"));
     retitle(u"partitionId"_s, numbers ? tr("DLQ partition") : tr("Partition ID"));
 }

@@ -143,7 +143,9 @@ void LetterHeading::updateFacts()
 {
     QStringList facts{m_failedAt ? sentences::ago(*m_failedAt, QDateTime::currentMSecsSinceEpoch())
                                  : tr("Failure time not reported")};
-    if (m_retries)
+    if (m_retries && m_countsReceives)
+        facts << tr("%Ln receive(s), including reads", nullptr, *m_retries);
+    else if (m_retries)
         facts << (*m_retries == 0 ? tr("no retries") : tr("%Ln retry(s)", nullptr, *m_retries));
     facts << m_address;
     m_facts->setText(facts.join(u" · "_s));

@@ -24,6 +24,7 @@ class LetterHeading : public QWidget
 public:
     explicit LetterHeading(QWidget *parent = nullptr);
     void showLetter(const DeadLetter &letter);
+    void setCountsReceives(bool counts) { m_countsReceives = counts; } //!< instead of retries
     void showSiblings(const QStringList &groups); //!< other consumer groups in which the message failed
     [[nodiscard]] SentBefore *sentBefore() const { return m_sentBefore; }
 
@@ -39,6 +40,7 @@ private:
     QString m_address;
     std::optional<EpochMs> m_failedAt;
     std::optional<int> m_retries;
+    bool m_countsReceives = false;
     PlainLabel *m_error;
     QPlainTextEdit *m_whole;
     QToolButton *m_more;

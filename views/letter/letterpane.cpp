@@ -385,6 +385,7 @@ void LetterPane::updateFacts()
 {
     const auto letter = m_current->whole();
     m_unwrapped->setVisible(m_current->isUnwrapped());
+    m_heading->setCountsReceives(m_current->session() && m_current->session()->policy().countsOnlyReceives());
     updateMasking(); // and with it the heading
     m_details->setNumbersPartitions(m_current->session()
                                     && m_current->session()->info().capabilities.numbersPartitions);
@@ -474,6 +475,10 @@ void LetterPane::updateHeaders()
         blocked = Reason::ReadOnlyConnection;
     m_headers->setBlocked(sentences::whyNot(blocked));
     m_masked->setEdited(m_payload->isEdited() || m_headers->isEdited());
+    if (const auto &shown = m_current->shown(); shown && session)
+        m_tabs->setTabVisible(m_masked->indexOf(m_headers),
+                              session->info().capabilities.headers.carried || !shown->headers.empty()
+                                  || m_headers->isEdited());
     m_tabs->setTabText(m_masked->indexOf(m_headers), m_headers->isEdited() ? tr("He&aders •") : tr("He&aders"));
     if (m_notice->isAbout(LetterNotice::Topic::InvalidHeaders) && m_headers->whyNotSendable().isEmpty())
         m_notice->dismiss();

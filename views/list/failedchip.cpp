@@ -42,7 +42,7 @@ void FailedChip::reflect()
         return;
     const auto &range = *m_letters->failedBetween();
     const QString words
-        = tr("Failed %1", "a range of time: 09:40 to 09:55")
+        = (m_letters->rangeUsesSendTime() ? tr("First sent %1") : tr("Failed %1", "a range of time: 09:40 to 09:55"))
               .arg(sentences::timeRange(range.first, range.second, QDateTime::currentMSecsSinceEpoch()));
     setText(words + u" ✕"_s);
     setAccessibleName(tr("%1: clear time range", "which letters are shown").arg(words));

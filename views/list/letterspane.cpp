@@ -32,7 +32,6 @@
 #include <QSettings>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QTimeZone>
 
 #include <algorithm>
 #include <utility>
@@ -300,12 +299,9 @@ void LettersPane::showLetter(const LetterKey &key)
 
 void LettersPane::showFailedBetween(qint64 from, qint64 to)
 {
-    const auto time
-        = [](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, QTimeZone::UTC).toString(Qt::ISODate); };
-    if (m_session && !m_session->policy().hasFailureTimes())
-        m_filter->setText(u"enqueued:%1..%2"_s.arg(time(from), time(to)));
-    else
-        m_filter->setFailedBetween(std::pair(from, to));
+    m_filter->setFailedBetween(std::pair(from, to));
+    if (m_session && m_session->loader().state() == LetterLoader::State::Complete && m_session->loader().readAt() < to)
+        m_session->loader().refresh(); // the spike is newer than the list
     focusList();
 }
 
@@ -352,6 +348,7 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::Partition;
     if (can.deadLetterQueues)
         absent << LetterTableModel::TransactionId;
+    m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
     m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !can.deadLetterQueues);
 }
@@ -469,7 +466,7 @@ void LettersPane::reflectSummary()
         parts << tr("cannot write the temporary file (%1): messages stay in memory").arg(visible(why));
     if (loader.keptBeyondLimit())
         parts << tr("cache limit exceeded: payloads that may have been encrypted are not written to disk");
-    if (m_filter->isFilteringByTime())
+    if (m_filter->isFilteringByTime() && !m_session->letters().rangeUsesSendTime())
         parts << tr("messages with no failure time are hidden");
     if (m_filter->isTooLong())
         parts.prepend(tr("Filter: %1").arg(fieldlimit::sentence()));

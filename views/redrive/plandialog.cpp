@@ -30,6 +30,7 @@
 #include "views/send/routeform.h"
 #include "views/text/visibletext.h"
 #include "views/redrive/lookupform.h"
+#include "views/common/theme.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -262,6 +263,7 @@ QWidget *PlanDialog::buildButtons()
     m_save->setToolTip(tr("Save the messages and the action to a file"));
     connect(m_save, &QPushButton::clicked, this, &PlanDialog::saveRequested);
     m_confirm = new QPushButton(this);
+    m_confirm->setProperty(theme::primary, m_given.head.action != RedriveAction::Remove);
     m_confirm->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
     auto *buttons = buttonRow(u"plan"_s, m_confirm);
     buttons->addButton(m_save, QDialogButtonBox::ResetRole);

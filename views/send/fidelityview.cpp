@@ -34,8 +34,10 @@ QTableWidget *tableOf(const Fidelity &fidelity, QWidget *parent)
     table->setWordWrap(true);
     for (int row = 0; row < int(fidelity.size()); ++row) {
         const auto &difference = fidelity[std::size_t(row)];
-        const std::array texts{sentences::trait(difference.what), sentences::fate(difference.fate),
-                               sentences::fateReason(difference.why)};
+        const std::array texts{difference.why == FateReason::DeduplicationId
+                                   ? FidelityView::tr("Deduplication ID (FIFO)")
+                                   : sentences::trait(difference.what),
+                               sentences::fate(difference.fate), sentences::fateReason(difference.why)};
         for (int column = 0; column < 3; ++column) {
             auto *item = new QTableWidgetItem(texts[std::size_t(column)]);
             item->setTextAlignment(Qt::AlignLeading | Qt::AlignVCenter);

@@ -21,6 +21,9 @@
 #include "views/send/routeform.h"
 #include "views/payload/payloadtext.h"
 #include "core/workerresult.h"
+#include "views/common/theme.h"
+#include "redrive/plantotals.h"
+#include "views/common/widgetstate.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -500,6 +503,12 @@ void SendDialog::update()
     if (!m_session)
         return;
     reflectHidden();
+    if (const Capabilities &can = m_session->info().capabilities; can.deadLetterQueues && !usesRedriveId(can)) {
+        const bool mayBeFifo = !isStandardQueue(m_session->queues(), destination().queue);
+        setFormRowVisible(m_id, mayBeFifo);
+        setFormRowVisible(m_partition, mayBeFifo || !m_partition->currentText().isEmpty());
+    }
+    m_confirm->setProperty(theme::primary, true);
     const auto why = whyNot();
     showLine(m_reason, why);
     m_confirm->setEnabled(why.isEmpty());

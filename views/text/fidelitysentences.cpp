@@ -197,7 +197,8 @@ QString fidelityLine(const Fidelity &fidelity)
         QStringList traits;
         for (const auto &difference : fidelity) {
             if (difference.fate == wanted)
-                traits.append(traitInside(difference.what));
+                traits.append(difference.why == FateReason::DeduplicationId ? FidelityTr::tr("deduplication ID (FIFO)")
+                                                                            : traitInside(difference.what));
         }
         if (!traits.isEmpty())
             parts.append(part(wanted, traits.join(u", "_s)));

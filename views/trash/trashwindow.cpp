@@ -117,6 +117,8 @@ void TrashWindow::buildTable()
     auto *header = m_table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
+    header->moveSection(TrashModel::Group, TrashModel::Reason); // only Queen has one
+    header->moveSection(header->visualIndex(TrashModel::WhatError), header->visualIndex(TrashModel::Letter));
     new ColumnFitter(m_table, TrashModel::WhatError);
 }
 

@@ -187,7 +187,8 @@ void ActivityPane::reflectEmptiness()
 {
     const bool empty = !m_session || m_session->activity().rowCount() == 0;
     m_empty->setVisible(empty);
-    m_empty->setText(m_session ? tr("No requests yet.") : tr("Open a connection to see its requests and responses."));
+    m_empty->setText(m_session ? tr("No HTTP requests yet. AMQP and Kafka traffic is not listed.")
+                               : tr("Open a connection to see its requests and responses."));
     m_table->setAccessibleDescription(empty ? m_empty->fullText() : QString());
     m_clear->setEnabled(!empty);
     reflectDetail();

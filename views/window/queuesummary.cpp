@@ -185,7 +185,8 @@ QString QueueSummary::consumers() const
     if (lines.size() > most)
         lines = lines.mid(0, most) << u"…"_s;
     if (!lines.isEmpty())
-        lines.append(tr("As of %1. F5 updates this.").arg(DisplayTime::time(m_session->catalogue().readAt())));
+        lines.append(
+            tr("Last full refresh: %1. F5 updates this.").arg(DisplayTime::time(m_session->catalogue().readAt())));
     return lines.join(u'\n');
 }
 

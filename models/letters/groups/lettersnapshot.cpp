@@ -12,7 +12,7 @@ namespace dlo {
 
 LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QString &line)
 {
-    LetterSnapshot snapshot{.letters = model.store().snapshot()};
+    LetterSnapshot snapshot{.letters = model.store().snapshot(), .usesSendTime = model.rangeUsesSendTime()};
     snapshot.search.setDecoding(model.decoding());
     if (of == Of::Shown || of == Of::InRange)
         snapshot.failedBetween = model.failedBetween();
@@ -28,7 +28,7 @@ LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QS
 bool LetterSnapshot::has(const LetterEntry &letter) const
 {
     if (failedBetween) {
-        const auto at = letter.failureTime();
+        const auto at = usesSendTime ? letter.ageFrom() : letter.failureTime();
         if (!at || *at < failedBetween->first || *at > failedBetween->second)
             return false;
     }

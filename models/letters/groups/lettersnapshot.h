@@ -30,6 +30,7 @@ struct LetterSnapshot
     LetterStore::Snapshot letters = std::make_shared<const EntryList>();
     LetterSearch search = {};
     std::optional<std::pair<EpochMs, EpochMs>> failedBetween = std::nullopt;
+    bool usesSendTime = false; //!< LetterTableModel::rangeUsesSendTime()
 
     //! \a line: the filter line in force, which is not that of \a model where that cannot be read. GUI thread.
     [[nodiscard]] static LetterSnapshot of(const LetterTableModel &model, Of of, const QString &line);

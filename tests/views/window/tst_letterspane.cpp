@@ -89,6 +89,14 @@ private Q_SLOTS:
         QVERIFY(m_table->hasFocus());
     }
 
+    void readsAgainForANewerPeriod()
+    {
+        openWith(test::sampleLetters(3));
+        m_fixture->broker->setLetters(test::sampleLetters(5));
+        m_fixture->find<LettersPane>("lettersPane")->showFailedBetween(0, m_session->loader().readAt() + 1);
+        QTRY_COMPARE(m_session->letters().total(), 5);
+    }
+
     void walksByKeys()
     {
         openWith(test::sampleLetters(300));
