@@ -84,7 +84,7 @@ struct JournalEntry
     //! For claim() only: how the new transaction IDs of all dead letters with the same origin begin. If another run has
     //! sent one of them to the same queue, this one counts as sent.
     QString originPrefix = {};
-    bool isPayloadSecret = false; //!< for claim(): \c payload is decrypted, although the dead letter is not
+    bool isPayloadSecret = false; //!< for claim(): \c payload may hold decrypted text, unlike the dead letter
     QByteArray sentHash = {}; //!< journalrow::hashOf() of what was pushed; empty: not known
     //! For claim() of a Republish or Push: the bytes that will be pushed. Written only when the letter's own bytes may
     //! be written (see Journal); not filled in by entries() and unfinished(), see Journal::sentPayload().

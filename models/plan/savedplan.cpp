@@ -47,7 +47,8 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .madeAt = head.madeAt,
                      .payloadsAtBroker = head.payloadsAtBroker,
                      .copy = head.copy,
-                     .hasValuePerMessage = head.change.specification().kind == ChangeSpecification::Kind::Lookup};
+                     .hasValuePerMessage = head.change.specification().kind == ChangeSpecification::Kind::Lookup,
+                     .hasDecryptedValues = head.change.specification().decrypted};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);
     return plan;

@@ -12,6 +12,7 @@
 #include "redrive/changerefusal.h"
 
 #include <algorithm>
+#include <QRegularExpression>
 
 namespace dlo {
 
@@ -40,6 +41,18 @@ void setCodecHeaders(std::vector<Header> &headers, const HeaderValues &values, c
     }
 }
 
+QSet<QString> encryptedPlacesOf(const DecoderStack &stack)
+{
+    static const QRegularExpression index(QStringLiteral(R"(/\d+(?=/|$))"));
+    const auto outermost
+        = std::ranges::find_if(stack.layers(), [](const auto &layer) { return layer.decoded.isDecrypted; });
+    if (outermost == stack.layers().end())
+        return {};
+    QStringList fields = outermost->decoded.decryptedFields;
+    fields.replaceInStrings(index, QString());
+    return fields.isEmpty() ? QSet{QString()} : QSet(fields.cbegin(), fields.cend());
+}
+
 //! Decodes the outgoing payload as its consumer will, for what the encrypted bytes do not show.
 LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &request, const Capabilities &can,
                             const RepublishRules &rules)
@@ -65,6 +78,7 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
     if (content.isSentDecrypted) {
         content.payload = *decoded->stack().plainText();
     } else {
+        content.encryptedPlaces = encryptedPlacesOf(decoded->stack());
         for (const auto &layer : decoded->stack().layers())
             setCodecHeaders(content.headers, layer.decoded.newHeaders, can.headers);
     }

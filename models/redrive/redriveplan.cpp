@@ -89,7 +89,8 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                            .account = account,
                            .isUnwrapped = original.has_value(),
                            .wrappedPayload = std::move(wrapped),
-                           .copy = copy};
+                           .copy = copy,
+                           .hasDecryptedValues = hasDecryptedValues};
     if (to && isAddressed)
         request.to = to;
     else if (to && rules.numbersPartitions())

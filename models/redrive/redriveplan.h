@@ -113,6 +113,7 @@ struct RedrivePlan
     CopyOptions copy = {};
     bool isAddressed = false; //!< \c to is final, also without a partition
     bool hasValuePerMessage = false; //!< its change looks values up
+    bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
     static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.

@@ -61,7 +61,10 @@ void attachMessage(Action &action, PreparedMessage message, const Capabilities &
     action.entry.otherTransactionIds = std::move(message.otherTransactionIds);
     action.entry.originPrefix = message.originPrefix;
     action.entry.payload = message.item.payload;
-    action.entry.isPayloadSecret = message.content.isSentDecrypted;
+    // Where the whole copy is not encrypted, an edit may have put a decrypted value in the open.
+    const OutgoingMessage &content = message.content;
+    action.entry.isPayloadSecret = !content.encryptedPlaces.contains(QString())
+        && (content.plainText || (action.request.hasDecryptedValues && content.payload != content.unedited));
     if (can.headers.carried)
         action.entry.headers = message.item.headers;
     action.message = std::move(message.item);

@@ -55,6 +55,7 @@ struct RedriveRequest
     //! With isUnwrapped: what versions that did not unwrap sent for the same plan. Only its transaction id is used.
     std::optional<QByteArray> wrappedPayload = std::nullopt;
     CopyOptions copy = {};
+    bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
 
     [[nodiscard]] static RedriveRequest replay(DeadLetter letter, std::optional<Destination> to,
                                                bool knowsSentBefore = false);

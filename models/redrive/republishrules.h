@@ -8,6 +8,7 @@
 #include "core/registeredschema.h"
 #include "redrive/redriverequest.h"
 #include "brokers/headerrules.h"
+#include <QSet>
 
 namespace dlo {
 
@@ -35,6 +36,7 @@ struct OutgoingMessage
     // Set by prepareMessage():
     std::optional<QByteArray> plainText = std::nullopt; //!< of an encrypted payload that is edited or sent decrypted
     bool isSentDecrypted = false;
+    QSet<QString> encryptedPlaces = {}; //!< JSON Pointers without array indexes; an empty one for the whole payload
 };
 
 /*! How a connection's failure rules and DLQ marks shape a republish: the original replaces a failure record, failure

@@ -124,6 +124,22 @@ class DecoderCase(RabbitCase):
 
 
 class Decryption(DecoderCase):
+    def test_nested_and_quoted_envelopes_stay_encrypted(self):
+        envelope = Envelope("iv ciphertext tag")
+        self.seed([Jwe().seal(as_json({"card": envelope.seal(b"abc").decode()}))])
+        [copy] = self.repair("--convert", "card:upper")
+        self.assertEqual(envelope.open(json.loads(Jwe().open(copy))["card"]), b"ABC")
+
+    def test_part_of_a_field_is_not_copied_out(self):
+        sealed = self.seed([b'{"order":"%s"}' % Jwe().seal(plain(0))])
+        patch = self.file("p", '[{"op":"copy","from":"/order/ref","path":"/ref"}]')
+        self.assertEqual(self.repair("--json-patch", patch, left=sealed), [])
+
+    def test_a_field_that_only_some_encrypt_gets_a_warning(self):
+        self.seed([b'{"card":null}', b'{"card":"%s"}' % Jwe().seal(b"abc")])
+        self.plan(*self.patch({"card": "new"}))
+        self.assertIn("differ in what is encrypted", self.report("--dry-run"))
+
     def test_each_form_keeps_its_key_and_gets_a_fresh_nonce(self):
         forms = 2 * [
             Jwe(kid="orders"),

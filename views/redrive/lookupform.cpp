@@ -121,8 +121,8 @@ void LookupForm::writeTemplate(const QString &file, const RedrivePlan &plan, con
     if (!fields)
         return;
     onWorker([=] {
-        const auto table = LookupTemplate::of(*fields, plan, rules);
-        return table.write(file).transform([&table] { return table; });
+        auto table = LookupTemplate::of(*fields, plan, rules);
+        return table.write(file).transform([&table] { return std::move(table); });
     }).then(this, [this, file](const Result<LookupTemplate> &table) {
         if (!table)
             return showLine(m_status, tr("Could not save the template: %1").arg(table.error().serverText));

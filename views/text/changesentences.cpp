@@ -153,7 +153,7 @@ QString schemaSentence(const Refusal &refusal)
     case Code::ConflictingField:
         return Tr::tr("%1 is set twice, or together with another field of its oneof.", "a JSON Pointer").arg(path);
     case Code::DecoderFailed:
-        return detail;
+        return visible(refusal.detail);
     case Code::NotInQueueFormat:
         return Tr::tr("The queue's decoder “%1” cannot read the payload.").arg(detail);
     case Code::NoQueueDecoders:
@@ -176,7 +176,8 @@ QString schemaSentence(const Refusal &refusal)
     case Code::AmbiguousNumber:
         return Tr::tr("The number for %1 is ambiguous: its separator may mark decimals or thousands.").arg(path);
     case Code::NotConvertible:
-        return Tr::tr("The value for %1 does not have the expected type or format.").arg(path);
+        return Tr::tr("The value for %1 does not have the expected type or format, or the field is an object or array.")
+            .arg(path);
     default:
         return Tr::tr("The payload cannot be decoded with schema %1.").arg(detail);
     }

@@ -99,7 +99,7 @@ QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> 
 
 QString stillFailing(EpochMs latest)
 {
-    return Tr::tr("Messages are still failing (last failure: %1). Unless the cause is fixed, they will fail again.")
+    return Tr::tr("Messages are still failing (last seen: %1). Unless the cause is fixed, they will fail again.")
         .arg(ago(latest, QDateTime::currentMSecsSinceEpoch()));
 }
 
@@ -134,7 +134,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::ReprintsJson:
         return Tr::tr("The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.");
     case Effect::StillOccurring:
-        return Tr::tr("The cause is still occurring (last failure: %1). Unless it is fixed, %Ln unchanged message(s) "
+        return Tr::tr("The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message(s) "
                       "will fail again.",
                       nullptr, int(report.stillOccurring))
             .arg(ago(report.lastOccurredAt, QDateTime::currentMSecsSinceEpoch()));
@@ -222,6 +222,9 @@ QString effect(Effect effect, const PreflightReport &report)
         return plainText(report);
     case Effect::EncryptedAgain:
         return Tr::tr("Edited payloads are encrypted again with their key or codec, which may also set headers.");
+    case Effect::MixedEncryption:
+        return Tr::tr("These messages differ in what is encrypted. A value for a field that is missing or not "
+                      "encrypted is sent as plain text.");
     case Effect::SentDecrypted:
         return Tr::tr("Encrypted payloads are sent as plain text. Anyone who can read the destination can read them.");
     case Effect::MovesEnvelope:

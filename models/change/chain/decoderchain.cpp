@@ -105,11 +105,19 @@ std::expected<void, Refusal> DecoderChain::pushOnto(DecoderStack &stack, const H
     std::expected<void, Refusal> result;
     for (const DecoderId id : m_settings.steps)
         result = result.and_then(std::bind_front(push, id));
-    const QByteArray top = stack.bytes();
-    const bool isDecrypted = !m_settings.steps.empty() && m_settings.steps.back() == DecoderId::Decrypt;
-    if (result && !isDecrypted && EncryptedValue::mayBeIn(top)
-        && (EncryptedValue::ofJwe(top) || jsontext::validate(top)))
+    // What has been decrypted may have encrypted fields of its own.
+    while (result && EncryptedValue::mayBeIn(stack.bytes())
+           && (EncryptedValue::ofJwe(stack.bytes()) || jsontext::validate(stack.bytes()))) {
+        const std::size_t depth = stack.layers().size();
+        const QStringList closed = depth == 0 ? QStringList() : stack.layers().back().decoded.encryptedFields;
         result = push(DecoderId::Decrypt);
+        if (stack.layers().size() == depth)
+            break;
+        if (const Decoded &top = stack.layers().back().decoded; !top.isDecrypted && top.encryptedFields == closed) {
+            stack.pop();
+            break;
+        }
+    }
     if (stack.plainText())
         m_hasDecrypted = true;
     return result;

@@ -69,6 +69,19 @@ bool isShifted(const JsonIndex &before, const JsonIndex &after, std::span<const 
     return false;
 }
 
+//! Whether an edit has put \a secret, or a value in it that is too long for chance, outside the encrypted fields.
+bool isExposed(const QByteArray &secret, const QByteArray &before, const QByteArray &after)
+{
+    constexpr qsizetype shortestTelling = 6;
+    const auto isNew = [&](QByteArrayView value) { return after.count(value) > before.count(value); };
+    const auto parts = JsonIndex::of(secret);
+    for (JsonIndex::Token token = 0; parts && token < parts->count(); ++token) {
+        if (!parts->isName(token) && parts->token(token).size() >= shortestTelling && isNew(parts->token(token)))
+            return true;
+    }
+    return secret.size() > 2 && isNew(secret);
+}
+
 EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, const std::vector<EncryptedField> &fields)
 {
     const auto moved = [&before](const EncryptedField &field) {
@@ -100,7 +113,7 @@ EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, cons
     }
     QByteArray result = spliced(after, encrypted);
     for (const EncryptedField &field : fields) {
-        if (field.shown.size() > 2 && result.count(field.shown) > before.text().count(field.shown))
+        if (isExposed(field.shown, before.text(), result))
             return moved(field);
     }
     return result;
@@ -128,13 +141,16 @@ DecodeResult Decryption::decode(QByteArrayView bytes) const
         return failure(tr("The payload has more than %L1 encrypted fields.").arg(maxFields));
     Splices opened;
     QStringList closed;
+    QStringList decrypted;
     for (const EncryptedField &field : fields) {
-        if (field.shown.isEmpty())
-            closed += json->pointerOf(field.token);
-        else
+        (field.shown.isEmpty() ? closed : decrypted) += json->pointerOf(field.token);
+        if (!field.shown.isEmpty())
             opened.emplace(field.token, field.shown);
     }
-    return Decoded{.bytes = spliced(*json, opened), .isDecrypted = !opened.empty(), .encryptedFields = closed};
+    return Decoded{.bytes = spliced(*json, opened),
+                   .isDecrypted = !opened.empty(),
+                   .encryptedFields = closed,
+                   .decryptedFields = decrypted};
 }
 
 EncodeResult Decryption::encode(QByteArrayView edited, QByteArrayView original) const

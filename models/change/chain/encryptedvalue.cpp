@@ -86,9 +86,12 @@ bool EncryptedValue::mayBeIn(QByteArrayView payload)
             return true;
     }
     // The short searches begin with rarer characters than a quote.
-    return ((text.contains("v\"") && text.contains(R"("iv")"))
-            || (text.contains("ce\"") && text.contains(R"("nonce")")))
-        && (text.contains("\"encrypted") || text.contains("\"cipher") || text.contains("ag\""));
+    const bool hasIv = (text.contains("v\"") && text.contains(R"("iv")"))
+        || (text.contains("ce\"") && text.contains(R"("nonce")")) || text.contains(R"(\"iv\")")
+        || text.contains(R"(\"nonce\")");
+    return hasIv
+        && (text.contains("\"encrypted") || text.contains("\"cipher") || text.contains("ag\"")
+            || text.contains(R"(ag\")"));
 }
 
 std::optional<EncryptedValue> EncryptedValue::ofJwe(QByteArrayView text)
@@ -117,11 +120,16 @@ std::optional<EncryptedValue> EncryptedValue::ofJson(const JsonIndex &json, Json
 {
     if (json.isObject(value))
         return ofEnvelope(json, value);
-    auto jwe = json.token(value).startsWith("\"e") ? ofJwe(exactstring::unescape(json.token(value))) : std::nullopt;
-    if (jwe)
-        jwe->m_write
-            = [write = jwe->m_write](const AesGcmMessage &message) { return exactstring::quoted(write(message)); };
-    return jwe;
+    const QByteArrayView token = json.token(value);
+    if (!token.startsWith("\"e") && !token.startsWith("\"{"))
+        return std::nullopt;
+    const QByteArray text = exactstring::unescape(token);
+    const auto inner = JsonIndex::of(text);
+    auto found = inner ? ofEnvelope(*inner, 0) : ofJwe(text);
+    if (found)
+        found->m_write
+            = [write = found->m_write](const AesGcmMessage &message) { return exactstring::quoted(write(message)); };
+    return found;
 }
 
 std::optional<EncryptedValue> EncryptedValue::ofEnvelope(const JsonIndex &json, JsonIndex::Token object)

@@ -19,7 +19,7 @@ public:
     [[nodiscard]] static bool mayBeIn(QByteArrayView payload);
 
     [[nodiscard]] static std::optional<EncryptedValue> ofJwe(QByteArrayView text);
-    //! An envelope, or a string with a JWE.
+    //! An envelope, or a string with one or with a JWE.
     [[nodiscard]] static std::optional<EncryptedValue> ofJson(const JsonIndex &json, JsonIndex::Token value);
     //! Nonce, cipher text and tag in a row.
     [[nodiscard]] static std::optional<EncryptedValue> ofBytes(QByteArrayView bytes);

@@ -32,7 +32,9 @@ bool isDateFormat(const QString &format)
 {
     static const QRegularExpression pattern(
         uR"(\A(?=.*yyyy)(?=.*M)(?=.*d)([yMdHhmsztTZ]|AP|ap|'[^']*'|[^\p{L}'%])++\z)"_s);
-    return format == isoFormat || epochUnit(format) != 0 || format.contains(pattern);
+    // Months for minutes, or 24 hours with AM and PM.
+    static const QRegularExpression confused(u"M[^M]+M|H.*(AP|ap)"_s);
+    return format == isoFormat || epochUnit(format) != 0 || (format.contains(pattern) && !format.contains(confused));
 }
 
 //! A time without a zone is in UTC.
@@ -45,21 +47,26 @@ QDateTime readDate(const QString &text, const QString &format)
         return isPlausible ? QDateTime::fromMSecsSinceEpoch(count * unit, QTimeZone::UTC) : QDateTime();
     }
     if (format == isoFormat) {
-        static const QRegularExpression iso(uR"(\A(\d{4}-\d\d-\d\d)(?:[T ]([\d:.,]+)(Z|[+-][\d:]+)?)?\z)"_s);
+        static const QRegularExpression iso(
+            uR"(\A(\d{4}-\d\d-\d\d)(?:[T ]([\d:]+(?:[.,]\d{1,3})?)\d*(Z|[+-][\d:]+)?)?\z)"_s);
         const auto parts = iso.match(text);
         return QDateTime::fromString(parts.captured(1) + u'T' + (parts.hasCaptured(2) ? parts.captured(2) : u"00:00"_s)
                                          + (parts.hasCaptured(3) ? parts.captured(3) : u"Z"_s),
                                      Qt::ISODateWithMs);
     }
     static const QRegularExpression literal(u"'[^']*'"_s);
-    return QString(format).remove(literal).contains(u't') ? QDateTime::fromString(text, format)
-                                                          : QDateTime::fromString(text + " UTC"_L1, format + " t"_L1);
+    static const QRegularExpression definiteZone(uR"(\dZ|\b(Z|UTC|GMT)\b|[+-]\d\d:?\d\d\z)"_s); // unlike CST or IST
+    if (QString(format).remove(literal).contains(u't'))
+        return text.contains(definiteZone) ? QDateTime::fromString(text, format) : QDateTime();
+    return QDateTime::fromString(text + " UTC"_L1, format + " t"_L1);
 }
 
 QByteArray dateToken(const QDateTime &time, const QString &format)
 {
     if (const qint64 unit = epochUnit(format); unit != 0)
         return QByteArray::number(time.toMSecsSinceEpoch() / unit);
+    if (format != isoFormat && !format.contains(u'h', Qt::CaseInsensitive)) // the day as it was written
+        return exactstring::quoted(time.toString(format).toUtf8());
     const QDateTime utc = time.toUTC();
     const auto iso = utc.time().msec() == 0 ? Qt::ISODate : Qt::ISODateWithMs;
     return exactstring::quoted((format == isoFormat ? utc.toString(iso) : utc.toString(format)).toUtf8());

@@ -26,7 +26,8 @@ bool isAllDigits(const QByteArray &text)
 //! A spreadsheet takes neither for a word.
 bool needsApostrophe(const QString &text)
 {
-    static const QRegularExpression risky(uR"(\A(?![1-9]\d{0,10}\z)([^\p{L}\p{N}]|\d[\d.,:/ %Ee+-]*\z))"_s);
+    static const QRegularExpression risky(
+        uR"(\A(?![1-9]\d{0,10}\z)([^\p{L}\p{N}]|\d[\d.,:/ %Ee+-]*\z|(?i:true|false|(jan|feb|mar|apr|may|jun|jul|aug|sept?|oct|nov|dec)\W?\d+)\z))"_s);
     return text.contains(risky);
 }
 
@@ -53,6 +54,16 @@ QList<qsizetype> columnsNamed(const QByteArrayList &heading, const QString &name
             (text == name ? exact : similar) += i;
     }
     return exact.isEmpty() ? similar : exact;
+}
+
+//! A separator without quotes shifts the cells, or leaves the decimals of a number in a column without a name.
+bool isWiderThanHeading(const QByteArrayList &cells, const QByteArrayList &heading)
+{
+    qsizetype named = heading.size();
+    while (named > 0 && heading[named - 1].isEmpty())
+        --named;
+    const QByteArray unnamed = cells.value(named);
+    return (cells.size() > heading.size() && !cells.join().isEmpty()) || (!unnamed.isEmpty() && isAllDigits(unnamed));
 }
 
 struct CsvHeading
@@ -112,7 +123,7 @@ std::expected<LookupTable, ChangeError> LookupTable::of(const QByteArray &csv, c
     for (CsvReader &reader = heading->reader; !reader.atEnd();) {
         const qsizetype offset = reader.offset();
         const auto cells = reader.next();
-        if (!cells || !cells->mid(heading->cells.size()).join().isEmpty())
+        if (!cells || isWiderThanHeading(*cells, heading->cells))
             return std::unexpected(ChangeError{.code = cells ? Code::TooManyCells : Code::BadQuotes, .offset = offset});
         if (const QByteArrayList some = wanted(*cells); !some.first().isEmpty()) {
             table.keep(some);

@@ -98,6 +98,7 @@ struct Decoded
     std::vector<DecodedFact> facts = {};
     bool isDecrypted = false; //!< must stay off the disk
     QStringList encryptedFields = {}; //!< JSON Pointers of those that no key opens
+    QStringList decryptedFields = {}; //!< empty if the whole payload was encrypted
     HeaderValues newHeaders = {}; //!< a codec set them when it encoded these bytes
 };
 

@@ -937,6 +937,9 @@ void Preflight::countPayloadFindings(const Case &letter)
     m_changesEnvelope = m_changesEnvelope || letter.changesEnvelope;
     m_missed += letter.isMissed ? 1 : 0;
     m_report.mayDecrypt = m_report.mayDecrypt || letter.mayBeDecrypted;
+    if (const auto &places = letter.message.content.encryptedPlaces;
+        letter.isChanged && std::exchange(m_encryptedPlaces, places).value_or(places) != places)
+        m_report.effects.insert(Effect::MixedEncryption);
     for (const FilledField &field : letter.filled) {
         if (m_filled.contains(field) && !m_report.filledFields.contains(field.first)) {
             m_report.filledFields.append(field.first);

@@ -174,6 +174,7 @@ private:
     QSet<FilledField> m_filled;
     bool m_changesEnvelope = false;
     int m_missed = 0;
+    std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
     int m_looping = 0;
     bool m_isListComplete = false;
     QHash<RedriveLanes::Partition, int> m_redrivesInLane; //!< of its latest message

@@ -168,6 +168,8 @@ QString codeName(Effect effect)
         return u"plain-text"_s;
     case Effect::EncryptedAgain:
         return u"encrypted-again"_s;
+    case Effect::MixedEncryption:
+        return u"mixed-encryption"_s;
     case Effect::SentDecrypted:
         return u"sent-decrypted"_s;
     case Effect::MovesEnvelope:

@@ -41,6 +41,7 @@ enum class Effect : std::uint8_t
     KeepsRetryState, //!< PreflightReport::keptRetryState
     TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
     SentDecrypted, //!< CopyOptions::sendsPlainText
+    MixedEncryption, //!< the changed messages differ in OutgoingMessage::encryptedPlaces
     MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)
     SideEffectsUnchecked, //!< the queue has unreadable rows, and the action is forced
     OrderUnchecked, //!< messages of one source have no positions that could be compared

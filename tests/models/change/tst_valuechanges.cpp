@@ -51,6 +51,8 @@ private Q_SLOTS:
                                                             {"id,v,v\n1,2,3", DuplicateColumn},
                                                             {"id,v\n1,\"2", BadQuotes},
                                                             {"id,v\n1,12,50", TooManyCells},
+                                                            {"id,v,\n1,12,50", TooManyCells},
+                                                            {"id,name,v,note\n1,Smith, J,c1,", TooManyCells},
                                                             {"id,v\n", NoRows}};
         for (const auto &[csv, code] : cases)
             QCOMPARE(lookup(csv).error_or(ChangeError()).code, code);
@@ -98,6 +100,12 @@ private Q_SLOTS:
                  Applied(R"(["2026-03-29T02:30:00Z"])"));
         QCOMPARE(convert(R"(["2001-09-09T03:46:40+02:00"])", To::Date, u"iso"_s, u"seconds"_s),
                  Applied("[1000000000]"));
+        QCOMPARE(convert(R"(["2026-03-01T00:00:00+01:00","2026-12-31T23:59:59.9999Z"])", To::Date, u"iso"_s,
+                         u"yyyy-MM-dd"_s),
+                 Applied(R"(["2026-03-01","2026-12-31"])"));
+        for (const QString &format : {u"yyyy-MM-dd HH:MM"_s, u"yyyy-MM-dd HH:mm AP"_s, u"YYYY-MM-DD"_s})
+            QVERIFY(!Change::of(
+                {.kind = ChangeSpecification::Kind::Convert, .convert = {u"a"_s, To::Date, u"iso"_s, format}}));
         QCOMPARE(convert("[1000000000]", To::Date, u"milliseconds"_s, u"iso"_s), refused(Code::NotConvertible));
     }
 };
