@@ -4830,10 +4830,6 @@
         <translation>Suchen Sie die Nachricht in %1 und tragen Sie unter „Offene Aktionen“ ein, ob sie angekommen ist.</translation>
     </message>
     <message>
-        <source>Look for transaction ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
-        <translation>Suchen Sie die Transaktions-ID %2 in %1 und tragen Sie unter „Offene Aktionen“ ein, ob die Nachricht angekommen ist.</translation>
-    </message>
-    <message>
         <source>Nothing was done: this connection is read-only.</source>
         <translation>Nicht ausgeführt: Diese Verbindung ist schreibgeschützt.</translation>
     </message>
@@ -8297,6 +8293,14 @@
     <message>
         <source>Redrive ID: %1.</source>
         <translation>Redrive-ID: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted, and cannot be moved or copied to a place that is not.</source>
+        <translation>%1 ist verschlüsselt und kann nicht an eine unverschlüsselte Stelle verschoben oder kopiert werden.</translation>
+    </message>
+    <message>
+        <source>Look for the ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
+        <translation>Suchen Sie die ID %2 in %1 und halten Sie dann unter „Unerledigte Aktionen“ fest, ob sie angekommen ist.</translation>
     </message>
 </context>
 <context>
@@ -14353,6 +14357,10 @@ Nicht verfügbar: %2</translation>
         <source>This message has left the list: its state changed, or retention removed it.</source>
         <translation>Diese Nachricht ist nicht mehr in der Liste: Ihr Status hat sich geändert oder ihre Aufbewahrungsfrist ist abgelaufen.</translation>
     </message>
+    <message>
+        <source>This message has left the list.</source>
+        <translation>Diese Nachricht hat die Liste verlassen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterTableModel</name>
@@ -18709,6 +18717,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Started: %1</source>
         <translation>Gestartet: %1</translation>
+    </message>
+    <message>
+        <source>Redrive ID: %1</source>
+        <translation>Redrive-ID: %1</translation>
     </message>
 </context>
 <context>

@@ -222,6 +222,11 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
     if (!decoded) {
         return std::unexpected(decoded.error());
     }
+    for (const auto &operation : patch ? patch->operations() : std::span<const JsonPatch::Operation>()) {
+        if (const QString from = pointerpath::write(operation.from);
+            !from.isEmpty() && decoded->leavesEncryption(from, pointerpath::write(operation.path)))
+            return std::unexpected(Refusal{.code = Refusal::Code::LeavesEncryption, .pointer = from});
+    }
     SchemaContext inner{.headerValue = schemas.headerValue};
     inner.rejectsType = [&](const QByteArray &json, const QString &pointer) {
         return decoded->rejects(json, pointer) || (schemas.rejectsType && schemas.rejectsType(json, pointer));

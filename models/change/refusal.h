@@ -52,6 +52,7 @@ struct Refusal
         NotInQueueFormat, //!< detail: decoder::nameOf()
         NoQueueDecoders, //!< see ChangeSpecification::needsQueueDecoders
         NotDecrypted, //!< although it is to be sent as plain text
+        LeavesEncryption, //!< see pointer
         // A value for each message; see pointer.
         NoLookupKey,
         KeyNotInTable,

@@ -147,4 +147,38 @@ std::expected<QByteArray, Refusal> SchemaPayload::encode(const QByteArray &chang
     return std::unexpected(refusalOfEncoding(composed.error().problem));
 }
 
+std::optional<QByteArray> SchemaPayload::withoutEncryption() const
+{
+    using enum DecoderId;
+    const auto &layers = m_stack.layers();
+    std::optional<QByteArray> bytes;
+    bool wrapsCipherText = false;
+    for (std::size_t i = layers.size(); i-- > 0;) {
+        const auto &[id, decoded, options] = layers[i];
+        if (decoded.isDecrypted) {
+            bytes = bytes.value_or(decoded.bytes);
+            wrapsCipherText = decoded.decryptedFields.isEmpty();
+        } else if (bytes && (!wrapsCipherText || (id != Base64 && id != Base64Url && id != JsonInString))) {
+            const auto encoded = decoder::encode(id, *bytes, i == 0 ? m_stack.payload() : layers[i - 1].decoded.bytes,
+                                                 options.schema, options.transform.get());
+            if (!encoded)
+                return std::nullopt;
+            bytes = *encoded;
+            wrapsCipherText = false;
+        }
+    }
+    return bytes;
+}
+
+bool SchemaPayload::leavesEncryption(const QString &from, const QString &to) const
+{
+    const auto isWithin
+        = [](const QString &inner, const QString &outer) { return inner == outer || inner.startsWith(outer + u'/'); };
+    return std::ranges::any_of(m_stack.layers(), [&](const DecoderStack::Layer &layer) {
+        return std::ranges::any_of(layer.decoded.decryptedFields, [&](const QString &field) {
+            return (isWithin(from, field) || isWithin(field, from)) && !isWithin(to, field);
+        });
+    });
+}
+
 } // namespace dlo

@@ -23,6 +23,10 @@ public:
     [[nodiscard]] const DecoderStack &stack() const { return m_stack; }
     [[nodiscard]] bool isDecrypted() const { return m_stack.plainText() != nullptr; }
     [[nodiscard]] QStringList encryptedFields() const; //!< that no key opens
+    //! The payload without its encryption, and without the text encoding of a whole cipher text. Compression stays.
+    [[nodiscard]] std::optional<QByteArray> withoutEncryption() const;
+    //! Whether \a from is in a decrypted field, or contains one, and \a to is outside that field.
+    [[nodiscard]] bool leavesEncryption(const QString &from, const QString &to) const;
     //! Whether its schema rejects the value at \a pointer of \a changed.
     [[nodiscard]] bool rejects(const QByteArray &changed, const QString &pointer) const;
     [[nodiscard]] QByteArray fact(DecodedFact::Name name) const; //!< empty if there is none

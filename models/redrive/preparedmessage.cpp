@@ -76,7 +76,10 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
         return letterRefusalOf({.code = Refusal::Code::NotDecrypted});
     content.isSentDecrypted = wantsPlainText;
     if (content.isSentDecrypted) {
-        content.payload = *decoded->stack().plainText();
+        const auto plain = decoded->withoutEncryption();
+        if (!plain)
+            return letterRefusalOf({.code = Refusal::Code::NotEncodable});
+        content.payload = *plain;
     } else {
         content.encryptedPlaces = encryptedPlacesOf(decoded->stack());
         for (const auto &layer : decoded->stack().layers())

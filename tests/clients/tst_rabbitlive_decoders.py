@@ -3,6 +3,7 @@
 """Decryption, codecs, schema files and values from CSV files, with the commands on RabbitMQ."""
 
 import csv
+import gzip
 import hashlib
 import json
 import sys
@@ -130,9 +131,15 @@ class Decryption(DecoderCase):
         [copy] = self.repair("--convert", "card:upper")
         self.assertEqual(envelope.open(json.loads(Jwe().open(copy))["card"]), b"ABC")
 
+    def test_plain_text_stays_compressed(self):
+        self.seed([gzip.compress(b'{"card":"%s"}' % Jwe().seal(b"abc"))])
+        self.decoders("gzip")
+        [copy] = self.repair("--plain-text")
+        self.assertEqual(gzip.decompress(copy), b'{"card":"abc"}')
+
     def test_part_of_a_field_is_not_copied_out(self):
         sealed = self.seed([b'{"order":"%s"}' % Jwe().seal(plain(0))])
-        patch = self.file("p", '[{"op":"copy","from":"/order/ref","path":"/ref"}]')
+        patch = self.file("p", '[{"op":"copy","from":"/order/version","path":"/ref"}]')
         self.assertEqual(self.repair("--json-patch", patch, left=sealed), [])
 
     def test_a_field_that_only_some_encrypt_gets_a_warning(self):

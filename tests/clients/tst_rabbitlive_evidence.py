@@ -43,6 +43,11 @@ class Rabbit(EvidenceChecks, RabbitCase):
         found = self.dlo("list", self.dlq, "--json", "--filter", "/other = 1")
         self.assertIn('"untested":2', found.stderr)
 
+    def test_filter_spares_messages_without_a_timestamp(self):
+        found = self.dlo("list", self.dlq, "--json", "--filter", "not enqueued:7d")
+        self.assertEqual(found.stdout, "")
+        self.assertIn('"untested":3', found.stderr)
+
     def test_filter_spares_latin1_json(self):
         self.rabbit.publish(self.dlq, [message(b'{"t":"M\xfcller"}')])
         found = self.dlo("list", self.dlq, "--json", "--filter", "not payload:Müller")

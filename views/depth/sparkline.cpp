@@ -10,7 +10,9 @@ namespace dlo {
 
 Sparkline Sparkline::of(const DepthSeries &series, EpochMs from, EpochMs to, const QRectF &into)
 {
-    return of(series.runs(from, to, int(into.width())), from, to, into);
+    // Thinning would lose the shape of a short history, and its latest value.
+    constexpr int pointsPerPixel = 16;
+    return of(series.runs(from, to, pointsPerPixel * int(into.width())), from, to, into);
 }
 
 Sparkline Sparkline::of(const QList<QList<QPointF>> &runs, EpochMs from, EpochMs to, const QRectF &into)

@@ -150,6 +150,8 @@ QStringList pages()
         u"docs/reference/masking.md"_s,
         u"docs/reference/monitoring.md"_s,
         u"docs/reference/payloads.md"_s,
+        u"docs/reference/decoders.md"_s,
+        u"docs/reference/values.md"_s,
         u"docs/reference/redrive.md"_s,
         u"docs/reference/recovery.md"_s,
         u"docs/reference/brokers/queen.md"_s,

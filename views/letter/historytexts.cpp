@@ -97,7 +97,7 @@ QString action(const JournalEntry &entry)
     const auto id = visible(entry.newTransactionId);
     if (entry.action != RedriveAction::Remove && !id.isEmpty() && (entry.step == Step::Done || isOpen(entry.step))
         && !parts.first().contains(id))
-        parts << Tr::tr("Transaction ID: %1.").arg(id);
+        parts << (entry.letter.group.isEmpty() ? Tr::tr("Redrive ID: %1.") : Tr::tr("Transaction ID: %1.")).arg(id);
     return parts.join(u' ');
 }
 

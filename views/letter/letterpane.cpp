@@ -455,7 +455,10 @@ void LetterPane::updateState()
     m_actionBar->setBusy(m_current->isBusy() || m_sending->isPreparing());
     m_actionBar->setLocked(session && session->writeLock().isLocked());
     m_actions->setState({.letter = m_current->shown(),
-                         .blocked = m_current->isGone() ? tr("This message is no longer in the DLQ.") : QString(),
+                         .blocked = !m_current->isGone() ? QString()
+                             : session && session->policy().marksHandled()
+                             ? tr("This message has left the list.")
+                             : tr("This message is no longer in the DLQ."),
                          .republishBlocked = whyNotRepublish(),
                          .edited = m_payload->isEdited(),
                          .hasEditedHeaders = m_headers->edited().has_value(),

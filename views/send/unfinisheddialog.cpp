@@ -202,7 +202,8 @@ void UnfinishedDialog::showCurrent()
                          .arg(entry->connectionName.isEmpty() ? tr("(unnamed)") : entry->connectionName));
     lines.append(tr("Started: %1").arg(sentences::localTime(entry->at)));
     if (!entry->newTransactionId.isEmpty())
-        lines.append(tr("New transaction ID: %1").arg(visible(entry->newTransactionId)));
+        lines.append((entry->letter.group.isEmpty() ? tr("Redrive ID: %1") : tr("New transaction ID: %1"))
+                         .arg(visible(entry->newTransactionId)));
     lines.append(tr("Status: %1").arg(entrytexts::known(*entry)));
     m_known->setText(lines.join(u'\n'));
     const bool rescue = rescueCodeOf(*entry) != VerdictCode::None;

@@ -160,6 +160,8 @@ QString schemaSentence(const Refusal &refusal)
         return Tr::tr("The change was made with the queue's decoders, which are not set up here.");
     case Code::NotDecrypted:
         return Tr::tr("Plain text was chosen, but no key or decoder opens the whole payload, or it is not encrypted.");
+    case Code::LeavesEncryption:
+        return Tr::tr("%1 is encrypted, and cannot be moved or copied to a place that is not.").arg(path);
     case Code::NoLookupKey:
         return Tr::tr("The message lacks the field to match.");
     case Code::KeyNotInTable:

@@ -38,7 +38,7 @@ QString lookThere(const Verdict &verdict)
     return verdict.newTransactionId.isEmpty()
         ? Tr::tr("Look for the message in %1, then record whether it arrived under “Unfinished actions”.")
               .arg(placeOf(verdict))
-        : Tr::tr("Look for transaction ID %2 in %1, then record whether it arrived under “Unfinished actions”.")
+        : Tr::tr("Look for the ID %2 in %1, then record whether it arrived under “Unfinished actions”.")
               .arg(placeOf(verdict), visible(verdict.newTransactionId));
 }
 

@@ -102,29 +102,31 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     }
 }
 
-bool hasNumber(const LetterEntry &letter, SearchField field, const SearchNumbers &numbers)
+using SearchMatch = Observation<SearchGap>;
+
+SearchMatch hasNumber(const LetterEntry &letter, SearchField field, const SearchNumbers &numbers)
 {
     if (field == SearchField::Size) {
         const auto payload = letter.payload();
-        return payload && numbers.has(payload->size());
+        return payload ? SearchMatch(numbers.has(payload->size())) : SearchMatch::unknown(SearchGap::Payload);
     }
     const auto retries = letter.retries();
-    return retries && numbers.has(*retries);
+    return retries ? SearchMatch(numbers.has(*retries)) : SearchMatch::unknown(SearchGap::NotReported);
 }
-
-using SearchMatch = Observation<SearchGap>;
 
 SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchStretch &stretch)
 {
     const auto at = field == SearchField::Failed ? letter.failureTime()
         : field == SearchField::Expires          ? letter.expiresAt()
                                                  : letter.enqueuedAt();
+    if (!at && field != SearchField::Failed && field != SearchField::Expires)
+        return SearchMatch::unknown(SearchGap::NotReported);
     if (at || field != SearchField::Failed)
         return SearchMatch(at && stretch.has(*at));
     const auto earliest = letter.failedAt(); // a copied timestamp
     return earliest && stretch.has(*earliest) && stretch.has(QDateTime::currentMSecsSinceEpoch())
         ? SearchMatch(true)
-        : SearchMatch::unknown(SearchGap::FailureTime);
+        : SearchMatch::unknown(SearchGap::NotReported);
 }
 
 //! Tests one message in three-valued logic. Its payload is decoded once, and only if the stored bytes do not match.
@@ -148,7 +150,7 @@ public:
         case SearchNode::Kind::Text:
             return testText(node.field, *node.pattern);
         case SearchNode::Kind::Numbers:
-            return SearchMatch(hasNumber(m_letter, node.field, node.numbers));
+            return hasNumber(m_letter, node.field, node.numbers);
         case SearchNode::Kind::Time:
             return hasTime(m_letter, node.field, node.stretch);
         case SearchNode::Kind::Json:

@@ -23,7 +23,7 @@ struct SearchNode;
 enum class SearchGap : std::uint8_t
 {
     Payload, //!< missing, encrypted, not decodable, or invalid JSON
-    FailureTime,
+    NotReported, //!< its failure time, enqueue time or retry count
 };
 
 /*! The search language of the list of dead letters, read from one line:
