@@ -64,8 +64,8 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
     original.payload = Slice::of(content.unedited.isEmpty() ? content.payload : content.unedited);
     original.headers = content.ownHeaders;
     const SchemaContext context = rules.schemasOf(original);
-    if (!context.chain && !wantsPlainText)
-        return {};
+    if (!context.chain)
+        return wantsPlainText ? letterRefusalOf({.code = Refusal::Code::NotDecrypted}) : LetterRefusal();
     const auto decoded = SchemaPayload::of(content.payload, context);
     if (!decoded) // an edit of the stored bytes need not fit the built-in decoders
         return wantsPlainText || context.chain->settings().has(DecoderId::Codec) ? letterRefusalOf(decoded.error())
@@ -122,7 +122,7 @@ void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteAr
     const bool isOtherSend = request.action == RedriveAction::Push || item.to.partition != item.origin.partition;
     if (isOtherSend && can.deadLetterQueues && can.deduplication != Deduplication::None
         && request.ids == IdScheme::Shared) {
-        auto all = item.headers;
+        auto all = content.plainText ? edited.value_or(content.ownHeaders) : item.headers; // a codec may set a nonce
         all.push_back({item.to.partition, item.traceId});
         add(letter, sent, all);
     }

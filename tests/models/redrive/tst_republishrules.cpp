@@ -199,6 +199,32 @@ private Q_SLOTS:
         QVERIFY(factsOf(patched, 1).otherTransactionIds.contains(sharedTransactionId(record, sentBefore)));
     }
 
+    void aNonceHeaderOfACodecDoesNotChangeTheId()
+    {
+        const QString codec = uR"(
+import base64, json, os, sys
+for line in sys.stdin:
+    request = json.loads(line)
+    nonce = base64.b64encode(os.urandom(8).hex().encode()).decode()
+    print(json.dumps({"id": request["id"], "payload": request["payload"], "headers": {"nonce": nonce}}), flush=True)
+)"_s;
+        broker().setDecoders(std::make_shared<QueueDecoders>(m_world->dir.filePath(u"decoders"_s), QString(), nullptr));
+        QVERIFY(broker().decoders()->save(u"orders-dlq"_s, {{DecoderId::Codec}, {{u"python3"_s, u"-c"_s, codec}}}));
+        put(R"({"v":7})", u"group"_s);
+        SavedPlan made = plan(R"({"v":3})");
+        made.head.to = Destination{u"orders.fifo"_s, u"other group"_s};
+        const auto rules = RepublishRules::of(&broker());
+        const auto prepare = [&] {
+            return prepareMessage(made.redrivePlan().requestFor(made.letters[0], rules).value(),
+                                  broker().info().capabilities, broker().payloadCheck(), Secret("key"), rules)
+                .item;
+        };
+        const PushItem first = prepare();
+        const PushItem second = prepare();
+        QVERIFY(first.headers != second.headers);
+        QCOMPARE(first.transactionId, second.transactionId);
+    }
+
     void onlyMessagesWithoutASourceGoToTheDefault()
     {
         m_world->sqs.stub.add(u"retry"_s);
@@ -234,3 +260,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(RepublishRulesTest)
 #include "tst_republishrules.moc"
+#include "change/chain/queuedecoders.h"
