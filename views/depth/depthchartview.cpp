@@ -58,8 +58,8 @@ void DepthChartView::show(const Scale &scale)
     const QSizeF size = viewport()->size();
     DepthPlot plot{.span = scale.span};
     const double height = size.height() * (scale.bars ? 0.7 : 0.9);
-    plot.axis = DepthAxis::of(std::max(scale.largest, qint64(std::min(1e18, double(scale.largest) * 1.05))),
-                              scale.logarithmic, std::min(9, m_frame->mostDepths({size.width(), height})));
+    plot.axis
+        = DepthAxis::of(scale.largest, scale.logarithmic, std::min(9, m_frame->mostDepths({size.width(), height})));
     plot.area = m_frame->area(size, plot.axis, m_layer->labelsWidth());
     plot.barsHeight = scale.bars ? std::round(plot.area.height() * 0.25) : 0;
     const bool differs = plot != m_layer->plot();

@@ -108,7 +108,7 @@ SearchMatch hasNumber(const LetterEntry &letter, SearchField field, const Search
 {
     if (field == SearchField::Size) {
         const auto payload = letter.payload();
-        return payload ? SearchMatch(numbers.has(payload->size())) : SearchMatch::unknown(SearchGap::Payload);
+        return SearchMatch(payload && numbers.has(payload->size())); // "not size:>=0" finds those without a payload
     }
     const auto retries = letter.retries();
     return retries ? SearchMatch(numbers.has(*retries)) : SearchMatch::unknown(SearchGap::NotReported);
