@@ -8,12 +8,12 @@
 #include "payload/decode/recordenvelope.h"
 #include "payload/decode/registrycodec.h"
 #include "change/chain/encryptedvalue.h"
+#include "core/needle.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
-#include <string_view>
 
 namespace dlo {
 
@@ -23,13 +23,10 @@ namespace {
 //! An envelope, which may hold any encoding, is known by its members.
 bool mayWrapJson(QByteArrayView json)
 {
-    const std::string_view text(json.data(), size_t(json.size()));
-    for (size_t at = text.find('J', 3); at != std::string_view::npos; at = text.find('J', at + 1)) {
-        if (text.substr(at - 3, 3) == "\"ey")
-            return true;
-    }
-    return text.contains('\\') || text.contains("TopicArn") || text.contains("Body\"") || text.contains("body\"")
-        || text.contains("base64\"");
+    using enum Needle::Case;
+    static const std::array signs{Needle("\"eyJ", Exact), Needle("TopicArn", Exact), Needle("body\"", Ascii),
+                                  Needle("base64\"", Exact)};
+    return json.contains('\\') || std::ranges::any_of(signs, [json](const Needle &sign) { return sign.isIn(json); });
 }
 
 //! The extended clients of SQS and SNS keep the payload in S3.

@@ -74,8 +74,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/jsontest.h
         search/lettersearch.cpp
         search/lettersearch.h
-        search/needle.cpp
-        search/needle.h
         search/searchcontext.cpp
         search/searchcontext.h
         search/searcherror.h

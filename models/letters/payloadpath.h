@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/search/jsonplace.h"
-#include "letters/search/needle.h"
+#include "core/needle.h"
 #include "letters/headerfield.h"
 
 #include <QByteArray>

@@ -7,6 +7,7 @@
 #include "change/jsonsplice.h"
 #include "change/pointerpath.h"
 #include "payload/decode/decoder.h"
+#include "core/needle.h"
 
 #include <algorithm>
 #include <cctype>
@@ -85,9 +86,9 @@ bool EncryptedValue::mayBeIn(QByteArrayView payload)
             iv.find('.') == ivDigits && isBase64UrlText(iv.substr(0, ivDigits)))
             return true;
     }
-    // The short searches begin with rarer characters than a quote.
-    const bool hasIv = (text.contains("v\"") && text.contains(R"("iv")"))
-        || (text.contains("ce\"") && text.contains(R"("nonce")")) || text.contains(R"(\"iv\")")
+    static const Needle ivMember(R"("iv")", Needle::Case::Exact);
+    static const Needle nonceMember(R"("nonce")", Needle::Case::Exact);
+    const bool hasIv = ivMember.isIn(payload) || nonceMember.isIn(payload) || text.contains(R"(\"iv\")")
         || text.contains(R"(\"nonce\")");
     return hasIv
         && (text.contains("\"encrypted") || text.contains("\"cipher") || text.contains("ag\"")

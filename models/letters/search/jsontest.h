@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/search/jsonplace.h"
-#include "letters/search/needle.h"
+#include "core/needle.h"
 #include "letters/search/searchfield.h"
 #include "letters/search/textpattern.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/search/needle.h"
+#include "core/needle.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

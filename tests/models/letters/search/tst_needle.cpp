@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/search/needle.h"
+#include "core/needle.h"
 #include "letters/search/textpattern.h"
 #include "support/scale.h"
 #include "support/seed.h"
