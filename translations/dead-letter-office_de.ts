@@ -8300,7 +8300,7 @@
     </message>
     <message>
         <source>Look for the ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
-        <translation>Suchen Sie die ID %2 in %1 und halten Sie dann unter „Unerledigte Aktionen“ fest, ob sie angekommen ist.</translation>
+        <translation>Suchen Sie die ID %2 in %1 und halten Sie dann unter „Offene Aktionen“ fest, ob sie angekommen ist.</translation>
     </message>
 </context>
 <context>
@@ -14661,10 +14661,10 @@ Nicht verfügbar: %2</translation>
         <translation>Transaktions-ID: %1</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln left out: payload or failure time unreadable</source>
+        <source>%Ln left out: the filtered value is unknown</source>
         <translation>
-            <numerusform>%Ln ausgelassen: Payload oder Fehlerzeit nicht lesbar</numerusform>
-            <numerusform>%Ln ausgelassen: Payload oder Fehlerzeit nicht lesbar</numerusform>
+            <numerusform>%Ln ausgelassen: Der gefilterte Wert ist unbekannt</numerusform>
+            <numerusform>%Ln ausgelassen: Der gefilterte Wert ist unbekannt</numerusform>
         </translation>
     </message>
     <message>

@@ -1285,10 +1285,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln left out: payload or failure time unreadable</source>
+        <source>%Ln left out: the filtered value is unknown</source>
         <translation>
-            <numerusform>%Ln left out: payload or failure time unreadable</numerusform>
-            <numerusform>%Ln left out: payload or failure time unreadable</numerusform>
+            <numerusform>%Ln left out: the filtered value is unknown</numerusform>
+            <numerusform>%Ln left out: the filtered value is unknown</numerusform>
         </translation>
     </message>
 </context>

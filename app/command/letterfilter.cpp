@@ -156,7 +156,7 @@ void LetterFilter::report(const LetterStream &stream)
             u"--since and --until use the record timestamp. Kafka Connect, Kafka Streams and some consumers copy it from the source record. It is then not the failure time, and such records may be missing or wrongly included."_s);
     if (m_undated > 0)
         out.warn(u"no-failure-time"_s,
-                 u"The filter left out %1 for which a time or retry count that it tests is not known."_s.arg(
+                 u"The filter left out %1 whose failure time, enqueue time or retry count is not known."_s.arg(
                      counted(m_undated, u"message", u"messages")));
     if (m_undecoded > 0)
         out.warn(

@@ -63,7 +63,7 @@ QString nameOf(ErrorKind kind)
     case ErrorKind::Malformed:
         return u"malformed"_s;
     case ErrorKind::TooLarge:
-        return codeName(ErrorCode::TooLarge);
+        return u"too-large"_s;
     case ErrorKind::Cancelled:
         return u"cancelled"_s;
     }

@@ -18,4 +18,4 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         importtarget.h
         lookuptemplate.cpp
         lookuptemplate.h
-    LINK dlo_redrive dlo_change dlo_exchange dlo_brokers dlo_core Qt6::Concurrent)
+    LINK dlo_redrive dlo_change dlo_exchange dlo_brokers dlo_storage dlo_core Qt6::Concurrent)

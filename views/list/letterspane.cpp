@@ -443,7 +443,7 @@ void LettersPane::reflectSummary()
     if (m_session->letters().isPartial())
         parts << tr("searching…");
     if (const qsizetype untested = m_session->letters().untested(); untested > 0)
-        parts << tr("%Ln left out: payload or failure time unreadable", nullptr, int(untested));
+        parts << tr("%Ln left out: the filtered value is unknown", nullptr, int(untested));
     if (const ReadRange &range = loader.query().range; loader.report().hasProducerTimes && (range.since || range.until))
         parts << tr("by record timestamp, which may be that of the source");
     if (const qint64 unreadable = loader.unreadable(); unreadable > 0)
