@@ -34,24 +34,28 @@ CommandPage ResumeCommand::page()
 
 ExitCode ResumeCommand::notTaken(qint64 id, const Error &error)
 {
-    if (error.code == ErrorCode::Claimed)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::Claimed:
         return out().fail(ExitCode::Refused,
                           u"Run %1 is in progress in another window or process and can be stopped "
                           "there. Nothing was changed."_s.arg(id),
                           error);
-    if (error.code == ErrorCode::Settled)
+    case ErrorCode::Settled:
         return out().fail(ExitCode::NotFound, u"There is no unfinished run %1."_s.arg(id), error);
-    if (error.code == ErrorCode::OrderInDoubt)
+    case ErrorCode::OrderInDoubt:
         return out().fail(ExitCode::Refused,
                           u"Messages of run %1 would overtake a message whose outcome is unknown. "
                           "Nothing was sent. Use `resolve` first."_s.arg(id),
                           error);
-    if (error.code == ErrorCode::RunNotKept)
+    case ErrorCode::RunNotKept:
         return out().fail(ExitCode::File,
                           u"The plan of run %1 was not stored. Abandon the run with --stop, then "
                           "run the original plan file again. Messages that were already sent are "
                           "not sent again."_s.arg(id),
                           error);
+    default:
+        break;
+    }
     if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
         return out().fail(ExitCode::File, planSentence(u"The stored plan of run %1"_s.arg(id), {.error = error}),
                           error);

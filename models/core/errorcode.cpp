@@ -23,6 +23,15 @@ QString errorcodes::codeName(ErrorCode code)
     return names.at(qsizetype(code));
 }
 
+ErrorCode errorcodes::errorCodeOf(const QString &name)
+{
+    for (int code = 0; code < int(ErrorCode::Other); ++code) {
+        if (name == ErrorCode(code))
+            return ErrorCode(code);
+    }
+    return ErrorCode::Other;
+}
+
 bool errorcodes::operator==(const QString &name, ErrorCode code)
 {
     return name == codeName(code);

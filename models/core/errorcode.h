@@ -185,14 +185,17 @@ enum class ErrorCode : std::uint8_t
     RunNotKept,
     Settled,
     UnknownQueue,
+    Other, //!< a broker's own code, or none
 };
 Q_ENUM_NS(ErrorCode)
 
 [[nodiscard]] QString codeName(ErrorCode code);
+[[nodiscard]] ErrorCode errorCodeOf(const QString &name);
 [[nodiscard]] bool operator==(const QString &name, ErrorCode code);
 
 } // namespace errorcodes
 
 using errorcodes::ErrorCode;
+using errorcodes::errorCodeOf;
 
 } // namespace dlo

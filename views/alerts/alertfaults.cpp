@@ -63,23 +63,28 @@ QString ofWebhook(std::optional<alertwebhook::Fault> fault)
 
 QString why(const QString &code, const QString &detail)
 {
-    if (code == ErrorCode::CommandRefused || code == ErrorCode::WebhookRefused)
+    switch (errorCodeOf(code)) {
+    case ErrorCode::CommandRefused:
+    case ErrorCode::WebhookRefused:
         return Tr::tr("The rule's settings are not allowed. Open the rule for details.");
-    if (code == ErrorCode::CommandStart)
+    case ErrorCode::CommandStart:
         return Tr::tr("Could not start the program: %1").arg(visible(detail));
-    if (code == ErrorCode::CommandTime)
+    case ErrorCode::CommandTime:
         return Tr::tr("The program timed out after 30 seconds and was terminated.");
-    if (code == ErrorCode::CommandCrash)
+    case ErrorCode::CommandCrash:
         return Tr::tr("The program crashed.");
-    if (code == ErrorCode::CommandExit)
+    case ErrorCode::CommandExit:
         return Tr::tr("The program exited with code %1.").arg(visible(detail));
-    if (code == ErrorCode::CommandMany || code == ErrorCode::WebhookMany)
+    case ErrorCode::CommandMany:
+    case ErrorCode::WebhookMany:
         return Tr::tr("Too many alert actions are already running.");
-    if (code == ErrorCode::WebhookKeychain)
+    case ErrorCode::WebhookKeychain:
         return Tr::tr("Its URL could not be read from the keychain. Alerts are sent once the keychain is unlocked.");
-    if (code == ErrorCode::WebhookStatus)
+    case ErrorCode::WebhookStatus:
         return Tr::tr("The server responded with status %1.").arg(visible(detail));
+    default:
     return Tr::tr("No response: %1").arg(visible(detail.isEmpty() ? code : detail));
+    }
 }
 
 } // namespace

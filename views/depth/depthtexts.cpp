@@ -87,23 +87,26 @@ QString length(EpochMs length)
 
 sentences::Message trouble(const DepthKeeper::Trouble &trouble)
 {
-    if (trouble.code == ErrorCode::DepthHistoryCorrupt)
+    switch (errorCodeOf(trouble.code)) {
+    case ErrorCode::DepthHistoryCorrupt:
         return aside(Tr::tr("The depth history file is damaged."), trouble.keptAside);
-    if (trouble.code == ErrorCode::DepthHistoryNewer)
+    case ErrorCode::DepthHistoryNewer:
         return aside(Tr::tr("The depth history file was written by a newer version of Dead Letter Office."),
                      trouble.keptAside);
-    if (trouble.code == ErrorCode::DepthHistoryForeign)
+    case ErrorCode::DepthHistoryForeign:
         return aside(Tr::tr("The depth history file belongs to another application."), trouble.keptAside);
-    if (trouble.code == ErrorCode::DepthHistoryLocked)
+    case ErrorCode::DepthHistoryLocked:
         return {Tr::tr("The depth history file is in use by another application."),
                 Tr::tr("Earlier history is not shown, and new samples will be lost on exit.")};
-    if (trouble.code == ErrorCode::DepthHistoryWaits)
+    case ErrorCode::DepthHistoryWaits:
         return {Tr::tr("The depth history cannot be saved at the moment."),
                 Tr::tr("New samples are kept in memory and saved later. Free up disk space: unsaved samples are lost "
                        "on exit.")};
+    default:
     return {Tr::tr("The depth history file cannot be read or written."),
             Tr::tr("Earlier history is not shown, and new samples will be lost on exit. Check the free disk space and "
                    "the file's owner and permissions.")};
+    }
 }
 
 QString polling(const DepthSampler &sampler)

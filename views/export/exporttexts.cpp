@@ -50,16 +50,20 @@ sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
         return {Tr::tr("Stopped after %1 of %2. No file was written.")
                     .arg(number(outcome.written.letters), letters(target.letters)),
                 {}};
-    if (error.code == ErrorCode::FileExists)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::FileExists:
         return {Tr::tr("%1 already exists. Nothing was written.").arg(file),
                 Tr::tr("Choose a different name, or select “Replace the existing file”.")};
-    if (error.code == ErrorCode::FileIsFolder)
+    case ErrorCode::FileIsFolder:
         return {Tr::tr("%1 is a folder. Nothing was written.").arg(file), Tr::tr("Add a file name.")};
-    if (error.code == ErrorCode::HeadTooLarge)
+    case ErrorCode::HeadTooLarge:
         return {Tr::tr("The queue and consumer group names exceed the limit of %1 for the first line of a JSONL "
                        "export. Nothing was written.")
                     .arg(sentences::size(lettersfile::longestHead)),
                 Tr::tr("Export as CSV instead.")};
+    default:
+        break;
+    }
     const auto after = outcome.written.letters == 0
         ? Tr::tr("Could not write %1. %2").arg(file, reason(error))
         : Tr::tr("Could not write %1: failed after %2 of %3. %4")

@@ -277,21 +277,25 @@ void KeysDialog::reflect()
 QString KeysDialog::problem(const Error &error)
 {
     const auto &code = error.code;
-    if (code == ErrorCode::KeyNotHex)
+    switch (errorCodeOf(code)) {
+    case ErrorCode::KeyNotHex:
         return tr("A key must be hex digits (0–9, a–f), or the same in base64.");
-    if (code == ErrorCode::KeyLength || code == ErrorCode::KeyEmpty)
+    case ErrorCode::KeyLength:
+    case ErrorCode::KeyEmpty:
         return tr("A key must have 32, 48 or 64 digits.");
-    if (code == ErrorCode::KeyKnown)
+    case ErrorCode::KeyKnown:
         return tr("This key already exists as “%1”.").arg(visible(error.serverText));
-    if (code == ErrorCode::KeyNameTaken)
+    case ErrorCode::KeyNameTaken:
         return tr("A key with this name already exists.");
-    if (code == ErrorCode::KeyNameLong)
+    case ErrorCode::KeyNameLong:
         return fieldlimit::sentence(DecryptionKeys::maxName);
-    if (code == ErrorCode::KeyNameEmpty)
+    case ErrorCode::KeyNameEmpty:
         return tr("Enter a name for the key.");
-    if (code == ErrorCode::TooManyKeys)
+    case ErrorCode::TooManyKeys:
         return tr("The limit is %Ln key(s). Remove one first.", nullptr, DecryptionKeys::maxKeys);
+    default:
     return sentences::ofError(error).what;
+    }
 }
 
 void KeysDialog::add()

@@ -15,106 +15,96 @@ namespace dlo::sentences {
 namespace {
 
 //! Refusals by this program, which must not read as the broker's.
-std::optional<Message> ofQueueName(const Error &error)
+std::optional<Message> ofSharedCode(const Error &error)
 {
     const auto said = visible(error.serverText);
     // Only commands get these two codes.
     const auto readAnyway
         = Tr::tr("Use --read-anyway to read it once. If it is a DLQ, run `dead-letter-office mark QUEUE` "
                  "for a saved connection, or add `--option deadLetterQueues=QUEUE` to --url or --kind.");
-    if (error.code == ErrorCode::LiveQueue) {
-        const QString itsDlq = said.isEmpty()
-            ? QString()
-            : QString(Tr::tr("The dead letters of this queue are in “%1”. Use that name instead.").arg(said) + u' ');
-        return Message{itsDlq + whyNot(Reason::LiveQueue) + u' ' + readAnyway, {}};
-    }
-    if (error.code == ErrorCode::QueueRoleUnknown)
-        return Message{
-            Tr::tr("Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.")
-                + u' ' + readAnyway,
-            {}};
-    if (error.code == ErrorCode::QueueUrlOtherServer)
-        return Message{Tr::tr("The queue URL points to %1, which is not part of this connection.").arg(said),
-                       Tr::tr("Use the queue name, or choose the connection that the queue belongs to.")};
-    if (error.code == ErrorCode::CannotBeAddressed || error.code == ErrorCode::EmptyName)
-        return Message{Tr::tr("The name or ID is not valid for this broker type. The request was not sent."),
-                       Tr::tr("Check the spelling.")};
-    return std::nullopt;
-}
-
-std::optional<Message> ofReceiving(const Error &error)
-{
     const auto later = Tr::tr("Try again later.");
-    if (error.code == ErrorCode::HeldByAnother)
-        return Message{
-            Tr::tr("The message could not be received: another consumer or an interrupted run may hold it. Nothing was "
-                   "deleted. Try again when its visibility timeout has expired or that consumer has disconnected."),
-            {}};
-    if (error.code == ErrorCode::LeaseLost)
-        return Message{Tr::tr("The broker took back the reserved message. It is still in the DLQ."), later};
-    if (error.code == ErrorCode::NotSeen)
-        return Message{Tr::tr("Not all messages in the DLQ were visible, so it is unknown whether this one is there."),
-                       later};
-    const QString queue = visible(error.serverText);
-    if (error.code == ErrorCode::NotAttributed)
-        return Message{Tr::tr("“%1” has new dead letters that may be the redriven messages.").arg(queue), {}};
-    if (error.code == ErrorCode::InRetryQueue)
-        return Message{Tr::tr("The redriven messages may be waiting in the retry queue “%1”.").arg(queue), {}};
-    if (error.code == ErrorCode::NotConsumed)
-        return Message{
-            Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(queue), {}};
-    if (error.code == ErrorCode::NoDeadLetterQueue)
-        return Message{Tr::tr("No DLQ of “%1” is known to keep a message that fails.").arg(queue),
-                       Tr::tr("Check that it has a DLQ, and that the DLQ has no consumer and is not full.")};
-    if (error.code == ErrorCode::Delayed || error.code == ErrorCode::NotReceived)
-        return Message{Tr::tr("The message could not be received: the broker did not deliver it. Nothing was deleted."),
-                       later};
-    if (error.code == ErrorCode::InFlightLimit)
-        return Message{Tr::tr("The queue has reached its limit of in-flight messages, so no more can be received. "
-                              "Nothing was deleted."),
-                       Tr::tr("Redrive or delete the messages that are listed, or use a server-side redrive.")};
-    if (error.code == ErrorCode::ReceiveResponseLost)
-        return Message{Tr::tr("The response to a receive request was lost. The message may be hidden until its "
-                              "visibility timeout expires. Nothing was deleted."),
-                       later};
-    if (error.code == ErrorCode::ReadingMovesLetters)
-        return Message{Tr::tr("This queue has its own redrive policy. Reading it may move messages to another queue."),
-                       Tr::tr("You can still choose to read it in the window.")};
-    return std::nullopt;
-}
-
-std::optional<Message> ofSending(const Error &error)
-{
-    if (error.code == ErrorCode::NoQueue || error.code == ErrorCode::BlankPartition)
-        return Message{Tr::tr("The queue or partition name is blank."), Tr::tr("Check the destination.")};
-    if (error.code == ErrorCode::FifoNeedsGroup)
-        return Message{Tr::tr("A FIFO queue requires a message group ID."), Tr::tr("Specify a message group ID.")};
     if (error.code == ErrorCode::TooLarge && error.kind == ErrorKind::Rejected)
         return Message{Tr::tr("The payload and attributes exceed this queue's maximum message size."),
                        Tr::tr("Reduce the size or choose another queue.")};
     if (error.kind == ErrorKind::Forbidden && error.code == ErrorCode::Html)
         return Message{Tr::tr("The request was rejected by something other than the broker, possibly a proxy."),
                        Tr::tr("Check the address and the proxy.")};
-    return std::nullopt;
-}
-
-std::optional<Message> ofPolicy(const Error &error)
-{
-    if (error.code == ErrorCode::OwnDeadLetterQueue)
-        return Message{Tr::tr("A queue cannot be its own DLQ."), {}};
-    if (error.code == ErrorCode::QueueTypeMismatch || error.code == "queue_type_mismatch"_L1)
-        return Message{Tr::tr("A queue and its DLQ must be of the same type, standard or FIFO."), {}};
-    if (error.code == ErrorCode::ReceiveCount)
-        return Message{Tr::tr("The maximum receive count must be between 1 and 1,000."), {}};
-    if (error.code == ErrorCode::UnknownQueue)
-        return Message{Tr::tr("The broker has no such queue."), Tr::tr("Check the name, or refresh.")};
-    if (error.code == ErrorCode::BadToken)
-        return Message{visible(error.serverText), {}};
-    if (error.code == ErrorCode::BadOption)
+    switch (error.code == "queue_type_mismatch"_L1 ? ErrorCode::QueueTypeMismatch : errorCodeOf(error.code)) {
+    case ErrorCode::LiveQueue: {
+        const QString itsDlq = said.isEmpty()
+            ? QString()
+            : QString(Tr::tr("The dead letters of this queue are in “%1”. Use that name instead.").arg(said) + u' ');
+        return Message{itsDlq + whyNot(Reason::LiveQueue) + u' ' + readAnyway, {}};
+    }
+    case ErrorCode::QueueRoleUnknown:
         return Message{
-            Tr::tr("A path or name in the connection settings is invalid: %1").arg(visible(error.serverText)),
+            Tr::tr("Could not determine whether this queue is a DLQ. Its messages may be waiting for a consumer.")
+                + u' ' + readAnyway,
+            {}};
+    case ErrorCode::QueueUrlOtherServer:
+        return Message{Tr::tr("The queue URL points to %1, which is not part of this connection.").arg(said),
+                       Tr::tr("Use the queue name, or choose the connection that the queue belongs to.")};
+    case ErrorCode::CannotBeAddressed:
+    case ErrorCode::EmptyName:
+        return Message{Tr::tr("The name or ID is not valid for this broker type. The request was not sent."),
+                       Tr::tr("Check the spelling.")};
+    case ErrorCode::HeldByAnother:
+        return Message{
+            Tr::tr("The message could not be received: another consumer or an interrupted run may hold it. Nothing was "
+                   "deleted. Try again when its visibility timeout has expired or that consumer has disconnected."),
+            {}};
+    case ErrorCode::LeaseLost:
+        return Message{Tr::tr("The broker took back the reserved message. It is still in the DLQ."), later};
+    case ErrorCode::NotSeen:
+        return Message{Tr::tr("Not all messages in the DLQ were visible, so it is unknown whether this one is there."),
+                       later};
+    case ErrorCode::NotAttributed:
+        return Message{Tr::tr("“%1” has new dead letters that may be the redriven messages.").arg(said), {}};
+    case ErrorCode::InRetryQueue:
+        return Message{Tr::tr("The redriven messages may be waiting in the retry queue “%1”.").arg(said), {}};
+    case ErrorCode::NotConsumed:
+        return Message{
+            Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(said), {}};
+    case ErrorCode::NoDeadLetterQueue:
+        return Message{Tr::tr("No DLQ of “%1” is known to keep a message that fails.").arg(said),
+                       Tr::tr("Check that it has a DLQ, and that the DLQ has no consumer and is not full.")};
+    case ErrorCode::Delayed:
+    case ErrorCode::NotReceived:
+        return Message{Tr::tr("The message could not be received: the broker did not deliver it. Nothing was deleted."),
+                       later};
+    case ErrorCode::InFlightLimit:
+        return Message{Tr::tr("The queue has reached its limit of in-flight messages, so no more can be received. "
+                              "Nothing was deleted."),
+                       Tr::tr("Redrive or delete the messages that are listed, or use a server-side redrive.")};
+    case ErrorCode::ReceiveResponseLost:
+        return Message{Tr::tr("The response to a receive request was lost. The message may be hidden until its "
+                              "visibility timeout expires. Nothing was deleted."),
+                       later};
+    case ErrorCode::ReadingMovesLetters:
+        return Message{Tr::tr("This queue has its own redrive policy. Reading it may move messages to another queue."),
+                       Tr::tr("You can still choose to read it in the window.")};
+    case ErrorCode::NoQueue:
+    case ErrorCode::BlankPartition:
+        return Message{Tr::tr("The queue or partition name is blank."), Tr::tr("Check the destination.")};
+    case ErrorCode::FifoNeedsGroup:
+        return Message{Tr::tr("A FIFO queue requires a message group ID."), Tr::tr("Specify a message group ID.")};
+    case ErrorCode::OwnDeadLetterQueue:
+        return Message{Tr::tr("A queue cannot be its own DLQ."), {}};
+    case ErrorCode::QueueTypeMismatch:
+        return Message{Tr::tr("A queue and its DLQ must be of the same type, standard or FIFO."), {}};
+    case ErrorCode::ReceiveCount:
+        return Message{Tr::tr("The maximum receive count must be between 1 and 1,000."), {}};
+    case ErrorCode::UnknownQueue:
+        return Message{Tr::tr("The broker has no such queue."), Tr::tr("Check the name, or refresh.")};
+    case ErrorCode::BadToken:
+        return Message{said, {}};
+    case ErrorCode::BadOption:
+        return Message{
+            Tr::tr("A path or name in the connection settings is invalid: %1").arg(said),
             Tr::tr("Edit the connection to correct it.")};
+    default:
     return std::nullopt;
+    }
 }
 
 } // namespace
@@ -125,13 +115,7 @@ std::optional<Message> ofBroker(const Error &error)
         if (const auto known = broker->explain(error, visible))
             return Message{known->what, known->next};
     }
-    if (auto known = ofQueueName(error))
-        return known;
-    if (auto known = ofReceiving(error))
-        return known;
-    if (auto known = ofSending(error))
-        return known;
-    return ofPolicy(error);
+    return ofSharedCode(error);
 }
 
 QString ofUnseen(UnseenReason reason)

@@ -350,27 +350,30 @@ QString ofNoFix(NoFix reason)
 QString ofSavedFixesError(const Error &error)
 {
     const QString text = visible(error.serverText);
-    if (error.code == ErrorCode::FixesDamaged)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::FixesDamaged:
         return Tr::tr("The saved fixes are damaged. %1 Repair or remove the file; it has not been changed.").arg(text);
-    if (error.code == ErrorCode::FixesNewer)
+    case ErrorCode::FixesNewer:
         return Tr::tr("The saved fixes in %1 need a newer version of Dead Letter Office.").arg(text);
-    if (error.code == ErrorCode::FixesUnreadable)
+    case ErrorCode::FixesUnreadable:
         return Tr::tr("The saved fixes could not be read: %1").arg(text);
-    if (error.code == ErrorCode::FixesLocked)
+    case ErrorCode::FixesLocked:
         return Tr::tr("Another process is writing the saved fixes. Try again.");
-    if (error.code == ErrorCode::FixesTooLarge)
+    case ErrorCode::FixesTooLarge:
         return text.isEmpty()
             ? Tr::tr("The saved fixes would exceed the limit of %1.").arg(sentences::size(SavedFixesFile::largest))
             : text;
-    if (error.code == ErrorCode::FixNameInvalid)
+    case ErrorCode::FixNameInvalid:
         return Tr::tr("Enter a name of at most %1 characters.").arg(SavedFix::longestName);
-    if (error.code == ErrorCode::FixNameTaken)
+    case ErrorCode::FixNameTaken:
         return Tr::tr("A fix with this name already exists.");
-    if (error.code == ErrorCode::FixNotFound)
+    case ErrorCode::FixNotFound:
         return Tr::tr("The fix no longer exists.");
-    if (error.code == ErrorCode::FixDecrypted)
+    case ErrorCode::FixDecrypted:
         return Tr::tr("The fix contains decrypted values, which would be saved unencrypted.");
+    default:
     return Tr::tr("The saved fixes could not be written: %1").arg(text);
+    }
 }
 
 } // namespace dlo::changesentences

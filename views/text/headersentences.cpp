@@ -31,64 +31,58 @@ QString quoted(const QString &text)
 //! Of a whole list, or of a value; the limit is in the sentence.
 QString limited(const QString &code, qint64 limit)
 {
-    if (code == ErrorCode::HeadersTooMany)
+    switch (errorCodeOf(code)) {
+    case ErrorCode::HeadersTooMany:
         return Tr::tr("The number of headers exceeds this broker's limit of %1.").arg(QLocale().toString(limit));
-    if (code == ErrorCode::HeadersTooLarge)
+    case ErrorCode::HeadersTooLarge:
         return Tr::tr("The total header size exceeds this broker's limit of %1.").arg(size(limit));
-    if (code == ErrorCode::HeaderNameTooLong)
+    case ErrorCode::HeaderNameTooLong:
         return Tr::tr("The name exceeds this broker's limit of %1.").arg(size(limit));
-    if (code == ErrorCode::HeaderValueTooLong)
+    case ErrorCode::HeaderValueTooLong:
         return Tr::tr("The value exceeds this broker's limit of %1.").arg(size(limit));
+    default:
     return {};
-}
-
-QString ofName(const QString &code)
-{
-    if (code == ErrorCode::HeaderNameEmpty)
-        return Tr::tr("The name must not be empty.");
-    if (code == ErrorCode::HeaderNameInvalid)
-        return Tr::tr("The name contains characters or misplaced dots that this broker does not accept.");
-    if (code == ErrorCode::HeaderNameReserved)
-        return Tr::tr("This name is reserved by the broker.");
-    if (code == ErrorCode::HeaderNameRepeated)
-        return Tr::tr("This broker does not accept duplicate names.");
-    if (code == ErrorCode::HeaderNameNotOfType)
-        return Tr::tr("Unknown property. Choose another name or type.");
-    return {};
-}
-
-QString ofValue(const QString &code)
-{
-    if (code == ErrorCode::HeaderTypeUnknown)
-        return Tr::tr("This broker does not support this type. Choose another one.");
-    if (code == ErrorCode::HeaderValueNull)
-        return Tr::tr("This broker does not accept null values.");
-    if (code == ErrorCode::HeaderValueEmpty)
-        return Tr::tr("This broker does not accept empty values.");
-    if (code == ErrorCode::HeaderValueNotText)
-        return Tr::tr("A value of this type must be valid UTF-8.");
-    if (code == ErrorCode::HeaderValueNotInteger)
-        return Tr::tr("The value must be an integer of at most 64 bits.");
-    if (code == ErrorCode::HeaderValueNotNumber)
-        return Tr::tr("The value must be a number.");
-    if (code == ErrorCode::HeaderValueNotBoolean)
-        return Tr::tr("The value must be true or false.");
-    if (code == ErrorCode::HeaderValueNotJson)
-        return Tr::tr("The value must be valid JSON.");
-    if (code == ErrorCode::HeaderValueNotOfType)
-        return Tr::tr("The value, or one nested in it, is invalid or too large for its type.");
-    return {};
+    }
 }
 
 QString problemText(const QString &code, qint64 limit)
 {
-    if (code == ErrorCode::HeadersNotCarried)
-        return Tr::tr("Messages published to this broker cannot have headers.");
-    for (const auto &text : {limit > 0 ? limited(code, limit) : QString(), ofName(code), ofValue(code)}) {
-        if (!text.isEmpty())
-            return text;
-    }
-    return Tr::tr("This broker would reject the headers (%1).").arg(code);
+if (const QString text = limited(code, limit); limit > 0 && !text.isEmpty())
+return text;
+    switch (errorCodeOf(code)) {
+    case ErrorCode::HeaderNameEmpty:
+        return Tr::tr("The name must not be empty.");
+    case ErrorCode::HeaderNameInvalid:
+        return Tr::tr("The name contains characters or misplaced dots that this broker does not accept.");
+    case ErrorCode::HeaderNameReserved:
+        return Tr::tr("This name is reserved by the broker.");
+    case ErrorCode::HeaderNameRepeated:
+        return Tr::tr("This broker does not accept duplicate names.");
+    case ErrorCode::HeaderNameNotOfType:
+        return Tr::tr("Unknown property. Choose another name or type.");
+    case ErrorCode::HeaderTypeUnknown:
+        return Tr::tr("This broker does not support this type. Choose another one.");
+    case ErrorCode::HeaderValueNull:
+        return Tr::tr("This broker does not accept null values.");
+    case ErrorCode::HeaderValueEmpty:
+        return Tr::tr("This broker does not accept empty values.");
+    case ErrorCode::HeaderValueNotText:
+        return Tr::tr("A value of this type must be valid UTF-8.");
+    case ErrorCode::HeaderValueNotInteger:
+        return Tr::tr("The value must be an integer of at most 64 bits.");
+    case ErrorCode::HeaderValueNotNumber:
+        return Tr::tr("The value must be a number.");
+    case ErrorCode::HeaderValueNotBoolean:
+        return Tr::tr("The value must be true or false.");
+    case ErrorCode::HeaderValueNotJson:
+        return Tr::tr("The value must be valid JSON.");
+    case ErrorCode::HeaderValueNotOfType:
+        return Tr::tr("The value, or one nested in it, is invalid or too large for its type.");
+case ErrorCode::HeadersNotCarried:
+return Tr::tr("Messages published to this broker cannot have headers.");
+default:
+return Tr::tr("This broker would reject the headers (%1).").arg(code);
+}
 }
 
 QString typeName(const QString &type)

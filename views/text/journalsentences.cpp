@@ -32,25 +32,28 @@ Message ofJournal(const Error &error, const QString &file)
 {
     const auto path = QDir::toNativeSeparators(file);
     const auto readOnly = Tr::tr("Messages can be read, but not sent or deleted.");
-    if (error.code == ErrorCode::JournalCorrupt)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::JournalCorrupt:
         return {withReason(Tr::tr("The journal %1 is corrupt. %2").arg(path, readOnly), error.serverText),
                 Tr::tr("Restore an intact copy and refresh, or set the file aside and start a new journal.")};
-    if (error.code == ErrorCode::JournalGone)
+    case ErrorCode::JournalGone:
         return {Tr::tr("The journal %1 was deleted or replaced while in use. %2").arg(path, readOnly),
                 Tr::tr("Restore the journal and refresh, or set aside any file in its place and start a new journal.")};
-    if (error.code == ErrorCode::JournalForeign)
+    case ErrorCode::JournalForeign:
         return {Tr::tr("The journal file %1 is another program's database. %2").arg(path, readOnly),
                 Tr::tr("Restore the journal and refresh, or set the file aside and start a new journal.")};
-    if (error.code == ErrorCode::JournalNewer)
+    case ErrorCode::JournalNewer:
         return {Tr::tr("The journal %1 was written by a newer version of Dead Letter Office. %2").arg(path, readOnly),
                 Tr::tr("Use the newer version, or set the file aside and start a new journal.")};
-    if (error.code == ErrorCode::JournalOlder)
+    case ErrorCode::JournalOlder:
         return {Tr::tr("The journal %1 was written by an early development version that did not record the broker of "
                        "each action. %2")
                     .arg(path, readOnly),
                 Tr::tr("Set the file aside and start a new journal.")};
+    default:
     return {withReason(Tr::tr("The journal %1 cannot be opened or written. %2").arg(path, readOnly), error.serverText),
             Tr::tr("Check the folder's free space and permissions, then try again.")};
+    }
 }
 
 } // namespace dlo::sentences

@@ -69,37 +69,40 @@ sentences::Message ofFault(const PlanFault &fault)
         return {Tr::tr("Stopped. The file was not opened."), {}};
     if (fault.file)
         return {visible(fault.file->sentence()), Tr::tr("Check the file or choose another.")};
-    if (code == ErrorCode::PlanEmpty)
+    switch (errorCodeOf(code)) {
+    case ErrorCode::PlanEmpty:
         return {Tr::tr("The file is empty."), Tr::tr("Choose another file.")};
-    if (code == ErrorCode::PlanLettersFile)
+    case ErrorCode::PlanLettersFile:
         return {Tr::tr("The file contains exported messages, not a plan."),
                 Tr::tr("Use “Import messages…” to publish them to a queue.")};
-    if (code == ErrorCode::PlanForeign)
+    case ErrorCode::PlanForeign:
         return {Tr::tr("The file is not a Dead Letter Office plan."), Tr::tr("Choose another file.")};
-    if (code == ErrorCode::PlanNewer)
+    case ErrorCode::PlanNewer:
         return {Tr::tr("Cannot open the file: it was created by a newer version of Dead Letter Office."),
                 Tr::tr("Open it in that version.")};
-    if (code == ErrorCode::PlanIncomplete)
+    case ErrorCode::PlanIncomplete:
         return {Tr::tr("Cannot open the file: it is truncated."), Tr::tr("Copy it again from its source.")};
-    if (code == ErrorCode::PlanDamaged)
+    case ErrorCode::PlanDamaged:
         return {Tr::tr("Cannot open the plan: it is damaged or was modified%1. Partial plans are not run.")
                     .arg(whereIn(fault)),
                 Tr::tr("Copy it again from its source, or create a new plan.")};
-    if (code == ErrorCode::PlanTooManyLetters)
+    case ErrorCode::PlanTooManyLetters:
         return {Tr::tr("Cannot open the plan: it exceeds the limit of %1 messages.").arg(number(planfile::mostLetters)),
                 Tr::tr("Split it into smaller plans.")};
-    if (code == ErrorCode::PlanTooLarge)
+    case ErrorCode::PlanTooLarge:
         return {Tr::tr("Cannot open the plan: its headers and other fields exceed the limit of %1.")
                     .arg(QLocale().formattedDataSize(planfile::mostHeld, 0)),
                 Tr::tr("Split it into smaller plans.")};
-    if (code == ErrorCode::PlanFileChanged)
+    case ErrorCode::PlanFileChanged:
         return {Tr::tr("Cannot open the file: it changed while being read."), Tr::tr("Try again.")};
-    if (code == ErrorCode::FileIsFolder)
+    case ErrorCode::FileIsFolder:
         return {Tr::tr("The path is a folder."), Tr::tr("Choose a file.")};
-    if (code == ErrorCode::FileNotRead)
+    case ErrorCode::FileNotRead:
         return {Tr::tr("Cannot open the file: %1").arg(visible(fault.error.serverText)),
                 Tr::tr("Check the file or choose another.")};
+    default:
     return ofHead(fault);
+    }
 }
 
 sentences::Message ofWritten(const PlanWritten &written)
@@ -114,33 +117,37 @@ sentences::Message ofWritten(const PlanWritten &written)
     const auto nothing = Tr::tr("Nothing was saved.");
     if (written.error->kind == ErrorKind::Cancelled)
         return {Tr::tr("Stopped. %1").arg(nothing), {}};
-    if (code == ErrorCode::FileExists)
+    switch (errorCodeOf(code)) {
+    case ErrorCode::FileExists:
         return {Tr::tr("The file already exists. %1").arg(nothing),
                 Tr::tr("Choose another name or select “Replace the existing file”.")};
-    if (code == ErrorCode::ChangeDecrypted)
+    case ErrorCode::ChangeDecrypted:
         return {nothing, decryptedChange()};
-    if (code == ErrorCode::PlanFileInUse)
+    case ErrorCode::PlanFileInUse:
         return {Tr::tr("This plan reads its messages from that file. %1").arg(nothing), Tr::tr("Choose another name.")};
-    if (code == ErrorCode::FileIsFolder)
+    case ErrorCode::FileIsFolder:
         return {Tr::tr("The path is a folder. %1").arg(nothing), Tr::tr("Add a file name.")};
-    if (code == ErrorCode::PlanFileChanged || code == ErrorCode::PlanFileNotRead)
+    case ErrorCode::PlanFileChanged:
+    case ErrorCode::PlanFileNotRead:
         return {Tr::tr("The source file has changed since it was opened. %1").arg(nothing),
                 Tr::tr("Open the plan again.")};
-    if (code == ErrorCode::FileNotWritten)
+    case ErrorCode::FileNotWritten:
         return {Tr::tr("Could not write the file: %1. %2").arg(visible(written.error->serverText), nothing),
                 Tr::tr("Choose another location or free up disk space.")};
-    if (code == ErrorCode::HeadTooLarge)
+    case ErrorCode::HeadTooLarge:
         return {Tr::tr("The payload change exceeds the limit of %1. %2")
                     .arg(sentences::size(planfile::longestHead), nothing),
                 {}};
-    if (code == ErrorCode::LetterTooLarge)
+    case ErrorCode::LetterTooLarge:
         return {Tr::tr("Message %1 exceeds the line size limit of %2. %3")
                     .arg(visible(written.rowId), sentences::size(lettersfile::longestLine), nothing),
                 Tr::tr("Create a plan without it.")};
-    if (code == ErrorCode::PlanTooManyLetters)
+    case ErrorCode::PlanTooManyLetters:
         return {Tr::tr("The plan exceeds the limit of %1 messages. %2").arg(number(planfile::mostLetters), nothing),
                 Tr::tr("Split it into smaller plans.")};
+    default:
     return {Tr::tr("Could not write the file: %1. %2").arg(visible(code), nothing), {}};
+    }
 }
 
 QString decryptedChange()

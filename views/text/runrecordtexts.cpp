@@ -102,17 +102,21 @@ sentences::Message notBegun(const Error &error)
 sentences::Message runError(const Error &error)
 {
     const auto nothing = Tr::tr("Nothing was sent.");
-    if (error.code == ErrorCode::Claimed)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::Claimed:
         return {Tr::tr("Another window or process is using this run. %1").arg(nothing), {}};
-    if (error.code == ErrorCode::Settled)
+    case ErrorCode::Settled:
         return {Tr::tr("This run has no remaining messages. %1").arg(nothing), {}};
-    if (error.code == ErrorCode::OrderInDoubt)
+    case ErrorCode::OrderInDoubt:
         return {Tr::tr("Messages in this run would overtake one whose outcome is unknown. %1").arg(nothing),
                 Tr::tr("Resolve it first in “Unfinished actions”.")};
-    if (error.code == ErrorCode::RunNotKept)
+    case ErrorCode::RunNotKept:
         return {Tr::tr("This run's plan was not stored because it was too large or contained decrypted values. %1")
                     .arg(nothing),
                 Tr::tr("Open the plan file or apply the fix again. Messages already sent are not sent again.")};
+    default:
+        break;
+    }
     if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
         return {Tr::tr("Cannot read this run's plan: the file is missing, locked or damaged. %1").arg(nothing),
                 Tr::tr("Select the remaining messages in the list and start a new run, then abandon this one.")};

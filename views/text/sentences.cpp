@@ -18,34 +18,40 @@ namespace {
 
 Message ofMalformed(const Error &error)
 {
-    if (error.code == ErrorCode::WrongMember)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::WrongMember:
         return {Tr::tr("The response has an unexpected format."),
                 Tr::tr("Refresh. If the error persists, this broker version may be unsupported.")};
-    if (error.code == ErrorCode::EndlessPages)
+    case ErrorCode::EndlessPages:
         return {Tr::tr("The broker keeps returning the same messages, so the list never ends."),
                 Tr::tr("Select a single queue or consumer group, or try again shortly.")};
-    if (error.code == ErrorCode::Decompression)
+    case ErrorCode::Decompression:
         return {Tr::tr("The response could not be decompressed."),
                 Tr::tr("Refresh. If the error persists, check any proxy or gateway in front of the broker.")};
+    default:
     return {Tr::tr("The response is not from this type of broker."),
             Tr::tr("Check that the address points to a broker, not a website.")};
+    }
 }
 
 //! Conflicts with another action or window of this program.
 std::optional<Message> ofOwnConflict(const Error &error)
 {
-    if (error.code == ErrorCode::Claimed)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::Claimed:
         return Message{Tr::tr("Another window is processing this message."),
                        Tr::tr("Wait for it to finish, then refresh.")};
-    if (error.code == ErrorCode::Busy)
+    case ErrorCode::Busy:
         return Message{Tr::tr("An action is in progress. Nothing was changed."),
                        Tr::tr("Wait for it to finish, then try again.")};
-    if (error.code == ErrorCode::JournalInUse)
+    case ErrorCode::JournalInUse:
         return Message{Tr::tr("The journal was not moved: another Dead Letter Office window or process is using it."),
                        Tr::tr("Close the other Dead Letter Office windows first.")};
-    if (error.code == ErrorCode::JournalWorks)
+    case ErrorCode::JournalWorks:
         return Message{Tr::tr("The journal is available again and was not moved.")};
+    default:
     return std::nullopt;
+    }
 }
 
 QString adviceWhileUnavailable(const Error &error)
@@ -147,14 +153,18 @@ QString withServerWords(const QString &sentence, const Error &error)
 std::optional<Message> ofProfiles(const Error &error)
 {
     const auto &said = error.serverText;
-    if (error.code == ErrorCode::ProfilesNotSaved)
+    switch (errorCodeOf(error.code)) {
+    case ErrorCode::ProfilesNotSaved:
         return Message{Tr::tr("The connections could not be saved. Nothing was changed. Reason: “%1”").arg(said),
                        Tr::tr("Check the settings folder's free space and permissions, then try again. Another window "
                               "may also be saving.")};
-    if (error.code == ErrorCode::UnknownSettings)
+    case ErrorCode::UnknownSettings:
         return Message{said, {}};
-    if (error.code == ErrorCode::ProfilesFaulty)
+    case ErrorCode::ProfilesFaulty:
         return Message{said, Tr::tr("Edit the connection, or correct the file and restart Dead Letter Office.")};
+    default:
+        break;
+    }
     if (error.code != ErrorCode::ProfilesUnreadable)
         return std::nullopt;
     if (error.kind == ErrorKind::Malformed)
@@ -254,34 +264,37 @@ QString refusal(const Broker::Refusal &refusal)
     if (refusal.code == maskmarker::refusalCode)
         return Tr::tr("The payload or a header contains the masked text %1. Replace it with the real value.")
             .arg(maskmarker::text);
-    if (refusal.code == ErrorCode::InvalidJson)
-        return Tr::tr("The payload is not valid JSON, which this broker requires.");
-    if (refusal.code == ErrorCode::TooLarge)
-        return Tr::tr("The payload exceeds this broker's size limit.");
-    if (refusal.code == ErrorCode::EmptyPayload)
-        return Tr::tr("This broker does not accept an empty payload.");
     const auto located = [&refusal](const QString &withOffset, const QString &without) {
         return refusal.offset < 0 ? without : withOffset.arg(refusal.offset);
     };
-    if (refusal.code == ErrorCode::InvalidUtf8)
+    switch (errorCodeOf(refusal.code)) {
+    case ErrorCode::InvalidJson:
+        return Tr::tr("The payload is not valid JSON, which this broker requires.");
+    case ErrorCode::TooLarge:
+        return Tr::tr("The payload exceeds this broker's size limit.");
+    case ErrorCode::EmptyPayload:
+        return Tr::tr("This broker does not accept an empty payload.");
+    case ErrorCode::InvalidUtf8:
         return located(Tr::tr("The payload has invalid UTF-8 at byte %1, which this broker cannot store."),
                        Tr::tr("The payload has invalid UTF-8, which this broker cannot store."));
-    if (refusal.code == ErrorCode::LoneSurrogate)
+    case ErrorCode::LoneSurrogate:
         return located(Tr::tr("This broker cannot store the unpaired surrogate (\\ud800–\\udfff) at byte %1."),
                        Tr::tr("This broker cannot store an unpaired surrogate (\\ud800–\\udfff)."));
-    if (refusal.code == ErrorCode::NulCharacter)
+    case ErrorCode::NulCharacter:
         return located(Tr::tr("This broker cannot store the character \\u0000 at byte %1."),
                        Tr::tr("This broker cannot store the character \\u0000."));
-    if (refusal.code == ErrorCode::NumberOverflow)
+    case ErrorCode::NumberOverflow:
         return located(Tr::tr("The number at byte %1 is too large for this broker."),
                        Tr::tr("A number in the payload is too large for this broker."));
-    if (refusal.code == ErrorCode::CharacterNotAllowed)
+    case ErrorCode::CharacterNotAllowed:
         return located(Tr::tr("This broker does not accept the character at byte %1."),
                        Tr::tr("This broker does not accept a character in the payload."));
-    if (refusal.code == ErrorCode::TooDeep)
+    case ErrorCode::TooDeep:
         return located(Tr::tr("The payload exceeds this broker's nesting limit at byte %1."),
                        Tr::tr("The payload exceeds this broker's nesting limit."));
+    default:
     return Tr::tr("This broker would reject the payload (%1).").arg(refusal.code);
+    }
 }
 
 } // namespace dlo::sentences

@@ -45,8 +45,11 @@ private Q_SLOTS:
                   "unknown-settings webhook-keychain webhook-many webhook-not-migrated webhook-not-saved "
                   "webhook-refused webhook-status webhook-unreadable wrong-member")
                   .split(u' ');
-        for (int code = 0; code < QMetaEnum::fromType<ErrorCode>().keyCount(); ++code)
+        for (int code = 0; code < int(ErrorCode::Other); ++code) {
             QVERIFY2(missing.removeOne(codeName(ErrorCode(code))), qPrintable(codeName(ErrorCode(code))));
+QCOMPARE(errorCodeOf(codeName(ErrorCode(code))), ErrorCode(code));
+}
+QCOMPARE(errorCodeOf(QStringLiteral("AccessDenied")), ErrorCode::Other);
         QCOMPARE(missing, QStringList());
     }
 };
