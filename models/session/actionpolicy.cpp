@@ -48,7 +48,7 @@ Permission ActionPolicy::mayAtAll(RedriveAction action, bool elsewhere) const
 {
     if (!m_session.isReady())
         return {Reason::NotProbed};
-    if (const Permission able = preconditions::ability(m_session.info().capabilities, action, elsewhere, false); !able)
+    if (const Permission able = preconditions::ability(capabilities(), action, elsewhere, false); !able)
         return able;
     if (m_session.journal().openError())
         return {Reason::JournalUnusable};
@@ -105,7 +105,7 @@ Permission ActionPolicy::maySetPolicy() const
 {
     if (!m_session.isReady())
         return {Reason::NotProbed};
-    if (const Permission able = m_session.info().capabilities.can(Ability::SetPolicy); !able)
+    if (const Permission able = capabilities().can(Ability::SetPolicy); !able)
         return able;
     return {m_session.writeLock().isLocked() ? Reason::ReadOnlyConnection : Reason::None};
 }
@@ -124,7 +124,7 @@ Permission ActionPolicy::mayWithAll(RedriveAction action, const QString &queue, 
         return able;
     if (queue.isEmpty())
         return {Reason::NothingSelected};
-    if (isLiveQueue(m_session.info().capabilities, m_session.queues(), queue))
+    if (isLiveQueue(capabilities(), m_session.queues(), queue))
         return {Reason::LiveQueue};
     if (m_session.isBusy() || !m_session.runs().open().empty())
         return {Reason::Busy};
@@ -145,7 +145,7 @@ DraftRule ActionPolicy::draftRule(const DeadLetter &letter, Protection shown) co
     const auto encrypted = queue == m_session.queues().end() ? std::nullopt : queue->encrypted;
     if (encrypted)
         return *encrypted ? DraftRule::EncryptedQueue : DraftRule::Keep;
-    return m_session.info().capabilities.marksDecrypted ? DraftRule::Keep : DraftRule::NotKnown;
+    return capabilities().marksDecrypted ? DraftRule::Keep : DraftRule::NotKnown;
 }
 
 std::optional<JournalEntry> ActionPolicy::unresolved(const LetterKey &key) const
@@ -161,30 +161,44 @@ QList<JournalEntry> ActionPolicy::unfinished() const
     return entries;
 }
 
+const Capabilities &ActionPolicy::capabilities() const
+{
+    return m_session.info().capabilities;
+}
+
+PartitionKind ActionPolicy::partitionKind() const
+{
+    if (capabilities().numbersPartitions)
+        return PartitionKind::Number;
+    if (capabilities().pushed.of(Trait::TransactionId).why == FateReason::RedriveId)
+        return PartitionKind::None;
+    return hasDlqs() ? PartitionKind::FifoGroup : PartitionKind::Name;
+}
+
 bool ActionPolicy::exists(Ability ability) const
 {
-    return m_session.info().capabilities.can(ability).reason != Reason::NotOfThisBroker;
+    return capabilities().can(ability).reason != Reason::NotOfThisBroker;
 }
 
 RedriveAction ActionPolicy::preferredRedrive() const
 {
-    return m_session.info().capabilities.can(Ability::Replay) ? RedriveAction::Replay : RedriveAction::Republish;
+    return capabilities().can(Ability::Replay) ? RedriveAction::Replay : RedriveAction::Republish;
 }
 
 bool ActionPolicy::marksHandled(const LetterKey &letter) const
 {
-    return m_session.info().capabilities.settlementOf(letter) == Settlement::MarkHandled;
+    return capabilities().settlementOf(letter) == Settlement::MarkHandled;
 }
 
 bool ActionPolicy::previewReadsOnRequest() const
 {
-    const Capabilities &can = m_session.info().capabilities;
+    const Capabilities &can = capabilities();
     return can.reading != ReadEffect::None && can.settlement != Settlement::Acknowledge;
 }
 
 bool ActionPolicy::countsOnlyReceives() const
 {
-    const Capabilities &can = m_session.info().capabilities;
+    const Capabilities &can = capabilities();
     return can.reading == ReadEffect::Received && !can.hasExchanges;
 }
 

@@ -23,6 +23,15 @@ enum class DraftRule : std::uint8_t
     Temporary //!< the connection ends with the program, and its letters with it
 };
 
+//! What the user enters beside a destination queue.
+enum class PartitionKind : std::uint8_t
+{
+    None,
+    Name,
+    Number,
+    FifoGroup, //!< only for a FIFO queue, which also takes a deduplication ID
+};
+
 /*! Decides whether an action is allowed on a connection now, and if not, why. Follows the journal's unresolved entries,
     because they block further actions. Session::permissionsChanged() reports every change. GUI thread. */
 class ActionPolicy final : public QObject
@@ -40,6 +49,15 @@ public:
     [[nodiscard]] bool previewReadsOnRequest() const;
     //! The broker reports no failure time, and a receive count that includes our reads in place of retries.
     [[nodiscard]] bool countsOnlyReceives() const;
+    [[nodiscard]] PartitionKind partitionKind() const;
+    //! Dead letters are in queues of their own, and a redrive needs their source as its destination.
+    [[nodiscard]] bool hasDlqs() const { return capabilities().deadLetterQueues; }
+    [[nodiscard]] bool hasRouting() const { return capabilities().hasExchanges; }
+    [[nodiscard]] bool lettersHaveGroups() const { return capabilities().lettersHaveGroups(); }
+    //! Handled messages can be listed and reopened.
+    [[nodiscard]] bool listsHandled() const { return capabilities().readsRanges; }
+    //! Reading has no side effects, so it needs no request from the user.
+    [[nodiscard]] bool mayReadUnasked() const { return capabilities().reading == ReadEffect::None; }
 
     //! \a letter null: nothing (or more than one) is selected.
     [[nodiscard]] Permission may(RedriveAction action, const DeadLetter *letter) const;
@@ -60,6 +78,7 @@ public:
     QCoro::Task<void> readUnresolved();
 
 private:
+    [[nodiscard]] const Capabilities &capabilities() const;
     [[nodiscard]] Permission mayAtAll(RedriveAction action, bool elsewhere) const;
     [[nodiscard]] Permission mayWith(RedriveAction action, bool elsewhere, const DeadLetter *letter) const;
     [[nodiscard]] Permission mayWithAll(RedriveAction action, const QString &queue, const QString &group) const;

@@ -83,7 +83,7 @@ QString why(const QString &code, const QString &detail)
     case ErrorCode::WebhookStatus:
         return Tr::tr("The server responded with status %1.").arg(visible(detail));
     default:
-    return Tr::tr("No response: %1").arg(visible(detail.isEmpty() ? code : detail));
+        return Tr::tr("No response: %1").arg(visible(detail.isEmpty() ? code : detail));
     }
 }
 

@@ -92,7 +92,7 @@ bool waitsForAReader(const AlertRule &rule, Workspace &workspace)
         return false;
     return std::ranges::any_of(workspace.sessions(), [&](const Session *session) {
         return (rule.connection.isEmpty() || rule.connection == session->profile().id)
-            && session->info().capabilities.reading != ReadEffect::None;
+            && !session->policy().mayReadUnasked();
     });
 }
 
@@ -364,15 +364,14 @@ void AlertRuleForm::offerNames()
             continue;
         for (const auto &queue : session->queues())
             queues.insert(queue.name);
-        if (!session->info().capabilities.lettersHaveGroups())
+        if (!session->policy().lettersHaveGroups())
             continue;
         for (const auto &group : session->catalogue().groups())
             groups.insert(group.name);
     }
     const Session *only = m_workspace.session(chosen);
-    setFormRowVisible(m_group,
-                      !only || !only->isReady() || only->info().capabilities.lettersHaveGroups()
-                          || !m_group->currentText().isEmpty());
+    setFormRowVisible(
+        m_group, !only || !only->isReady() || only->policy().lettersHaveGroups() || !m_group->currentText().isEmpty());
     m_filling = true;
     for (const auto &[box, names] : {std::pair(m_queue, queues), std::pair(m_group, groups)}) {
         QStringList sorted(names.begin(), names.end());

@@ -106,18 +106,18 @@ void GroupByChoice::restore(const QString &state)
     }
 }
 
-void GroupByChoice::offerFor(const Capabilities &can)
+void GroupByChoice::offerFor(const ActionPolicy &policy)
 {
-    for (const auto &[index, exists] : {std::pair{int(GroupBy::Kind::Group), can.hasConsumerGroups()},
-                                        {int(GroupBy::Kind::Partition), !can.hasExchanges},
-                                        {routingKeyIndex, can.hasExchanges}}) {
+    for (const auto &[index, exists] : {std::pair{int(GroupBy::Kind::Group), policy.exists(Ability::ListGroups)},
+                                        {int(GroupBy::Kind::Partition), policy.partitionKind() != PartitionKind::None},
+                                        {routingKeyIndex, policy.hasRouting()}}) {
         qobject_cast<QListView *>(m_kind->view())->setRowHidden(index, !exists);
         qobject_cast<QStandardItemModel *>(m_kind->model())->item(index)->setEnabled(exists);
         if (!exists && m_kind->currentIndex() == index)
             m_kind->setCurrentIndex(0);
     }
     m_kind->setItemText(int(GroupBy::Kind::Partition),
-                        can.hasConsumerGroups() ? tr("By partition") : tr("By FIFO group"));
+                        policy.exists(Ability::ListGroups) ? tr("By partition") : tr("By FIFO group"));
 }
 
 } // namespace dlo

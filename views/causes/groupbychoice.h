@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/groups/groupby.h"
-#include "brokers/capabilities.h"
+#include "session/actionpolicy.h"
 
 #include <QWidget>
 
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] QString state() const;
     void restore(const QString &state);
 
-    void offerFor(const Capabilities &can); //!< hides what the broker does not have
+    void offerFor(const ActionPolicy &policy); //!< hides what the broker does not have
 
 Q_SIGNALS:
     void changed();

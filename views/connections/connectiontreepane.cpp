@@ -261,8 +261,7 @@ void ConnectionTreePane::buildUnlistedHint()
 void ConnectionTreePane::reflectUnlisted()
 {
     const Session *session = m_workspace.session(currentProfileId());
-    m_unlisted->setVisible(session && session->state() == Session::State::Ready
-                           && session->info().capabilities.deadLetterQueues
+    m_unlisted->setVisible(session && session->state() == Session::State::Ready && session->policy().hasDlqs()
                            && !session->info().capabilities.can(Ability::ListQueues));
 }
 

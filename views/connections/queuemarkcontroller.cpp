@@ -77,7 +77,7 @@ void QueueMarkController::reflect()
                         });
     m_actions.markQueue->setText(marked ? tr("&Set default destination…") : tr("Mark a&s DLQ…"));
     for (QAction *action : {m_actions.markQueue, m_actions.unmarkQueue, m_actions.addQueue, m_actions.removeQueue})
-        action->setVisible(session && session->info().capabilities.deadLetterQueues);
+        action->setVisible(session && session->policy().hasDlqs());
     if (!m_actions.markQueue->isVisible())
         return;
     const auto unless = [](bool possible, const QString &reason) { return possible ? QString() : reason; };

@@ -133,8 +133,7 @@ void ConsumerGroupsController::request(Kind kind, const QString &queue, const QS
         return;
     }
     // Where reading has side effects, the list that the user has read is not read again.
-    if (wasListed && loader.state() != LetterLoader::State::Loading
-        && m_session->info().capabilities.reading == ReadEffect::None)
+    if (wasListed && loader.state() != LetterLoader::State::Loading && m_session->policy().mayReadUnasked())
         loader.refresh();
     m_waiting = {.kind = kind, .query = query};
     continueRequest();

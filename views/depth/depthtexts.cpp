@@ -103,7 +103,8 @@ sentences::Message trouble(const DepthKeeper::Trouble &trouble)
                 Tr::tr("New samples are kept in memory and saved later. Free up disk space: unsaved samples are lost "
                        "on exit.")};
     default:
-    return {Tr::tr("The depth history file cannot be read or written."),
+        return {
+            Tr::tr("The depth history file cannot be read or written."),
             Tr::tr("Earlier history is not shown, and new samples will be lost on exit. Check the free disk space and "
                    "the file's owner and permissions.")};
     }

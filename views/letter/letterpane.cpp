@@ -190,7 +190,8 @@ void LetterPane::connectWidgets()
         if (auto letter = m_current->shown()) {
             letter->error = error;
             const Session *session = m_current->session();
-            if (session && session->info().capabilities.numbersPartitions) // the heading names the place in the DLQ
+            if (session
+                && session->policy().partitionKind() == PartitionKind::Number) // the heading names the place in the DLQ
                 letter->address.partition = letter->address.partitionId;
             m_heading->showLetter(*letter);
         }
@@ -371,7 +372,7 @@ void LetterPane::onEnded(const Verdict &verdict, const QString &connection)
 
 void LetterPane::onGoneChanged(bool gone)
 {
-    const bool hasStates = m_current->session() && m_current->session()->info().capabilities.readsRanges;
+    const bool hasStates = m_current->session() && m_current->session()->policy().listsHandled();
     if (!gone)
         m_notice->withdraw(LetterNotice::Topic::Gone);
     else if (!m_verdicts->wasHandled(*m_current->key()))
@@ -388,7 +389,7 @@ void LetterPane::updateFacts()
     m_heading->setCountsReceives(m_current->session() && m_current->session()->policy().countsOnlyReceives());
     updateMasking(); // and with it the heading
     m_details->setNumbersPartitions(m_current->session()
-                                    && m_current->session()->info().capabilities.numbersPartitions);
+                                    && m_current->session()->policy().partitionKind() == PartitionKind::Number);
     m_details->showLetter(letter);
     if (const auto *session = m_current->session()) {
         m_heading->sentBefore()->showLetter(session->broker(), *m_current->key());

@@ -148,7 +148,7 @@ void SendController::confirm(const Prepared &prepared)
                       .edited = m_payload.isEdited(),
                       .headers = m_headers.edited(),
                       .isEnvelope = prepared.isEnvelope && !m_payload.stack().plainText()
-                          && !m_current.session()->info().capabilities.deadLetterQueues,
+                          && !m_current.session()->policy().hasDlqs(),
                       .wrapper = m_current.isUnwrapped() ? m_current.listed()->payload.bytes() : QByteArray()},
                      *m_current.listed());
 }

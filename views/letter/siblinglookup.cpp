@@ -24,8 +24,8 @@ void SiblingLookup::requestCensus(Session &session, const Address &address)
     const auto &can = session.info().capabilities;
     const bool sessionSkipsIt = can.removal == RemovalReach::RowOnly && can.can(Ability::GroupDepth);
     const auto &query = session.loader().query();
-    if (!sessionSkipsIt || can.reading != ReadEffect::None || session.state() != Session::State::Ready || !query.group
-        || session.loader().state() != LetterLoader::State::Complete)
+    if (!sessionSkipsIt || !session.policy().mayReadUnasked() || session.state() != Session::State::Ready
+        || !query.group || session.loader().state() != LetterLoader::State::Complete)
         return;
     const auto depth = session.counts().of(address.queue);
     const bool othersHaveNone = depth && depth == session.counts().of(address.queue, address.group);

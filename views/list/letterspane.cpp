@@ -331,7 +331,7 @@ void LettersPane::reflectScope()
 {
     if (m_session->state() != Session::State::Ready)
         return;
-    const bool ofQueues = m_session->info().capabilities.deadLetterQueues;
+    const bool ofQueues = m_session->policy().hasDlqs();
     const LetterQuery &query = m_session->loader().query();
     const auto groups = std::ranges::count(m_session->catalogue().groups(), query.queue, &ConsumerGroup::queue);
     m_table->columns().setOfQueues(ofQueues);
@@ -339,18 +339,17 @@ void LettersPane::reflectScope()
     m_table->columns().setScope({.oneQueue = query.queue && !ofQueues,
                                  .oneGroup = query.group || (query.queue && groups == 1),
                                  .withHandled = query.range.states != StateFilter::Open});
-    // These brokers remove expired messages only from time to time.
-    const Capabilities &can = m_session->info().capabilities;
     QList<int> absent;
-    if (!can.hasConsumerGroups())
+    if (!m_session->policy().exists(Ability::ListGroups))
         absent << LetterTableModel::Group;
-    if (can.hasExchanges)
+    if (m_session->policy().partitionKind() == PartitionKind::None)
         absent << LetterTableModel::Partition;
-    if (can.deadLetterQueues)
+    if (ofQueues)
         absent << LetterTableModel::TransactionId;
     m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
-    m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !can.deadLetterQueues);
+    // These brokers remove expired messages only from time to time.
+    m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !ofQueues);
 }
 
 void LettersPane::reflectLoading()
@@ -497,7 +496,7 @@ QString LettersPane::emptyText() const
             return tr("No matches in this time range.");
         if (m_session->loader().query().range.states == StateFilter::Handled)
             return tr("No handled dead letters.");
-        if (m_session->loader().query().range.isDefault() && m_session->info().capabilities.readsRanges)
+        if (m_session->loader().query().range.isDefault() && m_session->policy().listsHandled())
             return tr("No open dead letters.");
         return tr("No dead letters.");
     case LetterLoader::State::Failed:

@@ -123,7 +123,7 @@ QString RangeButton::timeText() const
 
 void RangeButton::reflect()
 {
-    const bool offered = m_session && m_session->info().capabilities.readsRanges;
+    const bool offered = m_session && m_session->policy().listsHandled();
     setVisible(offered);
     m_open->setVisible(offered);
     m_open->setToolTip(offered ? toolTip()

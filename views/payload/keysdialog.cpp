@@ -294,7 +294,7 @@ QString KeysDialog::problem(const Error &error)
     case ErrorCode::TooManyKeys:
         return tr("The limit is %Ln key(s). Remove one first.", nullptr, DecryptionKeys::maxKeys);
     default:
-    return sentences::ofError(error).what;
+        return sentences::ofError(error).what;
     }
 }
 

@@ -31,7 +31,7 @@ namespace {
 constexpr int mostDestinationName = 300;
 } // namespace
 
-AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidget *parent)
+AdvancedForm::AdvancedForm(RedriveAction action, const ActionPolicy &policy, bool choosesDestination, QWidget *parent)
     : QWidget(parent)
     , m_toggle(plainButton("planAdvanced"_L1, {}, this))
     , m_summary(wrappedLabel("planAdvancedSummary"_L1, this))
@@ -42,25 +42,18 @@ AdvancedForm::AdvancedForm(RedriveAction action, const Capabilities &can, QWidge
     m_toggle->setFlat(true);
     m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
 
-    auto *destination = buildDestination(can.deadLetterQueues && !can.numbersPartitions);
-    if (can.numbersPartitions) {
+    const PartitionKind kind = policy.partitionKind();
+    auto *destination = buildDestination(kind == PartitionKind::FifoGroup);
+    if (kind == PartitionKind::Number) {
         m_partition->setPlaceholderText(tr("Original in the source topic, otherwise by key"));
         m_partition->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,9}|key"_s), this));
-    } else if (can.pushed.of(Trait::TransactionId).why == FateReason::RedriveId) { // such a broker has no FIFO groups
-        m_partition->hide();
-        for (auto *label : destination->findChildren<QLabel *>()) {
-            if (label->buddy() == m_partition)
-                label->hide();
-        }
     }
-    destination->setVisible(action == RedriveAction::Replay ? bool(can.can(Ability::ReplayElsewhere))
-                                                            : action != RedriveAction::Remove);
+    destination->setVisible(choosesDestination);
     m_route = new RouteForm(m_fields);
-    m_route->setVisible(can.hasExchanges && action != RedriveAction::Remove);
+    m_route->setVisible(policy.hasRouting() && action != RedriveAction::Remove);
     m_pace = new PaceForm(action != RedriveAction::Remove, m_fields);
-    if (!can.hasConsumerGroups())
-        m_pace->setStopText(can.hasExchanges ? tr("Stop a queue at its first failure")
-                                             : tr("Stop a FIFO group at its first failure"));
+    if (kind == PartitionKind::None || kind == PartitionKind::FifoGroup)
+        setHasFifoGroups(kind == PartitionKind::FifoGroup);
     m_start = new StartForm(m_fields);
     m_fidelity = new FidelityView(m_fields);
     m_details = wrappedLabel("planDetails"_L1, m_fields);
@@ -208,6 +201,17 @@ void AdvancedForm::setDetails(const QString &text)
 bool AdvancedForm::hasChanges() const
 {
     return destination() || startsAt() || !plantexts::differences(pace(), m_defaults).isEmpty();
+}
+
+void AdvancedForm::setHasFifoGroups(bool has)
+{
+    m_pace->setStopText(has ? tr("Stop a FIFO group at its first failure") : tr("Stop a queue at its first failure"));
+    const bool isShown = has || !m_partition->text().isEmpty();
+    m_partition->setVisible(isShown);
+    for (auto *label : findChildren<QLabel *>()) {
+        if (label->buddy() == m_partition)
+            label->setVisible(isShown);
+    }
 }
 
 } // namespace dlo

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "brokers/capabilities.h"
 #include "redrive/redriveplan.h"
+#include "session/actionpolicy.h"
 
 #include <QWidget>
 
@@ -28,8 +28,9 @@ class AdvancedForm final : public QWidget
 {
     Q_OBJECT
 public:
-    AdvancedForm(RedriveAction action, const Capabilities &can, QWidget *parent);
+    AdvancedForm(RedriveAction action, const ActionPolicy &policy, bool choosesDestination, QWidget *parent);
 
+    void setHasFifoGroups(bool has);
     [[nodiscard]] std::optional<Destination> destination() const; //!< nothing: each message's source
     void setDestination(const std::optional<Destination> &to);
     [[nodiscard]] RedrivePace pace() const;

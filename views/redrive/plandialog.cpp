@@ -232,7 +232,10 @@ void PlanDialog::buildBody(QVBoxLayout *column)
     m_keep = checkBox("planKeep"_L1, marks ? tr("Leave &originals open") : tr("Keep &originals"), inside);
     m_keep->setVisible(action == RedriveAction::Republish);
     column->addWidget(m_keep);
-    m_advanced = new AdvancedForm(action, m_session->info().capabilities, inside);
+    const bool choosesDestination = action == RedriveAction::Replay
+        ? bool(m_session->info().capabilities.can(Ability::ReplayElsewhere))
+        : action != RedriveAction::Remove;
+    m_advanced = new AdvancedForm(action, m_session->policy(), choosesDestination, inside);
     column->addWidget(m_advanced);
     // Last, so that no control moves when they give up their height.
     m_samples = new SamplesView(
@@ -246,9 +249,8 @@ QWidget *PlanDialog::buildMoveOffer()
     auto *offer = plainButton("planMove"_L1, tr("Use server-side redrive instead…"), this);
     offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
     const QString queue = m_given.letters.anyKey().queue;
-    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix
-                      && m_session->info().capabilities.deadLetterQueues && m_session->loader().query().queue == queue
-                      && m_session->policy().mayMoveAll(queue)
+    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix && m_session->policy().hasDlqs()
+                      && m_session->loader().query().queue == queue && m_session->policy().mayMoveAll(queue)
                       && MoveDialog::whyNotMarked(*m_session, queue).isEmpty());
     connect(offer, &QPushButton::clicked, this, [this] {
         reject();
@@ -454,7 +456,7 @@ void PlanDialog::takeDefaults()
     m_advanced->setPace(pace);
 
     const PlanTotals &totals = m_scope->totals;
-    if (m_session->info().capabilities.deadLetterQueues && totals.letters > 0 && totals.sources.isEmpty()
+    if (m_session->policy().hasDlqs() && totals.letters > 0 && totals.sources.isEmpty()
         && m_given.head.action == RedriveAction::Republish) {
         const auto &queues = m_session->queues();
         const auto hasDefault = [&queues](const QString &dlq) { return !defaultDestinationOf(queues, dlq).isEmpty(); };
@@ -490,7 +492,7 @@ void PlanDialog::showScope()
     if (!m_scope || !m_session)
         return;
     const PlanTotals &totals = m_scope->totals;
-    const bool hasSources = m_session->info().capabilities.deadLetterQueues;
+    const bool hasSources = m_session->policy().hasDlqs();
     const bool hasDefault = std::ranges::any_of(totals.queues.keys(), [this](const QString &dlq) {
         return !defaultDestinationOf(m_session->queues(), dlq).isEmpty();
     });
@@ -540,6 +542,16 @@ void PlanDialog::showFidelity()
     const FidelityQuestion question{.action = m_given.head.action, .editsPayload = !m_form->isNone()};
     auto fidelity
         = fidelityOfMany(m_scope->unlike, question.with(m_preflight->report()), m_session->info().capabilities);
+    if (const auto *report = m_preflight->report();
+        report && m_session->policy().partitionKind() == PartitionKind::FifoGroup) {
+        const auto isStandard = [this](const auto &to) { return isStandardQueue(m_session->queues(), to.first); };
+        const bool mayBeFifo
+            = !report->refusals.isEmpty() || !std::ranges::all_of(report->destinations.keys(), isStandard);
+        m_advanced->setHasFifoGroups(mayBeFifo);
+        std::erase_if(fidelity, [mayBeFifo](const Difference &each) {
+            return !mayBeFifo && each.why == FateReason::DeduplicationId;
+        });
+    }
     m_advanced->fidelity().showFidelity(fidelity);
     std::erase_if(fidelity, [](const Difference &difference) { return difference.fate != Fate::Lost; });
     showLine(m_lost, sentences::fidelityLine(fidelity));

@@ -98,7 +98,7 @@ void PurgeDialog::buildLayout()
 
     auto *form = new QFormLayout;
     form->addRow(tr("Consumer &group:"), m_group);
-    form->setRowVisible(m_group, !m_session->info().capabilities.deadLetterQueues);
+    form->setRowVisible(m_group, !m_session->policy().hasDlqs());
     form->addRow(tr("Messages:"), m_count);
     auto *line = new QHBoxLayout;
     line->addWidget(m_export);

@@ -101,12 +101,13 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
 void SamplesView::arrange()
 {
     const bool hasDiff = m_change.has_value();
-    const Capabilities &can = m_session->info().capabilities;
+    const ActionPolicy &policy = m_session->policy();
     m_layout->setDirection(hasDiff ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_layout->setStretch(1, hasDiff ? 3 : 0);
     for (int column = 1; column < m_list->columnCount(); ++column)
-        m_list->setColumnHidden(
-            column, hasDiff || (column == 1 && can.hasExchanges) || (column == 2 && !can.hasConsumerGroups()));
+        m_list->setColumnHidden(column,
+                                hasDiff || (column == 1 && policy.partitionKind() == PartitionKind::None)
+                                    || (column == 2 && !policy.exists(Ability::ListGroups)));
     for (int column = 0; column < 4; ++column)
         m_list->resizeColumnToContents(column);
     m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 200));

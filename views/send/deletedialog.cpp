@@ -35,13 +35,12 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     , m_confirm(new QPushButton(this))
 {
     setObjectName("deleteDialog"_L1);
-    const Capabilities &can = session->info().capabilities;
     const bool marks = session->policy().marksHandled(letter.key());
     setWindowTitle(marks ? tr("Discard message") : tr("Delete message"));
     m_confirm->setText(marks ? tr("&Discard") : tr("&Delete"));
     const auto &address = letter.address;
     const auto kept = tr("Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.");
-    const auto marked = can.readsRanges
+    const auto marked = session->policy().listsHandled()
         ? tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "
              "retention removes it, and can be reopened.")
         : tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "

@@ -42,12 +42,6 @@ namespace dlo {
 
 namespace {
 
-//! Instead of a FIFO group and a deduplication ID.
-bool usesRedriveId(const Capabilities &can)
-{
-    return can.pushed.of(Trait::TransactionId).why == FateReason::RedriveId;
-}
-
 bool isPartitionNumber(const QString &text)
 {
     return std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
@@ -117,7 +111,7 @@ SendDialog::SendDialog(const SendPlan &plan, Session *session, QSettings *settin
     form->addRow(tr("Connection:"), connectionLabel("sendConnection"_L1, session->profile(), this));
     form->addRow(tr("Message:"), wrappedLabel("sendName"_L1, this, visible(plan.letter.name().left(100))));
     addDestination(form);
-    if (session->info().capabilities.hasExchanges)
+    if (session->policy().hasRouting())
         m_route->addTo(*form);
     else
         m_route->hide();
@@ -207,19 +201,19 @@ void SendDialog::addDestination(QFormLayout *form)
     if (m_plan.choosesDestination) {
         offerPlaces();
         form->addRow(tr("&Queue:"), m_queue);
-        const Capabilities &can = m_session->info().capabilities;
-        if (usesRedriveId(can) && !can.numbersPartitions)
+        const PartitionKind kind = m_session->policy().partitionKind();
+        if (kind == PartitionKind::None)
             m_partition->hide();
         else
             form->addRow(descriptorFor(m_session->profile().kind).vocabulary().partitionLabel, m_partition);
-        if (can.numbersPartitions) {
+        if (kind == PartitionKind::Number) {
             m_partition->lineEdit()->setPlaceholderText(tr("Chosen by the message key"));
             // The original's number means nothing in another queue.
             connect(m_queue, &QComboBox::editTextChanged, this, [this](const QString &queue) {
                 m_partition->setEditText(
                     queue == origin().queue || m_plan.letter.sourceQueue.isEmpty() ? origin().partition : QString());
             });
-        } else if (can.deadLetterQueues) {
+        } else if (kind == PartitionKind::FifoGroup) {
             m_partition->setAccessibleName(tr("FIFO group"));
             m_partition->lineEdit()->setPlaceholderText(tr("FIFO queues only"));
         }
@@ -249,7 +243,7 @@ void SendDialog::offerPlaces()
     names.sort();
     m_queue->addItems(names);
     m_queue->setCurrentIndex(-1);
-    const bool lacksSource = m_session->info().capabilities.deadLetterQueues && m_plan.letter.sourceQueue.isEmpty();
+    const bool lacksSource = m_session->policy().hasDlqs() && m_plan.letter.sourceQueue.isEmpty();
     QString proposed = RepublishRules::of(m_session->client()).defaultDestination(m_plan.letter);
     if (proposed.isEmpty())
         proposed = lacksSource ? soleSourceOf(m_session->queues(), origin().queue) : origin().queue;
@@ -271,10 +265,10 @@ void SendDialog::addFacts(QFormLayout *form)
 {
     const bool replay = m_plan.action == RedriveAction::Replay;
     m_id = monospace(replay ? tr("Assigned by the broker") : u"…"_s, u"sendTransactionId"_s, this);
-    const Capabilities &can = m_session->info().capabilities;
-    form->addRow(usesRedriveId(can)         ? tr("Redrive ID:")
-                     : can.deadLetterQueues ? tr("New deduplication ID (FIFO):")
-                                            : tr("New transaction ID:"),
+    const PartitionKind kind = m_session->policy().partitionKind();
+    form->addRow(kind == PartitionKind::Name            ? tr("New transaction ID:")
+                     : kind == PartitionKind::FifoGroup ? tr("New deduplication ID (FIFO):")
+                                                        : tr("Redrive ID:"),
                  m_id);
     const auto &payload = m_plan.letter.payload;
     const auto bytes = replay ? payload.size() : m_plan.payload.size();
@@ -464,13 +458,13 @@ QString SendDialog::whyNotThere(const Destination &to) const
     if (to.queue.trimmed().isEmpty())
         return tr("Enter a queue.");
     if (to.partition.trimmed().isEmpty()) {
-        if (!m_session->info().capabilities.deadLetterQueues)
+        if (!m_session->policy().hasDlqs())
             return tr("Enter a partition.");
         const auto queue = std::ranges::find(m_session->queues(), to.queue, &Queue::name);
         if (queue != m_session->queues().end() && queue->fifo == true)
             return tr("This is a FIFO queue. Enter a FIFO group.");
     }
-    if (m_session->info().capabilities.numbersPartitions && !isPartitionNumber(to.partition))
+    if (m_session->policy().partitionKind() == PartitionKind::Number && !isPartitionNumber(to.partition))
         return tr("Enter a partition number, or leave the field empty.");
     // What a field cut is another name.
     if (fieldlimit::exceeds(to.queue))
@@ -503,7 +497,7 @@ void SendDialog::update()
     if (!m_session)
         return;
     reflectHidden();
-    if (const Capabilities &can = m_session->info().capabilities; can.deadLetterQueues && !usesRedriveId(can)) {
+    if (m_session->policy().partitionKind() == PartitionKind::FifoGroup) {
         const bool mayBeFifo = !isStandardQueue(m_session->queues(), destination().queue);
         setFormRowVisible(m_id, mayBeFifo);
         setFormRowVisible(m_partition, mayBeFifo || !m_partition->currentText().isEmpty());

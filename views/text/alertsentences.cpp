@@ -47,7 +47,7 @@ std::optional<Message> ofAlertRules(const Error &error)
     case ErrorCode::AlertRule:
         return Message{Tr::tr("A rule is invalid."), Tr::tr("Correct the field that shows an error.")};
     default:
-    return std::nullopt;
+        return std::nullopt;
     }
 }
 

@@ -99,11 +99,10 @@ std::optional<Message> ofSharedCode(const Error &error)
     case ErrorCode::BadToken:
         return Message{said, {}};
     case ErrorCode::BadOption:
-        return Message{
-            Tr::tr("A path or name in the connection settings is invalid: %1").arg(said),
-            Tr::tr("Edit the connection to correct it.")};
+        return Message{Tr::tr("A path or name in the connection settings is invalid: %1").arg(said),
+                       Tr::tr("Edit the connection to correct it.")};
     default:
-    return std::nullopt;
+        return std::nullopt;
     }
 }
 

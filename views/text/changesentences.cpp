@@ -372,7 +372,7 @@ QString ofSavedFixesError(const Error &error)
     case ErrorCode::FixDecrypted:
         return Tr::tr("The fix contains decrypted values, which would be saved unencrypted.");
     default:
-    return Tr::tr("The saved fixes could not be written: %1").arg(text);
+        return Tr::tr("The saved fixes could not be written: %1").arg(text);
     }
 }
 

@@ -41,14 +41,14 @@ QString limited(const QString &code, qint64 limit)
     case ErrorCode::HeaderValueTooLong:
         return Tr::tr("The value exceeds this broker's limit of %1.").arg(size(limit));
     default:
-    return {};
+        return {};
     }
 }
 
 QString problemText(const QString &code, qint64 limit)
 {
-if (const QString text = limited(code, limit); limit > 0 && !text.isEmpty())
-return text;
+    if (const QString text = limited(code, limit); limit > 0 && !text.isEmpty())
+        return text;
     switch (errorCodeOf(code)) {
     case ErrorCode::HeaderNameEmpty:
         return Tr::tr("The name must not be empty.");
@@ -78,11 +78,11 @@ return text;
         return Tr::tr("The value must be valid JSON.");
     case ErrorCode::HeaderValueNotOfType:
         return Tr::tr("The value, or one nested in it, is invalid or too large for its type.");
-case ErrorCode::HeadersNotCarried:
-return Tr::tr("Messages published to this broker cannot have headers.");
-default:
-return Tr::tr("This broker would reject the headers (%1).").arg(code);
-}
+    case ErrorCode::HeadersNotCarried:
+        return Tr::tr("Messages published to this broker cannot have headers.");
+    default:
+        return Tr::tr("This broker would reject the headers (%1).").arg(code);
+    }
 }
 
 QString typeName(const QString &type)

@@ -51,7 +51,8 @@ Message ofJournal(const Error &error, const QString &file)
                     .arg(path, readOnly),
                 Tr::tr("Set the file aside and start a new journal.")};
     default:
-    return {withReason(Tr::tr("The journal %1 cannot be opened or written. %2").arg(path, readOnly), error.serverText),
+        return {
+            withReason(Tr::tr("The journal %1 cannot be opened or written. %2").arg(path, readOnly), error.serverText),
             Tr::tr("Check the folder's free space and permissions, then try again.")};
     }
 }

@@ -101,7 +101,7 @@ sentences::Message ofFault(const PlanFault &fault)
         return {Tr::tr("Cannot open the file: %1").arg(visible(fault.error.serverText)),
                 Tr::tr("Check the file or choose another.")};
     default:
-    return ofHead(fault);
+        return ofHead(fault);
     }
 }
 
@@ -146,7 +146,7 @@ sentences::Message ofWritten(const PlanWritten &written)
         return {Tr::tr("The plan exceeds the limit of %1 messages. %2").arg(number(planfile::mostLetters), nothing),
                 Tr::tr("Split it into smaller plans.")};
     default:
-    return {Tr::tr("Could not write the file: %1. %2").arg(visible(code), nothing), {}};
+        return {Tr::tr("Could not write the file: %1. %2").arg(visible(code), nothing), {}};
     }
 }
 

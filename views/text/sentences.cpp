@@ -29,8 +29,8 @@ Message ofMalformed(const Error &error)
         return {Tr::tr("The response could not be decompressed."),
                 Tr::tr("Refresh. If the error persists, check any proxy or gateway in front of the broker.")};
     default:
-    return {Tr::tr("The response is not from this type of broker."),
-            Tr::tr("Check that the address points to a broker, not a website.")};
+        return {Tr::tr("The response is not from this type of broker."),
+                Tr::tr("Check that the address points to a broker, not a website.")};
     }
 }
 
@@ -50,7 +50,7 @@ std::optional<Message> ofOwnConflict(const Error &error)
     case ErrorCode::JournalWorks:
         return Message{Tr::tr("The journal is available again and was not moved.")};
     default:
-    return std::nullopt;
+        return std::nullopt;
     }
 }
 
@@ -293,7 +293,7 @@ QString refusal(const Broker::Refusal &refusal)
         return located(Tr::tr("The payload exceeds this broker's nesting limit at byte %1."),
                        Tr::tr("The payload exceeds this broker's nesting limit."));
     default:
-    return Tr::tr("This broker would reject the payload (%1).").arg(refusal.code);
+        return Tr::tr("This broker would reject the payload (%1).").arg(refusal.code);
     }
 }
 

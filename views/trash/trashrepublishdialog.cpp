@@ -98,7 +98,7 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
 
 QString TrashRepublishDialog::queueOf(const DeadLetter &letter, const Session &session)
 {
-    if (session.info().capabilities.deadLetterQueues && letter.sourceQueue.isEmpty())
+    if (session.policy().hasDlqs() && letter.sourceQueue.isEmpty())
         return RepublishRules::of(session.client()).defaultDestination(letter);
     return letter.home().queue;
 }

@@ -175,7 +175,7 @@ QString QueueSummary::consumers() const
     for (const ConsumerGroup &group : m_session->catalogue().groups()) {
         if (isRelated(group.queue))
             add(sentences::groupName(group.name), group.lag,
-                m_session->info().capabilities.deadLetterQueues ? group.members : std::nullopt);
+                m_session->policy().hasDlqs() ? group.members : std::nullopt);
     }
     for (const Queue &queue : queues) {
         if (!m_session->policy().exists(Ability::ListGroups) && !queue.isDeadLetterQueue() && isRelated(queue.name))

@@ -47,9 +47,9 @@ private Q_SLOTS:
                   .split(u' ');
         for (int code = 0; code < int(ErrorCode::Other); ++code) {
             QVERIFY2(missing.removeOne(codeName(ErrorCode(code))), qPrintable(codeName(ErrorCode(code))));
-QCOMPARE(errorCodeOf(codeName(ErrorCode(code))), ErrorCode(code));
-}
-QCOMPARE(errorCodeOf(QStringLiteral("AccessDenied")), ErrorCode::Other);
+            QCOMPARE(errorCodeOf(codeName(ErrorCode(code))), ErrorCode(code));
+        }
+        QCOMPARE(errorCodeOf(QStringLiteral("AccessDenied")), ErrorCode::Other);
         QCOMPARE(missing, QStringList());
     }
 };
