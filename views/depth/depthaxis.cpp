@@ -28,12 +28,12 @@ qint64 roundUp(qint64 value)
 
 DepthAxis linear(qint64 largestDepth, int mostTicks)
 {
-    const qint64 steps = std::clamp(mostTicks - 1, 1, 4);
-    const qint64 step = roundUp((std::max(largestDepth, steps) + steps - 1) / steps);
-    DepthAxis axis;
-    axis.ticks.clear();
-    for (qint64 i = 0; i <= steps; ++i)
-        axis.ticks.append(i * step);
+    const qint64 steps = std::clamp(mostTicks - 1, 1, 8);
+    const qint64 top = std::max<qint64>(largestDepth + 1, 4); // the peak stays below the frame
+    const qint64 step = roundUp((top + steps - 1) / steps);
+    DepthAxis axis{.ticks = {0}};
+    while (axis.ticks.last() < top)
+        axis.ticks.append(axis.ticks.last() + step);
     axis.largest = axis.ticks.last();
     return axis;
 }

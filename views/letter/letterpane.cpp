@@ -125,7 +125,10 @@ void LetterPane::buildLayout()
     page->addWidget(m_draftBanner);
     page->addWidget(m_tabs, 1);
     page->addWidget(m_draftWarning);
-    m_pages->addWidget(m_empty);
+    auto *overview = new QVBoxLayout(new QWidget(m_pages));
+    overview->setContentsMargins(0, 0, 0, 0);
+    overview->addWidget(m_empty);
+    m_pages->addWidget(overview->parentWidget());
     m_pages->addWidget(m_page);
     m_footer = new QVBoxLayout;
     m_footer->setContentsMargins(8, 2, 8, 4);
@@ -305,7 +308,10 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
                                  : tr("Open a connection and select a message to see its error and payload."));
     }
     m_drafts->load();
-    m_pages->setCurrentWidget(letter ? m_page : session && m_summary ? m_summary : m_empty);
+    m_empty->setVisible(!session || !m_summary);
+    if (m_summary)
+        m_summary->setVisible(session != nullptr);
+    m_pages->setCurrentWidget(letter ? m_page : m_empty->parentWidget());
     m_actionBar->setVisible(letter.has_value());
     m_decryption->decrypt();
     m_schema->setQueue(session, letter ? letter->address.queue : QString());
@@ -317,7 +323,7 @@ void LetterPane::showSeveral(qsizetype count)
 {
     showLetter(std::nullopt);
     m_empty->setText(tr("%Ln message(s) selected", nullptr, int(count)));
-    m_pages->setCurrentWidget(m_empty);
+    m_empty->show();
     m_actions->setSeveral(true);
     m_actionBar->show();
 }
@@ -518,7 +524,8 @@ void LetterPane::leaveEditor()
 void LetterPane::setSummary(QWidget *summary)
 {
     m_summary = summary;
-    m_pages->addWidget(summary);
+    summary->hide();
+    qobject_cast<QVBoxLayout *>(m_empty->parentWidget()->layout())->addWidget(summary, 1);
 }
 
 } // namespace dlo

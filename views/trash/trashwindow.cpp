@@ -117,7 +117,16 @@ void TrashWindow::buildTable()
     auto *header = m_table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
-    header->moveSection(TrashModel::Group, TrashModel::Reason); // only Queen has one
+    header->moveSection(TrashModel::Group, TrashModel::Reason);
+    header->hideSection(TrashModel::Group); // until a message has one
+    const auto showGroups = [this](const QModelIndex &, int first, int last) {
+        for (int row = first; row <= last; ++row) {
+            if (!m_model->at(row).letter.address.group.isEmpty())
+                m_table->showColumn(TrashModel::Group);
+        }
+    };
+    connect(m_model, &TrashModel::rowsInserted, this, showGroups);
+    connect(m_model, &TrashModel::modelReset, this, [this, showGroups] { showGroups({}, 0, m_model->rowCount() - 1); });
     header->moveSection(header->visualIndex(TrashModel::WhatError), header->visualIndex(TrashModel::Letter));
     new ColumnFitter(m_table, TrashModel::WhatError);
 }

@@ -18,7 +18,7 @@ namespace {
 
 DepthPlot plotOf(const DepthSpan &span, qint64 largest)
 {
-    return {.area = {0, 0, 900, 200}, .span = span, .axis = DepthAxis::of(largest, false)};
+    return {.area = {0, 0, 900, 200}, .span = span, .axis = DepthAxis::of(largest - 1, false)};
 }
 
 QImage blank(const QSize &size)

@@ -28,12 +28,12 @@ private Q_SLOTS:
         QTest::addColumn<qint64>("depth");
         QTest::addColumn<qint64>("largest");
         QTest::newRow("nothing") << qint64(0) << qint64(4);
-        QTest::newRow("few") << qint64(4) << qint64(4);
-        QTest::newRow("five") << qint64(5) << qint64(8);
-        QTest::newRow("42") << qint64(42) << qint64(80);
-        QTest::newRow("999") << qint64(999) << qint64(2000);
+        QTest::newRow("few") << qint64(4) << qint64(6);
+        QTest::newRow("five") << qint64(5) << qint64(6);
+        QTest::newRow("42") << qint64(42) << qint64(60);
+        QTest::newRow("999") << qint64(999) << qint64(1000);
         QTest::newRow("many") << qint64(3'000'001) << qint64(4'000'000);
-        QTest::newRow("nonsense") << std::numeric_limits<qint64>::max() << qint64(200'000'000'000'000'000);
+        QTest::newRow("nonsense") << std::numeric_limits<qint64>::max() << qint64(100'000'000'000'000'000);
     }
 
     void axis()
@@ -42,7 +42,7 @@ private Q_SLOTS:
         QFETCH(qint64, largest);
         const DepthAxis axis = DepthAxis::of(depth, false);
         QCOMPARE(axis.largest, largest);
-        QCOMPARE(axis.ticks.size(), 5);
+        QVERIFY(axis.ticks.size() >= 3 && axis.ticks.size() <= 5);
         QCOMPARE(axis.ticks.first(), 0);
         QCOMPARE(axis.ticks.last(), largest);
         for (const qint64 tick : axis.ticks)
@@ -109,7 +109,7 @@ private Q_SLOTS:
     void plot()
     {
         const DepthPlot plot{
-            .area = {100, 10, 600, 200}, .span = {now, now + hour}, .axis = DepthAxis::of(80, false), .barsHeight = 50};
+            .area = {100, 10, 600, 200}, .span = {now, now + hour}, .axis = DepthAxis::of(79, false), .barsHeight = 50};
         QCOMPARE(plot.x(now), 100.0);
         QCOMPARE(plot.x(now + hour), 700.0);
         QCOMPARE(plot.at(400), now + hour / 2);

@@ -369,6 +369,7 @@ private Q_SLOTS:
 
         table()->selectAll();
         QTRY_VERIFY(find<QWidget>("letterEmpty")->isVisible());
+        QVERIFY(find<QWidget>("queueSummary")->isVisible());
         trigger("actionRepublish");
         QTRY_VERIFY(find<QComboBox>("changeKind"));
         find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch
