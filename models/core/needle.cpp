@@ -80,8 +80,10 @@ bool Needle::isIn(QByteArrayView bytes) const
     const Probe one = m_first;
     const Probe other = m_second;
     constexpr qsizetype block = 64; // without a way out in it, so that a compiler takes many bytes at once
-    qsizetype at = 0;
-    for (; at + block <= places; at += block) {
+    if (places < block)
+        return isBetween(bytes, 0, places);
+    for (qsizetype next = 0; next < places; next += block) {
+        const qsizetype at = std::min(next, places - block); // the last block overlaps
         unsigned char any = 0;
         for (qsizetype i = at; i < at + block; ++i) {
             any |= static_cast<unsigned char>(static_cast<unsigned char>((first[i] | one.mask) == one.byte)
@@ -90,7 +92,7 @@ bool Needle::isIn(QByteArrayView bytes) const
         if (any != 0 && isBetween(bytes, at, at + block))
             return true;
     }
-    return isBetween(bytes, at, places);
+    return false;
 }
 
 bool Needle::isIn(QStringView text) const

@@ -5,6 +5,7 @@
 
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/streamreader.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -45,6 +46,7 @@ public:
             page.letters.push_back(
                 toLetter(std::move(delivery), {message.fingerprint, id.number, id.count}, m_context));
         }
+        page.packed = std::make_shared<std::vector<LetterEntry>>(LetterEntry::ofAll(std::exchange(page.letters, {})));
         if (m_next < m_messages.size())
             page.next = LetterCursor{.offset = qint64(m_next)};
         else
@@ -95,8 +97,8 @@ private:
         auto future = QtConcurrent::run([pages = m_pages] { return pages->next(); });
         LetterPage page = co_await qCoro(future).takeResult();
         const auto access = m_queues->of(queue);
-        for (const DeadLetter &letter : page.letters)
-            access->noteListed(letter.rowId, m_snapshot.settlements);
+        for (const LetterEntry &letter : *page.packed)
+            access->noteListed(letter.rowId(), m_snapshot.settlements);
         if (!page.next) {
             page.unseen = m_snapshot.unseen;
             page.report = m_snapshot.report;

@@ -81,7 +81,9 @@ bool EncryptedValue::mayBeIn(QByteArrayView payload)
 {
     const std::string_view text = payload;
     constexpr size_t ivDigits = 16;
-    for (size_t at = text.find(".."); at != std::string_view::npos; at = text.find("..", at + 1)) {
+    static const Needle twoDots("..", Needle::Case::Exact);
+    for (size_t at = twoDots.isIn(payload) ? text.find("..") : std::string_view::npos; at != std::string_view::npos;
+         at = text.find("..", at + 1)) {
         if (const auto iv = text.substr(at + 2, ivDigits + 1);
             iv.find('.') == ivDigits && isBase64UrlText(iv.substr(0, ivDigits)))
             return true;

@@ -52,6 +52,11 @@ AttachedSchemas::Schemas AttachedSchemas::schemasOf(const QString &queue)
     return schemas;
 }
 
+bool AttachedSchemas::hasAny(const QStringList &queues)
+{
+    return std::ranges::any_of(queues, [this](const QString &queue) { return !schemasOf(queue).isEmpty(); });
+}
+
 AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const QByteArray &payload,
                                                 const SchemaContext &registry)
 {

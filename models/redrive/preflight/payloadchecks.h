@@ -41,6 +41,7 @@ public:
     [[nodiscard]] Finding check(const QStringList &queues, const QByteArray &payload, const SchemaContext &registry);
 
     [[nodiscard]] bool rejectsType(const QStringList &queues, const QByteArray &json, const QString &pointer);
+    [[nodiscard]] bool hasAny(const QStringList &queues);
 
 private:
     using Schemas = QList<std::optional<JsonSchemaCheck>>; //!< nothing: unusable

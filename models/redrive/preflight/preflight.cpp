@@ -108,7 +108,7 @@ struct Preflight::Case
         QStringList queues{verdict.letter.queue};
         if (verdict.to.queue != verdict.letter.queue)
             queues += verdict.to.queue;
-        if (rules.schemas)
+        if (rules.schemas && rules.schemas->hasAny(queues))
             schema = rules.schemas->check(queues, payload, rules.republish.schemasOf(request.letter, verdict.to.queue));
     }
 
@@ -280,11 +280,14 @@ QFuture<Observed> Preflight::overtakesListed()
             SerialIndex planned;
             for (size_t row = 0; row < letters.size(); ++row)
                 planned.insert(letters.columns(row).keyHash, row);
+            const auto isPlanned = [&](const LetterEntry &entry) -> bool {
+                return planned.find(entry.keyHash(), [&](quint64 row) { return letters.key(row) == entry.key(); });
+            };
+            if (std::all_of(listed->begin(), listed->end(), isPlanned))
+                return Observed::No;
             OvertakeCheck check(order);
             for (const auto &entry : *listed) {
-                const DeadLetter letter = entry.letter();
-                const auto isIt = [&](quint64 row) { return letters.key(row) == letter.key(); };
-                check.add(letter, planned.find(entry.keyHash(), isIt), entry.listPosition());
+                check.add(entry.letter(), isPlanned(entry), entry.listPosition());
                 if (check.isOvertaken() == Observed::Yes)
                     break;
             }
