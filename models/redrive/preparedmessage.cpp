@@ -10,6 +10,8 @@
 #include "change/chain/decoderchain.h"
 #include "change/schemapayload.h"
 #include "redrive/changerefusal.h"
+#include "change/chain/encryptedvalue.h"
+#include "change/readablepayload.h"
 
 #include <algorithm>
 #include <QRegularExpression>
@@ -53,6 +55,16 @@ QSet<QString> encryptedPlacesOf(const DecoderStack &stack)
     return fields.isEmpty() ? QSet{QString()} : QSet(fields.cbegin(), fields.cend());
 }
 
+//! The user has put readable text in place of the encrypted bytes themselves.
+bool replacesCipherText(const OutgoingMessage &content, const SchemaContext &context)
+{
+    if (context.chain->settings().has(DecoderId::Codec) || EncryptedValue::mayBeIn(content.payload)
+        || !readablePayload(content.payload))
+        return false;
+    const auto before = SchemaPayload::of(content.unedited, context);
+    return before && before->isDecrypted();
+}
+
 //! Decodes the outgoing payload as its consumer will, for what the encrypted bytes do not show.
 LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &request, const Capabilities &can,
                             const RepublishRules &rules)
@@ -67,6 +79,11 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
     if (!context.chain)
         return wantsPlainText ? letterRefusalOf({.code = Refusal::Code::NotDecrypted}) : LetterRefusal();
     const auto decoded = SchemaPayload::of(content.payload, context);
+    if (!(decoded && decoded->isDecrypted()) && replacesCipherText(content, context)) {
+        content.plainText = content.payload;
+        content.isSentDecrypted = true;
+        return {};
+    }
     if (!decoded) // an edit of the stored bytes need not fit the built-in decoders
         return wantsPlainText || context.chain->settings().has(DecoderId::Codec) ? letterRefusalOf(decoded.error())
                                                                                  : LetterRefusal();

@@ -225,6 +225,21 @@ for line in sys.stdin:
         QCOMPARE(first.transactionId, second.transactionId);
     }
 
+    void textInPlaceOfEncryptedBytesCountsAsDecrypted()
+    {
+        const auto keys = std::make_shared<KeyRing>([] { });
+        keys->setKeys({Secret("aaaaaaaaaaaaaaaa")});
+        broker().setDecoders(std::make_shared<QueueDecoders>(m_world->dir.filePath(u"decoders"_s), QString(), keys));
+        put(R"({"iv":"bm5ubm5ubm5ubm5u","ciphertext":"D8Dy7/FOMFTh11PapXqZt38eydetuE8="})");
+        const RedriveRequest request{
+            .action = RedriveAction::Republish, .letter = plan().letters[0], .payload = R"({"v":3})"};
+        const auto message = prepareMessage(request, broker().info().capabilities, broker().payloadCheck(),
+                                            Secret("key"), RepublishRules::of(&broker()));
+        QVERIFY(message.content.isSentDecrypted);
+        QCOMPARE(message.content.plainText, request.payload);
+        QCOMPARE(message.item.payload, request.payload);
+    }
+
     void onlyMessagesWithoutASourceGoToTheDefault()
     {
         m_world->sqs.stub.add(u"retry"_s);
@@ -261,3 +276,4 @@ for line in sys.stdin:
 QTEST_GUILESS_MAIN(RepublishRulesTest)
 #include "tst_republishrules.moc"
 #include "change/chain/queuedecoders.h"
+#include "change/chain/keyring.h"
