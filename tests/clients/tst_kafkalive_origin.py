@@ -424,6 +424,23 @@ class OriginTest(JavaClientCase):
         self.execute()
         self.assertEqual(self.copies(self.source)[0][0], 1)
 
+    def test_wrapper_without_a_reason_is_not_sent(self):
+        self.map_wrapper("partition = /p")
+        self.fill(
+            record('{"error":null,"value":"a"}'),
+            record('{"error":"boom","value":"b'),
+            record('{"error":"","value":"c","p":1}'),
+            record('{"value":"d"}'),
+        )
+        self.execute("--to-queue", self.source, code=6)
+        self.assertCountEqual(self.values(), [b"c", b'{"value":"d"}'])
+
+    def test_inherited_source_is_reported(self):
+        [raw] = self.create("raw")
+        self.call("commit", self.prefix + "billing", self.source, 1, 0)
+        self.fill(record("0", *streams(raw)))
+        self.assertIn("source-in-doubt", self.execute(mode="--dry-run"))
+
     def test_wrapper_is_never_sent(self):
         self.map_wrapper("encoding = base64")
         self.fill(

@@ -42,6 +42,32 @@ class RoutesTest(RabbitCase):
         route = {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": target}
         self.rabbit.declare_queue(queue, arguments=route | arguments)
 
+    def test_own_retry_keeps_the_first_key(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.subscribe("orders")
+        self.rabbit.declare_exchange("retry", "topic")
+        self.dead_letter_into("orders.retry", "orders", **{"x-message-ttl": 0})
+        self.rabbit.bind("orders.retry", "retry", "order.*")
+        self.rabbit.publish(KEY, [message("m")], "retry")
+        wait_for(lambda: self.rabbit.ready("orders"), "the retry")
+        self.rabbit.reject_all("orders", "orders.dlq")
+        self.redrive()
+        self.assertEqual(route_of(*self.rabbit.peek("orders")), ("events", KEY))
+
+    def test_chosen_key_may_not_lead_into_the_dlq(self):
+        self.fail_event()
+        self.plan("--routing-key", "orders.dlq")
+        self.assertIn("route-reaches-dlq", self.execute(exit_codes=(6,))["output"])
+        self.assertEqual((self.remaining(), self.remaining("orders")), ([b"m"], []))
+
+    def test_times_in_a_dramatiq_task(self):
+        task = {"actor_name": "a", "queue_name": "orders", "options": {"max_age": 5}}
+        tasks = [task | {"message_timestamp": 1_700_000_000_000 - n} for n in (0, 1)]
+        self.fail_in_orders([message(json.dumps(each)) for each in tasks])
+        output = self.redrive()["output"]
+        self.assertIn("order-unchecked", output)
+        self.assertIn("task-expired", output)
+
     def test_topic_permissions_apply_to_each_key(self):
         self.fail_event()
         for key in ("order.created", KEY):

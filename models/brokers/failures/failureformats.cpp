@@ -225,6 +225,8 @@ std::vector<Format> amqpFormats()
          .attempts = {inBody("/options/retries")},
          .task = {inBody("/actor_name")},
          .taskId = {inBody("/message_id")},
+         .sentAt = {inBody("/message_timestamp")},
+         .maxAgeMs = {inBody("/options/max_age")},
          .resets = {{inBody("/options/retries")}},
          .rejects = true},
         // "recovery" has the attempts, and a flag that makes Rascal reject the message without calling the handler.

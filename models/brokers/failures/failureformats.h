@@ -93,6 +93,8 @@ struct Format
     Sources taskId = {};
     Sources notBefore = {};
     Sources discardedAfter = {};
+    Sources sentAt = {};
+    Sources maxAgeMs = {}; //!< from \c sentAt
     QStringList strip = {}; //!< header names; a trailing '*' matches any rest
     std::optional<Wrapping> wrapping = std::nullopt;
     std::vector<Reset> resets = {};

@@ -6,6 +6,7 @@
 #include "brokers/failures/deathhistory.h"
 #include "brokers/failures/failuremapping.h"
 #include "brokers/failures/messagefields.h"
+#include "json/jsontext.h"
 
 #include <QCryptographicHash>
 
@@ -78,12 +79,24 @@ QString positionText(const OriginPosition &position)
 //! An ordinary payload may have a member with the name of the wrapped message, and must not be cut down to it.
 void readWrapper(Failure &failure, const Format &format, const failures::Wrapping &wrapping, MessageFields &fields)
 {
-    if (!format.error.empty() && !statesReason(failure) && failure.sourceQueue.isEmpty())
-        return;
-    failure.wrapped = fields.wrapped(wrapping);
     const auto isInBody = [&fields](const failures::Source &source) {
         return source.header.isEmpty() && !fields.bytes(source).isNull();
     };
+    if (!format.error.empty() && !statesReason(failure) && failure.sourceQueue.isEmpty() && !failure.route
+        && !failure.position) {
+        const QByteArrayView body = fields.bytes({});
+        const auto isNamed = [body](const failures::Source &source) {
+            return source.header.isEmpty()
+                && body.contains(source.pointer.section(u'/', 1, 1).toUtf8().prepend('"').append('"'));
+        };
+        // With an empty reason, or cut short, it may be either.
+        failure.lacksOriginal = wrapping.isMapped
+            && (isInBody({.pointer = wrapping.pointer})
+                    ? std::ranges::any_of(format.error, isInBody)
+                    : std::ranges::any_of(format.error, isNamed) && !jsontext::validate(body));
+        return;
+    }
+    failure.wrapped = fields.wrapped(wrapping);
     failure.lacksOriginal = !failure.wrapped && wrapping.redrive == WrappedMessage::Redrive::Original
         && (isInBody({.pointer = wrapping.pointer}) || std::ranges::any_of(format.error, isInBody)
             || std::ranges::any_of(format.sourceQueue, isInBody));
@@ -103,6 +116,8 @@ Failure readFormat(const Format &format, MessageFields &fields)
                     .discardedAfter = fields.time(format.discardedAfter)};
     if (const QString id = fields.text(format.taskId, longestStatedName); !id.isEmpty())
         failure.task += u'[' + id + u']';
+    if (const auto age = fields.number(format.maxAgeMs); age && *age < std::numeric_limits<EpochMs>::max() / 2)
+        failure.discardedAfter = fields.time(format.sentAt).transform([&age](EpochMs at) { return at + *age; });
     readRoute(failure, format, fields);
     if (auto position = readPosition(format, fields)) {
         failure.origin = positionText(*position);

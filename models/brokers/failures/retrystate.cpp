@@ -76,4 +76,15 @@ QStringList remainingRetryState(const std::vector<Header> &headers, QByteArrayVi
     return names;
 }
 
+std::optional<EpochMs> firstSentAt(QByteArrayView payload)
+{
+    const std::vector<Header> none;
+    MessageFields fields(none, payload);
+    for (const Format &format : builtInFormats()) {
+        if (!format.sentAt.empty() && fields.matches(format))
+            return fields.time(format.sentAt);
+    }
+    return std::nullopt;
+}
+
 } // namespace dlo::failures

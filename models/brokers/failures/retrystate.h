@@ -19,4 +19,7 @@ QStringList resetRetryState(QByteArray &payload, QByteArrayView unedited);
 //! into another header or the payload.
 [[nodiscard]] QStringList remainingRetryState(const std::vector<Header> &headers, QByteArrayView payload);
 
+//! When a task was first sent, where its body says so. Retries keep that time.
+[[nodiscard]] std::optional<EpochMs> firstSentAt(QByteArrayView payload);
+
 } // namespace dlo::failures

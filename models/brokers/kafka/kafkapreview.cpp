@@ -7,6 +7,7 @@
 #include "brokers/kafka/transporterrors.h"
 #include "core/offload.h"
 #include "brokers/kafka/kafkagroups.h"
+#include "brokers/kafka/topicroles.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -51,12 +52,14 @@ private:
         int compressed = 0;
         bool hasOnePartition = false;
         int expired = 0; //!< by their kept timestamp
+        QSet<std::pair<QString, QString>> failedIn = {}; //!< DLQ and group, of records whose stated source it is
     };
     void add(Level level, const char *code, const QString &text)
     {
         m_notes.push_back({level, QString::fromLatin1(code), text});
     }
     void describeTopic(const QString &topic, const Sends &sends);
+    void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
     void describeGroups(const QString &topic, const Result<std::vector<GroupInfo>> &groups);
 
     std::shared_ptr<KafkaConnection> m_kafka;
@@ -104,6 +107,8 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     const bool keepsTime = record->timestamp && !usesAppendTime(config);
     noteDifference(Trait::EnqueuedAt, keepsTime ? Fate::Kept : Fate::New, FateReason::TimeOfArrival);
     ++sends.records;
+    if (item.origin.queue == topic && !item.isRestore)
+        sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), item.origin.group});
     sends.restored += item.isRestore ? 1 : 0;
     sends.tombstones += record->value ? 0 : 1;
     if (record->partition < 0)
@@ -139,6 +144,8 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
         }
         for (const auto &[topic, sends] : m_sends) {
             describeTopic(topic, sends);
+            if (groups)
+                checkStatedSource(topic, sends, *groups);
             if (sends.restored < sends.records)
                 describeGroups(topic, groups);
         }
@@ -199,6 +206,27 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
     if (sends.keyless > 0)
         add(Level::Info, "partition-any",
             tr("Sends %Ln record(s) without a key to any partition of “%1”.", nullptr, sends.keyless).arg(topic));
+}
+
+//! A service that forwards headers passes on those of an upstream failure, and Spring's retry topics keep them.
+void KafkaPreview::checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups)
+{
+    const TopicRoles roles({});
+    for (const auto &[dlq, failed] : sends.failedIn) {
+        const QStringList named = roles.possibleSources(dlq);
+        for (const GroupInfo &group : groups) {
+            const auto other = std::ranges::find_if(group.offsets, [&](const GroupOffset &each) {
+                return !each.topic.startsWith(topic) && (group.name == failed || named.contains(each.topic));
+            });
+            if (other == group.offsets.end() || named.contains(topic)
+                || std::ranges::contains(group.offsets, topic, &GroupOffset::topic))
+                continue;
+            return add(Level::Warning, "source-in-doubt",
+                       tr("The headers name “%1” as the source, but the records may have failed in “%2”. Check the "
+                          "destination.")
+                           .arg(topic, other->topic));
+        }
+    }
 }
 
 void KafkaPreview::describeGroups(const QString &topic, const Result<std::vector<GroupInfo>> &groups)

@@ -6,6 +6,7 @@
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/failures/deathhistory.h"
 #include "brokers/rabbitmq/rabbitcopy.h"
+#include "brokers/failures/retrystate.h"
 
 #include <QHash>
 #include <QRegularExpression>
@@ -115,7 +116,7 @@ DeadLetter toLetter(Delivery delivery, const RowId &id, const LetterContext &con
     letter.messageId = rowText(findProperty(rows, "message_id"_L1));
     letter.producer = rowText(findProperty(rows, "app_id"_L1));
     letter.traceId = rowText(findHeader(rows, "traceparent"_L1));
-    letter.enqueuedAt = publishTime(rows);
+    letter.enqueuedAt = publishTime(rows).or_else([&letter] { return failures::firstSentAt(letter.payload.view()); });
     if (context.deliveryLimit && *context.deliveryLimit >= 0)
         letter.deliveriesLeft = std::max(*context.deliveryLimit - delivery.deliveryCount, 0);
     // failedAt stays empty: it is part of the key, and the failure time depends on the user's mapping.

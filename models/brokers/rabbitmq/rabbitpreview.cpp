@@ -9,6 +9,8 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/queueaccess.h"
 #include "brokers/failures/deathhistory.h"
+#include "brokers/failures/retrystate.h"
+#include "core/offload.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -144,6 +146,8 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
     for (const CopyChange change : plan->copy.changes)
         ++m_changes[change];
     countMessage(item, original);
+    if (!item.isRestore)
+        co_await checkTimes(&item, publishTime(original));
     co_return Result<void>();
 }
 
@@ -231,20 +235,28 @@ void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header>
             add(NoteLevel::Warning, "order-unchecked",
                 tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
     }
-    if (const auto sentAt = publishTime(original);
-        sentAt && std::exchange(m_latestPublished[item.to.queue], *sentAt) > *sentAt)
-        add(NoteLevel::Warning, "order-unchecked",
-            tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
     m_renewed += findHeader(original, movedExchangeHeader) ? 1 : 0;
     m_looping += redriveCount(original) >= loopRedrives ? 1 : 0;
     const Header *deaths = findHeader(original, "x-death"_L1);
     if (deaths && deaths->value && deaths->value->contains("\"original-expiration\"")
         && !findProperty(item.headers, "expiration"_L1))
         ++m_lostTtl;
-    if (findHeader(item.headers, "expires"_L1)) {
-        const auto deadline = FailureRules().read(item.headers, {}).discardedAfter;
-        m_expiredTasks += deadline && *deadline <= QDateTime::currentMSecsSinceEpoch() ? 1 : 0;
-    }
+}
+
+QCoro::Task<> RabbitPreview::checkTimes(const PushItem *item, std::optional<EpochMs> publishedAt)
+{
+    constexpr qsizetype quickToRead = qsizetype(16) * 1024;
+    const auto read = [item](const QByteArray &payload) {
+        const auto sentAt = failures::firstSentAt(payload);
+        const bool isTask = sentAt || findHeader(item->headers, "expires"_L1);
+        return std::pair(sentAt, isTask ? FailureRules().read(item->headers, payload).discardedAfter : std::nullopt);
+    };
+    const auto [statedAt, deadline] = co_await offload(item->payload, read, quickToRead);
+    m_expiredTasks += deadline && *deadline <= QDateTime::currentMSecsSinceEpoch() ? 1 : 0;
+    if (const auto sentAt = statedAt ? statedAt : publishedAt;
+        sentAt && std::exchange(m_latestPublished[item->to.queue], *sentAt) > *sentAt)
+        add(NoteLevel::Warning, "order-unchecked",
+            tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
 }
 
 void RabbitPreview::add(ActionNote::Level level, const char *code, const QString &text)
@@ -281,7 +293,7 @@ void RabbitPreview::describeMessages()
                nullptr, m_renewed));
     if (m_expiredTasks > 0)
         add(NoteLevel::Warning, "task-expired",
-            tr("Workers will discard %Ln task(s): the time in the expires header has passed.", nullptr,
+            tr("Workers will discard %Ln task(s): their expires header or max_age option has run out.", nullptr,
                m_expiredTasks));
     if (m_large > 0)
         add(NoteLevel::Warning, "size-unchecked",

@@ -42,6 +42,7 @@ private:
     QCoro::Task<Result<void>> lookUp(QString queue, qint64 bodyBytes);
     QCoro::Task<Result<PlannedPush>> planWithPermission(const PushItem *item, Target *target);
     QCoro::Task<> checkFurtherKeys();
+    QCoro::Task<> checkTimes(const PushItem *item, std::optional<EpochMs> publishedAt);
     void countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan);
     void countMessage(const PushItem &item, const std::vector<Header> &original);
     void add(ActionNote::Level level, const char *code, const QString &text);

@@ -29,6 +29,9 @@ std::optional<BrokerDescriptor::Explanation> explainSendError(const Error &error
                      .arg(escape(error.serverText)),
                  SendErrorTr::tr("Grant write permission on amq.default, or bind the queue to a writable exchange with "
                                  "a routing key of its own.")}};
+    if (error.code == senderror::reachesDlq)
+        return {{SendErrorTr::tr("The chosen exchange and routing key also lead back into the DLQ."),
+                 SendErrorTr::tr("Choose another exchange, routing key or queue.")}};
     if (error.code == senderror::missesDestination)
         return {
             {SendErrorTr::tr("The chosen exchange and routing key do not lead to “%1”.").arg(escape(error.serverText)),

@@ -13,6 +13,7 @@ inline constexpr QLatin1StringView destinationFull("destination-full"); //!< pau
 inline constexpr QLatin1StringView destinationMissing("rabbitmq-destination-missing");
 inline constexpr QLatin1StringView noWritableExchange("rabbitmq-no-writable-exchange");
 inline constexpr QLatin1StringView missesDestination("rabbitmq-route-misses-destination");
+inline constexpr QLatin1StringView reachesDlq("route-reaches-dlq");
 inline constexpr QLatin1StringView exchangeDenied("rabbitmq-exchange-denied"); //!< serverText is the exchange
 inline constexpr QLatin1StringView invalidExpiration("rabbitmq-invalid-expiration"); //!< no serverText
 } // namespace senderror

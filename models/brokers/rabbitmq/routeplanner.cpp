@@ -7,6 +7,7 @@
 #include "brokers/rabbitmq/amqperrors.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
+#include "brokers/failures/deathhistory.h"
 
 #include <algorithm>
 
@@ -32,6 +33,9 @@ public:
         };
         m_arrival = {envelope("exchange"_L1), envelope("routing_key"_L1)};
         m_original = item.origin.route ? item.origin.route : inferredOriginal();
+        m_retry = ownRetry(item.headers);
+        if (m_retry && m_original && m_original->exchange.isEmpty()) // the retry queue returned it by name
+            m_original = boundWith(m_retry->routingKey).value_or(*m_original);
         m_firstKey = m_original ? m_original->routingKey : firstRoutingKey(item.headers);
     }
 
@@ -101,6 +105,25 @@ private:
             return std::nullopt;
         if (reached(m_arrival.exchange, {key}).queues.contains(m_queue))
             return m_arrival;
+        return boundWith(key);
+    }
+
+    //! How the consumer itself published the message to a retry queue, probably with the key that it had received.
+    [[nodiscard]] std::optional<OriginRoute> ownRetry(const std::vector<Header> &headers) const
+    {
+        const auto history = failures::deathHistory(headers);
+        const DeadLettering first = history.empty() ? DeadLettering() : history.back();
+        const QString exchange = first.exchange.value_or(QString());
+        if (first.reason != DeadLettering::Reason::Expired || first.queue == m_queue || exchange.isEmpty()
+            || exchange == m_target.queue.deadLetterExchange)
+            return std::nullopt;
+        return OriginRoute{exchange, first.routingKeys.value(0)};
+    }
+
+    [[nodiscard]] std::optional<OriginRoute> boundWith(const QString &key) const
+    {
+        if (!m_topology)
+            return std::nullopt;
         std::set<QString> exchanges;
         for (const Binding &binding : m_topology->bindingsTo(m_queue))
             exchanges.insert(binding.source);
@@ -196,7 +219,10 @@ private:
 
     [[nodiscard]] RepeatFailure repeatFailure(const PublishRoute &route) const
     {
-        return std::max(whenDeadLettered(route), whenRepublished(route));
+        const bool mayMissRetry = m_retry && !m_retry->routingKey.endsWith(route.routingKey)
+            && reached(m_retry->exchange, {route.routingKey}).goesNowhere();
+        return std::max({whenDeadLettered(route), whenRepublished(route),
+                         mayMissRetry ? RepeatFailure::Unchecked : RepeatFailure::SamePath});
     }
 
     const Target &m_target;
@@ -205,13 +231,19 @@ private:
     std::vector<Header> m_headers; //!< as exchanges see them
     OriginRoute m_arrival; //!< in the DLQ
     std::optional<OriginRoute> m_original;
+    std::optional<OriginRoute> m_retry;
     std::optional<QString> m_firstKey; //!< of m_original, or else a guess
 };
 
 Result<PlannedPush> planRoute(const PushItem &item, const Target &target)
 {
-    if (item.route != RouteChoice())
-        return RoutePlanner(item, target).chosen(item.route);
+    if (item.route != RouteChoice()) {
+        auto plan = RoutePlanner(item, target).chosen(item.route);
+        const auto isOwnDlq = [&item](const QString &queue) { return item.redrivenFrom.startsWith(queue + u'@'); };
+        if (plan && std::ranges::any_of(plan->others.queues, isOwnDlq))
+            return fail(adapter::rejected(senderror::reachesDlq));
+        return plan;
+    }
     if (!item.isRestore)
         return RoutePlanner(item, target).automatic();
     return target.routeFor(item.headers).transform([](const PublishRoute &route) { return PlannedPush{route}; });
