@@ -65,6 +65,11 @@ QStringList repeatFailureQueuesOf(const Capabilities &can, const std::vector<Que
     if (!origin.isEmpty() && path.indexOf(origin, 1) < 0
         && (from == queues.end() ? path.size() == 1 : from->sources.isEmpty()))
         path.append(origin);
+    static const QStringList sharedErrorQueues{QStringLiteral("error"), QStringLiteral("EasyNetQ_Default_Error_Queue")};
+    for (const Queue &queue : queues) {
+        if (path.size() > 1 && queue.errorQueue && sharedErrorQueues.contains(queue.name) && !path.contains(queue.name))
+            path.append(queue.name);
+    }
     return path.mid(1);
 }
 

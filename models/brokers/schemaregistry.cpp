@@ -197,8 +197,13 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
     auto root = co_await get(pathOfSchema(id));
     // Registries without contexts use the subject as a filter, and it may be named after the record instead.
     if (!root && root.error().kind == ErrorKind::NotFound && id.guid.isEmpty()
-        && !std::exchange(id.subject, {}).isEmpty())
-        root = co_await get(pathOfSchema(id));
+        && !std::exchange(id.subject, {}).isEmpty()) {
+        // With several contexts, the ID alone may name another schema.
+        const auto contexts = co_await download("/contexts");
+        if (m_options.url.path().contains("/contexts/"_L1)
+            || (contexts ? !contexts->contains(',') : contexts.error().httpStatus == 404))
+            root = co_await get(pathOfSchema(id));
+    }
     if (!root)
         co_return fail(root.error());
     const QByteArray path = pathOfSchema(id);

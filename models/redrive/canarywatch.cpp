@@ -79,14 +79,16 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
 
 //! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden.
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
-                                     std::function<void(const DeadLetter &)> visit)
+                                     std::function<void(const DeadLetter &)> visit,
+                                     std::optional<EpochMs> since = std::nullopt)
 {
     if (!broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
     const QDeadlineTimer limit(std::chrono::minutes(5));
     const LetterQuery query{
         .queue = queue,
-        .range = {.states = broker->info().capabilities.readsRanges ? StateFilter::All : StateFilter::Open}};
+        .range
+        = {.states = broker->info().capabilities.readsRanges ? StateFilter::All : StateFilter::Open, .since = since}};
     const auto pages = std::make_unique<LetterPages>(query);
     bool sawAll = true;
     for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
@@ -115,6 +117,8 @@ Progress progressIn(const Queue &queue)
 {
     if (queue.pending > 0 && queue.consumers.value_or(queue.inFlight.value_or(1)) == 0)
         return Progress::NoConsumer;
+    if (queue.consumers > 0 && !queue.inFlight) // what they hold is not counted
+        return Progress::Waiting;
     return queue.pending && *queue.pending + queue.notPending > 0 ? Progress::Waiting : Progress::Consumed;
 }
 
@@ -186,6 +190,8 @@ CanaryWatch::CanaryWatch(Journal &journal, QString brokerKey)
 QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> routes)
 {
     const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
+    for (const Queue &queue : watched.all)
+        m_depths.insert(queue.name, queue.deadLetters.value_or(0));
     for (const QString &queue : watched.toRead) {
         const auto contents = std::make_shared<Contents>();
         const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
@@ -254,6 +260,31 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
     }
 }
 
+/*! In a log, new records are cheap to read, so this also searches other DLQs that have grown. Returns a destination to
+    which a consumer has published the canary again. Failures are not expected there, so read errors are ignored. */
+QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::shared_ptr<Search> search,
+                                                  std::vector<Queue> others, std::vector<Sent> sent)
+{
+    QHash<QString, QHash<QString, int>> copies; // by destination and redrive ID
+    for (const Sent &each : sent)
+        copies[each.verdict.to.queue].insert(each.verdict.newTransactionId, 0);
+    const QString unattributedIn = search->unattributedIn;
+    const EpochMs since = m_beganAt - kinship::clockTolerance;
+    QString retriedIn;
+    for (const Queue &queue : others) {
+        const auto count = [&](const DeadLetter &letter) {
+            if (auto &ids = copies[queue.name]; ids.contains(letter.transactionId) && ++ids[letter.transactionId] > 1)
+                retriedIn = queue.name;
+        };
+        if (copies.contains(queue.name))
+            std::ignore = co_await visitQueue(broker, queue.name, count, m_beganAt);
+        else if (queue.deadLetters > m_depths.value(queue.name))
+            std::ignore = co_await visitQueue(broker, queue.name, std::bind_front(&Search::visit, search), since);
+    }
+    search->unattributedIn = unattributedIn;
+    co_return retriedIn;
+}
+
 QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, std::vector<Sent> sent)
 {
     QSet<Route> routes;
@@ -277,6 +308,10 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     for (const QString &queue : std::as_const(watched->toRead)) {
         if (const auto visited = co_await visitQueue(broker, queue, std::bind_front(&Search::visit, search)); !visited)
             read = visited;
+    }
+    if (broker && broker->info().capabilities.readsRanges) {
+        std::erase_if(watched->all, [&watched](const Queue &queue) { return watched->toRead.contains(queue.name); });
+        watched->busyRetryQueue += co_await searchOtherLogs(broker, search, watched->all, sent);
     }
     if (m_journal && !search->found.empty()) {
         [[maybe_unused]] const auto noted

@@ -47,12 +47,15 @@ private:
     using Contents = QHash<size_t, qsizetype>; //!< how many messages there are, by a hash
 
     QCoro::Task<Result<void>> awaitConsumption(QPointer<Broker> broker, QSet<Route> routes, std::vector<Sent> sent);
+    QCoro::Task<QString> searchOtherLogs(QPointer<Broker> broker, std::shared_ptr<Search> search,
+                                         std::vector<Queue> others, std::vector<Sent> sent);
     QCoro::Task<Result<void>> loadSent(std::shared_ptr<Search> search, std::vector<Sent> sent);
 
     QPointer<Journal> m_journal;
     QString m_brokerKey;
     EpochMs m_beganAt;
     FailedGroups m_failedGroups;
+    QHash<QString, qint64> m_depths; //!< before anything was sent
     QHash<QString, Contents> m_baselines; //!< of the queues that were read completely
 };
 

@@ -60,6 +60,22 @@ QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std:
     co_return retrying;
 }
 
+QCoro::Task<Result<std::vector<DeadLetter>>> ReadCheck::handledSince(QPointer<Broker> broker, QString dlq,
+                                                                     EpochMs sentAt)
+{
+    std::vector<DeadLetter> letters;
+    if (!broker || !broker->info().capabilities.readsRanges || dlq.isEmpty())
+        co_return letters;
+    const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled, .since = sentAt}};
+    for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
+        auto page = co_await reader->next();
+        if (!page)
+            co_return fail(page.error());
+        std::ranges::move(page->letters, std::back_inserter(letters));
+    }
+    co_return letters;
+}
+
 ReadCheck::ReadCheck(Broker &broker, Journal &journal, QString brokerKey)
     : m_broker(broker)
     , m_journal(journal)
@@ -77,6 +93,7 @@ QCoro::Task<> ReadCheck::begin()
     for (const JournalEntry &entry : *entries) {
         const auto sent = SentLetters::Sent::of(entry);
         m_matcher.add(sent);
+        m_firstSentAt = std::min(m_firstSentAt, sent.at);
         m_checks.add({.run = entry.run, .entry = entry.run == 0 ? entry.id : 0}, sent.queue, sent.at,
                      !sent.transactionId.isEmpty() || !sent.messageId.isEmpty(), sent.from.queue);
         m_queues << sent.queue << sent.from.queue;
@@ -107,7 +124,12 @@ QCoro::Task<> ReadCheck::take(const std::vector<DeadLetter> *page)
 
 QCoro::Task<> ReadCheck::finish(QString dlq, qint64 hidden)
 {
-    if (m_queues.isEmpty() || !m_isRecorded)
+    if (m_queues.isEmpty())
+        co_return;
+    const auto handled = co_await handledSince(&m_broker, dlq, m_firstSentAt);
+    if (handled)
+        co_await take(&*handled);
+    if (!handled || !m_isRecorded)
         co_return;
     const Capabilities can = m_broker.info().capabilities;
     Result<std::vector<Queue>> queues;

@@ -30,6 +30,9 @@ public:
     //! Also those that may drop a message that fails.
     static QCoro::Task<QSet<QString>> unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
                                                    QSet<QString> destinations);
+    //! What failed into \a dlq after \a sentAt and is marked as handled, perhaps by a colleague. Lists leave it out.
+    static QCoro::Task<Result<std::vector<DeadLetter>>> handledSince(QPointer<Broker> broker, QString dlq,
+                                                                     EpochMs sentAt);
 
 private:
     Broker &m_broker;
@@ -39,6 +42,7 @@ private:
     CheckTracker m_checks;
     QSet<QString> m_queues; //!< origins and destinations
     EpochMs m_beganAt = 0;
+    EpochMs m_firstSentAt = std::numeric_limits<EpochMs>::max();
     std::optional<EpochMs> m_unattributedAt;
     bool m_isRecorded = true;
 };

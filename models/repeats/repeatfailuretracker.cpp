@@ -103,6 +103,10 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
     const QPointer self(this);
     auto lists = std::exchange(m_lists, {});
     for (ListRead &list : lists) {
+        if (!list.includesHandled && m_session.policy().listsHandled() && !m_followed.isEmpty()) {
+            addHandled(std::move(list));
+            continue;
+        }
         std::optional<EpochMs> unattributedAt;
         if (const Capabilities &can = m_session.info().capabilities; can.deadLetterQueues && m_journal) {
             ++m_scans;
@@ -145,6 +149,29 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
     const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks), dlqs, m_session.queues());
     if (self && stored)
         Q_EMIT checked();
+}
+
+QCoro::Task<void> RepeatFailureTracker::addHandled(ListRead list)
+{
+    const QPointer self(this);
+    EpochMs firstSentAt = list.beganAt;
+    for (const Followed &each : std::as_const(m_followed))
+        firstSentAt = std::min(firstSentAt, each.sent.at);
+    ++m_scans;
+    auto handled = co_await ReadCheck::handledSince(m_session.client(), list.queue.value_or(QString()), firstSentAt);
+    auto entries = co_await QtConcurrent::run(
+        [&handled] { return handled ? LetterEntry::ofAll(std::move(*handled)) : std::vector<LetterEntry>(); });
+    if (!self)
+        co_return;
+    --m_scans;
+    if (!handled)
+        co_return;
+    std::ranges::copy(entries, std::back_inserter(list.letters));
+    list.includesHandled = true;
+    if (!entries.empty())
+        take(LetterList(std::move(entries)));
+    m_lists.push_back(std::move(list));
+    recordChecks();
 }
 
 //! CopyMatcher::latestSendTime() of the newest dead letter that may be a copy. On a worker.

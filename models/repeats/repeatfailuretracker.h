@@ -66,6 +66,7 @@ private:
         EpochMs beganAt = 0;
         EntryList letters = {};
         std::vector<Queue> queues = {}; //!< CheckTracker::otherPlaces(), counted afterwards
+        bool includesHandled = false;
     };
 
     [[nodiscard]] bool covers(const ListRead &list, const QString &origin, const QString &queue) const;
@@ -87,6 +88,7 @@ private:
     QCoro::Task<std::vector<LetterMatcher::Match>> write(std::vector<LetterMatcher::Match> matches);
     void followAgain(const LetterMatcher::Match &match);
     QCoro::Task<void> recordChecks();
+    QCoro::Task<void> addHandled(ListRead list);
 
     Session &m_session;
     QPointer<Journal> m_journal;

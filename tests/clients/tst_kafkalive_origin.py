@@ -8,8 +8,9 @@ import json
 import threading
 import unittest
 
-from java_case import JavaClientCase
+from java_case import JavaClientCase, decoded
 from power_cut import run_until_power_cut
+from program import Program
 
 
 def b64(data):
@@ -64,6 +65,10 @@ class ContextRegistry(http.server.BaseHTTPRequestHandler):
                     }
                 )
             }
+        elif self.path == "/contexts":
+            body = [".", ".shop"]
+        elif self.path.endswith("unregistered-value"):
+            body = {"error_code": 40401}
         elif "/subjects?" in self.path:
             body = [":.shop:orders-value" if is_orders else "stock-value"]
         else:
@@ -77,7 +82,7 @@ class ContextRegistry(http.server.BaseHTTPRequestHandler):
                 "references": [{"name": "Line", "subject": "line", "version": 1}],
             }
         content = json.dumps(body).encode()
-        self.send_response(200)
+        self.send_response(404 if "error_code" in body else 200)
         self.send_header("Content-Length", len(content))
         self.send_header("Connection", "close")
         self.end_headers()
@@ -190,6 +195,10 @@ class OriginTest(JavaClientCase):
         (self.program.home / "fix").write_text('{"line":{"qty":3}}')
         self.execute("--filter", "not /line/qty = 1", "--merge-patch", "fix")
         self.assertEqual(self.values(), [b"\0\0\0\0\1\6\2"])
+        [other] = self.create("unregistered")
+        self.fill(record("\0\0\0\0\1\2\4", *connect(other)))
+        self.execute("--merge-patch", "fix", code=6)
+        self.assertEqual(self.copies(other), [])
 
     def test_filter_sees_the_wrapped_message(self):
         self.map_wrapper()
@@ -352,6 +361,54 @@ class OriginTest(JavaClientCase):
             self.call("commit", self.prefix + "billing", self.source, 1, committed)
             self.execute("--canary", "1", "--canary-wait", "1", code=code)
             self.assertEqual(len(self.values()), sent)
+
+    def canary_returns_to(self, topic):
+        self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(2)))
+        group = self.prefix + "billing"
+        self.call("commit", group, self.source, 1, 0)
+        self.execute("--canary", "1", "--canary-wait", "5", mode="--dry-run")
+        run = self.program.start("redrive", "p", "--run", "--json", *self.broker)
+        self.call("awaitRecords", self.source, 1)
+        self.return_copy(topic)
+        self.call("commit", group, self.source, 1, 1)
+        return run.communicate()[0]
+
+    def return_copy(self, topic):
+        [copy] = self.call("records", self.source)
+        headers = [
+            (each["name"], decoded(each["value"]).decode()) for each in copy["headers"]
+        ]
+        self.call("produce", topic, [record("0", *headers)], "None")
+
+    def test_canary_in_a_shared_dlq(self):
+        self.assertIn("canary-died", self.canary_returns_to(*self.create("app-dlq")))
+
+    def test_canary_that_is_retried_in_its_own_topic(self):
+        self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
+
+    def test_repeat_failure_that_a_colleague_discarded(self):
+        ledger = self.prefix + "ledger"
+        self.call("createTopic", ledger, 1, {"cleanup.policy": "compact"})
+        self.broker += ("--option", f"ledgerTopic={ledger}")
+        self.fill(record("0", *streams(self.source)))
+        self.execute()
+        self.return_copy(self.dlq)
+        colleague = Program(self)
+        discard = ("--action", "discard", "--reason", "junk")
+        colleague.run("plan", self.dlq, "p", *discard, *self.broker)
+        colleague.run("redrive", "p", "--run", *self.broker)
+        self.assertEqual(self.lines("list", self.dlq, *self.broker), [])
+        self.assertEqual(self.lines("runs")[0]["diedAgain"], 1)
+
+    def test_few_odd_records_do_not_change_a_role(self):
+        failures, live = self.create("failures", "stock")
+        failed = record("0", *streams(self.source))
+        self.call("produce", failures, [failed] * 9 + [record("1")] * 4, "None")
+        self.call("produce", live, [failed], "None")
+        self.call("commit", self.prefix + "stock", live, 0, 1)
+        self.assertEqual(len(self.lines("list", failures)), 13)
+        refused = self.program.run("list", live, "--json", exit_codes=range(1, 10))
+        self.assertIn("live-queue", refused.stderr)
 
     def test_small_size_limit_keeps_the_order(self):
         small = self.prefix + "small"

@@ -40,8 +40,9 @@ class Rabbit(EvidenceChecks, RabbitCase):
 
     def test_filter_counts_invalid_json(self):
         self.rabbit.publish(self.dlq, [message('{"n":1,}'), message('{"n":NaN}')])
+        self.rabbit.publish(self.dlq, [message("<other>1</other>")])
         found = self.dlo("list", self.dlq, "--json", "--filter", "/other = 1")
-        self.assertIn('"untested":2', found.stderr)
+        self.assertIn('"untested":3', found.stderr)
 
     def test_filter_spares_messages_without_a_timestamp(self):
         found = self.dlo("list", self.dlq, "--json", "--filter", "not enqueued:7d")
@@ -111,6 +112,19 @@ class Rabbit(EvidenceChecks, RabbitCase):
             "canary-died",
         )
         self.assertEqual(self.last_run()["diedAgain"], 1)
+
+    def test_canary_in_the_shared_error_queue(self):
+        self.rabbit.declare_queue("error")
+        self.rabbit.await_statistics("error")
+        self.canary(
+            lambda copy: self.rabbit.publish("error", [message(copy.body)]),
+            "canary-died",
+        )
+
+    def test_dlq_without_a_source_is_not_ok(self):
+        self.fill("gone-dlq", numbered(9))
+        found = self.dlo("check", "--critical", "5", codes=(3,))
+        self.assertIn("gone-dlq", found.stdout)
 
     def test_canary_pauses_for_an_unknown_arrival(self):
         self.canary(

@@ -59,6 +59,8 @@ void ReadNotice::reflect()
                      tr("Once you confirm, a list is read whenever you select it, refresh it or act on its messages.")},
                     m_read);
     case LetterLoader::Held::Received:
+        if (!loader.query().queue && m_session->policy().hasRouting())
+            return show(Kind::Info, {tr("Select a DLQ to read its messages.")});
         return show(Kind::Warning,
                     {tr("This broker cannot peek at messages. Reading receives them, which briefly hides them from "
                         "other consumers and counts as a delivery of each."),

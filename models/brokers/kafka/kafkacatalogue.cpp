@@ -62,8 +62,8 @@ QCoro::Task<Result<QStringList>> fetchOrigins(std::shared_ptr<KafkaConnection> k
     co_return origins;
 }
 
-/*! The sources of a topic whose records show it to be a DLQ. Failure headers leak into live topics, so unless it is a
- * DLQ by name, most of its last records must have them, and so must its first. */
+/*! The sources of a topic whose records show it to be a DLQ. Failure headers leak into live topics, so unless its
+ * name suggests a DLQ, most of its first and last records must have them. */
 QCoro::Task<Result<SampledOrigins>> sampleOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
                                                   bool isNamedDlq)
 {
@@ -84,15 +84,25 @@ QCoro::Task<Result<SampledOrigins>> sampleOrigins(std::shared_ptr<KafkaConnectio
     auto origins = co_await fetchOrigins(kafka, topic, tails);
     if (!origins)
         co_return fail(origins.error());
-    const qsizetype plain = origins->removeAll(QString());
-    bool isDlq = isNamedDlq || origins->size() > plain;
+    const bool isLikely = soundsLikeFailures({.name = topic});
+    Result<QStringList> first;
     if (const OffsetRange longest = log->front();
-        isDlq && !isNamedDlq && lengthOf(longest) > offsets && !soundsLikeFailures({.name = topic})) {
-        const std::vector<OffsetRange> head{{longest.partition, longest.begin, longest.begin + offsets}};
-        const auto first = co_await fetchOrigins(kafka, topic, head);
-        if (!first)
-            co_return fail(first.error());
-        isDlq = 2 * first->count(QString()) <= first->size();
+        !isNamedDlq && lengthOf(longest) > offsets && (isLikely || origins->count(QString()) < origins->size())) {
+        const std::vector<OffsetRange> head{
+            {longest.partition, longest.begin, std::min(longest.begin + offsets, longest.end - offsets)}};
+        first = co_await fetchOrigins(kafka, topic, head);
+    }
+    if (!first)
+        co_return fail(first.error());
+    *origins += *first;
+    const qsizetype plain = origins->removeAll(QString());
+    bool isDlq = isNamedDlq || (isLikely && origins->size() > 1)
+        || (origins->size() > plain && 2 * first->count(QString()) <= first->size());
+    if (isDlq && !isNamedDlq && !isLikely && origins->size() == 1) {
+        const auto groups = (co_await kafka->transport->groups()).value_or(std::vector<GroupInfo>());
+        isDlq = std::ranges::none_of(groups, [&topic](const GroupInfo &group) {
+            return std::ranges::contains(group.offsets, topic, &GroupOffset::topic);
+        });
     }
     co_return SampledOrigins(isDlq ? *origins : QStringList());
 }

@@ -211,8 +211,8 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
         co_return fail(closedError());
     m_withDrainedDlq.clear();
     for (size_t i = 0; i < ifIdle.size(); ++i) {
-        described[i].isRoleUncertain
-            = !described[i].isDeadLetterQueue() && (lacksPolicies || ifIdle[i].isDeadLetterQueue());
+        described[i].isRoleUncertain = !described[i].isDeadLetterQueue()
+            && (described[i].isRoleUncertain || lacksPolicies || ifIdle[i].isDeadLetterQueue());
         if (ifIdle[i].policy && !described[i].policy)
             m_withDrainedDlq.insert(described[i].name);
     }
@@ -267,7 +267,8 @@ std::vector<size_t> RabbitCatalogue::toRecount(const std::vector<Queue> &queues,
     std::vector<size_t> others;
     for (size_t i = 0; m_counter && i < queues.size(); ++i) {
         const Queue &queue = queues[i];
-        const bool mayBeDlq = queue.isDeadLetterQueue() || (i < ifIdle.size() && ifIdle[i].isDeadLetterQueue());
+        const bool mayBeDlq = queue.isDeadLetterQueue() || queue.isRoleUncertain
+            || (i < ifIdle.size() && ifIdle[i].isDeadLetterQueue());
         if (isHeld(queue.name))
             continue;
         if (isStale(queue.name) || (mayBeDlq && !queue.deadLetters && !queue.pending))
