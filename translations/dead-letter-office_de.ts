@@ -1304,6 +1304,10 @@
         <source>Handled marks are on this computer only, so a colleague may redrive the same records. To share them, set the connection&apos;s ledger topic.</source>
         <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Andere könnten dieselben Records erneut senden. Legen Sie zum Teilen das Ledger-Topic der Verbindung fest.</translation>
     </message>
+    <message>
+        <source>The headers name “%1” as the source, but the records may have failed in “%2”. Check the destination.</source>
+        <translation>Die Header nennen „%1“ als Quelle, aber die Records sind möglicherweise in „%2“ fehlgeschlagen. Prüfen Sie das Ziel.</translation>
+    </message>
 </context>
 <context>
     <name>KcatRecord</name>
@@ -2301,13 +2305,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Workers will discard %Ln task(s): the time in the expires header has passed.</source>
-        <translation>
-            <numerusform>Worker werden %Ln Task verwerfen: Der Zeitpunkt im Header expires ist verstrichen.</numerusform>
-            <numerusform>Worker werden %Ln Tasks verwerfen: Der Zeitpunkt im Header expires ist verstrichen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
         <translation>
             <numerusform>Nicht geprüft: ob der Server %Ln Nachricht über seinem Standardlimit von 16 MiB annimmt.</numerusform>
@@ -2488,6 +2485,13 @@
         <source>To keep the original key, name amq.default as the exchange: BCC then routes the copy.</source>
         <translation>Um den ursprünglichen Key zu behalten, geben Sie amq.default als Exchange an: Dann leitet BCC die Kopie.</translation>
     </message>
+    <message numerus="yes">
+        <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
+        <translation>
+            <numerusform>Worker verwerfen %Ln Task: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+            <numerusform>Worker verwerfen %Ln Tasks: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>SendErrorTr</name>
@@ -2534,6 +2538,10 @@
     <message>
         <source>This user may not publish to “%1” with this routing key.</source>
         <translation>Dieser Benutzer darf mit diesem Routing-Key nicht in „%1“ veröffentlichen.</translation>
+    </message>
+    <message>
+        <source>The chosen exchange and routing key also lead back into the DLQ.</source>
+        <translation>Der gewählte Exchange und Routing-Key führen auch zurück in die DLQ.</translation>
     </message>
 </context>
 <context>
@@ -16724,6 +16732,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Während des Lesens ist die Aufbewahrungsfrist von bis zu %Ln Nachricht abgelaufen.</numerusform>
             <numerusform>Während des Lesens ist die Aufbewahrungsfrist von bis zu %Ln Nachrichten abgelaufen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Select a DLQ to read its messages.</source>
+        <translation>Wählen Sie eine DLQ, um ihre Nachrichten zu lesen.</translation>
     </message>
 </context>
 <context>

@@ -101,13 +101,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Workers will discard %Ln task(s): the time in the expires header has passed.</source>
-        <translation>
-            <numerusform>Workers will discard %Ln task: the time in the expires header has passed.</numerusform>
-            <numerusform>Workers will discard %Ln tasks: the time in the expires header has passed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
         <translation>
             <numerusform>Not checked: whether the server accepts %Ln message over its default limit of 16 MiB.</numerusform>
@@ -154,6 +147,13 @@
         <translation>
             <numerusform>Publishes %Ln message through “%1” with the routing key “%2”.</numerusform>
             <numerusform>Publishes %Ln messages through “%1” with routing keys such as “%2”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
+        <translation>
+            <numerusform>Workers will discard %Ln task: the expires header or max_age option has run out.</numerusform>
+            <numerusform>Workers will discard %Ln tasks: the expires header or max_age option has run out.</numerusform>
         </translation>
     </message>
 </context>

@@ -293,7 +293,7 @@ void RabbitPreview::describeMessages()
                nullptr, m_renewed));
     if (m_expiredTasks > 0)
         add(NoteLevel::Warning, "task-expired",
-            tr("Workers will discard %Ln task(s): their expires header or max_age option has run out.", nullptr,
+            tr("Workers will discard %Ln task(s): the expires header or max_age option has run out.", nullptr,
                m_expiredTasks));
     if (m_large > 0)
         add(NoteLevel::Warning, "size-unchecked",
