@@ -42,7 +42,8 @@ bool isStillEncoded(QByteArrayView text)
     static const QRegularExpression base64(
         QStringLiteral(R"re(\A"?((?=.*[a-z])(?=.+[A-Z])[\w+/\r\n-]{8,}+=*|[[:xdigit:]]{40,})"?\s*\z)re"));
     return startsLikeJson(text) ? text.contains("TopicArn") && !text.trimmed().endsWith('}')
-                                : QString::fromLatin1(text.left(4096)).contains(base64);
+                                : text.startsWith("vault:v") || text.startsWith("-----BEGIN ")
+            || QString::fromLatin1(text.left(4096)).contains(base64);
 }
 
 } // namespace

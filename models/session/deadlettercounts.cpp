@@ -45,6 +45,8 @@ std::optional<qint64> DeadLetterCounts::reported(const QString &queue, const QSt
     if (const DepthSeries *series = m_session.depth().series(queue, group); series && series->last())
         return isKnownLiveQueue(m_session.info().capabilities, m_session.queues(), queue) ? std::nullopt
                                                                                           : series->last();
+    if (m_session.isUnreachable() && m_session.depth().series(queue, group))
+        return std::nullopt; // the queue list is older than the samples
     const auto &depths = m_session.catalogue().depths();
     const auto found = depths.constFind({queue, group});
     return found != depths.cend() ? std::optional(*found) : std::nullopt;

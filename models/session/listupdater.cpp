@@ -140,7 +140,8 @@ void ListUpdater::lookForNews()
         // An estimate may be too low, and the difference would later pass for new letters.
         if (!m_leastSurplus || !m_session.counts().isListEstimated())
             m_leastSurplus = std::min(m_leastSurplus.value_or(surplus), surplus);
-        setNewLetters(m_hasActed ? std::max<qint64>(0, surplus - *m_leastSurplus) : 0);
+        const bool saysEmpty = m_session.letters().total() == 0 && m_session.loader().tellsAll();
+        setNewLetters(m_hasActed ? std::max<qint64>(0, surplus - *m_leastSurplus) : saysEmpty ? surplus : 0);
     }
 }
 

@@ -32,6 +32,20 @@ QueueCatalogue::QueueCatalogue(Session &session)
             m_changed.insert(queue);
         }
     });
+    // A depth poll finds a new DLQ first.
+    connect(&session.depth(), &DepthSampler::sampled, this, [this, seen = QSet<QString>()] mutable {
+        if (!m_broker || m_broker->poller() || m_readAt == 0 || !m_discovery.isActive())
+            return;
+        bool hasNew = false;
+        for (const DepthReading &reading : m_session.depth().readings()) {
+            hasNew |= !seen.contains(reading.queue)
+                && (!std::ranges::contains(m_queues, reading.queue, &Queue::name)
+                    || isLiveQueue(m_session.info().capabilities, m_queues, reading.queue));
+            seen.insert(reading.queue);
+        }
+        if (hasNew)
+            readQueues();
+    });
     connect(&m_discovery, &QTimer::timeout, this, &QueueCatalogue::discover);
     m_discovery.start(QueuePoller::discoveryInterval);
 }

@@ -190,7 +190,7 @@ void MarkDialog::addWarning(queuemarking::Risk risk)
     using enum queuemarking::Risk;
     if (risk == None)
         return confirmButton()->setDefault(true);
-    const QString what = risk == HasPolicy ? tr("This queue has its own redrive policy, so it is probably live.")
+    const QString what = risk == HasPolicy ? tr("This queue has its own DLQ, so it is probably live.")
         : risk == HasConsumer              ? tr("This queue has messages in flight, so it may have a consumer.")
                                            : tr("Mark this queue only if it holds nothing but dead letters.");
     auto *warning = new Banner(this);

@@ -32,11 +32,15 @@ namespace {
 
 constexpr int cardBarSteps = 1000;
 
-bool hasBacklog(const Session &session, const QStringList &queues)
+//! Of the group that failed or, if it is not among them, of every group.
+bool hasBacklog(const Session &session, const RedriveSummary &summary)
 {
-    return std::ranges::any_of(queues, [&session](const QString &queue) {
+    return std::ranges::any_of(summary.note.queues, [&](const QString &queue) {
         auto groups = session.catalogue().groups()
             | std::views::filter([&queue](const ConsumerGroup &group) { return group.queue == queue; });
+        if (const auto failed = std::ranges::find(groups, summary.run.firstLetter.group, &ConsumerGroup::name);
+            failed != groups.end())
+            return failed->lag > 0;
         return !groups.empty() && std::ranges::all_of(groups, [](const ConsumerGroup &group) { return group.lag > 0; });
     });
 }
@@ -184,7 +188,7 @@ void RunCard::refresh()
                                             : CheckState::Offline;
         status = runstatus::of(*summary, check, QDateTime::currentMSecsSinceEpoch());
         if (status.kind == RunStatus::Kind::Clean && summary->run.action != RedriveAction::Remove
-            && (check == CheckState::Unsupported || hasBacklog(*session, summary->note.queues))) {
+            && (check == CheckState::Unsupported || awaitsConsumers(*m_flow->session(), *summary))) {
             status.kind = RunStatus::Kind::Unchecked;
             status.hint = (tr("Messages that were not yet consumed may still fail.") + u' ' + status.hint).trimmed();
         }
@@ -193,6 +197,23 @@ void RunCard::refresh()
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));
     showButtons(pane);
     showStatus(status);
+}
+
+//! Only a check that began after the backlog had gone says anything about the copies.
+bool RunCard::awaitsConsumers(Session &session, const RedriveSummary &summary)
+{
+    constexpr EpochMs shortestPause = 2000;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    const bool hadBacklog = std::exchange(m_hasBacklog, hasBacklog(session, summary));
+    if (m_hasBacklog && now - m_backlogAt > std::max(shortestPause, (now - summary.run.changedAt) / 4)) {
+        m_backlogAt = now;
+        session.catalogue().refreshGroups();
+    } else if (hadBacklog && !m_hasBacklog) {
+        m_backlogAt = now;
+        if (follower() && follower()->canCheckNow(summary.id()))
+            follower()->checkNow(summary.id());
+    }
+    return m_hasBacklog || summary.checkedAt < m_backlogAt;
 }
 
 void RunCard::showButtons(const ProgressPane *pane)

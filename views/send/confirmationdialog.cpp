@@ -105,7 +105,7 @@ QWidget *ConfirmationDialog::methodRow(const Session &session, RedriveAction act
     const bool canReplay = session.policy().preferredRedrive() == RedriveAction::Replay;
     const bool replays = action == RedriveAction::Replay;
     const QString why = replays                     ? tr("Replay: the broker moves the original.")
-        : !session.policy().exists(Ability::Replay) ? tr("Republish: sends a new copy.")
+        : !session.policy().exists(Ability::Replay) ? tr("Republish: this broker cannot replay.")
         : !canReplay                                ? tr("Republish: replay is unavailable here.")
         : isEdited                                  ? tr("Republish: a replay cannot carry edits.")
                                                     : tr("Republish: sends a new copy.");

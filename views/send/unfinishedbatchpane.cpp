@@ -49,8 +49,8 @@ CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &e
     case UnfinishedBatch::Mode::FindOut:
         question.subject = tr("Resolve %1 actions?").arg(count);
         question.lines = {tr("Looks up each dead letter on the broker and completes pending deletions."),
-                          tr("Messages are published again with the same transaction ID as long as the broker should "
-                             "still recognise it. A queue without deduplication then gets a second copy.")};
+                          tr("Where the broker should recognise a duplicate, messages are published again with the "
+                             "same ID. A queue without deduplication then gets a second copy.")};
         question.confirm = tr("&Resolve");
         break;
     case UnfinishedBatch::Mode::Sent:

@@ -226,7 +226,8 @@ private:
         const bool isQuoted = inner.startsWith('"');
         while (isQuoted && (inner.startsWith('"') || inner.startsWith('\\')))
             inner = inner.sliced(1);
-        const bool isBroken = (isQuoted && startsLikeJson(inner)) || (!text.isEmpty() && !jsontext::validate(text));
+        const bool isBroken
+            = inner.startsWith('<') || (startsLikeJson(inner) && (isQuoted || !jsontext::validate(text)));
         return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 

@@ -228,7 +228,7 @@ for line in sys.stdin:
     void textInPlaceOfEncryptedBytesCountsAsDecrypted()
     {
         const auto keys = std::make_shared<KeyRing>([] { });
-        keys->setKeys({Secret("aaaaaaaaaaaaaaaa")});
+        keys->setKeys({Secret("61616161616161616161616161616161")});
         broker().setDecoders(std::make_shared<QueueDecoders>(m_world->dir.filePath(u"decoders"_s), QString(), keys));
         put(R"({"iv":"bm5ubm5ubm5ubm5u","ciphertext":"D8Dy7/FOMFTh11PapXqZt38eydetuE8="})");
         const RedriveRequest request{

@@ -135,6 +135,23 @@ private Q_SLOTS:
         QCOMPARE(news(), 1);
     }
 
+    void aPollFindsANewQueue()
+    {
+        openLagging();
+        m_broker->queueLists.always([] { return std::vector<Queue>{{.name = u"new"_s}}; });
+        m_broker->depths.always([] { return std::vector<DepthReading>{{.queue = u"new"_s, .depth = 4}}; });
+        poll(0);
+        QTRY_VERIFY(std::ranges::contains(m_session->queues(), u"new"_s, &Queue::name));
+    }
+
+    void anEmptyListAnnouncesArrivals()
+    {
+        openLagging(0, {.queue = u"emails"_s});
+        m_broker->depths.always([] { return std::vector<DepthReading>{{.queue = u"emails"_s, .depth = 4}}; });
+        poll(0);
+        QCOMPARE(news(), 4);
+    }
+
     void aPollInFlightIsOld()
     {
         openLagging(0);

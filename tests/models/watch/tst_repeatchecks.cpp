@@ -384,8 +384,8 @@ private Q_SLOTS:
                                         {.name = u"a.dlq"_s, .sources = {u"a"_s}},
                                         {.name = u"b.dlq"_s, .sources = {u"b"_s}},
                                         {.name = u"error"_s, .errorQueue = true}};
-        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"a"_s), QStringList(u"a.dlq"_s));
-        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"b"_s), QStringList(u"b.dlq"_s));
+        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"a"_s), QStringList({u"a.dlq"_s, u"error"_s}));
+        QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"b"_s), QStringList({u"b.dlq"_s, u"error"_s}));
         QCOMPARE(repeatFailureQueuesOf(can, queues, u"a.dlq"_s, u"c"_s), QStringList());
         QCOMPARE(repeatFailureQueuesOf(can, queues, u"error"_s, u"c"_s), QStringList(u"error"_s));
     }

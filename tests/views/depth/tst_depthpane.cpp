@@ -102,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(legendText(8), u"4 others"_s);
         QCOMPARE(legendText(8, 1), u"6"_s); // 0 + 1 + 2 + 3
         QCOMPARE(legendText(7, 1), u"11"_s); // the present
-        QCOMPARE(view()->plot().axis.largest, 20);
+        QCOMPARE(view()->plot().axis.largest, 12);
         m_pane->setKeys({{u"queue-03"_s, QString()}});
         QTRY_COMPARE(m_pane->shownKeys().size(), 1);
         QTRY_COMPARE(view()->plot().axis.largest, 4);
@@ -288,11 +288,11 @@ private Q_SLOTS:
         give();
         QCOMPARE(view()->plot().axis.largest, 8);
         m_pane->setThresholds({{20, u"deep"_s}});
-        QCOMPARE(view()->plot().axis.largest, 20);
+        QCOMPARE(view()->plot().axis.largest, 25);
         m_pane->setThresholds({{20, u"not shown"_s, u"other"_s}});
         QCOMPARE(view()->plot().axis.largest, 8);
         m_pane->setThresholds({{20, u"shown"_s, u"queue-03"_s}});
-        QCOMPARE(view()->plot().axis.largest, 20);
+        QCOMPARE(view()->plot().axis.largest, 25);
         m_pane->setThresholds({{2000, u"far"_s}}); // it would press the lines flat
         QCOMPARE(view()->plot().axis.largest, 8);
         QVERIFY(!m_pane->grab().isNull());

@@ -86,8 +86,8 @@ private Q_SLOTS:
     void axesAreLabelled()
     {
         auto *depth = axis(Qt::Vertical);
-        QCOMPARE(depth->categoriesLabels(), QStringList({u"0"_s, u"20"_s, u"40"_s, u"60"_s, u"80"_s}));
-        QCOMPARE(depth->endValue(u"40"_s), 0.5);
+        QCOMPARE(depth->categoriesLabels(), QStringList({u"0"_s, u"10"_s, u"20"_s, u"30"_s, u"40"_s, u"50"_s}));
+        QCOMPARE(depth->endValue(u"40"_s), 0.8);
         auto *time = axis(Qt::Horizontal);
         QCOMPARE(time->min(), double(from));
         QCOMPARE(time->max(), double(from + 6 * hour));
