@@ -6,6 +6,7 @@
 #include "payload/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
+#include "change/chain/decryption.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -62,6 +63,8 @@ QCoro::Task<Fetched> fetchReadable(PayloadRecovery from, DeadLetter letter)
         if (auto opened = envelope::openWithAny(closed.payload.view(), keys)) {
             closed.payload = Slice::of(std::move(opened->plain));
             closed.protection = Protection::DecryptedHere;
+        } else if (Decryption({keys.begin(), keys.end()}).decode(closed.payload.view())) {
+            closed.protection = Protection::Plain; // a producer's envelope, which only looks like the broker's
         }
         return closed;
     });

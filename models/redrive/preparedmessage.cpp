@@ -12,6 +12,7 @@
 #include "redrive/changerefusal.h"
 #include "change/chain/encryptedvalue.h"
 #include "change/readablepayload.h"
+#include "change/chain/decryption.h"
 
 #include <algorithm>
 #include <QRegularExpression>
@@ -96,6 +97,10 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
         const auto plain = decoded->withoutEncryption();
         if (!plain)
             return letterRefusalOf({.code = Refusal::Code::NotEncodable});
+        if (!EncryptedValue::plainMembers(content.payload).isEmpty())
+            return letterRefusalOf(
+                {.code = Refusal::Code::DecoderFailed,
+                 .detail = Decryption::tr("Plain text would lose the fields beside the cipher text.")});
         content.payload = *plain;
     } else {
         content.encryptedPlaces = encryptedPlacesOf(decoded->stack());

@@ -56,7 +56,10 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                                                                      const std::optional<DeadLetter> &readable) const
 {
     // An envelope stays one in the journal, from where it can be put back.
-    auto kept = readable && letter.protection != Protection::Envelope ? *readable : wholeOf(letter);
+    auto kept
+        = readable && (letter.protection != Protection::Envelope || readable->payload.view() == letter.payload.view())
+        ? *readable
+        : wholeOf(letter);
     if (!kept)
         return std::unexpected(kept.error());
     const DeadLetter &body = readable ? *readable : *kept;

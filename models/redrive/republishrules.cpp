@@ -72,6 +72,8 @@ SchemaContext RepublishRules::schemasOf(const DeadLetter &letter, const QString 
 
 std::shared_ptr<const DecoderChain> RepublishRules::chainOf(const DeadLetter &letter) const
 {
+    if (letter.payload.size() == 0 && std::ranges::contains(letter.headers, nullPayloadRow, &Header::name))
+        return nullptr; // Protobuf would read a tombstone as a message of defaults
     return m_decoders ? m_decoders->chainFor(letter.address.queue, letter.sourceQueue, letter.payload.view()) : nullptr;
 }
 

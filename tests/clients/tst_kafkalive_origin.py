@@ -200,6 +200,16 @@ class OriginTest(JavaClientCase):
         self.execute("--merge-patch", "fix", code=6)
         self.assertEqual(self.copies(other), [])
 
+    def test_schema_does_not_turn_a_tombstone_into_a_record(self):
+        home = self.program.home
+        (home / "o.proto").write_text('syntax = "proto3"; message O { int32 v = 1; }')
+        (home / "fix").write_text('{"v":3}')
+        schema = ("schema", "--schema", "o.proto", "--type", "O")
+        self.program.run("decoders", self.dlq, *schema, *self.broker)
+        self.fill(record("", *streams(self.source)) | {"value": None})
+        self.execute("--merge-patch", "fix", code=6)
+        self.assertEqual(self.values(), [])
+
     def test_filter_sees_the_wrapped_message(self):
         self.map_wrapper()
         self.fill(*(self.wrapper(value=json.dumps({"qty": n})) for n in (1, 2)))

@@ -131,6 +131,22 @@ class Decryption(DecoderCase):
         [copy] = self.repair("--convert", "card:upper")
         self.assertEqual(envelope.open(json.loads(Jwe().open(copy))["card"]), b"ABC")
 
+    def test_plain_members_beside_the_cipher_text(self):
+        envelope = json.loads(Envelope("iv ciphertext tag").seal(b'{"card":"x"}'))
+        sealed = self.seed([as_json(envelope | {"version": 7})])
+        self.assertEqual(self.matches("/version = 7"), 1)
+        for change in (self.fix, ["--plain-text"]):
+            self.assertEqual(self.repair(*change, left=sealed), [])
+
+    def test_unknown_envelope_is_not_patched(self):
+        sealed = self.seed([Envelope("iv data").seal(plain(0))])
+        self.decoders("decrypt")
+        self.assertEqual(self.repair(*self.fix, left=sealed), [])
+
+    def test_ambiguous_number_is_not_converted(self):
+        left = self.seed([b'{"x":"1.234"}'])
+        self.assertEqual(self.repair("--convert", "x:number", left=left), [])
+
     def test_plain_text_stays_compressed(self):
         self.seed([gzip.compress(b'{"card":"%s"}' % Jwe().seal(b"abc"))])
         self.decoders("gzip")

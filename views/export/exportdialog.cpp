@@ -385,6 +385,8 @@ void ExportDialog::start()
                        .columns = m_offer.columns,
                        .decoding = m_offer.decoding};
     what.head.exportedAt = QDateTime::currentMSecsSinceEpoch();
+    if (!what.decrypted && what.decoding.hasDecrypted())
+        what.head.filter.clear(); // it may quote a decrypted value
     m_mayReplace.clear();
     m_running = std::make_shared<Writing>();
     m_running->target = {.file = what.file, .letters = qint64(letters().size()), .replace = what.replace};

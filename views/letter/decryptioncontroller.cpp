@@ -11,6 +11,7 @@
 #include "views/payload/keysdialog.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
+#include "change/chain/decryption.h"
 
 #include <QAction>
 
@@ -99,6 +100,8 @@ void DecryptionController::decrypt()
         return;
     const auto tryKeys = [json = envelopeBytes(), usable = m_keys->usable()]() -> Attempt {
         auto opened = envelope::openWithAny(json, usable.values);
+        if (!opened && Decryption({usable.values.begin(), usable.values.end()}).decode(json))
+            return PlainText{.bytes = json, .keyName = {}}; // a producer's envelope, which the decoders open
         if (!opened)
             return std::unexpected(opened.error());
         return PlainText{.bytes = std::move(opened->plain), .keyName = usable.names[opened->key]};
@@ -131,7 +134,8 @@ void DecryptionController::showPlainText()
     if (!m_plainText || !m_current.shown())
         return;
     const auto plain = *std::exchange(m_plainText, std::nullopt);
-    m_current.setShownPayload(plain.bytes, Protection::DecryptedHere, plain.keyName);
+    m_current.setShownPayload(
+        plain.bytes, plain.bytes == envelopeBytes() ? Protection::Plain : Protection::DecryptedHere, plain.keyName);
     m_drafts.replaceWithOriginal();
     updateBanner();
 }

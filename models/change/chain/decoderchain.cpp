@@ -92,11 +92,11 @@ std::expected<void, Refusal> DecoderChain::pushOnto(DecoderStack &stack, const H
     using Code = DecodeProblem::Code;
     if (!m_fault.isEmpty())
         return std::unexpected(Refusal{.code = Refusal::Code::DecoderFailed, .detail = m_fault});
-    const auto push = [&](DecoderId id) -> std::expected<void, Refusal> {
+    const auto push = [&](DecoderId id, bool isOptional) -> std::expected<void, Refusal> {
         const auto pushed = stack.push(id, optionsFor(id, headers));
         if (pushed && stack.layers().back().decoded.cutAtLimit)
             return std::unexpected(Refusal{.code = Refusal::Code::PayloadTooLarge});
-        if (pushed || (id == DecoderId::Decrypt && pushed.error().code == Code::NotThis))
+        if (pushed || (isOptional && pushed.error().code == Code::NotThis))
             return {};
         if (pushed.error().code == Code::TransformFailed)
             return std::unexpected(Refusal{.code = Refusal::Code::DecoderFailed, .detail = pushed.error().expected});
@@ -104,13 +104,13 @@ std::expected<void, Refusal> DecoderChain::pushOnto(DecoderStack &stack, const H
     };
     std::expected<void, Refusal> result;
     for (const DecoderId id : m_settings.steps)
-        result = result.and_then(std::bind_front(push, id));
+        result = result.and_then(std::bind_front(push, id, false));
     // What has been decrypted may have encrypted fields of its own.
     while (result && EncryptedValue::mayBeIn(stack.bytes())
            && (EncryptedValue::ofJwe(stack.bytes()) || jsontext::validate(stack.bytes()))) {
         const std::size_t depth = stack.layers().size();
         const QStringList closed = depth == 0 ? QStringList() : stack.layers().back().decoded.encryptedFields;
-        result = push(DecoderId::Decrypt);
+        result = push(DecoderId::Decrypt, true);
         if (stack.layers().size() == depth)
             break;
         if (const Decoded &top = stack.layers().back().decoded; !top.isDecrypted && top.encryptedFields == closed) {

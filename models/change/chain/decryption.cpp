@@ -7,6 +7,7 @@
 #include "change/exactstring.h"
 #include "change/jsonsplice.h"
 #include "change/pointerpath.h"
+#include "json/jsontext.h"
 
 namespace dlo {
 
@@ -43,6 +44,14 @@ std::vector<EncryptedField> encryptedFields(const JsonIndex &json, std::span<con
         field.shown = field.isText ? exactstring::quoted(*plain) : plain->trimmed();
     }
     return fields;
+}
+
+QSet<QByteArrayView> memberNames(QByteArrayView json)
+{
+    QSet<QByteArrayView> names;
+    const bool isValid
+        = jsontext::forEachChild(json, [&names](QByteArrayView name, QByteArrayView) { names.insert(name); });
+    return isValid ? names : QSet<QByteArrayView>();
 }
 
 EncodeResult encryptAgain(const EncryptedValue &value, const QByteArray &plain)
@@ -157,8 +166,12 @@ EncodeResult Decryption::encode(QByteArrayView edited, QByteArrayView original) 
 {
     const auto before = JsonIndex::ofView(original);
     if (auto whole = wholePayload(original, before); whole || !before) {
-        return whole && whole->decrypt(m_keys) ? encryptAgain(*whole, edited.toByteArray())
-                                               : std::unexpected(DecodeProblem{.code = DecodeProblem::Code::OneWay});
+        const auto plain = whole ? whole->decrypt(m_keys) : std::nullopt;
+        if (!whole || !plain)
+            return std::unexpected(DecodeProblem{.code = DecodeProblem::Code::OneWay});
+        if (memberNames(EncryptedValue::plainMembers(original)).intersects(memberNames(edited) - memberNames(*plain)))
+            return failure(tr("A field that the change adds is already stored beside the cipher text."));
+        return encryptAgain(*whole, edited.toByteArray());
     }
     const auto after = JsonIndex::ofView(edited);
     if (!after)

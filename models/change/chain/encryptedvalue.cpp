@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -162,6 +163,23 @@ std::optional<EncryptedValue> EncryptedValue::ofEnvelope(const JsonIndex &json, 
         return spliced(*JsonIndex::of(envelope), members);
     };
     return EncryptedValue(withTrailingTag(nonce, spelling.read(textOf(data)) + tagBytes), write);
+}
+
+QByteArray EncryptedValue::plainMembers(QByteArrayView payload)
+{
+    static const QRegularExpression ofEncryption(
+        uR"re(\A"(iv|nonce|(auth_?)?tag|encrypted(data)?|cipher_?text|content|data|kid|key_?(id|version)|alg(orithm)?|enc|v)"\z)re"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const auto json = JsonIndex::ofView(payload);
+    if (!json || !json->isObject(0) || !ofEnvelope(*json, 0))
+        return {};
+    QByteArrayList members;
+    json->forEach(0, [&](JsonIndex::Token name, JsonIndex::Token value) {
+        if (json->isContainer(value) || !QString::fromUtf8(json->token(name)).contains(ofEncryption))
+            members += json->token(name).toByteArray().append(':').append(json->value(value));
+        return true;
+    });
+    return members.isEmpty() ? QByteArray() : members.join(',').prepend('{').append('}');
 }
 
 std::optional<EncryptedValue> EncryptedValue::ofBytes(QByteArrayView bytes)

@@ -130,7 +130,7 @@ std::expected<QByteArray, Refusal::Code> Conversion::converted(const JsonIndex &
         = [&](const QString &now) { return !isString || now == text ? token : exactstring::quoted(now.toUtf8()); };
     switch (m_specification.to) {
     case To::Number:
-        return numberFromText(bytes, false);
+        return numberFromText(bytes, isString);
     case To::Text:
         return isString ? token : exactstring::quoted(token);
     case To::Upper:

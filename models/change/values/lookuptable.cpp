@@ -150,7 +150,7 @@ void LookupTable::keep(const QByteArrayList &cells)
 void LookupTable::markDamage(std::size_t column)
 {
     static const QRegularExpression damaged(
-        uR"(\A(-?\d([.,]\d+)?[Ee]\+0?[1-9]\d|#N/A|#NV|#[\p{Lu}/0]+[!?]|#{4,}|Err:\d{3})\z)"_s);
+        uR"(\A(-?\d([.,]\d+)?[Ee]\+0?[1-9]\d|#\p{Lu}/\p{Lu}|#NV|#YOK|#HIÁNYZIK|#NENÍ_K_DISPOZICI|#[¡¿]?[\p{Lu}/0_.]+[!?]|#{4,}|Err:\d{3})\z)"_s);
     const auto isLong = [](const Cell &cell) {
         return !cell.isMarkedAsText && cell.text.size() > spreadsheetDigits && isAllDigits(cell.text);
     };

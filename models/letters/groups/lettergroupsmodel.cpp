@@ -5,6 +5,7 @@
 
 #include "letters/groups/maskedgroups.h"
 #include "masking/displaymask.h"
+#include "letters/lettertablemodel.h"
 
 #include <algorithm>
 #include <numeric>
@@ -269,7 +270,10 @@ bool LetterGroupsModel::setData(const QModelIndex &index, const QVariant &value,
 Qt::ItemFlags LetterGroupsModel::flags(const QModelIndex &index) const
 {
     const auto plain = QAbstractTableModel::flags(index);
-    return index.column() == Note ? plain | Qt::ItemIsEditable : plain;
+    // A note is saved with the value of its group.
+    const bool mayBeDecrypted = m_by.kind == GroupBy::Kind::Field && m_by.header.isEmpty() && m_follower.letters()
+        && m_follower.letters()->decoding().hasDecrypted();
+    return index.column() == Note && !mayBeDecrypted ? plain | Qt::ItemIsEditable : plain;
 }
 
 } // namespace dlo

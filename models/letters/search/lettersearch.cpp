@@ -10,6 +10,7 @@
 #include "change/readablepayload.h"
 #include "json/jsonindex.h"
 #include "letters/headerfield.h"
+#include "change/chain/encryptedvalue.h"
 
 #include <algorithm>
 
@@ -159,7 +160,7 @@ public:
         // "$" alone asks whether the stored bytes are JSON.
         if (node.spelled == u'$')
             return SearchMatch(node.json->holds(stored()));
-        return !hasChain() && node.json->holds(stored()) ? SearchMatch(true) : testDecoded(node);
+        return node.json->holds(plainPart()) ? SearchMatch(true) : testDecoded(node);
     }
 
 private:
@@ -171,6 +172,12 @@ private:
         if (!m_hasChain)
             m_hasChain = m_decoding.hasChain(m_letter);
         return *m_hasChain;
+    }
+
+    QByteArray plainPart()
+    {
+        return hasChain() ? EncryptedValue::plainMembers(stored())
+                          : QByteArray::fromRawData(stored().data(), stored().size());
     }
 
     const std::optional<ReadablePayload> &decoded()
@@ -200,7 +207,7 @@ private:
         const bool isFound = hasText(m_letter, field, pattern);
         if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
             return SearchMatch(isFound);
-        if (!hasChain() && hasPayload(stored(), pattern))
+        if (const QByteArray plain = plainPart(); (!hasChain() || !plain.isEmpty()) && hasPayload(plain, pattern))
             return SearchMatch(true);
         const auto &read = decoded();
         if (!read || !read->text.isValidUtf8())

@@ -85,6 +85,26 @@ class RunCardTest : public QObject, protected WatchFixture
     RunCard *m_card = nullptr;
 
 private Q_SLOTS:
+    void aCheckFromBeforeTheBacklogEndedIsNotGreen()
+    {
+        republishAndCheck();
+        const auto reportLag = [this](qint64 lag) {
+            m_broker->groupLists.always([lag] {
+                return std::vector<ConsumerGroup>{{.name = u"billing"_s, .queue = u"orders"_s, .lag = lag},
+                                                  {.name = u"audit"_s, .queue = u"orders"_s, .lag = 0}};
+            });
+            m_session->catalogue().refreshGroups();
+        };
+        reportLag(3);
+        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+        m_broker->pages.hold();
+        reportLag(0);
+        QTRY_VERIFY(m_broker->pages.waiting() > 0);
+        QCOMPARE(m_card->status().kind, Kind::Unchecked);
+        m_broker->pages.release();
+        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+    }
+
     void init()
     {
         setUp();
