@@ -331,6 +331,14 @@
         <source>The payload has more than %L1 encrypted fields.</source>
         <translation>Die Payload hat mehr als %L1 verschlüsselte Felder.</translation>
     </message>
+    <message>
+        <source>A field that the change adds is already stored beside the cipher text.</source>
+        <translation>Ein Feld, das die Änderung hinzufügt, steht bereits neben dem Chiffretext.</translation>
+    </message>
+    <message>
+        <source>Plain text would lose the fields beside the cipher text.</source>
+        <translation>Im Klartext gingen die Felder neben dem Chiffretext verloren.</translation>
+    </message>
 </context>
 <context>
     <name>EntryText</name>
@@ -9803,6 +9811,10 @@ Nicht verfügbar: %2</translation>
         <source>Switching would drop your settings. Undo them first.</source>
         <translation>Ein Wechsel würde Ihre Einstellungen verwerfen. Setzen Sie sie zuerst zurück.</translation>
     </message>
+    <message>
+        <source>Republish: this broker cannot replay.</source>
+        <translation>Neu veröffentlichen: Dieser Broker kennt kein Replay.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionBand</name>
@@ -14862,10 +14874,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nachrichten ohne Angabe einer Quell-Queue gehen beim Redrive an das Standardziel. Die Markierung wird mit dieser Verbindung gespeichert; auf dem Broker ändert sich nichts.</translation>
     </message>
     <message>
-        <source>This queue has its own redrive policy, so it is probably live.</source>
-        <translation>Diese Queue hat eine eigene Redrive-Richtlinie und ist daher wahrscheinlich eine Live-Queue.</translation>
-    </message>
-    <message>
         <source>This queue has messages in flight, so it may have a consumer.</source>
         <translation>In dieser Queue werden gerade Nachrichten verarbeitet. Sie hat möglicherweise einen Consumer.</translation>
     </message>
@@ -14876,6 +14884,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The live-queue guard does not apply to a marked queue: its messages can be read, redriven, deleted and purged like any other dead letters.</source>
         <translation>Der Schutz für Live-Queues gilt für markierte Queues nicht: Lesen, Redrive, Löschen und Leeren sind wie bei jeder anderen DLQ möglich.</translation>
+    </message>
+    <message>
+        <source>This queue has its own DLQ, so it is probably live.</source>
+        <translation>Diese Queue hat eine eigene DLQ und ist daher wahrscheinlich aktiv.</translation>
     </message>
 </context>
 <context>
@@ -18586,10 +18598,6 @@ Nicht verfügbar: %2</translation>
         <translation>Sucht jeden Dead Letter auf dem Broker und führt ausstehende Löschungen aus.</translation>
     </message>
     <message>
-        <source>Messages are published again with the same transaction ID as long as the broker should still recognise it. A queue without deduplication then gets a second copy.</source>
-        <translation>Nachrichten werden mit derselben Transaktions-ID erneut veröffentlicht, solange der Broker sie noch kennen sollte. Eine Queue ohne Deduplizierung erhält dann eine zweite Kopie.</translation>
-    </message>
-    <message>
         <source>&amp;Resolve</source>
         <translation>&amp;Klären</translation>
     </message>
@@ -18624,6 +18632,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Mark as &amp;not sent</source>
         <translation>Als &amp;nicht gesendet markieren</translation>
+    </message>
+    <message>
+        <source>Where the broker should recognise a duplicate, messages are published again with the same ID. A queue without deduplication then gets a second copy.</source>
+        <translation>Wo der Broker ein Duplikat erkennen sollte, werden Nachrichten mit derselben ID erneut veröffentlicht. Eine Queue ohne Deduplizierung erhält dann eine zweite Kopie.</translation>
     </message>
 </context>
 <context>
