@@ -1316,6 +1316,21 @@
         <source>The headers name “%1” as the source, but the records may have failed in “%2”. Check the destination.</source>
         <translation>Die Header nennen „%1“ als Quelle, aber die Records sind möglicherweise in „%2“ fehlgeschlagen. Prüfen Sie das Ziel.</translation>
     </message>
+    <message>
+        <source>Not checked: whether a colleague has redriven these messages for another consumer group.</source>
+        <translation>Nicht geprüft: ob jemand diese Nachrichten bereits für eine andere Consumer-Gruppe erneut gesendet hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a duplicate.</source>
+        <translation>
+            <numerusform>Laut gemeinsamem Ledger wurde %Ln Nachricht bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten ein Duplikat.</numerusform>
+            <numerusform>Laut gemeinsamem Ledger wurden %Ln Nachrichten bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten Duplikate.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Records with one key come from several partitions, so their order in “%1” is not kept.</source>
+        <translation>Records mit demselben Key stammen aus mehreren Partitionen, daher bleibt ihre Reihenfolge in „%1“ nicht erhalten.</translation>
+    </message>
 </context>
 <context>
     <name>KcatRecord</name>
@@ -2499,6 +2514,10 @@
             <numerusform>Worker verwerfen %Ln Task: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
             <numerusform>Worker verwerfen %Ln Tasks: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>A retry or delay queue replaced the routing key, so the original one is uncertain. If the consumer depends on it, enter it.</source>
+        <translation>Eine Retry- oder Delay-Queue hat den Routing-Key ersetzt, daher ist der ursprüngliche unsicher. Geben Sie ihn ein, wenn der Consumer ihn braucht.</translation>
     </message>
 </context>
 <context>

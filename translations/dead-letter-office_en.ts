@@ -59,6 +59,13 @@
             <numerusform>Partitions %Ln records in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a duplicate.</source>
+        <translation>
+            <numerusform>The shared ledger shows an earlier redrive of %Ln message from another dead letter. Consumers get a duplicate.</numerusform>
+            <numerusform>The shared ledger shows an earlier redrive of %Ln messages from another dead letter. Consumers get a duplicate.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>QueenPreview</name>

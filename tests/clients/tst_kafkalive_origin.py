@@ -396,10 +396,26 @@ class OriginTest(JavaClientCase):
     def test_canary_that_is_retried_in_its_own_topic(self):
         self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
 
-    def test_repeat_failure_that_a_colleague_discarded(self):
+    def share_ledger(self):
         ledger = self.prefix + "ledger"
         self.call("createTopic", ledger, 1, {"cleanup.policy": "compact"})
         self.broker += ("--option", f"ledgerTopic={ledger}")
+
+    def test_colleague_learns_of_the_other_groups_redrive(self):
+        self.share_ledger()
+        self.fill(*(record("0", *connect(self.source, group)) for group in "ab"))
+        self.assertNotIn("origin-redriven", self.execute("--group", "a"))
+        self.program = Program(self)
+        self.assertIn("origin-redriven", self.execute(mode="--dry-run"))
+
+    def test_merged_partitions_have_no_order(self):
+        self.fill(*(record("0", *streams(self.source, partition=n)) for n in (2, 0)))
+        self.assertNotIn("order-unchecked", self.execute(mode="--dry-run"))
+        by_key = ("--to-queue", self.source, "--to-partition", "key")
+        self.assertIn("order-unchecked", self.execute(*by_key))
+
+    def test_repeat_failure_that_a_colleague_discarded(self):
+        self.share_ledger()
         self.fill(record("0", *streams(self.source)))
         self.execute()
         self.return_copy(self.dlq)

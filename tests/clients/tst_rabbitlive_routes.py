@@ -47,11 +47,11 @@ class RoutesTest(RabbitCase):
         self.subscribe("orders")
         self.rabbit.declare_exchange("retry", "topic")
         self.dead_letter_into("orders.retry", "orders", **{"x-message-ttl": 0})
-        self.rabbit.bind("orders.retry", "retry", "order.*")
-        self.rabbit.publish(KEY, [message("m")], "retry")
+        self.rabbit.bind("orders.retry", "retry", "order.#")
+        self.rabbit.publish(KEY + ".retry", [message("m")], "retry")
         wait_for(lambda: self.rabbit.ready("orders"), "the retry")
         self.rabbit.reject_all("orders", "orders.dlq")
-        self.redrive()
+        self.assertIn("route-inferred", self.redrive()["output"])
         self.assertEqual(route_of(*self.rabbit.peek("orders")), ("events", KEY))
 
     def test_chosen_key_may_not_lead_into_the_dlq(self):

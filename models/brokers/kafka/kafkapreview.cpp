@@ -8,6 +8,7 @@
 #include "core/offload.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/topicroles.h"
+#include "brokers/kafka/kafkareader.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -52,12 +53,16 @@ private:
         int compressed = 0;
         bool hasOnePartition = false;
         int expired = 0; //!< by their kept timestamp
+        QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
+        bool mergesPartitions = false;
         QSet<std::pair<QString, QString>> failedIn = {}; //!< DLQ and group, of records whose stated source it is
     };
     void add(Level level, const char *code, const QString &text)
     {
         m_notes.push_back({level, QString::fromLatin1(code), text});
     }
+    void countOrigin(Sends &sends, const PushItem &item, const Record &record);
+    QCoro::Task<> findRedrivenOrigins(QString dlq);
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
     void describeGroups(const QString &topic, const Result<std::vector<GroupInfo>> &groups);
@@ -66,6 +71,7 @@ private:
     HeaderRules m_rules = kafkaHeaderRules();
     std::map<QString, Sends> m_sends;
     QStringList m_sources;
+    QSet<QStringList> m_origins; //!< topic, partition and offset; only with a shared ledger
     std::vector<ConsumerGroup> m_dlqConsumers;
     int m_looping = 0;
     int m_foreign = 0;
@@ -107,8 +113,7 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     const bool keepsTime = record->timestamp && !usesAppendTime(config);
     noteDifference(Trait::EnqueuedAt, keepsTime ? Fate::Kept : Fate::New, FateReason::TimeOfArrival);
     ++sends.records;
-    if (item.origin.queue == topic && !item.isRestore)
-        sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), item.origin.group});
+    countOrigin(sends, item, *record);
     sends.restored += item.isRestore ? 1 : 0;
     sends.tombstones += record->value ? 0 : 1;
     if (record->partition < 0)
@@ -123,6 +128,47 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     co_return Result<void>();
 }
 
+void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record &record)
+{
+    const MessageOrigin &origin = item.origin;
+    if (item.isRestore)
+        return;
+    if (origin.queue == item.to.queue)
+        sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
+    if (m_kafka->sharesMarks && !origin.position.isEmpty())
+        m_origins.insert({origin.queue, origin.partition, origin.position});
+    if (record.key) {
+        const QString before
+            = std::exchange(sends.partitionOfKey[qHashMulti(0, *record.key, record.partition)], origin.partition);
+        sends.mergesPartitions |= !before.isEmpty() && before != origin.partition;
+    }
+}
+
+//! The journal knows only this computer's sends.
+QCoro::Task<> KafkaPreview::findRedrivenOrigins(QString dlq)
+{
+    int found = 0;
+    const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled}};
+    for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {});
+         !m_origins.isEmpty() && !reader->atEnd();) {
+        const auto page = co_await reader->next();
+        if (!page)
+            co_return add(
+                Level::Warning, "origin-unchecked",
+                tr("Not checked: whether a colleague has redriven these messages for another consumer group."));
+        for (const DeadLetter &letter : page->letters) {
+            const MessageOrigin origin = letter.origin();
+            found += int(letter.handling.state == HandledState::Redriven
+                         && m_origins.remove({origin.queue, origin.partition, origin.position}));
+        }
+    }
+    if (found > 0)
+        add(Level::Warning, "origin-redriven",
+            tr("The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a "
+               "duplicate.",
+               nullptr, found));
+}
+
 QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
 {
     m_notes.clear();
@@ -133,6 +179,8 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
         add(Level::Warning, "header-types-lost",
             tr("Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.",
                nullptr, m_foreign));
+    for (const QString &topic : std::as_const(m_sources))
+        co_await findRedrivenOrigins(topic);
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     if (!m_sends.empty()) {
         const auto groups = co_await m_kafka->transport->groups();
@@ -203,6 +251,9 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
                "the connection's options.",
                nullptr, sends.byKey)
                 .arg(topic, partitionerNames().at(qsizetype(m_kafka->partitioner))));
+    if (sends.mergesPartitions)
+        add(Level::Warning, "order-unchecked",
+            tr("Records with one key come from several partitions, so their order in “%1” is not kept.").arg(topic));
     if (sends.keyless > 0)
         add(Level::Info, "partition-any",
             tr("Sends %Ln record(s) without a key to any partition of “%1”.", nullptr, sends.keyless).arg(topic));

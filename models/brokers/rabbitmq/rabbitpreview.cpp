@@ -31,6 +31,18 @@ QString exchangeName(const QString &exchange)
 {
     return exchange.isEmpty() ? u"amq.default"_s : exchange;
 }
+//! It was published to a retry or delay queue, which then gave it another route.
+bool lostFirstRoute(const std::vector<Header> &headers)
+{
+    const auto history = failures::deathHistory(headers);
+    const Header *first = findHeader(headers, "x-first-death-queue"_L1);
+    const DeadLettering *failed = failures::failedIn(history);
+    return failed && first && std::ranges::any_of(history, [&](const DeadLettering &each) {
+               return each.reason == DeadLettering::Reason::Expired && each.queue.toUtf8() == first->value
+                   && each.queue != failed->queue && each.routingKeys != failed->routingKeys;
+           });
+}
+
 } // namespace
 
 RabbitPreview::RabbitPreview(std::shared_ptr<RabbitConnection> rabbit, std::shared_ptr<QueueAccesses> queues)
@@ -135,6 +147,10 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
     if (plan->repeatFailure != RepeatFailure::NoExchange || findHeader(original, "x-death"_L1))
         ++sends.repeatFailures[plan->repeatFailure];
     countRoute(sends, item, *plan);
+    if (!item.isRestore && !item.route.routingKey && lostFirstRoute(original))
+        add(NoteLevel::Warning, "route-inferred",
+            tr("A retry or delay queue replaced the routing key, so the original one is uncertain. If the consumer "
+               "depends on it, enter it."));
     for (const auto &[trait, name] :
          {std::pair(Trait::MessageId, "message_id"_L1), std::pair(Trait::EnqueuedAt, "timestamp"_L1),
           std::pair(Trait::Producer, "app_id"_L1)}) {
@@ -177,6 +193,8 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
     if (const QStringList general{u"original-route"_s, u"default-exchange"_s}; std::ranges::all_of(
             general, [this](const QString &code) { return std::ranges::contains(m_notes, code, &ActionNote::code); }))
         std::erase_if(m_notes, [&general](const ActionNote &note) { return general.contains(note.code); });
+    if (std::ranges::contains(m_notes, "route-inferred"_L1, &ActionNote::code))
+        std::erase_if(m_notes, [](const ActionNote &note) { return note.code == "original-route"_L1; });
     std::ranges::stable_sort(m_notes, {}, &ActionNote::level);
     co_return std::vector(m_notes);
 }

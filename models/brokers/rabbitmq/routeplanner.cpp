@@ -9,6 +9,8 @@
 #include "brokers/rabbitmq/rabbitsenderrors.h"
 #include "brokers/failures/deathhistory.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -33,9 +35,11 @@ public:
         };
         m_arrival = {envelope("exchange"_L1), envelope("routing_key"_L1)};
         m_original = item.origin.route ? item.origin.route : inferredOriginal();
+        static const QRegularExpression retryAffix(
+            uR"(^(retry|delay|wait)[._-]|[._-](retry|delay|wait)([._-]?\d\w*)?$)"_s);
         m_retry = ownRetry(item.headers);
         if (m_retry && m_original && m_original->exchange.isEmpty()) // the retry queue returned it by name
-            m_original = boundWith(m_retry->routingKey).value_or(*m_original);
+            m_original = boundWith(QString(m_retry->routingKey).remove(retryAffix)).value_or(*m_original);
         m_firstKey = m_original ? m_original->routingKey : firstRoutingKey(item.headers);
     }
 
