@@ -138,6 +138,21 @@ class Decryption(DecoderCase):
         for change in (self.fix, ["--plain-text"]):
             self.assertEqual(self.repair(*change, left=sealed), [])
 
+    def test_plain_members_of_a_field_stay_outside(self):
+        form = Envelope("iv ciphertext tag")
+        for name, text in (("pan", b'{"pan":"%s"}'), ("decrypted", b"%s")):
+            card = json.loads(form.seal(text % b"x")) | {"brand": "visa"}
+            self.seed([as_json({"card": card})])
+            self.assertEqual(self.matches('/card/brand = "visa"'), 1)
+            [copy] = self.repair(*self.patch({"card": {name: "y"}}))
+            card = json.loads(copy)["card"]
+            self.assertEqual(card.pop("brand"), "visa")
+            self.assertEqual(form.open(as_json(card)), text % b"y")
+
+    def test_jwe_of_another_algorithm_is_not_changed(self):
+        sealed = self.seed([b'{"ssn":"%s"}' % Jwe(alg="A256KW").seal(b"x")])
+        self.assertEqual(self.repair("--convert", "ssn:upper", left=sealed), [])
+
     def test_unknown_envelope_is_not_patched(self):
         sealed = self.seed([Envelope("iv data").seal(plain(0))])
         self.decoders("decrypt")

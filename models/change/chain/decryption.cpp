@@ -7,7 +7,6 @@
 #include "change/exactstring.h"
 #include "change/jsonsplice.h"
 #include "change/pointerpath.h"
-#include "json/jsontext.h"
 
 namespace dlo {
 
@@ -46,19 +45,12 @@ std::vector<EncryptedField> encryptedFields(const JsonIndex &json, std::span<con
     return fields;
 }
 
-QSet<QByteArrayView> memberNames(QByteArrayView json)
-{
-    QSet<QByteArrayView> names;
-    const bool isValid
-        = jsontext::forEachChild(json, [&names](QByteArrayView name, QByteArrayView) { names.insert(name); });
-    return isValid ? names : QSet<QByteArrayView>();
-}
-
 EncodeResult encryptAgain(const EncryptedValue &value, const QByteArray &plain)
 {
     if (auto encrypted = value.encrypt(plain))
         return *std::move(encrypted);
-    return Transform::failure(Decryption::tr("The payload could not be encrypted."));
+    return Transform::failure(Decryption::tr("The payload could not be encrypted. Fields that are stored beside the "
+                                             "cipher text must stay first and unchanged."));
 }
 
 //! Whether an array on the way has another length, so that the path may mean another element.
@@ -166,12 +158,8 @@ EncodeResult Decryption::encode(QByteArrayView edited, QByteArrayView original) 
 {
     const auto before = JsonIndex::ofView(original);
     if (auto whole = wholePayload(original, before); whole || !before) {
-        const auto plain = whole ? whole->decrypt(m_keys) : std::nullopt;
-        if (!whole || !plain)
-            return std::unexpected(DecodeProblem{.code = DecodeProblem::Code::OneWay});
-        if (memberNames(EncryptedValue::plainMembers(original)).intersects(memberNames(edited) - memberNames(*plain)))
-            return failure(tr("A field that the change adds is already stored beside the cipher text."));
-        return encryptAgain(*whole, edited.toByteArray());
+        return whole && whole->decrypt(m_keys) ? encryptAgain(*whole, edited.toByteArray())
+                                               : std::unexpected(DecodeProblem{.code = DecodeProblem::Code::OneWay});
     }
     const auto after = JsonIndex::ofView(edited);
     if (!after)

@@ -8,10 +8,12 @@
 #include "change/pointerpath.h"
 #include "payload/decode/decoder.h"
 #include "core/needle.h"
+#include "json/jsontext.h"
 
 #include <algorithm>
 #include <cctype>
 #include <QRegularExpression>
+#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -89,6 +91,13 @@ bool EncryptedValue::mayBeIn(QByteArrayView payload)
             iv.find('.') == ivDigits && isBase64UrlText(iv.substr(0, ivDigits)))
             return true;
     }
+    static const Needle header("eyJ", Needle::Case::Exact); // of a JWE with any other algorithm
+    for (size_t at = header.isIn(payload) ? text.find("eyJ") : std::string_view::npos; at != std::string_view::npos;) {
+        const auto token = text.substr(at, text.find('"', at) - at);
+        if (ofJwe(token))
+            return true;
+        at = text.find("eyJ", at + token.size());
+    }
     static const Needle ivMember(R"("iv")", Needle::Case::Exact);
     static const Needle nonceMember(R"("nonce")", Needle::Case::Exact);
     const bool hasIv = ivMember.isIn(payload) || nonceMember.isIn(payload) || text.contains(R"(\"iv\")")
@@ -162,7 +171,10 @@ std::optional<EncryptedValue> EncryptedValue::ofEnvelope(const JsonIndex &json, 
             members.emplace(tag - object, quoted(message.tag));
         return spliced(*JsonIndex::of(envelope), members);
     };
-    return EncryptedValue(withTrailingTag(nonce, spelling.read(textOf(data)) + tagBytes), write);
+    EncryptedValue value(withTrailingTag(nonce, spelling.read(textOf(data)) + tagBytes), write);
+    value.m_envelope = json.value(object).toByteArray();
+    value.m_isField = object != 0;
+    return value;
 }
 
 QByteArray EncryptedValue::plainMembers(QByteArrayView payload)
@@ -192,6 +204,43 @@ std::optional<EncryptedValue> EncryptedValue::ofBytes(QByteArrayView bytes)
         [](const AesGcmMessage &message) -> QByteArray { return message.nonce + message.cipherText + message.tag; });
 }
 
+QByteArray EncryptedValue::withPlainMembers(const QByteArray &content)
+{
+    const QByteArray members = plainMembers(m_envelope);
+    if (members.isEmpty())
+        return content;
+    QSet<QByteArrayView> inner;
+    const bool isObject = content.startsWith('{')
+        && jsontext::forEachChild(content, [&inner](QByteArrayView name, QByteArrayView) { inner.insert(name); })
+        && !inner.isEmpty();
+    m_isQuoted = !isObject && m_isField && content.isValidUtf8();
+    if (!isObject && !m_isQuoted)
+        return content;
+    m_prefix = "{";
+    std::ignore = jsontext::forEachChild(members, [&](QByteArrayView name, QByteArrayView value) {
+        if (!inner.contains(name))
+            m_prefix.append(name).append(':').append(value).append(',');
+    });
+    if (isObject)
+        return m_prefix + content.sliced(1);
+    m_prefix += R"("decrypted":)";
+    return m_prefix + exactstring::quoted(content) + '}';
+}
+
+std::optional<QByteArray> EncryptedValue::withoutPlainMembers(const QByteArray &shown) const
+{
+    if (m_prefix.isEmpty())
+        return shown;
+    if (!shown.startsWith(m_prefix))
+        return std::nullopt;
+    QByteArray rest = shown.sliced(m_prefix.size());
+    if (!m_isQuoted)
+        return rest.prepend('{');
+    rest.chop(1);
+    return rest.startsWith('"') && jsontext::validate(rest) ? std::optional(exactstring::unescape(rest.trimmed()))
+                                                            : std::nullopt;
+}
+
 std::optional<QByteArray> EncryptedValue::decrypt(std::span<const Secret> keys)
 {
     AesGcmMessage shortened = m_message;
@@ -207,7 +256,7 @@ std::optional<QByteArray> EncryptedValue::decrypt(std::span<const Secret> keys)
             continue;
         m_key = key;
         if (!m_isDeflated)
-            return plain;
+            return withPlainMembers(*plain);
         m_deflated = *plain;
         const auto inflated = decoder::decode(DecoderId::Deflate, *plain);
         return inflated && !inflated->cutAtLimit ? std::optional(inflated->bytes) : std::nullopt;
@@ -217,7 +266,10 @@ std::optional<QByteArray> EncryptedValue::decrypt(std::span<const Secret> keys)
 
 std::optional<QByteArray> EncryptedValue::encrypt(const QByteArray &plain) const
 {
-    const auto content = m_isDeflated ? decoder::encode(DecoderId::Deflate, plain, m_deflated) : EncodeResult(plain);
+    const auto own = withoutPlainMembers(plain);
+    if (!own)
+        return std::nullopt;
+    const auto content = m_isDeflated ? decoder::encode(DecoderId::Deflate, *own, m_deflated) : EncodeResult(*own);
     AesGcmMessage message = m_message;
     if (!content || !message.renewNonce() || !message.encrypt(*content, m_key))
         return std::nullopt;

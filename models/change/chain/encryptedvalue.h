@@ -26,7 +26,7 @@ public:
     //! Nonce, cipher text and tag in a row.
     [[nodiscard]] static std::optional<EncryptedValue> ofBytes(QByteArrayView bytes);
 
-    //! Tries each key, and remembers the one that fits.
+    //! Tries each key, and remembers the one that fits. The result begins with the plainMembers(), which are read-only.
     [[nodiscard]] std::optional<QByteArray> decrypt(std::span<const Secret> keys);
     //! After decrypt(): \a plain in the same form, with the same key and a fresh nonce.
     [[nodiscard]] std::optional<QByteArray> encrypt(const QByteArray &plain) const;
@@ -37,12 +37,19 @@ private:
     EncryptedValue(AesGcmMessage message, Writer write);
     [[nodiscard]] static std::optional<EncryptedValue> ofEnvelope(const JsonIndex &json, JsonIndex::Token object);
 
+    [[nodiscard]] QByteArray withPlainMembers(const QByteArray &content);
+    [[nodiscard]] std::optional<QByteArray> withoutPlainMembers(const QByteArray &shown) const;
+
     AesGcmMessage m_message;
     Writer m_write;
     Secret m_key;
     QByteArray m_unusedIv; //!< Queen stores 16 bytes and uses 12
     bool m_isDeflated = false;
     QByteArray m_deflated;
+    QByteArray m_envelope;
+    bool m_isField = false;
+    QByteArray m_prefix; //!< what withPlainMembers() put in front
+    bool m_isQuoted = false;
 };
 
 } // namespace dlo
