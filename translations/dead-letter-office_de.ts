@@ -308,10 +308,6 @@
 <context>
     <name>Decryption</name>
     <message>
-        <source>The payload could not be encrypted.</source>
-        <translation>Die Payload konnte nicht verschlüsselt werden.</translation>
-    </message>
-    <message>
         <source>The encrypted field %1 cannot be moved, copied or removed.</source>
         <translation>Das verschlüsselte Feld %1 kann nicht verschoben, kopiert oder entfernt werden.</translation>
     </message>
@@ -332,12 +328,12 @@
         <translation>Die Payload hat mehr als %L1 verschlüsselte Felder.</translation>
     </message>
     <message>
-        <source>A field that the change adds is already stored beside the cipher text.</source>
-        <translation>Ein Feld, das die Änderung hinzufügt, steht bereits neben dem Chiffretext.</translation>
-    </message>
-    <message>
         <source>Plain text would lose the fields beside the cipher text.</source>
         <translation>Im Klartext gingen die Felder neben dem Chiffretext verloren.</translation>
+    </message>
+    <message>
+        <source>The payload could not be encrypted. Fields that are stored beside the cipher text must stay first and unchanged.</source>
+        <translation>Der Payload konnte nicht verschlüsselt werden. Felder, die neben dem Chiffretext stehen, müssen vorn und unverändert bleiben.</translation>
     </message>
 </context>
 <context>
@@ -8046,10 +8042,6 @@
         <source>“%1” has new dead letters that may be the redriven messages.</source>
         <translation>„%1“ enthält neue Dead Letters, die die erneut gesendeten Nachrichten sein könnten.</translation>
     </message>
-    <message>
-        <source>The redriven messages may be waiting in the retry queue “%1”.</source>
-        <translation>Die erneut gesendeten Nachrichten warten möglicherweise in der Retry-Queue „%1“.</translation>
-    </message>
     <message numerus="yes">
         <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
         <translation>
@@ -8336,6 +8328,10 @@
     <message>
         <source>Look for the ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
         <translation>Suchen Sie die ID %2 in %1 und halten Sie dann unter „Offene Aktionen“ fest, ob sie angekommen ist.</translation>
+    </message>
+    <message>
+        <source>The redriven messages may be waiting for a retry in “%1”.</source>
+        <translation>Die erneut gesendeten Nachrichten warten möglicherweise in „%1“ auf einen weiteren Versuch.</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "journal/repeatfailures.h"
 #include "letters/letterpages.h"
 #include "core/errorcode.h"
+#include "journal/entries/journalrow.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -105,6 +106,19 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
     co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotSeen)});
 }
 
+//! One that consumers may fill themselves. It is not read, because that has side effects.
+QString grownErrorQueue(const std::vector<Queue> &queues, const QHash<QString, qint64> &before,
+                        const QSet<CanaryWatch::Route> &routes)
+{
+    for (const Queue &queue : queues) {
+        if ((queue.isRoleUncertain || queue.isDeadLetterQueue()) && queue.sources.isEmpty()
+            && std::max(queue.deadLetters, queue.pending) > before.value(queue.name)
+            && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second))
+            return queue.name;
+    }
+    return {};
+}
+
 enum class Progress : std::uint8_t
 {
     Consumed, //!< or nothing shows otherwise
@@ -157,6 +171,7 @@ struct CanaryWatch::Search
     std::vector<repeatfailures::Found> found;
     int foundEarlier = 0; //!< by a window
     QString unattributedIn;
+    QSet<QByteArray> payloads; //!< the hashes of what was sent
 
     void visit(const DeadLetter &letter)
     {
@@ -191,7 +206,7 @@ QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> rou
 {
     const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
     for (const Queue &queue : watched.all)
-        m_depths.insert(queue.name, queue.deadLetters.value_or(0));
+        m_depths.insert(queue.name, queue.deadLetters.value_or(queue.pending.value_or(0)));
     for (const QString &queue : watched.toRead) {
         const auto contents = std::make_shared<Contents>();
         const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
@@ -216,6 +231,7 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
                 auto copy = SentLetters::Sent::of(*entry);
                 copy.at = 0; // so that a broker's slow clock hides no failure
                 search->matcher.add(copy, original);
+                search->payloads.insert(copy.content);
             } else {
                 ++search->foundEarlier;
             }
@@ -268,18 +284,29 @@ QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::
     QHash<QString, QHash<QString, int>> copies; // by destination and redrive ID
     for (const Sent &each : sent)
         copies[each.verdict.to.queue].insert(each.verdict.newTransactionId, 0);
-    const QString unattributedIn = search->unattributedIn;
+    QString unattributedIn = search->unattributedIn;
+    const Secret key = m_journal ? m_journal->idKey() : Secret();
+    const auto isBareCopy = [&](const DeadLetter &letter) {
+        return letter.transactionId.isEmpty() && letter.sourceQueue.isEmpty() && letter.failedAt >= m_beganAt
+            && search->payloads.contains(journalrow::hashOf(letter.payload.view(), key));
+    };
     const EpochMs since = m_beganAt - kinship::clockTolerance;
     QString retriedIn;
     for (const Queue &queue : others) {
         const auto count = [&](const DeadLetter &letter) {
-            if (auto &ids = copies[queue.name]; ids.contains(letter.transactionId) && ++ids[letter.transactionId] > 1)
+            if (auto &ids = copies[queue.name];
+                isBareCopy(letter) || (ids.contains(letter.transactionId) && ++ids[letter.transactionId] > 1))
                 retriedIn = queue.name;
+        };
+        const auto visit = [&](const DeadLetter &letter) {
+            search->visit(letter);
+            if (isBareCopy(letter))
+                unattributedIn = queue.name;
         };
         if (copies.contains(queue.name))
             std::ignore = co_await visitQueue(broker, queue.name, count, m_beganAt);
         else if (queue.deadLetters > m_depths.value(queue.name))
-            std::ignore = co_await visitQueue(broker, queue.name, std::bind_front(&Search::visit, search), since);
+            std::ignore = co_await visitQueue(broker, queue.name, visit, since);
     }
     search->unattributedIn = unattributedIn;
     co_return retriedIn;
@@ -309,10 +336,11 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         if (const auto visited = co_await visitQueue(broker, queue, std::bind_front(&Search::visit, search)); !visited)
             read = visited;
     }
-    if (broker && broker->info().capabilities.readsRanges) {
-        std::erase_if(watched->all, [&watched](const Queue &queue) { return watched->toRead.contains(queue.name); });
+    std::erase_if(watched->all, [&watched](const Queue &queue) { return watched->toRead.contains(queue.name); });
+    if (broker && broker->info().capabilities.readsRanges)
         watched->busyRetryQueue += co_await searchOtherLogs(broker, search, watched->all, sent);
-    }
+    else if (search->unattributedIn.isEmpty())
+        search->unattributedIn = grownErrorQueue(watched->all, m_depths, routes);
     if (m_journal && !search->found.empty()) {
         [[maybe_unused]] const auto noted
             = co_await repeatfailures::noteUnannounced(m_journal, search->found); // the run stops either way

@@ -47,6 +47,11 @@ QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std:
             retrying.insert(destination);
     }
     for (const Queue &queue : queues) {
+        for (const QString &destination : std::as_const(destinations)) {
+            if (queue.isRoleUncertain && queue.pending > 0 && queue.name != destination
+                && queue.name.contains(destination))
+                retrying.insert(destination); // its consumer may park failures there
+        }
         QSet<QString> served(queue.retriesTo.cbegin(), queue.retriesTo.cend());
         served.remove(queue.name);
         if (!served.intersects(destinations))

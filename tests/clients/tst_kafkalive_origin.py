@@ -396,6 +396,10 @@ class OriginTest(JavaClientCase):
     def test_canary_that_is_retried_in_its_own_topic(self):
         self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
 
+    def test_canary_that_is_retried_without_headers(self):
+        self.return_copy = lambda to: self.call("produce", to, [record("0")], "None")
+        self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
+
     def share_ledger(self):
         ledger = self.prefix + "ledger"
         self.call("createTopic", ledger, 1, {"cleanup.policy": "compact"})

@@ -121,8 +121,20 @@ class Rabbit(EvidenceChecks, RabbitCase):
             "canary-died",
         )
 
+    def test_canary_in_a_parking_lot(self):
+        lot = "orders.parkingLot"
+        self.rabbit.declare_queue(lot)
+        self.canary(
+            lambda copy: self.rabbit.publish(lot, [message(copy.body)]),
+            "not-attributed",
+        )
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
     def test_dlq_without_a_source_is_not_ok(self):
         self.fill("gone-dlq", numbered(9))
+        self.rabbit.start_consumer("gone-dlq")
+        self.rabbit.await_statistics("gone-dlq")
         found = self.dlo("check", "--critical", "5", codes=(3,))
         self.assertIn("gone-dlq", found.stdout)
 

@@ -61,7 +61,7 @@ std::optional<Message> ofSharedCode(const Error &error)
     case ErrorCode::NotAttributed:
         return Message{Tr::tr("“%1” has new dead letters that may be the redriven messages.").arg(said), {}};
     case ErrorCode::InRetryQueue:
-        return Message{Tr::tr("The redriven messages may be waiting in the retry queue “%1”.").arg(said), {}};
+        return Message{Tr::tr("The redriven messages may be waiting for a retry in “%1”.").arg(said), {}};
     case ErrorCode::NotConsumed:
         return Message{
             Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(said), {}};

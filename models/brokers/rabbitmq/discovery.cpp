@@ -282,8 +282,7 @@ std::vector<Queue> DeadLetterGraph::queues() const
         const QueueFacts &facts = *m_nodes[i].facts;
         Queue &queue = queues[i];
         queue.errorQueue &= queue.sources.isEmpty();
-        queue.isRoleUncertain
-            = !queue.isDeadLetterQueue() && m_nodes[i].hint == NameHint::DeadLetter && !m_nodes[i].isConsumed();
+        queue.isRoleUncertain = !queue.isDeadLetterQueue() && m_nodes[i].hint == NameHint::DeadLetter;
         (queue.isDeadLetterQueue() ? queue.deadLetters : queue.pending) = facts.messages();
     }
     return queues;
