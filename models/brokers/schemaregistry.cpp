@@ -203,6 +203,11 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
         if (m_options.url.path().contains("/contexts/"_L1)
             || (contexts ? !contexts->contains(',') : contexts.error().httpStatus == 404))
             root = co_await get(pathOfSchema(id));
+        else
+            root = fail(
+                {.kind = ErrorKind::Rejected,
+                 .serverText = u"The topic's subject is not registered. Add /contexts/NAME to the registry URL."_s,
+                 .component = Component::SchemaRegistry});
     }
     if (!root)
         co_return fail(root.error());

@@ -8,6 +8,7 @@
 #include "letters/letterpages.h"
 #include "core/errorcode.h"
 #include "journal/entries/journalrow.h"
+#include "brokers/queuepoller.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -42,6 +43,19 @@ struct WatchedQueues
     QString busyRetryQueue = {}; //!< not read, because that would disturb its messages
 };
 
+//! Possible DLQs besides \a names that no redrive policy points to.
+QCoro::Task<QStringList> possibleErrorQueues(QueuePoller *poller, QStringList names)
+{
+    const auto all = co_await poller->discoverQueues();
+    QStringList found;
+    for (const Queue &queue : all.value_or(std::vector<Queue>())) {
+        if ((queue.isRoleUncertain || queue.isDeadLetterQueue()) && queue.sources.isEmpty()
+            && !names.contains(queue.name))
+            found += queue.name;
+    }
+    co_return found;
+}
+
 QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<CanaryWatch::Route> routes)
 {
     if (!broker)
@@ -53,6 +67,10 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
         for (const auto &[origin, destination] : std::as_const(routes))
             names << origin << destination;
         names.removeIf([&broker](const QString &name) { return !broker->canonicalName(name); });
+        if (broker->poller() && can.can(Ability::ListQueues))
+            names += co_await possibleErrorQueues(broker->poller(), names);
+        if (!broker)
+            co_return fail(closedError());
         auto listing = broker->poller() ? broker->queuesNamed(names) : broker->queues();
         auto queues = co_await listing;
         if (!queues)

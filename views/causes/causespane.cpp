@@ -275,6 +275,8 @@ void CausesPane::reflectActions()
     const bool has = m_choice->groupBy() && m_rows->group(m_table->currentIndex().row());
     for (QAction *action : {m_filter, m_select, m_common, m_note})
         action->setEnabled(has);
+    m_note->setEnabled(
+        has && m_table->currentIndex().siblingAtColumn(GroupRows::Note).flags().testFlag(Qt::ItemIsEditable));
     m_commonOfSelected->setEnabled(m_letters != nullptr);
     const QString noCause = has && m_table->highlighted() >= 0 ? QString() : tr("Select a failure cause first.");
     for (const Redrive &redrive : m_redrives) {
