@@ -142,4 +142,12 @@ QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const
     });
 }
 
+QCoro::Task<Result<void>> noteDoubt(Journal *journal, qint64 run)
+{
+    return callJournal(journal, [run](JournalFile &file) {
+        return file.query(u"INSERT OR REPLACE INTO repeat_checks VALUES (?,0,-1)"_s, {run})
+            .result(); // RepeatCheck::inDoubt
+    });
+}
+
 } // namespace dlo::repeatfailures

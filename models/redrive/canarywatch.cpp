@@ -43,14 +43,34 @@ struct WatchedQueues
     QString busyRetryQueue = {}; //!< not read, because that would disturb its messages
 };
 
-//! Possible DLQs besides \a names that no redrive policy points to.
-QCoro::Task<QStringList> possibleErrorQueues(QueuePoller *poller, QStringList names)
+//! Like "orders-errors" or "orders-retry".
+bool isNamedForFailures(const Queue &queue, const QString &destination)
+{
+    static const QRegularExpression words(u"dl[qt]|dead|err|fail|poison|park|reject|retr[yi]|skipped"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
+    return queue.name.contains(destination) && QString(queue.name).remove(destination).contains(words);
+}
+
+//! The consumers may move their failures there themselves.
+bool mayTakeFailures(const Queue &queue, const QSet<CanaryWatch::Route> &routes)
+{
+    const auto isNamed = [&queue](const CanaryWatch::Route &route) { return isNamedForFailures(queue, route.second); };
+    return queue.sources.isEmpty() && queue.retriesTo.isEmpty()
+        && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
+        && (queue.isRoleUncertain || queue.isDeadLetterQueue() || std::ranges::any_of(routes, isNamed));
+}
+
+qint64 messagesIn(const Queue &queue)
+{
+    return queue.deadLetters.value_or(queue.pending.value_or(0) + queue.notPending);
+}
+
+QCoro::Task<QStringList> possibleErrorQueues(QueuePoller *poller, QSet<CanaryWatch::Route> routes)
 {
     const auto all = co_await poller->discoverQueues();
     QStringList found;
     for (const Queue &queue : all.value_or(std::vector<Queue>())) {
-        if ((queue.isRoleUncertain || queue.isDeadLetterQueue()) && queue.sources.isEmpty()
-            && !names.contains(queue.name))
+        if (mayTakeFailures(queue, routes))
             found += queue.name;
     }
     co_return found;
@@ -68,7 +88,8 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
             names << origin << destination;
         names.removeIf([&broker](const QString &name) { return !broker->canonicalName(name); });
         if (broker->poller() && can.can(Ability::ListQueues))
-            names += co_await possibleErrorQueues(broker->poller(), names);
+            names += co_await possibleErrorQueues(broker->poller(), routes);
+        names.removeDuplicates();
         if (!broker)
             co_return fail(closedError());
         auto listing = broker->poller() ? broker->queuesNamed(names) : broker->queues();
@@ -124,14 +145,12 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
     co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotSeen)});
 }
 
-//! One that consumers may fill themselves. It is not read, because that has side effects.
+//! Such a queue is not read, because that has side effects.
 QString grownErrorQueue(const std::vector<Queue> &queues, const QHash<QString, qint64> &before,
                         const QSet<CanaryWatch::Route> &routes)
 {
     for (const Queue &queue : queues) {
-        if ((queue.isRoleUncertain || queue.isDeadLetterQueue()) && queue.sources.isEmpty()
-            && std::max(queue.deadLetters, queue.pending) > before.value(queue.name)
-            && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second))
+        if (mayTakeFailures(queue, routes) && messagesIn(queue) > before.value(queue.name))
             return queue.name;
     }
     return {};
@@ -189,7 +208,18 @@ struct CanaryWatch::Search
     std::vector<repeatfailures::Found> found;
     int foundEarlier = 0; //!< by a window
     QString unattributedIn;
+    qint64 run = 0;
+    bool isRetried = false; //!< in its destination
     QSet<QByteArray> payloads; //!< the hashes of what was sent
+
+    //! The run stops whether or not that succeeds.
+    QCoro::Task<> record(QPointer<Journal> journal)
+    {
+        if (journal && !found.empty())
+            std::ignore = co_await repeatfailures::noteUnannounced(journal, found);
+        else if (journal && run != 0 && (isRetried || !unattributedIn.isEmpty()))
+            std::ignore = co_await repeatfailures::noteDoubt(journal, run);
+    }
 
     void visit(const DeadLetter &letter)
     {
@@ -224,7 +254,7 @@ QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> rou
 {
     const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
     for (const Queue &queue : watched.all)
-        m_depths.insert(queue.name, queue.deadLetters.value_or(queue.pending.value_or(0)));
+        m_depths.insert(queue.name, messagesIn(queue));
     for (const QString &queue : watched.toRead) {
         const auto contents = std::make_shared<Contents>();
         const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
@@ -250,6 +280,7 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
                 copy.at = 0; // so that a broker's slow clock hides no failure
                 search->matcher.add(copy, original);
                 search->payloads.insert(copy.content);
+                search->run = entry->run;
             } else {
                 ++search->foundEarlier;
             }
@@ -304,13 +335,17 @@ QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::
         copies[each.verdict.to.queue].insert(each.verdict.newTransactionId, 0);
     QString unattributedIn = search->unattributedIn;
     const Secret key = m_journal ? m_journal->idKey() : Secret();
+    const auto hasNoOrigin = [this](const DeadLetter &letter) {
+        return letter.transactionId.isEmpty() && letter.sourceQueue.isEmpty() && letter.failedAt >= m_beganAt;
+    };
     const auto isBareCopy = [&](const DeadLetter &letter) {
-        return letter.transactionId.isEmpty() && letter.sourceQueue.isEmpty() && letter.failedAt >= m_beganAt
-            && search->payloads.contains(journalrow::hashOf(letter.payload.view(), key));
+        return hasNoOrigin(letter) && search->payloads.contains(journalrow::hashOf(letter.payload.view(), key));
     };
     const EpochMs since = m_beganAt - kinship::clockTolerance;
+    const QStringList destinations = copies.keys();
     QString retriedIn;
     for (const Queue &queue : others) {
+        const bool isNamed = std::ranges::any_of(destinations, std::bind_front(isNamedForFailures, queue));
         const auto count = [&](const DeadLetter &letter) {
             if (auto &ids = copies[queue.name];
                 isBareCopy(letter) || (ids.contains(letter.transactionId) && ++ids[letter.transactionId] > 1))
@@ -318,15 +353,19 @@ QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::
         };
         const auto visit = [&](const DeadLetter &letter) {
             search->visit(letter);
-            if (isBareCopy(letter))
+            const auto isMentioned
+                = [&letter](const QString &topic) { return letter.payload.view().contains(topic.toUtf8()); };
+            if (isBareCopy(letter)
+                || (hasNoOrigin(letter) && (isNamed || std::ranges::any_of(destinations, isMentioned))))
                 unattributedIn = queue.name;
         };
         if (copies.contains(queue.name))
             std::ignore = co_await visitQueue(broker, queue.name, count, m_beganAt);
-        else if (queue.deadLetters > m_depths.value(queue.name))
+        else if (isNamed || queue.deadLetters > m_depths.value(queue.name))
             std::ignore = co_await visitQueue(broker, queue.name, visit, since);
     }
     search->unattributedIn = unattributedIn;
+    search->isRetried = !retriedIn.isEmpty();
     co_return retriedIn;
 }
 
@@ -359,10 +398,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         watched->busyRetryQueue += co_await searchOtherLogs(broker, search, watched->all, sent);
     else if (search->unattributedIn.isEmpty())
         search->unattributedIn = grownErrorQueue(watched->all, m_depths, routes);
-    if (m_journal && !search->found.empty()) {
-        [[maybe_unused]] const auto noted
-            = co_await repeatfailures::noteUnannounced(m_journal, search->found); // the run stops either way
-    }
+    co_await search->record(m_journal);
     if (const int failed = int(search->found.size()) + search->foundEarlier; failed > 0)
         co_return failed;
 

@@ -11,6 +11,8 @@
 
 #include <algorithm>
 
+#include <QRegularExpression>
+
 namespace dlo {
 
 namespace {
@@ -39,6 +41,9 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
                                                    QSet<QString> destinations)
 {
+    static const QRegularExpression sharedName(
+        QStringLiteral("^(dl[qx]|dead|error|fail|park|poison)[a-z]*([-._](letters?|queue|lot|messages))*$"),
+        QRegularExpression::CaseInsensitiveOption);
     QSet<QString> retrying;
     for (const QString &destination : std::as_const(destinations)) {
         if (!broker)
@@ -49,7 +54,7 @@ QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std:
     for (const Queue &queue : queues) {
         for (const QString &destination : std::as_const(destinations)) {
             if (queue.isRoleUncertain && queue.pending > 0 && queue.name != destination
-                && queue.name.contains(destination))
+                && (queue.name.contains(destination) || queue.name.contains(sharedName)))
                 retrying.insert(destination); // its consumer may park failures there
         }
         QSet<QString> served(queue.retriesTo.cbegin(), queue.retriesTo.cend());

@@ -167,7 +167,10 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         const bool mayBeDlq = each.error && (each.error->kind != ErrorKind::Forbidden || selection.isNamed(queue.name));
         if (broker->info().capabilities.deadLetterQueues && !queue.isDeadLetterQueue() && !mayBeDlq) {
             if (queue.isRoleUncertain && !selection.isNamed(queue.name))
-                depths.push_back({.queue = queue.name, .gap = Gap::RoleUncertain, .depthIfDlq = queue.pending});
+                depths.push_back(
+                    {.queue = queue.name,
+                     .gap = Gap::RoleUncertain,
+                     .depthIfDlq = queue.pending.transform(std::bind_front(std::plus(), queue.notPending))});
             continue;
         }
         if (!group.isEmpty() && !each.depth) {

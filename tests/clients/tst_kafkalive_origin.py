@@ -399,6 +399,12 @@ class OriginTest(JavaClientCase):
     def test_canary_that_is_retried_without_headers(self):
         self.return_copy = lambda to: self.call("produce", to, [record("0")], "None")
         self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
+        self.lines("list", self.dlq, *self.broker)
+        self.assertIsNone(self.lines("runs")[0]["diedAgainCheckedAtMs"])
+
+    def test_canary_in_an_unmarked_error_topic(self):
+        [errors] = self.create("orders-errors")
+        self.assertIn("canary-died", self.canary_returns_to(errors))
 
     def share_ledger(self):
         ledger = self.prefix + "ledger"

@@ -237,7 +237,7 @@ void OverviewModel::addQueues(OverviewConnection &connection, Session &session)
     QSet<QString> names;
     for (const Queue &queue : session.queues()) {
         if (!isLiveQueue(session.info().capabilities, session.queues(), queue.name)
-            || (queue.isRoleUncertain && queue.pending > 0))
+            || (queue.isRoleUncertain && (queue.pending > 0 || queue.notPending > 0)))
             names.insert(queue.name);
         else if (queue.isRoleUncertain && !queue.pending)
             connection.mayHaveMoreDlqs = true;

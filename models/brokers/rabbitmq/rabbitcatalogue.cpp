@@ -116,7 +116,8 @@ QCoro::Task<Result<bool>> RabbitCatalogue::mayDropFailures(QString name)
         return std::ranges::any_of(all, [&](const Queue &queue) {
             const auto limit
                 = queue.consumers > 0 && !isStream(queue.name) ? std::optional<qint64>(0) : m_losesAt.value(queue.name);
-            const bool isItsDlq = queue.sources.contains(name) || (queue.errorQueue && queue.name.startsWith(name));
+            const bool isItsDlq = queue.sources.contains(name) || queue.name == u"error"
+                || (queue.errorQueue && queue.name.startsWith(name));
             return queue.name == name
                 ? queue.deadLetterFault != DeadLetterFault::None || m_withDrainedDlq.contains(name)
                 : limit && isItsDlq && queue.deadLetters.value_or(*limit) >= *limit;
