@@ -335,6 +335,10 @@
         <source>The payload could not be encrypted. Fields that are stored beside the cipher text must stay first and unchanged.</source>
         <translation>Der Payload konnte nicht verschlüsselt werden. Felder, die neben dem Chiffretext stehen, müssen vorn und unverändert bleiben.</translation>
     </message>
+    <message>
+        <source>%1 is stored beside the cipher text and cannot be changed.</source>
+        <translation>%1 steht neben dem Chiffretext und kann nicht geändert werden.</translation>
+    </message>
 </context>
 <context>
     <name>EntryText</name>
@@ -7265,10 +7269,6 @@
         <translation>Die Schema Registry hat den Zugriff auf Schema %1 verweigert. Prüfen Sie die Zugangsdaten der Registry.</translation>
     </message>
     <message>
-        <source>Could not fetch schema %1. Check the Schema Registry and its URL.</source>
-        <translation>Schema %1 konnte nicht abgerufen werden. Prüfen Sie die Schema Registry und ihre URL.</translation>
-    </message>
-    <message>
         <source>The payload does not fit the schema. Expected: %1</source>
         <translation>Die Payload passt nicht zum Schema. Erwartet: %1</translation>
     </message>
@@ -8332,6 +8332,10 @@
     <message>
         <source>The redriven messages may be waiting for a retry in “%1”.</source>
         <translation>Die erneut gesendeten Nachrichten warten möglicherweise in „%1“ auf einen weiteren Versuch.</translation>
+    </message>
+    <message>
+        <source>Could not fetch schema %1. Check the Schema Registry and its URL. If it has several contexts, add /contexts/NAME.</source>
+        <translation>Schema %1 konnte nicht abgerufen werden. Prüfen Sie die Schema Registry und ihre URL. Hat sie mehrere Kontexte, hängen Sie /contexts/NAME an.</translation>
     </message>
 </context>
 <context>

@@ -94,7 +94,7 @@ std::optional<ReadablePayload> readPayload(QByteArray payload, const SchemaConte
         const auto decoded = SchemaPayload::of(payload, schemas);
         if (!decoded)
             return std::nullopt;
-        result = {decoded->json(), decoded->isDecrypted(), decoded->encryptedFields()};
+        result = {decoded->json(), decoded->isDecrypted(), decoded->encryptedFields(), decoded->envelopes()};
         if (!decoded->fact(DecodedFact::Name::SchemaType).isEmpty())
             return result;
         payload = result.text;

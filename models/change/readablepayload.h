@@ -28,6 +28,7 @@ struct ReadablePayload
     QByteArray text = {};
     bool isDecrypted = false;
     QStringList encryptedFields = {}; //!< that no key opens
+    QByteArrayList envelopes = {}; //!< SchemaPayload::envelopes()
 };
 //! \a payload as the editor shows it: a SchemaPayload, then guessEncoding(). Nothing: it cannot be decoded. May wait,
 //! so call it on a worker.

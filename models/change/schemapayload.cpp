@@ -8,10 +8,37 @@
 #include "change/chain/decoderchain.h"
 #include "change/jsonequal.h"
 #include "core/errorcode.h"
+#include "change/chain/decryption.h"
+#include "change/chain/encryptedvalue.h"
+#include "change/pointerpath.h"
 
 #include <algorithm>
 
 namespace dlo {
+
+namespace {
+
+//! A member of \a envelope that a change would add again inside the cipher text. Empty: none.
+QString shadowedField(const QByteArray &envelope, const QByteArray &before, const QByteArray &after)
+{
+    const auto outer = JsonIndex::of(envelope);
+    const auto old = JsonIndex::of(before);
+    const auto now = JsonIndex::of(after);
+    QString found;
+    for (JsonIndex::Token object = 0; outer && old && now && object < outer->count(); ++object) {
+        if (!outer->isObject(object) || !EncryptedValue::ofJson(*outer, object))
+            continue;
+        outer->forEach(object, [&](JsonIndex::Token, JsonIndex::Token value) {
+            const auto path = pointerpath::parse(outer->pointerOf(value).toUtf8()).value_or(pointerpath::Segments());
+            if (!pointerpath::find(*old, path) && pointerpath::find(*now, path))
+                found = outer->pointerOf(value);
+            return true;
+        });
+    }
+    return found;
+}
+
+} // namespace
 
 Refusal refusalOfLookup(const Error &error, const SchemaId &id)
 {
@@ -109,6 +136,17 @@ QStringList SchemaPayload::encryptedFields() const
     return m_stack.layers().empty() ? QStringList() : m_stack.layers().back().decoded.encryptedFields;
 }
 
+QByteArrayList SchemaPayload::envelopes() const
+{
+    QByteArrayList inputs;
+    for (QByteArray input = m_stack.payload(); const auto &layer : m_stack.layers()) {
+        if (layer.id == DecoderId::Decrypt)
+            inputs += input;
+        input = layer.decoded.bytes;
+    }
+    return inputs;
+}
+
 bool SchemaPayload::rejects(const QByteArray &changed, const QString &pointer) const
 {
     const Refusal refusal = schemaLayer() ? encode(changed).error_or(Refusal()) : Refusal();
@@ -126,6 +164,12 @@ QByteArray SchemaPayload::fact(DecodedFact::Name name) const
 
 std::expected<QByteArray, Refusal> SchemaPayload::encode(const QByteArray &changed) const
 {
+    for (const QByteArray &envelope : envelopes()) {
+        if (const QString field = shadowedField(envelope, json(), changed); !field.isEmpty())
+            return std::unexpected(Refusal{
+                .code = Refusal::Code::DecoderFailed,
+                .detail = Decryption::tr("%1 is stored beside the cipher text and cannot be changed.").arg(field)});
+    }
     auto composed = m_stack.composed(changed);
     if (composed) {
         // These formats may alter a value without an error.

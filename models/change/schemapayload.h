@@ -23,6 +23,7 @@ public:
     [[nodiscard]] const DecoderStack &stack() const { return m_stack; }
     [[nodiscard]] bool isDecrypted() const { return m_stack.plainText() != nullptr; }
     [[nodiscard]] QStringList encryptedFields() const; //!< that no key opens
+    [[nodiscard]] QByteArrayList envelopes() const; //!< the input of each decryption
     //! The payload without its encryption, and without the text encoding of a whole cipher text. Compression stays.
     [[nodiscard]] std::optional<QByteArray> withoutEncryption() const;
     //! Whether \a from is in a decrypted field, or contains one, and \a to is outside that field.

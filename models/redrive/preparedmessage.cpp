@@ -56,14 +56,6 @@ QSet<QString> encryptedPlacesOf(const DecoderStack &stack)
     return fields.isEmpty() ? QSet{QString()} : QSet(fields.cbegin(), fields.cend());
 }
 
-//! Beside the cipher text of the whole payload, in any layer.
-bool hasPlainMembers(const DecoderStack &stack)
-{
-    const auto has = [](const QByteArray &bytes) { return !EncryptedValue::plainMembers(bytes).isEmpty(); };
-    return has(stack.payload())
-        || std::ranges::any_of(stack.layers(), has, [](const auto &layer) { return layer.decoded.bytes; });
-}
-
 //! The user has put readable text in place of the encrypted bytes themselves.
 bool replacesCipherText(const OutgoingMessage &content, const SchemaContext &context)
 {
@@ -105,7 +97,7 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
         const auto plain = decoded->withoutEncryption();
         if (!plain)
             return letterRefusalOf({.code = Refusal::Code::NotEncodable});
-        if (hasPlainMembers(decoded->stack()))
+        if (!std::ranges::all_of(decoded->envelopes(), &QByteArray::isEmpty, EncryptedValue::plainMembers))
             return letterRefusalOf(
                 {.code = Refusal::Code::DecoderFailed,
                  .detail = Decryption::tr("Plain text would lose the fields beside the cipher text.")});

@@ -149,6 +149,15 @@ class Decryption(DecoderCase):
             self.assertEqual(card.pop("brand"), "visa")
             self.assertEqual(form.open(as_json(card)), text % b"y")
 
+    def test_members_beside_compressed_content(self):
+        envelope = Envelope("iv ciphertext tag").seal(gzip.compress(plain(0)))
+        outer = {"kid": "x", "tenant": "x"}
+        sealed = self.seed([b64encode(as_json(json.loads(envelope) | outer))])
+        self.decoders("base64", "decrypt", "gzip")
+        for name in outer:
+            self.assertEqual(self.matches(f'/{name} = "x"'), 1)
+            self.assertEqual(self.repair(*self.patch({name: "y"}), left=sealed), [])
+
     def test_jwe_of_another_algorithm_is_not_changed(self):
         sealed = self.seed([b'{"ssn":"%s"}' % Jwe(alg="A256KW").seal(b"x")])
         self.assertEqual(self.repair("--convert", "ssn:upper", left=sealed), [])

@@ -136,7 +136,9 @@ QString schemaSentence(const Refusal &refusal)
     case Code::SchemaDenied:
         return Tr::tr("The Schema Registry denied access to schema %1. Check the registry credentials.").arg(detail);
     case Code::RegistryUnavailable:
-        return Tr::tr("Could not fetch schema %1. Check the Schema Registry and its URL.").arg(detail);
+        return Tr::tr("Could not fetch schema %1. Check the Schema Registry and its URL. If it has several contexts, "
+                      "add /contexts/NAME.")
+            .arg(detail);
     case Code::UnusableSchema:
         return Tr::tr("Schema %1 is invalid or not supported.").arg(detail);
     case Code::NoRegistry:

@@ -79,6 +79,12 @@ bool JsonTest::holds(QByteArrayView payload) const
            });
 }
 
+bool JsonTest::hasPlaceIn(QByteArrayView payload) const
+{
+    const auto document = JsonIndex::ofView(payload);
+    return document && jsonplace::anyAt(*document, m_place, [](Token) { return true; });
+}
+
 bool JsonTest::fits(QByteArrayView token) const
 {
     if (m_is == Is::Like)

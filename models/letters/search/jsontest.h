@@ -30,6 +30,7 @@ public:
     [[nodiscard]] Is sign() const { return m_is; }
 
     [[nodiscard]] bool holds(QByteArrayView payload) const;
+    [[nodiscard]] bool hasPlaceIn(QByteArrayView payload) const;
 
 private:
     [[nodiscard]] bool mayHold(QByteArrayView payload) const;

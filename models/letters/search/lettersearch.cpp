@@ -228,6 +228,9 @@ private:
         const QByteArray &text = read->text;
         if (isUntested(text) && node.json->holds(text))
             return SearchMatch(true);
+        const auto holds = [&node](const QByteArray &envelope) { return node.json->holds(envelope); };
+        if (std::ranges::any_of(read->envelopes, holds) && !node.json->hasPlaceIn(text))
+            return SearchMatch(true);
         // JSON that is still inside a string could not be decoded.
         QByteArrayView inner = QByteArrayView(text).trimmed();
         const bool isQuoted = inner.startsWith('"');
