@@ -2516,8 +2516,8 @@
         </translation>
     </message>
     <message>
-        <source>A retry or delay queue replaced the routing key, so the original one is uncertain. If the consumer depends on it, enter it.</source>
-        <translation>Eine Retry- oder Delay-Queue hat den Routing-Key ersetzt, daher ist der ursprüngliche unsicher. Geben Sie ihn ein, wenn der Consumer ihn braucht.</translation>
+        <source>A retry or delay queue may have replaced the routing key, so the original one is uncertain. If the consumer depends on it, enter it.</source>
+        <translation>Eine Retry- oder Delay-Queue kann den Routing-Key ersetzt haben, daher ist der ursprüngliche unsicher. Geben Sie ihn ein, wenn der Consumer ihn braucht.</translation>
     </message>
 </context>
 <context>

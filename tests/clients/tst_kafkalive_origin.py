@@ -413,8 +413,10 @@ class OriginTest(JavaClientCase):
 
     def test_colleague_learns_of_the_other_groups_redrive(self):
         self.share_ledger()
-        self.fill(*(record("0", *connect(self.source, group)) for group in "ab"))
-        self.assertNotIn("origin-redriven", self.execute("--group", "a"))
+        self.fill(record("0", *streams(self.source)))
+        self.assertNotIn("origin-redriven", self.execute())
+        [self.dlq] = self.create("sink-dlq")
+        self.fill(record("0", *connect(self.source)))
         self.program = Program(self)
         self.assertIn("origin-redriven", self.execute(mode="--dry-run"))
 

@@ -54,6 +54,15 @@ class RoutesTest(RabbitCase):
         self.assertIn("route-inferred", self.redrive()["output"])
         self.assertEqual(route_of(*self.rabbit.peek("orders")), ("events", KEY))
 
+    def test_error_route_that_is_gone(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.subscribe("orders")
+        self.rabbit.bind("orders.dlq", "amq.direct", "error")
+        failed = message("m", spring("events", KEY))
+        self.rabbit.publish("error", [failed], "amq.direct")
+        self.rabbit.channel.queue_unbind("orders.dlq", "amq.direct", "error")
+        self.assertIn("second-death-lost", self.redrive()["output"])
+
     def test_chosen_key_may_not_lead_into_the_dlq(self):
         self.fail_event()
         self.plan("--routing-key", "orders.dlq")

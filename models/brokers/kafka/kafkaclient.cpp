@@ -153,7 +153,7 @@ QCoro::Task<Result<void>> KafkaClient::accepts(Destination to, qsizetype bytes)
 
 std::shared_ptr<ActionPreview> KafkaClient::preview()
 {
-    return makePreview(m_kafka);
+    return makePreview(m_kafka, std::bind_front(&KafkaCatalogue::deadLetterTopics, m_catalogue, deadLetterMarks()));
 }
 
 std::shared_ptr<Lease> KafkaClient::lease()

@@ -26,8 +26,9 @@ class KafkaPreview final : public ActionPreview
 {
     Q_DECLARE_TR_FUNCTIONS(KafkaPreview)
 public:
-    explicit KafkaPreview(std::shared_ptr<KafkaConnection> kafka)
+    KafkaPreview(std::shared_ptr<KafkaConnection> kafka, TopicLister deadLetterTopics)
         : m_kafka(std::move(kafka))
+        , m_deadLetterTopics(std::move(deadLetterTopics))
     { }
 
     QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
@@ -62,12 +63,13 @@ private:
         m_notes.push_back({level, QString::fromLatin1(code), text});
     }
     void countOrigin(Sends &sends, const PushItem &item, const Record &record);
-    QCoro::Task<> findRedrivenOrigins(QString dlq);
+    QCoro::Task<> findRedrivenOrigins();
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
     void describeGroups(const QString &topic, const Result<std::vector<GroupInfo>> &groups);
 
     std::shared_ptr<KafkaConnection> m_kafka;
+    TopicLister m_deadLetterTopics;
     HeaderRules m_rules = kafkaHeaderRules();
     std::map<QString, Sends> m_sends;
     QStringList m_sources;
@@ -145,23 +147,28 @@ void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record 
 }
 
 //! The journal knows only this computer's sends.
-QCoro::Task<> KafkaPreview::findRedrivenOrigins(QString dlq)
+QCoro::Task<> KafkaPreview::findRedrivenOrigins()
 {
     int found = 0;
-    const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled}};
-    for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {});
-         !m_origins.isEmpty() && !reader->atEnd();) {
-        const auto page = co_await reader->next();
-        if (!page)
-            co_return add(
-                Level::Warning, "origin-unchecked",
-                tr("Not checked: whether a colleague has redriven these messages for another consumer group."));
-        for (const DeadLetter &letter : page->letters) {
-            const MessageOrigin origin = letter.origin();
-            found += int(letter.handling.state == HandledState::Redriven
-                         && m_origins.remove({origin.queue, origin.partition, origin.position}));
+    const auto listed = co_await m_deadLetterTopics();
+    bool isComplete = listed.has_value();
+    for (const QString &dlq : listed.value_or(m_sources)) {
+        const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled}};
+        for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
+            const auto page = co_await reader->next();
+            isComplete = isComplete && page;
+            if (!page)
+                break;
+            for (const DeadLetter &letter : page->letters) {
+                const MessageOrigin origin = letter.origin();
+                found += int(letter.handling.state == HandledState::Redriven
+                             && m_origins.remove({origin.queue, origin.partition, origin.position}));
+            }
         }
     }
+    if (!isComplete)
+        add(Level::Warning, "origin-unchecked",
+            tr("Not checked: whether a colleague has redriven these messages for another consumer group."));
     if (found > 0)
         add(Level::Warning, "origin-redriven",
             tr("The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a "
@@ -179,8 +186,8 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
         add(Level::Warning, "header-types-lost",
             tr("Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.",
                nullptr, m_foreign));
-    for (const QString &topic : std::as_const(m_sources))
-        co_await findRedrivenOrigins(topic);
+    if (!m_origins.isEmpty())
+        co_await findRedrivenOrigins();
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     if (!m_sends.empty()) {
         const auto groups = co_await m_kafka->transport->groups();
@@ -308,9 +315,9 @@ void KafkaPreview::describeGroups(const QString &topic, const Result<std::vector
 
 } // namespace
 
-std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<KafkaConnection> kafka)
+std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<KafkaConnection> kafka, TopicLister deadLetterTopics)
 {
-    return std::make_shared<KafkaPreview>(std::move(kafka));
+    return std::make_shared<KafkaPreview>(std::move(kafka), std::move(deadLetterTopics));
 }
 
 } // namespace dlo::kafka

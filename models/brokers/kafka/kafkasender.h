@@ -5,6 +5,7 @@
 
 #include "brokers/actionpreview.h"
 #include "brokers/broker.h"
+#include "brokers/kafka/kafkareader.h"
 
 #include <memory>
 
@@ -21,7 +22,8 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
 //! Broker::accepts().
 QCoro::Task<Result<void>> acceptsRecord(std::shared_ptr<KafkaConnection> kafka, Destination to, qsizetype bytes);
 //! Broker::preview().
-[[nodiscard]] std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<KafkaConnection> kafka);
+[[nodiscard]] std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<KafkaConnection> kafka,
+                                                         TopicLister deadLetterTopics);
 //! Broker::copyFinder(). The client owns it.
 [[nodiscard]] std::unique_ptr<CopyFinder> makeCopyFinder(std::shared_ptr<KafkaConnection> kafka);
 //! Broker::payloadCheck().

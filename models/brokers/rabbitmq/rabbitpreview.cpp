@@ -31,7 +31,7 @@ QString exchangeName(const QString &exchange)
 {
     return exchange.isEmpty() ? u"amq.default"_s : exchange;
 }
-//! It was published to a retry or delay queue, which then gave it another route.
+//! It was published to a retry or delay queue, so the broker has no record of its earlier route.
 bool lostFirstRoute(const std::vector<Header> &headers)
 {
     const auto history = failures::deathHistory(headers);
@@ -39,7 +39,7 @@ bool lostFirstRoute(const std::vector<Header> &headers)
     const DeadLettering *failed = failures::failedIn(history);
     return failed && first && std::ranges::any_of(history, [&](const DeadLettering &each) {
                return each.reason == DeadLettering::Reason::Expired && each.queue.toUtf8() == first->value
-                   && each.queue != failed->queue && each.routingKeys != failed->routingKeys;
+                   && each.queue != failed->queue;
            });
 }
 
@@ -149,7 +149,8 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
     countRoute(sends, item, *plan);
     if (!item.isRestore && !item.route.routingKey && lostFirstRoute(original))
         add(NoteLevel::Warning, "route-inferred",
-            tr("A retry or delay queue replaced the routing key, so the original one is uncertain. If the consumer "
+            tr("A retry or delay queue may have replaced the routing key, so the original one is uncertain. If the "
+               "consumer "
                "depends on it, enter it."));
     for (const auto &[trait, name] :
          {std::pair(Trait::MessageId, "message_id"_L1), std::pair(Trait::EnqueuedAt, "timestamp"_L1),

@@ -214,6 +214,9 @@ private:
             return RepeatFailure::Unroutable;
         const bool wasRepublished
             = findHeader(m_headers, "x-original-routingKey"_L1) || !findHeader(m_headers, "x-death"_L1);
+        if (wasRepublished && !m_arrival.exchange.isEmpty()
+            && reached(m_arrival.exchange, {m_arrival.routingKey}).goesNowhere())
+            return RepeatFailure::Unroutable; // the first failure's route is gone
         if (!wasRepublished || !m_original || m_original == m_arrival || m_original->routingKey == route.routingKey
             || !m_arrival.routingKey.endsWith(m_original->routingKey))
             return RepeatFailure::SamePath;
