@@ -149,6 +149,11 @@ class Decryption(DecoderCase):
             self.assertEqual(card.pop("brand"), "visa")
             self.assertEqual(form.open(as_json(card)), text % b"y")
 
+    def test_encrypted_member_hides_a_plain_one(self):
+        envelope = json.loads(Envelope("iv ciphertext tag").seal(b'{"version":7}'))
+        self.seed([as_json(envelope | {"version": 1})])
+        self.assertEqual([self.matches(f"/version = {n}") for n in (1, 7)], [0, 1])
+
     def test_members_beside_compressed_content(self):
         envelope = Envelope("iv ciphertext tag").seal(gzip.compress(plain(0)))
         outer = {"kid": "x", "tenant": "x"}

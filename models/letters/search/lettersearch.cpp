@@ -160,7 +160,7 @@ public:
         // "$" alone asks whether the stored bytes are JSON.
         if (node.spelled == u'$')
             return SearchMatch(node.json->holds(stored()));
-        return node.json->holds(plainPart()) ? SearchMatch(true) : testDecoded(node);
+        return !hasChain() && node.json->holds(stored()) ? SearchMatch(true) : testDecoded(node);
     }
 
 private:
