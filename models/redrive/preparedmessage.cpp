@@ -116,6 +116,16 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
         : LetterRefusal();
 }
 
+//! A mapping reads the stored bytes, so it cannot take such a wrapper apart.
+bool isEncodedWrapper(DeadLetter letter, const RepublishRules &rules)
+{
+    const auto text = readablePayload(letter.payload.bytes(), rules.schemasOf(letter));
+    if (!text || *text == letter.payload.view())
+        return false;
+    letter.payload = Slice::of(*text);
+    return rules.originalOf(letter).has_value();
+}
+
 void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteArray &sent,
                const RedriveRequest &request, const Capabilities &can, const Secret &key)
 {
@@ -202,7 +212,8 @@ PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities
 
     if (message.isRefused())
         return message;
-    if (content.lacksOriginal) {
+    const bool mayBeMapped = !content.isUnwrapped && !message.item.isRestore && !republish.mappingDigest().isEmpty();
+    if (content.lacksOriginal || (mayBeMapped && isEncodedWrapper(request.letter, republish))) {
         message.refusal = {VerdictCode::NoOriginal};
     } else if (maskmarker::isIntroduced(request.letter, content.payload, content.headers)) {
         message.refusal = {VerdictCode::BrokerRule, maskmarker::refusalCode};

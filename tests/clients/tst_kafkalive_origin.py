@@ -530,6 +530,17 @@ class OriginTest(JavaClientCase):
         self.execute("--to-queue", self.source, code=6)
         self.assertCountEqual(self.values(), [b"c", b'{"value":"d"}'])
 
+    def test_encoded_wrapper_is_not_sent(self):
+        self.map_wrapper()
+        self.fill(record(b64(self.wrapper(value="a")["value"])))
+        self.assertIn("no-original", self.execute("--to-queue", self.source, code=6))
+
+    def test_later_failure_outranks_mapped_headers(self):
+        self.broker += ("--option", "failureMapping=error = e\nsource-queue = t")
+        self.fill(record("0", ("e", "old"), ("t", "raw"), *streams(self.source)))
+        self.execute()
+        self.assertEqual(self.values(), [b"0"])
+
     def test_inherited_source_is_reported(self):
         [raw] = self.create("raw")
         self.call("commit", self.prefix + "billing", self.source, 1, 0)

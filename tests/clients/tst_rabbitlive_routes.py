@@ -54,6 +54,15 @@ class RoutesTest(RabbitCase):
         self.assertIn("route-inferred", self.redrive()["output"])
         self.assertEqual(route_of(*self.rabbit.peek("orders")), ("events", KEY))
 
+    def test_read_is_refused_without_permission_to_renew(self):
+        limit = {"x-delivery-limit": 3}
+        self.rabbit.declare_dlq("orders", "orders.dlq", "quorum", limit)
+        self.rabbit.dead_letter("orders", "orders.dlq", numbered(1))
+        self.rabbit.await_statistics("orders.dlq")
+        self.rabbit.set_permissions("^$", "^$", ".*")
+        read = self.program.run("list", "orders.dlq", "--json", exit_codes=range(1, 9))
+        self.assertIn("reading-without-renewal-failed", read.stderr)
+
     def test_error_route_that_is_gone(self):
         self.rabbit.declare_dlq("orders", "orders.dlq")
         self.subscribe("orders")

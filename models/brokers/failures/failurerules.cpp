@@ -184,6 +184,15 @@ std::vector<const Format *> matchingFormats(MessageFields &fields, const QString
     return formats;
 }
 
+//! The mapped headers of a log record were inherited from a failure in another topic.
+bool failedLaterElsewhere(const Format &builtIn, const Format &custom, MessageFields &fields)
+{
+    const QString topic = fields.text(builtIn.topic, longestStatedName);
+    const qsizetype mappedAt = fields.lastIndexOf({.oneOf = custom.error});
+    return !topic.isEmpty() && !topic.startsWith(fields.text(custom.sourceQueue, longestStatedName)) && mappedAt >= 0
+        && fields.lastIndexOf(builtIn) > mappedAt;
+}
+
 //! Only one built-in format supplies the reason, so that two failures are never mixed.
 Failure readLayer(const std::optional<Format> &custom, const std::vector<Header> &headers, QByteArrayView payload,
                   const QString &dlq)
@@ -192,8 +201,12 @@ Failure readLayer(const std::optional<Format> &custom, const std::vector<Header>
     for (const auto &packing : failures::builtInPackings())
         fields.unpack(packing);
     Failure failure = custom ? readFormat(*custom, fields) : Failure();
+    const auto formats = matchingFormats(fields, dlq);
+    if (custom && !formats.empty() && !failure.wrapped && !failure.lacksOriginal
+        && failedLaterElsewhere(*formats.front(), *custom, fields))
+        failure = {};
     bool hasReason = false;
-    for (const Format *format : matchingFormats(fields, dlq)) {
+    for (const Format *format : formats) {
         if (hasReason && !format->error.empty())
             continue;
         Failure found = readFormat(*format, fields);

@@ -36,7 +36,7 @@ public:
     std::shared_ptr<SchemaRegistry> registry; //!< may be null
     ProbedInfo info;
     ProduceOrder produceOrder;
-    bool sharesMarks = false; //!< the ledger is a topic
+    QString ledgerTopic; //!< empty: the marks are local
     Partitioner partitioner = Partitioner::Murmur2;
     QHash<QString, TopicCensus> census; //!< by topic name; reads and depth polls feed it
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll

@@ -137,7 +137,7 @@ void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record 
         return;
     if (origin.queue == item.to.queue)
         sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
-    if (m_kafka->sharesMarks && !origin.position.isEmpty())
+    if (!m_kafka->ledgerTopic.isEmpty() && !origin.position.isEmpty())
         m_origins.insert({origin.queue, origin.partition, origin.position});
     if (record.key) {
         const QString before
@@ -188,6 +188,11 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
                nullptr, m_foreign));
     if (!m_origins.isEmpty())
         co_await findRedrivenOrigins();
+    if (const Destination ledger{m_kafka->ledgerTopic}; !m_sources.isEmpty() && !ledger.queue.isEmpty()) {
+        if (const auto found = co_await findDestination(m_kafka, ledger); found && found->mayWrite == false)
+            add(Level::Warning, "ledger-read-only",
+                tr("This user may not write to the shared ledger, so the run will be refused."));
+    }
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     if (!m_sends.empty()) {
         const auto groups = co_await m_kafka->transport->groups();
@@ -212,7 +217,7 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
                    "needs "
                    "Read."));
     }
-    if (!m_sources.isEmpty() && !m_kafka->sharesMarks)
+    if (!m_sources.isEmpty() && m_kafka->ledgerTopic.isEmpty())
         add(Level::Warning, "marks-local",
             tr("Handled marks are on this computer only, so a colleague may redrive the same records. To share them, "
                "set the connection's ledger topic."));

@@ -29,7 +29,8 @@ public:
             return tr("A fresh copy of a message that was published over AMQP 1.0 lacks some of its fields, such as "
                       "the subject.");
         if (code == passerror::renewalFailed)
-            return tr("The last attempt to replace such a message with a fresh copy failed.");
+            return tr("The last attempt to replace such a message with a fresh copy failed, or this user may not write "
+                      "to amq.default.");
         return {};
     }
 

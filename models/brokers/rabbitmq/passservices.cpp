@@ -68,6 +68,7 @@ public:
     }
     void noteRemoved(const QString &queue) override { m_rabbit->catalogue()->noteRemoved(queue, 1); }
     QCoro::Task<Result<bool>> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
+    QCoro::Task<std::optional<bool>> mayPublishCopy(QString queue) override { return m_rabbit->mayWrite({}, {queue}); }
     [[nodiscard]] bool acceptsRisks() const override { return m_rabbit->acceptsReadRisks(); }
     QCoro::Task<Topology> topology() override
     {

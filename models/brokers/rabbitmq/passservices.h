@@ -68,6 +68,7 @@ public:
     virtual QCoro::Task<QStringList> sourcesOf(QString /*queue*/) { co_return QStringList(); }
     virtual void noteRemoved(const QString & /*queue*/) { }
     virtual QCoro::Task<Result<bool>> hasAmqp10Clients() { co_return false; }
+    virtual QCoro::Task<std::optional<bool>> mayPublishCopy(QString /*queue*/) { co_return true; }
     [[nodiscard]] virtual bool acceptsRisks() const { return false; } //!< Broker::acceptsReadRisks()
 
     //! With the bindings, for messages that name their origin only by exchange and routing key.

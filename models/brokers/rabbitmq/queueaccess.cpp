@@ -63,6 +63,7 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assum
     terms.mayRewrite = m_acceptsRisks;
     const auto log = services.rescues();
     Renewal renewal = Renewal::Possible;
+    bool isDenied = false;
     if (services.amqpError()) {
         renewal = Renewal::HttpOnly;
     } else if (!assumesUnlocked && (!log || !log->mayRenew())) {
@@ -75,6 +76,7 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assum
             if (!isLossy)
                 co_return fail(isLossy.error());
             renewal = *isLossy ? Renewal::Lossy : renewal;
+            isDenied = co_await services.mayPublishCopy(m_queue) == false;
         }
     }
     if (!services.amqpError()) {
@@ -85,8 +87,8 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assum
             co_return fail(counts.error());
     }
     terms.mayRenew = renewal == Renewal::Possible;
-    const auto loss
-        = lossRisk(terms.facts, services.version(), terms.mayRenew && m_renewalFailed ? Renewal::Failed : renewal);
+    const auto loss = lossRisk(terms.facts, services.version(),
+                               terms.mayRenew && (m_renewalFailed || isDenied) ? Renewal::Failed : renewal);
     terms.acceptsLoss = m_acceptsRisks && (!terms.mayRenew || m_renewalFailed);
     if (m_acceptsRisks)
         co_return terms;
