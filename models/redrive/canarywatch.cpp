@@ -55,9 +55,11 @@ bool isNamedForFailures(const Queue &queue, const QString &destination)
 bool mayTakeFailures(const Queue &queue, const QSet<CanaryWatch::Route> &routes)
 {
     const auto isNamed = [&queue](const CanaryWatch::Route &route) { return isNamedForFailures(queue, route.second); };
-    return queue.sources.isEmpty() && queue.retriesTo.isEmpty()
-        && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
-        && (queue.isRoleUncertain || queue.isDeadLetterQueue() || std::ranges::any_of(routes, isNamed));
+    static const QRegularExpression waiting(u"retr[yi]|delay|wait|backoff"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    return queue.sources.isEmpty() && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
+        && (queue.isRoleUncertain || queue.isDeadLetterQueue() || !queue.retriesTo.isEmpty()
+            || queue.name.contains(waiting) || std::ranges::any_of(routes, isNamed));
 }
 
 qint64 messagesIn(const Queue &queue)
@@ -396,7 +398,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     std::erase_if(watched->all, [&watched](const Queue &queue) { return watched->toRead.contains(queue.name); });
     if (broker && broker->info().capabilities.readsRanges)
         watched->busyRetryQueue += co_await searchOtherLogs(broker, search, watched->all, sent);
-    else if (search->unattributedIn.isEmpty())
+    else if (search->unattributedIn.isEmpty() && watched->busyRetryQueue.isEmpty())
         search->unattributedIn = grownErrorQueue(watched->all, m_depths, routes);
     co_await search->record(m_journal);
     if (const int failed = int(search->found.size()) + search->foundEarlier; failed > 0)

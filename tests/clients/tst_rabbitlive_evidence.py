@@ -121,6 +121,13 @@ class Rabbit(EvidenceChecks, RabbitCase):
             "canary-died",
         )
 
+    def test_canary_in_a_shared_delay_queue(self):
+        self.rabbit.declare_queue("retry.10m")
+        self.canary(
+            lambda copy: self.rabbit.publish("retry.10m", [message(copy.body)]),
+            "not-attributed",
+        )
+
     def test_canary_in_a_parking_lot(self):
         lot = "orders.parkingLot"
         self.rabbit.declare_queue(lot)
