@@ -1331,6 +1331,10 @@
         <source>Records with one key come from several partitions, so their order in “%1” is not kept.</source>
         <translation>Records mit demselben Key stammen aus mehreren Partitionen, daher bleibt ihre Reihenfolge in „%1“ nicht erhalten.</translation>
     </message>
+    <message>
+        <source>This user may not write to the shared ledger, so the run will be refused.</source>
+        <translation>Dieser Benutzer darf nicht in das gemeinsame Ledger schreiben, daher wird der Lauf abgelehnt.</translation>
+    </message>
 </context>
 <context>
     <name>KcatRecord</name>
@@ -1523,10 +1527,6 @@
         <translation>Der AMQP-Port ist nicht erreichbar, daher kann eine solche Nachricht nicht durch eine neue Kopie ersetzt werden.</translation>
     </message>
     <message>
-        <source>The last attempt to replace such a message with a fresh copy failed.</source>
-        <translation>Der letzte Versuch, eine solche Nachricht durch eine neue Kopie zu ersetzen, ist fehlgeschlagen.</translation>
-    </message>
-    <message>
         <source>The limit is a queue argument, which no policy can raise.</source>
         <translation>Das Limit ist ein Queue-Argument, das keine Policy erhöhen kann.</translation>
     </message>
@@ -1593,6 +1593,10 @@
     <message>
         <source>To accept the risk, read the queue in the window, or add --read-anyway to this command.</source>
         <translation>Um das Risiko zu akzeptieren, lesen Sie die Queue im Fenster oder ergänzen Sie diesen Befehl um --read-anyway.</translation>
+    </message>
+    <message>
+        <source>The last attempt to replace such a message with a fresh copy failed, or this user may not write to amq.default.</source>
+        <translation>Der letzte Versuch, eine solche Nachricht durch eine neue Kopie zu ersetzen, ist fehlgeschlagen, oder dieser Benutzer darf nicht in amq.default schreiben.</translation>
     </message>
 </context>
 <context>
@@ -8169,10 +8173,6 @@
         <translation>Für „%1“ ist keine DLQ bekannt, die eine fehlgeschlagene Nachricht behält.</translation>
     </message>
     <message>
-        <source>Check that it has a DLQ, and that the DLQ has no consumer and is not full.</source>
-        <translation>Prüfen Sie, ob sie eine DLQ hat und ob diese keinen Consumer hat und nicht voll ist.</translation>
-    </message>
-    <message>
         <source>Specify the fields.</source>
         <translation>Geben Sie die Felder an.</translation>
     </message>
@@ -8336,6 +8336,10 @@
     <message>
         <source>Could not fetch schema %1. Check the Schema Registry and its URL. If it has several contexts, add /contexts/NAME.</source>
         <translation>Schema %1 konnte nicht abgerufen werden. Prüfen Sie die Schema Registry und ihre URL. Hat sie mehrere Kontexte, hängen Sie /contexts/NAME an.</translation>
+    </message>
+    <message>
+        <source>Check that it has a DLQ, that the DLQ is not full, and that neither it nor a shared error queue has a consumer.</source>
+        <translation>Prüfen Sie, ob sie eine DLQ hat, die nicht voll ist, und ob weder diese noch eine gemeinsame Fehler-Queue einen Consumer hat.</translation>
     </message>
 </context>
 <context>

@@ -86,7 +86,8 @@ bool describesMessage(QByteArrayView json, int levels = 2)
         || ((has("partitionID") || has("partition")) && has("offset") && has("value"))
         || ((has("Id") || has("QueueUrl")) && has("MessageBody")) || (has("ReceiptHandle") && has("Body"))
         || (has("receiptHandle") && has("body")) || (has("ackId") && has("message"))
-        || has("PublishBatchRequestEntries"))
+        || has("PublishBatchRequestEntries")
+        || (has("eventSource") && (has("records") || has("rmqMessagesByQueue") || has("messages"))))
         return true;
     for (const auto &[name, member] : members.inOrder()) { // a request or response with a list of records
         const auto list = levels > 0 ? member.elements() : std::vector<jsonread::JsonValue>();

@@ -17,6 +17,20 @@ namespace dlo {
 
 namespace {
 
+//! The consumer of \a destination may have delayed or parked them in \a queue, by a route that the broker does not
+//! show.
+bool mayHoldCopies(const Queue &queue, const QString &destination)
+{
+    static const QRegularExpression shared(QStringLiteral("(?i)^(dl[qx]|dead|error|fail|park|poison|retr|delay|wait)[a-"
+                                                          "z]*([-._](letters?|queue|lot|messages|\\d\\w*))*$"));
+    static const QRegularExpression waiting(QStringLiteral("(?i)retr[yi]|delay|wait|backoff"));
+    if (queue.name == destination)
+        return queue.notPending > 0;
+    return queue.pending > 0 && !queue.retriesTo.contains(destination)
+        && (queue.isRoleUncertain || queue.name.contains(waiting))
+        && (queue.name.contains(destination) || queue.name.contains(shared));
+}
+
 QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 {
     if (!retryQueue.isRetryStage) {
@@ -41,9 +55,6 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
                                                    QSet<QString> destinations)
 {
-    static const QRegularExpression sharedName(
-        QStringLiteral("^(dl[qx]|dead|error|fail|park|poison)[a-z]*([-._](letters?|queue|lot|messages))*$"),
-        QRegularExpression::CaseInsensitiveOption);
     QSet<QString> retrying;
     for (const QString &destination : std::as_const(destinations)) {
         if (!broker)
@@ -53,9 +64,8 @@ QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std:
     }
     for (const Queue &queue : queues) {
         for (const QString &destination : std::as_const(destinations)) {
-            if (queue.isRoleUncertain && queue.pending > 0 && queue.name != destination
-                && (queue.name.contains(destination) || queue.name.contains(sharedName)))
-                retrying.insert(destination); // its consumer may park failures there
+            if (mayHoldCopies(queue, destination))
+                retrying.insert(destination);
         }
         QSet<QString> served(queue.retriesTo.cbegin(), queue.retriesTo.cend());
         served.remove(queue.name);

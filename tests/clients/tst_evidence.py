@@ -216,6 +216,7 @@ class Queen(EvidenceChecks, unittest.TestCase):
             '{"Value":"v","Offset":1,"Key":"k","Partition":0}': "record about a message",
             '[{"Id":"1","MessageBody":"b"}]': "record about a message",
             '{"Entries":[{"Id":"1","MessageBody":"b"}]}': "record about a message",
+            '{"eventSource":"aws:kafka","records":{}}': "record about a message",
             '{"receivedMessages":[{"ackId":"1","message":{}}]}': "record about a message",
             f"{array}\n2 rows": "whole array",
             f'{{"count":2}}\n{array}': "whole array",

@@ -67,7 +67,8 @@ std::optional<Message> ofSharedCode(const Error &error)
             Tr::tr("The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.").arg(said), {}};
     case ErrorCode::NoDeadLetterQueue:
         return Message{Tr::tr("No DLQ of “%1” is known to keep a message that fails.").arg(said),
-                       Tr::tr("Check that it has a DLQ, and that the DLQ has no consumer and is not full.")};
+                       Tr::tr("Check that it has a DLQ, that the DLQ is not full, and that neither it nor a shared "
+                              "error queue has a consumer.")};
     case ErrorCode::Delayed:
     case ErrorCode::NotReceived:
         return Message{Tr::tr("The message could not be received: the broker did not deliver it. Nothing was deleted."),
