@@ -87,7 +87,7 @@ bool describesMessage(QByteArrayView json, int levels = 2)
         || ((has("Id") || has("QueueUrl")) && has("MessageBody")) || (has("ReceiptHandle") && has("Body"))
         || (has("receiptHandle") && has("body")) || (has("ackId") && has("message"))
         || has("PublishBatchRequestEntries")
-        || (has("eventSource") && (has("records") || has("rmqMessagesByQueue") || has("messages"))))
+        || (has("eventSource") && (has("records") || has("kinesis") || has("rmqMessagesByQueue") || has("messages"))))
         return true;
     for (const auto &[name, member] : members.inOrder()) { // a request or response with a list of records
         const auto list = levels > 0 ? member.elements() : std::vector<jsonread::JsonValue>();

@@ -46,8 +46,9 @@ struct WatchedQueues
 //! Like "orders-errors" or "orders-retry".
 bool isNamedForFailures(const Queue &queue, const QString &destination)
 {
-    static const QRegularExpression words(u"dl[qt]|dead|err|fail|poison|park|reject|retr[yi]|skipped"_s,
-                                          QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression words(
+        u"dl[qt]|dead|err|fail|poison|park|reject|retr[yi]|skipped|delay|wait|backoff"_s,
+        QRegularExpression::CaseInsensitiveOption);
     return queue.name.contains(destination) && QString(queue.name).remove(destination).contains(words);
 }
 
@@ -58,7 +59,7 @@ bool mayTakeFailures(const Queue &queue, const QSet<CanaryWatch::Route> &routes)
     static const QRegularExpression waiting(u"retr[yi]|delay|wait|backoff"_s,
                                             QRegularExpression::CaseInsensitiveOption);
     return queue.sources.isEmpty() && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
-        && (queue.isRoleUncertain || queue.isDeadLetterQueue() || !queue.retriesTo.isEmpty()
+        && (queue.isRoleUncertain || queue.isDeadLetterQueue() || !queue.retriesTo.isEmpty() || queue.retryDelayMs
             || queue.name.contains(waiting) || std::ranges::any_of(routes, isNamed));
 }
 

@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <QRegularExpression>
+#include <QStringDecoder>
 
 namespace dlo {
 
@@ -119,7 +120,10 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
 //! A mapping reads the stored bytes, so it cannot take such a wrapper apart.
 bool isEncodedWrapper(DeadLetter letter, const RepublishRules &rules)
 {
-    const auto text = readablePayload(letter.payload.bytes(), rules.schemasOf(letter));
+    const QByteArray stored = letter.payload.bytes();
+    const auto encoding = QStringConverter::encodingForData(stored, u'{');
+    const auto text = encoding ? QString(QStringDecoder(*encoding).decode(stored)).toUtf8()
+                               : readablePayload(stored, rules.schemasOf(letter));
     if (!text || *text == letter.payload.view())
         return false;
     letter.payload = Slice::of(*text);

@@ -26,6 +26,8 @@ bool mayHoldCopies(const Queue &queue, const QString &destination)
     static const QRegularExpression waiting(QStringLiteral("(?i)retr[yi]|delay|wait|backoff"));
     if (queue.name == destination)
         return queue.notPending > 0;
+    if (queue.retryDelayMs && queue.retriesTo.isEmpty()) // each message returns by its own routing key
+        return queue.pending > 0;
     return queue.pending > 0 && !queue.retriesTo.contains(destination)
         && (queue.isRoleUncertain || queue.name.contains(waiting))
         && (queue.name.contains(destination) || queue.name.contains(shared));

@@ -532,8 +532,17 @@ class OriginTest(JavaClientCase):
 
     def test_encoded_wrapper_is_not_sent(self):
         self.map_wrapper()
-        self.fill(record(b64(self.wrapper(value="a")["value"])))
+        text = self.wrapper(value="a")["value"]
+        utf16 = {"value": text.decode().encode("utf-16")}
+        self.fill(record(b64(text)), record("") | utf16)
         self.assertIn("no-original", self.execute("--to-queue", self.source, code=6))
+        self.assertEqual(self.values(), [])
+
+    def test_later_position_outranks_a_mapped_one(self):
+        self.broker += ("--option", "failureMapping=error = e\npartition = p")
+        self.fill(record("0", ("e", "old"), ("p", 2), *streams(self.source)))
+        self.execute()
+        self.assertEqual([copy[0] for copy in self.copies(self.source)], [1])
 
     def test_later_failure_outranks_mapped_headers(self):
         self.broker += ("--option", "failureMapping=error = e\nsource-queue = t")

@@ -122,9 +122,10 @@ class Rabbit(EvidenceChecks, RabbitCase):
         )
 
     def test_canary_in_a_shared_delay_queue(self):
-        self.rabbit.declare_queue("retry.10m")
+        delay = {"x-message-ttl": 600000, "x-dead-letter-exchange": ""}
+        self.rabbit.declare_queue("hold", arguments=delay)
         self.canary(
-            lambda copy: self.rabbit.publish("retry.10m", [message(copy.body)]),
+            lambda copy: self.rabbit.publish("hold", [message(copy.body)]),
             "not-attributed",
         )
 

@@ -184,13 +184,20 @@ std::vector<const Format *> matchingFormats(MessageFields &fields, const QString
     return formats;
 }
 
-//! The mapped headers of a log record were inherited from a failure in another topic.
+//! The mapped headers of a log record were inherited from the failure of another record.
 bool failedLaterElsewhere(const Format &builtIn, const Format &custom, MessageFields &fields)
 {
     const QString topic = fields.text(builtIn.topic, longestStatedName);
     const qsizetype mappedAt = fields.lastIndexOf({.oneOf = custom.error});
-    return !topic.isEmpty() && !topic.startsWith(fields.text(custom.sourceQueue, longestStatedName)) && mappedAt >= 0
-        && fields.lastIndexOf(builtIn) > mappedAt;
+    const QString source = fields.text(custom.sourceQueue, longestStatedName);
+    const auto differs = [&](failures::Sources Format::*field) {
+        const auto mapped = fields.number(custom.*field);
+        return mapped && fields.number(builtIn.*field).value_or(*mapped) != *mapped;
+    };
+    const bool isOtherRecord = source.isEmpty() || source == topic
+        ? differs(&Format::partition) || differs(&Format::offset)
+        : !topic.startsWith(source);
+    return !topic.isEmpty() && isOtherRecord && mappedAt >= 0 && fields.lastIndexOf(builtIn) > mappedAt;
 }
 
 //! Only one built-in format supplies the reason, so that two failures are never mixed.

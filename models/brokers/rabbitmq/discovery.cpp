@@ -273,7 +273,8 @@ std::vector<Queue> DeadLetterGraph::queues() const
         }
         for (const size_t target : node.retriesTo)
             queue.retriesTo += queues[target].name;
-        if (facts.messageTtl && !node.retriesTo.empty())
+        if (facts.messageTtl
+            && (!node.retriesTo.empty() || (facts.deadLetterExchange && node.targets.empty() && !node.isConsumed())))
             queue.retryDelayMs = facts.messageTtl->count();
         queue.errorQueue = node.holdsErrors && (facts.consumers == 0 || node.isNamedAfterSource)
             && node.retriesTo.empty() && !node.receivesRetries;

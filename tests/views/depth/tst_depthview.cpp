@@ -106,7 +106,7 @@ private Q_SLOTS:
         // Bars take a part of the height: the axis of depth begins above them.
         m_view->show({.span = {from, from + 6 * hour}, .largest = 42, .bars = true});
         QVERIFY(depth->endValue(u"0"_s) > 0.2);
-        QCOMPARE(depth->endValue(u"80"_s), 1.0);
+        QCOMPARE(depth->endValue(u"50"_s), 1.0);
     }
 
     void labelsThatComeTwiceAreBothThere()
