@@ -79,7 +79,7 @@ QString QueueNotes::text() const
     if (m_retryStage) {
         lines += NotesTr::tr("Retry stage of %1: its consumers try these messages again")
                      .arg(firstQueueNames(m_retriesTo));
-    } else if (m_retryDelayMs) {
+    } else if (m_retryDelayMs && !m_retriesTo.isEmpty()) {
         const QString seconds = QLocale().toString(double(*m_retryDelayMs) / 1000, 'f', QLocale::FloatingPointShortest);
         lines
             += NotesTr::tr("Retry queue: messages return to %1 after %2 s").arg(firstQueueNames(m_retriesTo), seconds);

@@ -146,7 +146,9 @@ private Q_SLOTS:
 
     void anEmptyListAnnouncesArrivals()
     {
-        openLagging(0, {.queue = u"emails"_s});
+        openLagging(0);
+        m_session->loader().load({.queue = u"emails"_s});
+        QTRY_VERIFY(m_session->loader().tellsAll());
         m_broker->depths.always([] { return std::vector<DepthReading>{{.queue = u"emails"_s, .depth = 4}}; });
         poll(0);
         QCOMPARE(news(), 4);
