@@ -538,6 +538,13 @@ class OriginTest(JavaClientCase):
         self.assertIn("no-original", self.execute("--to-queue", self.source, code=6))
         self.assertEqual(self.values(), [])
 
+    def test_failure_after_a_redrive_outranks_a_mapped_one(self):
+        stale = (("e", "old"), ("x-dlo-redrive-id", "fix-1"))
+        self.fill(record("0", *stale, *streams(self.source)))
+        mapping = ("--option", "failureMapping=error = e")
+        [row] = self.lines("list", self.dlq, *self.broker, *mapping)
+        self.assertEqual(row["error"], "boom")
+
     def test_later_position_outranks_a_mapped_one(self):
         self.broker += ("--option", "failureMapping=error = e\npartition = p")
         self.fill(record("0", ("e", "old"), ("p", 2), *streams(self.source)))

@@ -197,7 +197,9 @@ bool failedLaterElsewhere(const Format &builtIn, const Format &custom, MessageFi
     const bool isOtherRecord = source.isEmpty() || source == topic
         ? differs(&Format::partition) || differs(&Format::offset)
         : !topic.startsWith(source);
-    return !topic.isEmpty() && isOtherRecord && mappedAt >= 0 && fields.lastIndexOf(builtIn) > mappedAt;
+    const bool wasRedrivenSince = fields.lastIndexOf({.oneOf = {{.header = u"x-dlo-redrive-id"_s}}}) > mappedAt;
+    return !topic.isEmpty() && (isOtherRecord || wasRedrivenSince) && mappedAt >= 0
+        && fields.lastIndexOf(builtIn) > mappedAt;
 }
 
 //! Only one built-in format supplies the reason, so that two failures are never mixed.
