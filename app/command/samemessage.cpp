@@ -15,7 +15,7 @@ namespace {
 QString sentenceOf(const Found &found, bool copies)
 {
     const QString are = counted(found.letters, u"dead letter belongs", u"dead letters belong")
-        + u" to a message that is also selected for another consumer group. "_s;
+        + u" to a message that is already selected: it failed twice, or in another consumer group. "_s;
     if (!copies)
         return are
             + u"Deleting one consumer group's dead letter also deletes the others, which are reported as gone."_s;

@@ -265,7 +265,9 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
         if (!names.contains(header.name))
             names.append(header.name);
     }
-    message.notReset = failures::remainingRetryState(message.headers, message.payload);
+    message.notReset = failures::remainingRetryState(message.headers, message.payload)
+        + m_failures->mappedFailureHeaders(message.headers);
+    message.notReset.removeDuplicates();
     QByteArray reset = message.payload;
     (request.copy.keepsRetryState ? message.notReset : message.resetInPayload)
         += failures::resetRetryState(reset, message.unedited);

@@ -545,6 +545,48 @@ class OriginTest(JavaClientCase):
         [row] = self.lines("list", self.dlq, *self.broker, *mapping)
         self.assertEqual(row["error"], "boom")
 
+    def test_mapped_failure_headers_are_removed_or_named(self):
+        mapping = "failureMapping=error = e\nsource-queue = s\ntype = meta#/type"
+        self.broker += ("--option", mapping)
+        self.fill(record("0", ("e", "old"), ("s", self.source), ("meta", "{}")))
+        self.assertRegex(self.execute(mode="--dry-run"), "next error: [^,]*meta")
+        self.execute()
+        [copy] = self.copies(self.source)
+        self.assertEqual([each["name"] for each in copy[3]], ["s", "meta"])
+
+    def test_delay_topic_is_no_destination(self):
+        self.fill(record("0", *streams(*self.create("orders-delay-5m"))))
+        self.execute()
+        self.assertEqual(self.values(), [b"0"])
+
+    def restrict(self, *grants):
+        for topic, *operations in ((self.dlq, "READ"), (self.source, "WRITE"), *grants):
+            self.call("allow", "TOPIC", topic, operations, "pw")
+        self.program.env |= {"DLO_USER": self.prefix + "user", "DLO_PASSWORD": "pw"}
+        self.broker = (
+            f"--url=kafkas://127.0.0.1:{self.kafka.settings['saslPort']}",
+            "--option=saslMechanism=SCRAM-SHA-512",
+            f"--ca-file={self.kafka.folder / 'ca.pem'}",
+            *self.broker[2:],
+        )
+
+    def test_unknown_size_limit_keeps_the_order(self):
+        self.source = self.prefix + "small"
+        self.call("createTopic", self.source, 1, {"max.message.bytes": "20000"})
+        values = ["a" * 90000, "next"]
+        self.fill(*map(record, values))
+        self.restrict()
+        self.execute("--to-queue", self.source)
+        self.assertEqual([each.decode() for each in self.values()], values)
+
+    def test_dry_run_predicts_a_read_only_ledger(self):
+        self.share_ledger()
+        self.fill(record("0", *streams(self.source)))
+        self.restrict((self.prefix + "ledger", "READ", "DESCRIBE_CONFIGS"))
+        for mode in ("--dry-run", "--run"):
+            self.assertIn("access to the shared ledger", self.execute(mode=mode, code=6))
+        self.assertEqual(self.values(), [])
+
     def test_later_position_outranks_a_mapped_one(self):
         self.broker += ("--option", "failureMapping=error = e\npartition = p")
         self.fill(record("0", ("e", "old"), ("p", 2), *streams(self.source)))

@@ -176,7 +176,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::Overtakes:
         return Tr::tr("Out of order: overtakes an older message in the DLQ.");
     case Effect::KeepsRetryState:
-        return Tr::tr("Keeps this retry state, so a consumer may give up at the first failure: %1.")
+        return Tr::tr("Keeps this retry state, which may stop retries or hide the next error: %1.")
             .arg(namesWithCounts(report.keptRetryState));
     case Effect::ResetsRetryState:
         return Tr::tr("Resets this retry state: %1.").arg(namesWithCounts(report.resetRetryState));

@@ -243,6 +243,16 @@ bool matchesStripPattern(const QString &name, const QString &pattern)
     return pattern.endsWith(u'*') ? name.startsWith(QStringView(pattern).chopped(1)) : name == pattern;
 }
 
+//! The sources of a mapping that describe one failure. The others, such as the source queue, also hold for a copy.
+failures::Sources failureSourcesOf(const Format &format)
+{
+    failures::Sources sources;
+    for (const auto field :
+         {&Format::error, &Format::type, &Format::stackTrace, &Format::attempts, &Format::partition, &Format::offset})
+        std::ranges::copy(format.*field, std::back_inserter(sources));
+    return sources;
+}
+
 } // namespace
 
 struct FailureRules::Mapping
@@ -250,6 +260,7 @@ struct FailureRules::Mapping
     std::optional<Format> custom = std::nullopt;
     bool keepsFailureData = false;
     QString digest = {};
+    QStringList failureHeaders = {};
 };
 
 FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
@@ -258,6 +269,15 @@ FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
     if (const QString text = options.value(failureMappingOption); !text.trimmed().isEmpty()) {
         auto parsed = failures::parseMapping(text);
         mapping.custom = parsed.format;
+        for (const failures::Source &source : failureSourcesOf(parsed.format)) {
+            mapping.failureHeaders += source.header;
+            // A header with JSON may have other members that the consumer needs.
+            if (parsed.format.strip.isEmpty() && source.pointer.isEmpty())
+                mapping.custom->strip += source.header;
+        }
+        for (const failures::Source &source : parsed.format.time) // it may be the producer's, so it is not stripped
+            mapping.failureHeaders += source.header;
+        mapping.failureHeaders.removeAll(QString());
         std::ranges::stable_sort(parsed.lines, {}, [](const QString &line) { return line.section(u'=', 0, 0); });
         mapping.digest = QString::fromLatin1(
             QCryptographicHash::hash(parsed.lines.join(u'\n').toUtf8(), QCryptographicHash::Sha256).first(8).toHex());
@@ -348,6 +368,13 @@ QStringList FailureRules::strippedHeaders(const std::vector<Header> &headers) co
             names.append(header.name);
     }
     names.removeDuplicates();
+    return names;
+}
+
+QStringList FailureRules::mappedFailureHeaders(const std::vector<Header> &headers) const
+{
+    QStringList names = m_mapping ? m_mapping->failureHeaders : QStringList();
+    names.removeIf([&headers](const QString &name) { return !std::ranges::contains(headers, name, &Header::name); });
     return names;
 }
 

@@ -9,12 +9,14 @@
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/topicroles.h"
 #include "brokers/kafka/kafkareader.h"
+#include "brokers/kafka/ledgererrors.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 
 #include <algorithm>
 #include <map>
+#include <QDeadlineTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -32,6 +34,7 @@ public:
     { }
 
     QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
+    QCoro::Task<Result<void>> checkAccess(QString queue) override;
     void addRemoval(const QString &queue) override
     {
         if (!m_sources.contains(queue))
@@ -130,6 +133,16 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     co_return Result<void>();
 }
 
+QCoro::Task<Result<void>> KafkaPreview::checkAccess(QString /*queue*/)
+{
+    const Destination ledger{m_kafka->ledgerTopic};
+    if (ledger.queue.isEmpty())
+        co_return {};
+    if (const auto found = co_await findDestination(m_kafka, ledger); found && found->mayWrite == false)
+        co_return fail({.kind = ErrorKind::Forbidden, .code = ledgererror::denied, .serverText = ledger.queue});
+    co_return {};
+}
+
 void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record &record)
 {
     const MessageOrigin &origin = item.origin;
@@ -152,13 +165,15 @@ QCoro::Task<> KafkaPreview::findRedrivenOrigins()
     int found = 0;
     const auto listed = co_await m_deadLetterTopics();
     bool isComplete = listed.has_value();
+    const QDeadlineTimer limit(std::chrono::seconds(30));
     for (const QString &dlq : listed.value_or(m_sources)) {
         const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled}};
         for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
             const auto page = co_await reader->next();
-            isComplete = isComplete && page;
-            if (!page)
+            if (!page || limit.hasExpired()) {
+                isComplete = false;
                 break;
+            }
             for (const DeadLetter &letter : page->letters) {
                 const MessageOrigin origin = letter.origin();
                 found += int(letter.handling.state == HandledState::Redriven
@@ -188,11 +203,6 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
                nullptr, m_foreign));
     if (!m_origins.isEmpty())
         co_await findRedrivenOrigins();
-    if (const Destination ledger{m_kafka->ledgerTopic}; !m_sources.isEmpty() && !ledger.queue.isEmpty()) {
-        if (const auto found = co_await findDestination(m_kafka, ledger); found && found->mayWrite == false)
-            add(Level::Warning, "ledger-read-only",
-                tr("This user may not write to the shared ledger, so the run will be refused."));
-    }
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     if (!m_sends.empty()) {
         const auto groups = co_await m_kafka->transport->groups();

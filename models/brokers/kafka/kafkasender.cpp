@@ -29,7 +29,7 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
         record->partition = partitionOfKey(kafka->partitioner, *key, found->partitions);
     co_await Turns::enter(order.turns);
     const TopicConfig config = (co_await kafka->config(topic)).value_or(TopicConfig());
-    constexpr qint64 defaultLimit = 1'000'000;
+    constexpr qint64 defaultLimit = 16'384; // the Java producer's batch size, which any usable topic accepts
     const qint64 limit = sizeLimitOf(config) > 0 ? sizeLimitOf(config) : defaultLimit;
     const qint64 bytes = !record->key && isCompacted(config) ? limit : batchSizeOf(*record); // it would fail its batch
     const quint64 number = co_await order.admit(bytes, limit);

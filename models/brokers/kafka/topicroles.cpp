@@ -70,7 +70,8 @@ QString TopicRoles::defaultDeadLetterPatterns()
 
 QString TopicRoles::defaultRetryPatterns()
 {
-    return u"{topic}-retry {topic}-retry-* {topic}.retry {topic}.retry.* {topic}_retry_*"_s;
+    return u"{topic}-retry {topic}-retry-* {topic}.retry {topic}.retry.* {topic}_retry {topic}_retry_* "
+           "{topic}-delay-* {topic}.delay.* {topic}-backoff* {topic}.backoff*"_s;
 }
 
 std::vector<TopicRoles::Pattern> TopicRoles::compile(const QString &text, bool needSources)

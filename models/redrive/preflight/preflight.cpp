@@ -499,7 +499,7 @@ QCoro::Task<bool> Preflight::checkBatch(Cases cases, Rules rules)
             each.close(Outcome::Gone, {VerdictCode::TakenAlong});
         if (each.isOpen && !lookUpAtOnce(each) && !co_await lookUp(&each))
             co_return false;
-        if (each.isOpen && m_preview && m_can.removesByReceipt && m_plan->action != RedriveAction::Push
+        if (each.isOpen && m_preview && m_can.deadLetterQueues && m_plan->action != RedriveAction::Push
             && !co_await askAccess(&each))
             co_return false;
         if (each.isOpen && !isAccepted(each) && !co_await askDestination(&each))
