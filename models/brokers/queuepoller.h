@@ -25,6 +25,8 @@ public:
     virtual QCoro::Task<Result<std::vector<DepthReading>>> depthOf(QStringList queues) = 0;
     //! Like Broker::queues(), but reads only new queues and a share of the others, in rotation.
     virtual QCoro::Task<Result<std::vector<Queue>>> discoverQueues() = 0;
+    //! Without reading any of the queues.
+    virtual QCoro::Task<Result<QStringList>> queueNames() = 0;
     //! What discoverQueues() costs when it finds nothing new.
     [[nodiscard]] virtual qint64 requestsPerDiscovery() const = 0;
 };

@@ -69,6 +69,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         copymatcher.h
         canarywatch.cpp
         canarywatch.h
+        failurequeues.cpp
+        failurequeues.h
         preflight/payloadchecks.cpp
         preflight/payloadchecks.h
         serverredrivecheck.cpp

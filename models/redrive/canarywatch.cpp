@@ -5,10 +5,9 @@
 
 #include "brokers/queueroles.h"
 #include "journal/repeatfailures.h"
-#include "letters/letterpages.h"
 #include "core/errorcode.h"
 #include "journal/entries/journalrow.h"
-#include "brokers/queuepoller.h"
+#include "redrive/failurequeues.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -22,6 +21,9 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
+
+using failurequeues::messagesIn;
+using failurequeues::visitQueue;
 
 Error canaryError(const QString &code, const QString &queue = {}, ErrorKind kind = ErrorKind::Conflict)
 {
@@ -43,64 +45,16 @@ struct WatchedQueues
     QString busyRetryQueue = {}; //!< not read, because that would disturb its messages
 };
 
-//! Like "orders-errors" or "orders-retry".
-bool isNamedForFailures(const Queue &queue, const QString &destination)
-{
-    static const QRegularExpression words(
-        u"dl[qt]|dead|err|fail|poison|park|reject|retr[yi]|skipped|delay|wait|backoff"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return queue.name.contains(destination) && QString(queue.name).remove(destination).contains(words);
-}
-
-//! The consumers may move their failures there themselves.
-bool mayTakeFailures(const Queue &queue, const QSet<CanaryWatch::Route> &routes)
-{
-    const auto isNamed = [&queue](const CanaryWatch::Route &route) { return isNamedForFailures(queue, route.second); };
-    static const QRegularExpression waiting(u"retr[yi]|delay|wait|backoff"_s,
-                                            QRegularExpression::CaseInsensitiveOption);
-    return queue.sources.isEmpty() && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
-        && (queue.isRoleUncertain || queue.isDeadLetterQueue() || !queue.retriesTo.isEmpty() || queue.retryDelayMs
-            || queue.name.contains(waiting) || std::ranges::any_of(routes, isNamed));
-}
-
-qint64 messagesIn(const Queue &queue)
-{
-    return queue.deadLetters.value_or(queue.pending.value_or(0) + queue.notPending);
-}
-
-QCoro::Task<QStringList> possibleErrorQueues(QueuePoller *poller, QSet<CanaryWatch::Route> routes)
-{
-    const auto all = co_await poller->discoverQueues();
-    QStringList found;
-    for (const Queue &queue : all.value_or(std::vector<Queue>())) {
-        if (mayTakeFailures(queue, routes))
-            found += queue.name;
-    }
-    co_return found;
-}
-
-QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<CanaryWatch::Route> routes)
+QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<CanaryWatch::Route> routes,
+                                                 failurequeues::Scope scope = failurequeues::Scope::AllCandidates)
 {
     if (!broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
     const Capabilities can = broker->info().capabilities;
-    WatchedQueues watched;
-    if (can.deadLetterQueues) {
-        QStringList names;
-        for (const auto &[origin, destination] : std::as_const(routes))
-            names << origin << destination;
-        names.removeIf([&broker](const QString &name) { return !broker->canonicalName(name); });
-        if (broker->poller() && can.can(Ability::ListQueues))
-            names += co_await possibleErrorQueues(broker->poller(), routes);
-        names.removeDuplicates();
-        if (!broker)
-            co_return fail(closedError());
-        auto listing = broker->poller() ? broker->queuesNamed(names) : broker->queues();
-        auto queues = co_await listing;
-        if (!queues)
-            co_return fail(queues.error());
-        watched.all = *std::move(queues);
-    }
+    auto queues = co_await failurequeues::list(broker, routes, scope);
+    if (!queues)
+        co_return fail(queues.error());
+    WatchedQueues watched{.all = *std::move(queues)};
     for (const auto &[origin, destination] : std::as_const(routes)) {
         const bool isOriginDlq = can.deadLetterQueues && std::ranges::contains(watched.all, origin, &Queue::name);
         QStringList places = repeatFailureQueuesOf(can, watched.all, {}, destination);
@@ -120,43 +74,22 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
     co_return watched;
 }
 
-//! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden.
-QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
-                                     std::function<void(const DeadLetter &)> visit,
-                                     std::optional<EpochMs> since = std::nullopt)
-{
-    if (!broker)
-        co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
-    const QDeadlineTimer limit(std::chrono::minutes(5));
-    const LetterQuery query{
-        .queue = queue,
-        .range
-        = {.states = broker->info().capabilities.readsRanges ? StateFilter::All : StateFilter::Open, .since = since}};
-    const auto pages = std::make_unique<LetterPages>(query);
-    bool sawAll = true;
-    for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
-        auto page = co_await reader->next();
-        if (!page)
-            co_return fail(page.error());
-        sawAll = sawAll && page->tellsAll();
-        if (!pages->take(*page) || limit.hasExpired())
-            co_return fail(canaryError(codeName(ErrorCode::ListTooLong), {}, ErrorKind::Timeout));
-        auto visiting
-            = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
-        co_await qCoro(visiting).waitForFinished();
-    }
-    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotSeen)});
-}
-
 //! Such a queue is not read, because that has side effects.
 QString grownErrorQueue(const std::vector<Queue> &queues, const QHash<QString, qint64> &before,
                         const QSet<CanaryWatch::Route> &routes)
 {
     for (const Queue &queue : queues) {
-        if (mayTakeFailures(queue, routes) && messagesIn(queue) > before.value(queue.name))
+        if (failurequeues::isCandidate(queue) && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
+            && messagesIn(queue) > before.value(queue.name))
             return queue.name;
     }
     return {};
+}
+
+//! A user need not have access to them, and a busy topic always has an open transaction.
+bool isUsualForOtherTopics(const Error &error)
+{
+    return error.kind == ErrorKind::Forbidden || error.kind == ErrorKind::NotFound || error.code == ErrorCode::NotSeen;
 }
 
 enum class Progress : std::uint8_t
@@ -211,6 +144,7 @@ struct CanaryWatch::Search
     std::vector<repeatfailures::Found> found;
     int foundEarlier = 0; //!< by a window
     QString unattributedIn;
+    Result<void> read;
     qint64 run = 0;
     bool isRetried = false; //!< in its destination
     QSet<QByteArray> payloads; //!< the hashes of what was sent
@@ -302,7 +236,7 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
                                                         std::vector<Sent> sent)
 {
     for (const QDeadlineTimer grace(std::chrono::seconds(10));;) {
-        const auto watched = co_await watchedQueues(broker, routes);
+        const auto watched = co_await watchedQueues(broker, routes, failurequeues::Scope::OfDestinations);
         if (!watched || !broker)
             co_return fail(watched.error_or(closedError()));
         Result<std::vector<ConsumerGroup>> groups;
@@ -328,8 +262,8 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
     }
 }
 
-/*! In a log, new records are cheap to read, so this also searches other DLQs that have grown. Returns a destination to
-    which a consumer has published the canary again. Failures are not expected there, so read errors are ignored. */
+/*! In a log, new records are cheap to read, so this also searches other topics that may hold failures. Returns a
+   destination to which a consumer has published the canary again. */
 QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::shared_ptr<Search> search,
                                                   std::vector<Queue> others, std::vector<Sent> sent)
 {
@@ -348,24 +282,31 @@ QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::
     const QStringList destinations = copies.keys();
     QString retriedIn;
     for (const Queue &queue : others) {
-        const bool isNamed = std::ranges::any_of(destinations, std::bind_front(isNamedForFailures, queue));
+        const bool isNamed = std::ranges::any_of(destinations, std::bind_front(failurequeues::mayServe, queue));
         const auto count = [&](const DeadLetter &letter) {
             if (auto &ids = copies[queue.name];
                 isBareCopy(letter) || (ids.contains(letter.transactionId) && ++ids[letter.transactionId] > 1))
                 retriedIn = queue.name;
         };
         const auto visit = [&](const DeadLetter &letter) {
-            search->visit(letter);
+            if (isNamed || queue.isDeadLetterQueue())
+                search->visit(letter);
+            else if (search->matcher.match(letter).isCopy.value() == Observed::Yes) // or an event with its headers
+                unattributedIn = queue.name;
             const auto isMentioned
                 = [&letter](const QString &topic) { return letter.payload.view().contains(topic.toUtf8()); };
             if (isBareCopy(letter)
                 || (hasNoOrigin(letter) && (isNamed || std::ranges::any_of(destinations, isMentioned))))
                 unattributedIn = queue.name;
         };
+        Result<void> read;
         if (copies.contains(queue.name))
-            std::ignore = co_await visitQueue(broker, queue.name, count, m_beganAt);
-        else if (isNamed || queue.deadLetters > m_depths.value(queue.name))
-            std::ignore = co_await visitQueue(broker, queue.name, visit, since);
+            read = co_await visitQueue(broker, queue.name, count, m_beganAt);
+        else if (queue.isDeadLetterQueue() ? isNamed || queue.deadLetters != m_depths.value(queue.name)
+                                           : failurequeues::isCandidate(queue))
+            read = co_await visitQueue(broker, queue.name, visit, since);
+        if (!read && (isNamed || !isUsualForOtherTopics(read.error())))
+            search->read = read;
     }
     search->unattributedIn = unattributedIn;
     search->isRetried = !retriedIn.isEmpty();
@@ -391,10 +332,9 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     if (const auto loaded = co_await loadSent(search, sent); !loaded)
         co_return fail(loaded.error());
 
-    Result<void> read;
     for (const QString &queue : std::as_const(watched->toRead)) {
         if (const auto visited = co_await visitQueue(broker, queue, std::bind_front(&Search::visit, search)); !visited)
-            read = visited;
+            search->read = visited;
     }
     std::erase_if(watched->all, [&watched](const Queue &queue) { return watched->toRead.contains(queue.name); });
     if (broker && broker->info().capabilities.readsRanges)
@@ -418,8 +358,8 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     if (!watched->withoutDlq.isEmpty())
         co_return fail(
             canaryError(codeName(ErrorCode::NoDeadLetterQueue), *watched->withoutDlq.cbegin(), ErrorKind::NotFound));
-    if (!read)
-        co_return fail(read.error());
+    if (!search->read)
+        co_return fail(search->read.error());
     if (!search->unattributedIn.isEmpty())
         co_return fail(canaryError(codeName(ErrorCode::NotAttributed), search->unattributedIn));
     if (!watched->busyRetryQueue.isEmpty())

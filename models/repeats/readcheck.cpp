@@ -6,39 +6,21 @@
 #include "journal/repeatfailures.h"
 #include "repeats/scanintervals.h"
 #include "repeats/redrivesummary.h"
+#include "brokers/queueroles.h"
+#include "core/errorcode.h"
 
 #include <QDateTime>
 
 #include <algorithm>
 
-#include <QRegularExpression>
-
 namespace dlo {
 
 namespace {
 
-//! The consumer of \a destination may have delayed or parked them in \a queue, by a route that the broker does not
-//! show.
-bool mayHoldCopies(const Queue &queue, const QString &destination)
-{
-    static const QRegularExpression shared(QStringLiteral("(?i)^(dl[qx]|dead|error|fail|park|poison|retr|delay|wait)[a-"
-                                                          "z]*([-._](letters?|queue|lot|messages|\\d\\w*))*$"));
-    static const QRegularExpression waiting(QStringLiteral("(?i)retr[yi]|delay|wait|backoff"));
-    if (queue.name == destination)
-        return queue.notPending > 0;
-    if (queue.retryDelayMs && queue.retriesTo.isEmpty()) // each message returns by its own routing key
-        return queue.pending > 0;
-    return queue.pending > 0 && !queue.retriesTo.contains(destination)
-        && (queue.isRoleUncertain || queue.name.contains(waiting))
-        && (queue.name.contains(destination) || queue.name.contains(shared));
-}
-
 QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 {
-    if (!retryQueue.isRetryStage) {
-        const auto now = co_await broker->queuesNamed(QStringList(retryQueue.name));
-        co_return now &&std::ranges::all_of(*now, [](const Queue &queue) { return queue.pending == 0; });
-    }
+    if (!broker || !broker->info().capabilities.readsRanges)
+        co_return retryQueue.pending == 0;
     auto groups = (co_await broker->groups()).value_or(std::vector<ConsumerGroup>());
     std::erase_if(groups, [&](const ConsumerGroup &group) { return group.queue != retryQueue.name || !group.lag; });
     if (!broker || !groups.empty())
@@ -52,34 +34,56 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
     co_return true;
 }
 
+//! \a queue is not a known DLQ of \a destination.
+QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString destination, EpochMs sentAt)
+{
+    if (queue.name == destination)
+        co_return queue.notPending > 0;
+    if (queue.retriesTo.contains(destination))
+        co_return !co_await isKnownToBeDrained(broker, queue);
+    if (!failurequeues::mayServe(queue, destination))
+        co_return false;
+    if (!broker || !broker->info().capabilities.readsRanges)
+        co_return failurequeues::messagesIn(queue) > 0 || (!queue.pending && !queue.deadLetters);
+    bool isFound = false;
+    const auto look = [&](const DeadLetter &letter) {
+        isFound = isFound || letter.sourceQueue.isEmpty() || letter.sourceQueue == destination;
+    };
+    if (!co_await failurequeues::visitQueue(broker, queue.name, look, sentAt))
+        co_return true;
+    if (isFound && failurequeues::isNamedForRetries(queue.name))
+        co_return !co_await isKnownToBeDrained(broker, queue);
+    co_return isFound;
+}
+
 } // namespace
 
-QCoro::Task<QSet<QString>> ReadCheck::unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
-                                                   QSet<QString> destinations)
+void ReadCheck::add(Routes &routes, const SentLetters::Sent &sent)
 {
-    QSet<QString> retrying;
-    for (const QString &destination : std::as_const(destinations)) {
-        if (!broker)
-            break;
-        if ((co_await broker->mayDropFailures(destination)).value_or(true))
-            retrying.insert(destination);
-    }
-    for (const Queue &queue : queues) {
-        for (const QString &destination : std::as_const(destinations)) {
-            if (mayHoldCopies(queue, destination))
-                retrying.insert(destination);
+    const failurequeues::Route route{sent.from.queue, sent.queue};
+    routes.insert(route, std::min(sent.at, routes.value(route, sent.at)));
+}
+
+QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker, Routes routes)
+{
+    const QSet<failurequeues::Route> all(routes.keyBegin(), routes.keyEnd());
+    const auto queues = co_await failurequeues::list(broker, all, failurequeues::Scope::OfDestinations);
+    Survey found{.queues = queues.value_or(std::vector<Queue>())};
+    for (const auto &route : all) {
+        if (!queues || !broker)
+            co_return fail(queues.error_or(closedError()));
+        const auto &[origin, destination] = route;
+        const QStringList dlqs = repeatFailureQueuesOf(broker->info().capabilities, *queues, origin, destination)
+            << origin;
+        bool isInDoubt = (co_await broker->mayDropFailures(destination)).value_or(true);
+        for (const Queue &queue : *queues) {
+            if (!isInDoubt && (!dlqs.contains(queue.name) || !queue.retriesTo.isEmpty()))
+                isInDoubt = co_await mayHoldCopies(broker, queue, destination, routes.value(route));
         }
-        QSet<QString> served(queue.retriesTo.cbegin(), queue.retriesTo.cend());
-        served.remove(queue.name);
-        if (!served.intersects(destinations))
-            continue;
-        bool isDrained = false;
-        if (broker)
-            isDrained = co_await isKnownToBeDrained(broker, queue);
-        if (!isDrained)
-            retrying += served;
+        if (isInDoubt)
+            found.unverifiable.insert(destination);
     }
-    co_return retrying;
+    co_return found;
 }
 
 QCoro::Task<Result<std::vector<DeadLetter>>> ReadCheck::handledSince(QPointer<Broker> broker, QString dlq,
@@ -93,6 +97,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> ReadCheck::handledSince(QPointer<Br
         auto page = co_await reader->next();
         if (!page)
             co_return fail(page.error());
+        if (constexpr size_t most = 200'000; letters.size() > most)
+            co_return fail({.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::ListTooLong)});
         std::ranges::move(page->letters, std::back_inserter(letters));
     }
     co_return letters;
@@ -115,10 +121,9 @@ QCoro::Task<> ReadCheck::begin()
     for (const JournalEntry &entry : *entries) {
         const auto sent = SentLetters::Sent::of(entry);
         m_matcher.add(sent);
-        m_firstSentAt = std::min(m_firstSentAt, sent.at);
         m_checks.add({.run = entry.run, .entry = entry.run == 0 ? entry.id : 0}, sent.queue, sent.at,
                      !sent.transactionId.isEmpty() || !sent.messageId.isEmpty(), sent.from.queue);
-        m_queues << sent.queue << sent.from.queue;
+        add(m_routes, sent);
     }
 }
 
@@ -146,33 +151,26 @@ QCoro::Task<> ReadCheck::take(const std::vector<DeadLetter> *page)
 
 QCoro::Task<> ReadCheck::finish(QString dlq, qint64 hidden)
 {
-    if (m_queues.isEmpty())
+    if (m_routes.isEmpty())
         co_return;
-    const auto handled = co_await handledSince(&m_broker, dlq, m_firstSentAt);
+    const auto handled = co_await handledSince(&m_broker, dlq, std::ranges::min(m_routes));
     if (handled)
         co_await take(&*handled);
     if (!handled || !m_isRecorded)
         co_return;
     const Capabilities can = m_broker.info().capabilities;
-    Result<std::vector<Queue>> queues;
-    if (m_broker.poller()) { // a list would cost a request for every queue of the account
-        QStringList names = (m_queues << dlq).values();
-        names.removeIf([this](const QString &name) { return !m_broker.canonicalName(name); });
-        queues = co_await m_broker.queuesNamed(names);
-    } else if (can.deadLetterQueues) {
-        queues = co_await m_broker.queues();
-    }
-    if (!queues)
+    const auto found = co_await survey(&m_broker, m_routes);
+    if (!found)
         co_return;
-    const QSet<QString> retrying = co_await unverifiable(&m_broker, *queues, m_queues);
+    const std::vector<Queue> &queues = found->queues;
     const auto covers = [&](const QString &origin, const QString &destination) {
-        return !retrying.contains(destination)
-            && showsRepeatFailures(dlq, *queues, repeatFailureQueuesOf(can, *queues, origin, destination));
+        return !found->unverifiable.contains(destination)
+            && showsRepeatFailures(dlq, queues, repeatFailureQueuesOf(can, queues, origin, destination));
     };
-    const QStringList dlqs = m_checks.otherPlaces(dlq, can, *queues) << dlq;
+    const QStringList dlqs = m_checks.otherPlaces(dlq, can, queues) << dlq;
     const auto checks
-        = hidden > 0 ? m_checks.withdraw(dlq, can, *queues) : m_checks.finishList(m_beganAt, covers, m_unattributedAt);
-    m_isRecorded = (co_await redrivesummary::storeChecks(m_journal, checks, dlqs, *queues)).has_value();
+        = hidden > 0 ? m_checks.withdraw(dlq, can, queues) : m_checks.finishList(m_beganAt, covers, m_unattributedAt);
+    m_isRecorded = (co_await redrivesummary::storeChecks(m_journal, checks, dlqs, queues)).has_value();
 }
 
 } // namespace dlo

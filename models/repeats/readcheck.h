@@ -6,6 +6,7 @@
 #include "brokers/broker.h"
 #include "redrive/copymatcher.h"
 #include "repeats/checktracker.h"
+#include "redrive/failurequeues.h"
 
 #include <QPointer>
 
@@ -26,10 +27,16 @@ public:
     //! Only if the pages had every open dead letter of \a dlq, except for \a hidden ones.
     QCoro::Task<> finish(QString dlq, qint64 hidden);
 
-    //! The \a destinations whose retry queues, among \a queues, may hold messages. Their DLQs prove nothing yet.
-    //! Also those that may drop a message that fails.
-    static QCoro::Task<QSet<QString>> unverifiable(QPointer<Broker> broker, std::vector<Queue> queues,
-                                                   QSet<QString> destinations);
+    using Routes = QHash<failurequeues::Route, EpochMs>; //!< with the time of the first send
+    static void add(Routes &routes, const SentLetters::Sent &sent);
+
+    struct Survey
+    {
+        std::vector<Queue> queues = {};
+        //! Destinations whose DLQs prove nothing: a failed message may be in another queue, or may have been dropped.
+        QSet<QString> unverifiable = {};
+    };
+    static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes);
     //! What failed into \a dlq after \a sentAt and is marked as handled, perhaps by a colleague. Lists leave it out.
     static QCoro::Task<Result<std::vector<DeadLetter>>> handledSince(QPointer<Broker> broker, QString dlq,
                                                                      EpochMs sentAt);
@@ -40,9 +47,8 @@ private:
     QString m_brokerKey;
     CopyMatcher m_matcher;
     CheckTracker m_checks;
-    QSet<QString> m_queues; //!< origins and destinations
+    Routes m_routes;
     EpochMs m_beganAt = 0;
-    EpochMs m_firstSentAt = std::numeric_limits<EpochMs>::max();
     std::optional<EpochMs> m_unattributedAt;
     bool m_isRecorded = true;
 };

@@ -126,15 +126,17 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
             --m_scans;
         }
         ++m_scans;
-        const QSet<QString> destinations(m_perQueue.keyBegin(), m_perQueue.keyEnd());
-        const auto retrying = co_await ReadCheck::unverifiable(m_session.client(), m_session.queues(), destinations);
+        ReadCheck::Routes routes;
+        for (const Followed &each : std::as_const(m_followed))
+            ReadCheck::add(routes, each.sent);
+        const auto survey = co_await ReadCheck::survey(m_session.client(), routes);
         if (!self)
             co_return;
         --m_scans;
         const auto ofList = m_checks.finishList(
             list.beganAt,
             [&](const QString &origin, const QString &queue) {
-                if (retrying.contains(queue) || !covers(list, origin, queue))
+                if (!survey || survey->unverifiable.contains(queue) || !covers(list, origin, queue))
                     return false;
                 dlqs += repeatFailureQueuesOf(m_session.info().capabilities, m_session.queues(), origin, queue);
                 return true;

@@ -406,6 +406,17 @@ class OriginTest(JavaClientCase):
         [errors] = self.create("orders-errors")
         self.assertIn("canary-died", self.canary_returns_to(errors))
 
+    def test_canary_in_a_shared_retry_topic(self):
+        [retry] = self.create("billing_retry_5m")
+        self.assertIn("not-attributed", self.canary_returns_to(retry))
+
+    def test_copy_in_an_unmarked_error_topic_prevents_a_check(self):
+        self.fill(record("0", *streams(self.source)))
+        self.execute()
+        self.return_copy(*self.create("order-failures"))
+        self.lines("list", self.dlq, *self.broker)
+        self.assertIsNone(self.lines("runs")[0]["diedAgainCheckedAtMs"])
+
     def share_ledger(self):
         ledger = self.prefix + "ledger"
         self.call("createTopic", ledger, 1, {"cleanup.policy": "compact"})
@@ -584,7 +595,9 @@ class OriginTest(JavaClientCase):
         self.fill(record("0", *streams(self.source)))
         self.restrict((self.prefix + "ledger", "READ", "DESCRIBE_CONFIGS"))
         for mode in ("--dry-run", "--run"):
-            self.assertIn("access to the shared ledger", self.execute(mode=mode, code=6))
+            self.assertIn(
+                "access to the shared ledger", self.execute(mode=mode, code=6)
+            )
         self.assertEqual(self.values(), [])
 
     def test_later_position_outranks_a_mapped_one(self):

@@ -41,8 +41,9 @@ class Rabbit(EvidenceChecks, RabbitCase):
     def test_filter_counts_invalid_json(self):
         self.rabbit.publish(self.dlq, [message('{"n":1,}'), message('{"n":NaN}')])
         self.rabbit.publish(self.dlq, [message("<other>1</other>")])
+        self.rabbit.publish(self.dlq, [message("other: 1"), message("other=1&a=2")])
         found = self.dlo("list", self.dlq, "--json", "--filter", "/other = 1")
-        self.assertIn('"untested":3', found.stderr)
+        self.assertIn('"untested":5', found.stderr)
 
     def test_filter_spares_messages_without_a_timestamp(self):
         found = self.dlo("list", self.dlq, "--json", "--filter", "not enqueued:7d")
@@ -126,6 +127,15 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.rabbit.declare_queue("hold", arguments=delay)
         self.canary(
             lambda copy: self.rabbit.publish("hold", [message(copy.body)]),
+            "not-attributed",
+        )
+
+    def test_canary_with_its_own_ttl_in_a_delay_queue(self):
+        self.rabbit.declare_queue("hold", arguments={"x-dead-letter-exchange": ""})
+        self.canary(
+            lambda copy: self.rabbit.publish(
+                "hold", [message(copy.body, expiration="600000")]
+            ),
             "not-attributed",
         )
 

@@ -170,6 +170,31 @@ class Evidence(EvidenceChecks, SqsCase):
             orphan.send_message(MessageBody="{}")
         self.dlo("check", f"{self.source}*", "--critical", "2", codes=(3,))
 
+    def park_copy(self):
+        [copy] = self.queue.receive_messages(WaitTimeSeconds=20)
+        self.create(f"{self.source}-parked").send_message(MessageBody=copy.body)
+        copy.delete()
+
+    def test_parked_copy_prevents_a_check(self):
+        self.republish()
+        self.park_copy()
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+        self.create(f"{self.source}-parked").purge()
+        self.dlo("list", self.dlq)
+        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_parked_canary_pauses_the_run(self):
+        self.queue.send_message(MessageBody=json.dumps(order(1)))
+        self.await_dead(2)
+        self.plan("--canary", "1", "--canary-wait", "3")
+        run = self.program.start(
+            "redrive", "plan.jsonl", "--run", "--json", *self.connection
+        )
+        self.park_copy()
+        self.assertIn("not-attributed", run.communicate()[0])
+        self.assertEqual(self.depth(self.dead), 1)
+
     def test_former_dlq_is_no_evidence(self):
         self.republish()
         self.dead = self.create(f"{self.source}-new")

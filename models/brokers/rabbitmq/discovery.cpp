@@ -262,6 +262,8 @@ std::vector<Queue> DeadLetterGraph::queues() const
         const QueueFacts &facts = *node.facts;
         Queue &queue = queues[i];
         queue.deadLetterFault = node.fault;
+        if (facts.deadLetterExchange == QString() && node.fault == DeadLetterFault::None)
+            queue.deadLetterRoute = u"amq.default"_s;
         for (size_t t = 0; t < node.targets.size(); ++t) {
             Queue &target = queues[node.targets[t]];
             if (!isDeadLetterEdge(node, m_nodes[node.targets[t]], t < node.certainTargets))

@@ -244,6 +244,14 @@ QCoro::Task<Result<QStringList>> SqsCatalogue::pages(QByteArray operation, QStri
     co_return urls;
 }
 
+QCoro::Task<Result<QStringList>> SqsCatalogue::names()
+{
+    auto urls = co_await pages(operation::listQueues, {});
+    if (urls)
+        std::ranges::transform(*urls, urls->begin(), nameOfUrl);
+    co_return urls;
+}
+
 //! Updates m_listed. Whether one of the user's queues exists shows when its attributes are read.
 QCoro::Task<Result<void>> SqsCatalogue::list()
 {

@@ -33,6 +33,7 @@ public:
     [[nodiscard]] QCoro::Task<Result<void>> readAll();
     //! Like readAll(), but reads only new queues and a twelfth of those that are not DLQs, which may gain a policy.
     [[nodiscard]] QCoro::Task<Result<void>> discover();
+    [[nodiscard]] QCoro::Task<Result<QStringList>> names(); //!< as ListQueues has them now
     [[nodiscard]] qint64 requestsPerDiscovery() const;
     [[nodiscard]] bool isComplete() const { return m_complete; }
     //! The last pass was denied ListQueues and has only the user's queues.

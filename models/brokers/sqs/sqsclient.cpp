@@ -133,6 +133,11 @@ QCoro::Task<Result<std::vector<Queue>>> SqsClient::discoverQueues()
     return queuesAfter(catalogue()->discover());
 }
 
+QCoro::Task<Result<QStringList>> SqsClient::queueNames()
+{
+    return catalogue()->names();
+}
+
 QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesNamed(QStringList names)
 {
     return catalogue()->queuesNamed(std::move(names));

@@ -33,6 +33,7 @@ public:
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
     QCoro::Task<Result<std::vector<Queue>>> discoverQueues() override;
+    QCoro::Task<Result<QStringList>> queueNames() override;
     [[nodiscard]] qint64 requestsPerDiscovery() const override { return catalogue()->requestsPerDiscovery(); }
     [[nodiscard]] QMap<QString, Error> lookupErrors() const override { return m_sqs->catalogue->errors(); }
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;

@@ -236,8 +236,8 @@ private:
         const bool isQuoted = inner.startsWith('"');
         while (isQuoted && (inner.startsWith('"') || inner.startsWith('\\')))
             inner = inner.sliced(1);
-        const bool isBroken
-            = inner.startsWith('<') || (startsLikeJson(inner) && (isQuoted || !jsontext::validate(text)));
+        const bool isBroken = (isQuoted && (startsLikeJson(inner) || inner.startsWith('<')))
+            || (!inner.isEmpty() && !jsontext::validate(text));
         return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 

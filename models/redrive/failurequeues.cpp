@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/failurequeues.h"
+
+#include "brokers/queuepoller.h"
+#include "core/errorcode.h"
+#include "letters/letterpages.h"
+
+#include <QCoroFuture>
+#include <QDeadlineTimer>
+#include <QRegularExpression>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::failurequeues {
+
+namespace {
+
+constexpr auto retryWords = "retr(y|ie[sd])|delay|wait|back-?off|redeliver|reprocess"_L1;
+
+const QRegularExpression &failureWords()
+{
+    static const QRegularExpression words(
+        u"(?i:dl[qtx]|dead(?!line)|error|(?<![a-z])err|fail|poison|(?<!s)park|reject|skipped|quarantine|invalid|"
+        "unprocess|exception|%1)([a-z]+|[A-Z]+(?![a-z]))?"_s.arg(retryWords));
+    return words;
+}
+
+//! Nobody consumes it, and what expires there goes to a live queue. Each message may have its own TTL.
+bool isDelayQueue(const Queue &queue)
+{
+    return queue.retryDelayMs
+        || (!queue.deadLetterRoute.isEmpty() && queue.deadLetterFault == DeadLetterFault::None && queue.consumers == 0
+            && !queue.policy && !queue.isDeadLetterQueue());
+}
+
+} // namespace
+
+bool isCandidate(const Queue &queue)
+{
+    return queue.sources.isEmpty()
+        && (queue.isDeadLetterQueue() || !queue.retriesTo.isEmpty() || isDelayQueue(queue)
+            || (queue.isRoleUncertain && queue.pending) || queue.name.contains(failureWords()));
+}
+
+bool mayServe(const Queue &queue, const QString &destination)
+{
+    if (!isCandidate(queue) || queue.name == destination || !queue.retriesTo.isEmpty())
+        return false;
+    if (isDelayQueue(queue))
+        return true;
+    if (queue.name.contains(destination))
+        return queue.isDeadLetterQueue() || QString(queue.name).remove(destination).contains(failureWords());
+    static const QRegularExpression noService(
+        uR"((?i)\d+[a-z]*|[^a-z]|letters?|queue|topic|messages?|events?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
+    return std::ranges::all_of(QString(queue.name).replace(failureWords(), u"."_s).split(noService),
+                               [&](const QString &word) { return destination.contains(word, Qt::CaseInsensitive); });
+}
+
+bool isNamedForRetries(const QString &name)
+{
+    static const QRegularExpression words(retryWords, QRegularExpression::CaseInsensitiveOption);
+    return name.contains(words);
+}
+
+qint64 messagesIn(const Queue &queue)
+{
+    return queue.deadLetters.value_or(queue.pending.value_or(0) + queue.notPending);
+}
+
+QCoro::Task<Result<std::vector<Queue>>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope)
+{
+    if (!broker)
+        co_return fail(closedError());
+    if (!broker->info().capabilities.deadLetterQueues || routes.isEmpty())
+        co_return {};
+    if (!broker->poller())
+        co_return co_await broker->queues();
+    auto names = co_await broker->poller()->queueNames();
+    if (!names && names.error().kind == ErrorKind::Forbidden) // this user works with named queues
+        names = QStringList();
+    if (!names || !broker)
+        co_return fail(names.error_or(closedError()));
+    names->removeIf([&](const QString &name) {
+        const Queue queue{.name = name};
+        return scope == Scope::AllCandidates
+            ? !isCandidate(queue)
+            : std::ranges::none_of(routes, std::bind_front(mayServe, queue), &Route::second);
+    });
+    *names += broker->deadLetterMarks().keys();
+    for (const auto &[origin, destination] : std::as_const(routes))
+        *names << origin << destination;
+    names->removeIf([&broker](const QString &name) { return !broker->canonicalName(name); });
+    names->removeDuplicates();
+    co_return co_await broker->queuesNamed(*names);
+}
+
+QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
+                                     std::function<void(const DeadLetter &)> visit, std::optional<EpochMs> since)
+{
+    if (!broker)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
+    const QDeadlineTimer limit(std::chrono::minutes(5));
+    const LetterQuery query{
+        .queue = queue,
+        .range
+        = {.states = broker->info().capabilities.readsRanges ? StateFilter::All : StateFilter::Open, .since = since}};
+    const auto pages = std::make_unique<LetterPages>(query);
+    bool sawAll = true;
+    for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
+        auto page = co_await reader->next();
+        if (!page)
+            co_return fail(page.error());
+        sawAll = sawAll && page->tellsAll();
+        if (!pages->take(*page) || limit.hasExpired())
+            co_return fail({.kind = ErrorKind::Timeout,
+                            .code = codeName(ErrorCode::ListTooLong),
+                            .component = Component::Program});
+        auto visiting
+            = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
+        co_await qCoro(visiting).waitForFinished();
+    }
+    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotSeen)});
+}
+
+} // namespace dlo::failurequeues

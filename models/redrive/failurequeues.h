@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/broker.h"
+
+#include <QPointer>
+
+// Queues to which a consumer may move its failures itself, by a route that the broker does not show.
+namespace dlo::failurequeues {
+
+using Route = std::pair<QString, QString>; //!< from a DLQ to a destination
+
+//! By its settings or its name, \a queue is for failed or delayed messages, and no source of them is known.
+[[nodiscard]] bool isCandidate(const Queue &queue);
+//! A candidate that is named after \a destination ("order-failures"), or after no service at all ("retry.5m").
+[[nodiscard]] bool mayServe(const Queue &queue, const QString &destination);
+//! Its name suggests that its messages are tried again.
+[[nodiscard]] bool isNamedForRetries(const QString &name);
+//! Ready, delayed and unacknowledged.
+[[nodiscard]] qint64 messagesIn(const Queue &queue);
+
+enum class Scope : std::uint8_t
+{
+    AllCandidates,
+    OfDestinations, //!< by mayServe()
+};
+
+//! The current state of at least the queues of \a routes and those in \a scope. GUI thread.
+QCoro::Task<Result<std::vector<Queue>>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope);
+//! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden. GUI thread.
+QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
+                                     std::function<void(const DeadLetter &)> visit,
+                                     std::optional<EpochMs> since = std::nullopt);
+
+} // namespace dlo::failurequeues
