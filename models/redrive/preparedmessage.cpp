@@ -98,7 +98,7 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
         const auto plain = decoded->withoutEncryption();
         if (!plain)
             return letterRefusalOf({.code = Refusal::Code::NotEncodable});
-        if (!std::ranges::all_of(decoded->envelopes(), &QByteArray::isEmpty, EncryptedValue::plainMembers))
+        if (std::ranges::any_of(decoded->envelopes(), EncryptedValue::hasPlainMembers))
             return letterRefusalOf(
                 {.code = Refusal::Code::DecoderFailed,
                  .detail = Decryption::tr("Plain text would lose the fields beside the cipher text.")});

@@ -149,6 +149,20 @@ class Decryption(DecoderCase):
             self.assertEqual(card.pop("brand"), "visa")
             self.assertEqual(form.open(as_json(card)), text % b"y")
 
+    def test_field_with_plain_members_is_not_sent_as_plain_text(self):
+        card = json.loads(Envelope("iv ciphertext tag").seal(b"x")) | {"brand": "visa"}
+        sealed = self.seed([as_json({"card": card})])
+        self.assertEqual(self.repair("--plain-text", left=sealed), [])
+
+    def test_bad_enum_cell_names_its_own_field(self):
+        text = 'syntax="proto3"; enum E{U=0;PAID=1;} message A{int32 id=1; E state=2; optional uint32 qty=3;}'
+        stored = self.seed([b"\x08\x01\x10\x01"])
+        self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
+        self.repair(
+            *self.lookup("id,state,qty\n1,paid,2", "id", "state", "qty"), left=stored
+        )
+        self.assertIn("/state", self.output)
+
     def test_encrypted_member_hides_a_plain_one(self):
         envelope = json.loads(Envelope("iv ciphertext tag").seal(b'{"version":7}'))
         self.seed([as_json(envelope | {"version": 1})])

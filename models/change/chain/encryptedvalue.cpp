@@ -194,6 +194,16 @@ QByteArray EncryptedValue::plainMembers(QByteArrayView payload)
     return members.isEmpty() ? QByteArray() : members.join(',').prepend('{').append('}');
 }
 
+bool EncryptedValue::hasPlainMembers(QByteArrayView payload)
+{
+    const auto json = JsonIndex::ofView(payload);
+    for (JsonIndex::Token token = 0; json && token < json->count(); ++token) {
+        if (const auto value = ofJson(*json, token); value && !plainMembers(value->m_envelope).isEmpty())
+            return true;
+    }
+    return false;
+}
+
 std::optional<EncryptedValue> EncryptedValue::ofBytes(QByteArrayView bytes)
 {
     constexpr qsizetype nonceSize = AesGcmMessage::usualNonceSize;

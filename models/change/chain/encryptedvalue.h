@@ -23,6 +23,8 @@ public:
     [[nodiscard]] static std::optional<EncryptedValue> ofJson(const JsonIndex &json, JsonIndex::Token value);
     //! If \a payload is an envelope: an object of the members that have nothing to do with encryption. Empty: none.
     [[nodiscard]] static QByteArray plainMembers(QByteArrayView payload);
+    //! An envelope anywhere in \a payload has plainMembers().
+    [[nodiscard]] static bool hasPlainMembers(QByteArrayView payload);
     //! Nonce, cipher text and tag in a row.
     [[nodiscard]] static std::optional<EncryptedValue> ofBytes(QByteArrayView bytes);
 

@@ -96,7 +96,8 @@ ValueLookup::Json ValueLookup::withCell(const QByteArray &json, const LookupFiel
 {
     using enum Refusal::Code;
     const auto document = JsonIndex::of(json);
-    if (!document || cell.text.isEmpty())
+    const bool isSqlNull = field.type != ValueType::Text && (cell.text == "NULL" || cell.text == "\\N");
+    if (!document || cell.text.isEmpty() || isSqlNull)
         return std::unexpected(document ? EmptyCell : TooDeep);
     const auto existing = pointerpath::find(*document, field.path);
     if (existing && document->isContainer(*existing))
@@ -129,6 +130,12 @@ std::expected<Replacement::Result, Refusal> ValueLookup::apply(const JsonIndex &
     Replacement::Result result{.bytes = document.text()};
     for (std::size_t i = 1; i < m_fields.size(); ++i) {
         const Json changed = withCell(result.bytes, m_fields[i], (**row)[i], message);
+        // A schema reports only its first objection, so a bad value hides the types of later fields.
+        for (std::size_t earlier = 1; !changed && message.rejectsType && earlier < i; ++earlier) {
+            if (const QString pointer = pointerpath::write(m_fields[earlier].path);
+                message.rejectsType(result.bytes, pointer))
+                return std::unexpected(Refusal{.code = Refusal::Code::NotConvertible, .pointer = pointer});
+        }
         if (!changed)
             return std::unexpected(Refusal{.code = changed.error(), .pointer = pointerpath::write(m_fields[i].path)});
         result.places += std::exchange(result.bytes, *changed) == *changed ? 0 : 1;
