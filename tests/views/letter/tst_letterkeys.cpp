@@ -41,6 +41,7 @@ private Q_SLOTS:
     void aKeyAddedOpensWhatIsOnTheScreen();
     void severalKeysAndTheirNames();
     void noneFits();
+    void producersEnvelopeIsLeftToTheDecoders();
     void damaged();
     void theBrokerComesFirst();
     void whatWasTypedStays();
@@ -163,6 +164,20 @@ void TestLetterKeys::noneFits()
     QVERIFY(m_keys->add(u"other"_s, Secret(QByteArray("08").repeated(32))));
     QVERIFY2(keysNotice().contains(u"none of the 2 configured keys"_s), qPrintable(keysNotice()));
     QCOMPARE(badge(), u"cannot be decrypted"_s);
+}
+
+//! Unlike Queen, the producer uses all 16 bytes of the IV.
+void TestLetterKeys::producersEnvelopeIsLeftToTheDecoders()
+{
+    const QByteArray envelope(
+        R"({"kid": "k1", "iv": "F6xzjTC7WfOCiZ0U5o93gg==", "encrypted": "Lcs=", "authTag": "yEIgDlDJQXRd/4z0qt/Upw=="})");
+    m_letters[0].payload = Slice::of(envelope);
+    QVERIFY(m_keys->add(u"orders"_s, Secret(countingKey)));
+    openWithKeys();
+    show(1);
+    QVERIFY(!keysNoticeShown());
+    QCOMPARE(m_pane->letter()->protection, Protection::Plain);
+    QCOMPARE(m_pane->letter()->payload.bytes(), envelope);
 }
 
 void TestLetterKeys::damaged()

@@ -148,6 +148,24 @@ private Q_SLOTS:
             QFile::remove(path(name));
     }
 
+    void omitsAFilterThatMayQuoteDecryptedText()
+    {
+        const QTemporaryDir folder;
+        const auto decoders = std::make_shared<QueueDecoders>(folder.filePath(u"journal"_s), QString(), nullptr);
+        QVERIFY(decoders->save(u"other"_s, {.steps = {DecoderId::Decrypt}}));
+        QVERIFY(decoders->chainOf(u"other"_s));
+        openWith(test::sampleLetters(2));
+        (new ExportDialog(
+             {.shown = m_table->shownLetters(), .head = {.filter = u"hushhush"_s}, .decoding = {.decoders = decoders}},
+             m_fixture->settings, m_fixture->window.get()))
+            ->show();
+        QTRY_VERIFY(part<QPushButton>("exportStart")->isEnabled());
+        type(path());
+        run();
+        QCOMPARE(read(path()).size(), 2);
+        QVERIFY(!contentOf(path()).contains("hushhush"));
+    }
+
     void theActionSaysWhyItCannot()
     {
         QVERIFY(!action()->isEnabled());
@@ -398,3 +416,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestExportDialog)
 #include "tst_exportdialog.moc"
+#include "change/chain/queuedecoders.h"

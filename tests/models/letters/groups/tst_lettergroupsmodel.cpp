@@ -11,6 +11,7 @@
 #include <QItemSelectionModel>
 #include <QSemaphore>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -189,6 +190,23 @@ private Q_SLOTS:
         QTRY_COMPARE(rows(), (QStringList{u"a 1"_s, u"c 3"_s, u"b 4"_s}));
     }
 
+    void takesNoNoteOnAValueThatMayBeDecrypted()
+    {
+        const QTemporaryDir folder;
+        const auto decoders = std::make_shared<QueueDecoders>(folder.filePath(u"journal"_s), QString(), nullptr);
+        m_letters->setDecoding({.decoders = decoders});
+        m_letters->append(lettersOf({{u"a"_s, 1}}));
+        m_model->setLetters(m_letters.get());
+        m_model->setGroupBy({.kind = GroupBy::Kind::Field});
+        m_model->setActive(true);
+        QTRY_COMPARE(m_model->rowCount(), 1);
+        const QModelIndex cell = m_model->index(0, LetterGroupsModel::Note);
+        QVERIFY(cell.flags().testFlag(Qt::ItemIsEditable));
+        QVERIFY(decoders->save(u"other"_s, {.steps = {DecoderId::Decrypt}}));
+        QVERIFY(decoders->chainOf(u"other"_s));
+        QVERIFY(!cell.flags().testFlag(Qt::ItemIsEditable));
+    }
+
     void takesNotes()
     {
         m_letters->append(lettersOf({{u"a"_s, 1}, {u"b"_s, 2}}));
@@ -235,3 +253,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestLetterGroupsModel)
 #include "tst_lettergroupsmodel.moc"
+#include "change/chain/queuedecoders.h"
