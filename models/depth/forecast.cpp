@@ -218,7 +218,10 @@ Forecast forecast(std::span<const ForecastPoint> run, EpochMs now, EpochMs gapLi
     Found found = linear(usable);
     if (isEmptied(run) && found.rate.most < 0)
         found.rate = {.likely = 0, .least = 0, .most = 0};
-    return told(found, depth);
+    const Forecast result = told(found, depth);
+    const bool hasJustJumped
+        = usable.size() < evened.size() && duration(usable) < hour / 4 && depth > evened.front().value;
+    return hasJustJumped && result.kind == Forecast::Kind::Steady ? Forecast() : result;
 }
 
 Forecast forecast(const DepthSeries &series, EpochMs now)

@@ -317,7 +317,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case Group:
         return tr("Consumer group");
     case Partition:
-        return tr("Partition");
+        return m_partitionTitle;
     case Retries:
         return tr("Retries");
     case TransactionId:

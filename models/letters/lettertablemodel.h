@@ -109,6 +109,7 @@ public:
     void setRangeUsesSendTime(bool uses) { m_rangeUsesSendTime = uses; }
     [[nodiscard]] bool rangeUsesSendTime() const { return m_rangeUsesSendTime; }
     void setDecoding(PayloadDecoding decoding);
+    void setPartitionTitle(const QString &title) { m_partitionTitle = title; }
     [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
     //! Hidden because the filter could not be tested on them, see SearchGap.
     [[nodiscard]] qsizetype untested() const { return std::min(m_untested, m_store.size() - rowCount()); }
@@ -205,6 +206,7 @@ private:
     QString m_filter;
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
     PayloadDecoding m_decoding;
+    QString m_partitionTitle = tr("Partition");
     bool m_rangeUsesSendTime = false;
     qsizetype m_untested = 0;
     std::optional<SearchError> m_filterError;

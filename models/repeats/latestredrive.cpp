@@ -22,10 +22,12 @@ LatestRedrive::LatestRedrive(Journal &journal, QObject *parent)
     m_poll.start();
 }
 
-void LatestRedrive::setBroker(const QString &broker)
+void LatestRedrive::setBroker(const QString &broker, const QString &queue)
 {
-    if (std::exchange(m_broker, broker) == broker)
+    if (m_broker == broker && m_queue == queue)
         return;
+    m_broker = broker;
+    m_queue = queue;
     m_summary.reset();
     refresh();
     Q_EMIT changed();
@@ -52,12 +54,13 @@ QCoro::Task<void> LatestRedrive::read()
     m_isReading = true;
     const QPointer self(this);
     const QString broker = m_broker;
+    const QString queue = m_queue;
     const auto known = m_summary ? std::optional(m_summary->run) : std::nullopt;
-    auto latest = co_await redrivesummary::latest(m_journal, broker, known);
+    auto latest = co_await redrivesummary::latest(m_journal, broker, known, queue);
     if (!self)
         co_return;
     m_isReading = false;
-    if (!latest || broker != m_broker) // the window reports the journal's errors
+    if (!latest || broker != m_broker || queue != m_queue) // the window reports the journal's errors
         co_return;
     m_summary = *std::move(latest);
     Q_EMIT changed();

@@ -17,7 +17,7 @@ class LatestRedrive final : public QObject
 public:
     LatestRedrive(Journal &journal, QObject *parent);
 
-    void setBroker(const QString &broker); //!< empty: none
+    void setBroker(const QString &broker, const QString &queue = {}); //!< an empty broker: none
     //! Reads nothing while suspended: a run in progress needs the journal and knows its own counts.
     void setSuspended(bool suspended);
     //! For changes that Journal::changed() does not report, such as a stored check.
@@ -32,6 +32,7 @@ private:
 
     QPointer<Journal> m_journal;
     QString m_broker;
+    QString m_queue;
     std::optional<RedriveSummary> m_summary;
     QTimer m_soon;
     QTimer m_poll; //!< for other processes

@@ -160,16 +160,35 @@ RowState rowStateOf(Step step, bool isOwned)
     return RowState::Unknown;
 }
 
-std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker)
+bool concerns(const JournalEntry &entry, const QString &queue)
+{
+    return queue.isEmpty() || entry.letter.queue == queue || entry.to.queue == queue;
+}
+
+bool concerns(Sql &sql, qint64 run, const QString &queue)
+{
+    auto query = sql.file.query(u"SELECT %1 FROM entries WHERE run=? AND run<>0 LIMIT ?"_s.arg(journalrow::columns),
+                                {run, sampledEntries});
+    while (query.next()) {
+        if (const JournalEntry entry = journalrow::entryOf(query.row()); concerns(entry, queue))
+            return entry.action != RedriveAction::Remove;
+    }
+    return readNote(sql, {.id = run}).queues.contains(queue);
+}
+
+std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, const QString &queue)
 {
     auto query = sql.file.query(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
                                 "WHERE broker=? AND run=0 AND action IN ('replay','republish','push') AND NOT "
-                                "side_effect ORDER BY id DESC LIMIT 1"_s.arg(journalrow::columns),
+                                "side_effect ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
                                 {journalrow::text(broker)});
     sql.result = query.result();
-    if (!query.next())
-        return std::nullopt;
-    const JournalEntry entry = journalrow::entryOf(query.row());
+    JournalEntry entry;
+    do {
+        if (!query.next())
+            return std::nullopt;
+        entry = journalrow::entryOf(query.row());
+    } while (!concerns(entry, queue));
     const RowState state = rowStateOf(entry.step, query.value(u"is_owned"_s).toBool());
     const bool isInFlight = state == RowState::UnderWay;
     RedriveSummary summary{.run = {.at = entry.at,
@@ -190,15 +209,17 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker)
 }
 
 Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QString &broker,
-                                                 std::optional<RunRecord> known)
+                                                 std::optional<RunRecord> known, const QString &queue)
 {
     Sql sql{file};
-    auto summary = latestSingle(sql, broker);
+    auto summary = latestSingle(sql, broker, queue);
     for (
         const auto &row : sql.rows(
-            u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? ORDER BY changed_at DESC, id DESC LIMIT 1"_s,
+            u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? ORDER BY changed_at DESC, id DESC LIMIT 50"_s,
             {broker, summary ? summary->run.at : 0})) {
         const qint64 id = row.value(0).toLongLong();
+        if (!queue.isEmpty() && !concerns(sql, id, queue))
+            continue;
         if (!known || known->id != id || known->changedAt != row.value(1).toLongLong()
             || known->state == RunRecord::State::Open) {
             constexpr int begunMeanwhile = 2;
@@ -210,6 +231,7 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
             known = run == all->end() ? std::nullopt : std::optional(*run);
         }
         summary = known.transform([&sql](const RunRecord &run) { return summariseRun(sql, run, noLimit); });
+        break;
     }
     return sql.result.transform([&summary] { return summary; });
 }
@@ -217,9 +239,9 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
 } // namespace
 
 QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> journal, QString broker,
-                                                          std::optional<RunRecord> known)
+                                                          std::optional<RunRecord> known, QString queue)
 {
-    co_return co_await callJournal(journal, findLatest, broker, known);
+    co_return co_await callJournal(journal, findLatest, broker, known, queue);
 }
 
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)

@@ -38,7 +38,7 @@ std::optional<qint64> largestLag(const Queue &queue, const std::vector<ConsumerG
 QueueNotes::QueueNotes(const Queue &queue, const std::vector<ConsumerGroup> &groups)
     : m_type(queue.type)
     , m_consumers(queue.consumers)
-    , m_backlog(queue.policy || queue.consumers ? queue.pending : largestLag(queue, groups))
+    , m_backlog((queue.policy && queue.pending) || queue.consumers ? queue.pending : largestLag(queue, groups))
     // Without queue types, the sources follow from redrive policies, which have a dialog of their own.
     , m_sources(queue.type.isEmpty() ? QStringList() : queue.sources)
     , m_errorQueue(queue.errorQueue)

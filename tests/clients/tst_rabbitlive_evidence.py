@@ -70,6 +70,14 @@ class Rabbit(EvidenceChecks, RabbitCase):
         )
         self.assertIn('"overtakes"', result.stderr)
 
+    def test_ttl_of_the_dlq_gives_an_expiry(self):
+        self.rabbit.declare_queue("mail.dlq", arguments={"x-message-ttl": 600000})
+        route = {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": "mail.dlq"}
+        self.rabbit.declare_queue("mail", arguments=route)
+        self.rabbit.dead_letter("mail", "mail.dlq", [message("{}")])
+        [row] = self.list(queue="mail.dlq")
+        self.assertEqual(row["expiresAtMs"], row["statedFailedAtMs"] + 600000)
+
     def test_held_messages_count(self):
         for _ in range(3):
             self.rabbit.channel.basic_get(self.dlq)

@@ -79,7 +79,7 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
     }
     m_alerts->setObjectName(u"bandAlerts"_s);
     m_alerts->setToolTip(tr("Show the alerts that are firing"));
-    m_alerts->hide();
+    setFiringAlerts(0);
     connect(m_alerts, &QToolButton::clicked, this, &ConnectionBand::alertsRequested);
     QFont bold;
     bold.setBold(true);
@@ -91,6 +91,7 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
 
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(12, 3, 6, 3);
+    row->addStrut(m_alerts->sizeHint().height()); // so that the panes stay in place when a button appears
     row->addWidget(m_environment);
     row->addWidget(m_text, 1);
     row->addWidget(m_status);

@@ -184,7 +184,6 @@ void DepthLayer::paintThresholds(QPainter *painter) const
 void DepthLayer::paintMarks(QPainter *painter) const
 {
     painter->setRenderHint(QPainter::Antialiasing);
-    double free = m_plot.area.left(); // a label stands to the left of its mark, where there is room
     for (const DepthMark &mark : m_drawing->marks) {
         if (!m_plot.span.contains(mark.at))
             continue;
@@ -193,19 +192,37 @@ void DepthLayer::paintMarks(QPainter *painter) const
         const double y = m_plot.area.top();
         painter->setPen(QPen(tone, 1, Qt::DotLine));
         painter->drawLine(QPointF(x, y), QPointF(x, m_plot.area.bottom()));
-        const QFontMetricsF metrics(m_font);
-        const QString text
-            = metrics.elidedText(visible(mark.text), Qt::ElideRight, x - std::exchange(free, x) - 2 * labelPadding);
-        const double width = metrics.horizontalAdvance(text);
-        const QRectF label(x - labelPadding - width, y + 1, width, metrics.height());
-        if (width > 3 * metrics.height()) {
-            painter->fillRect(label, m_palette.base());
-            painter->drawText(label, Qt::TextDontClip, text);
-        }
         painter->setPen(Qt::NoPen);
         painter->setBrush(tone);
         painter->drawPolygon(markHead(mark.kind).translated(x, y));
     }
+    for (const MarkLabel &label : markLabels()) {
+        painter->fillRect(label.rect, m_palette.base());
+        painter->setPen(colourOf(label.kind, m_palette));
+        painter->drawText(label.rect, Qt::TextDontClip, label.text);
+    }
+}
+
+QList<DepthLayer::MarkLabel> DepthLayer::markLabels() const
+{
+    const QFontMetricsF metrics(m_font);
+    const QRectF area = m_plot.curves();
+    auto marks = m_drawing ? m_drawing->marks : QList<DepthMark>();
+    marks.removeIf([this](const DepthMark &mark) { return !m_plot.span.contains(mark.at); });
+    std::ranges::stable_sort(marks, std::ranges::greater(), &DepthMark::at);
+    QList<MarkLabel> labels;
+    for (const DepthMark &mark : std::as_const(marks)) {
+        const QString text = metrics.elidedText(visible(mark.text), Qt::ElideRight, area.width() * 0.4);
+        const double x = m_plot.x(mark.at);
+        QRectF rect(x + labelPadding, area.top() + 1, metrics.horizontalAdvance(text), metrics.height());
+        if (x - labelPadding - rect.width() >= area.left())
+            rect.moveRight(x - labelPadding);
+        while (std::ranges::any_of(labels, [&rect](const MarkLabel &other) { return other.rect.intersects(rect); }))
+            rect.translate(0, metrics.height() + 1);
+        if (rect.top() < std::min(area.center().y(), area.top() + 3 * metrics.height()))
+            labels.append({rect, text, mark.kind});
+    }
+    return labels;
 }
 
 void DepthLayer::paintBarsLegend(QPainter *painter) const

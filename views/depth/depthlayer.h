@@ -32,6 +32,14 @@ public:
     //! The mark within a few pixels of \a x; null: none.
     [[nodiscard]] const DepthMark *markAt(double x) const;
     [[nodiscard]] QList<ThresholdLabel> thresholdLabels() const;
+    struct MarkLabel
+    {
+        QRectF rect;
+        QString text;
+        DepthMark::Kind kind;
+    };
+    //! Beside their marks, in up to three rows. Where they do not all fit, the newest are kept.
+    [[nodiscard]] QList<MarkLabel> markLabels() const;
     [[nodiscard]] double labelsWidth() const; //!< that thresholdLabels() need
     [[nodiscard]] QString toolTipAt(const QPointF &point) const; //!< plain text; empty: none
     [[nodiscard]] static QColor colourOf(DepthMark::Kind kind, const QPalette &palette);

@@ -17,6 +17,7 @@
 #include "views/letter/letterpane.h"
 #include "views/common/plaintextdelegate.h"
 #include "core/errorcode.h"
+#include "views/text/entrytexts.h"
 
 #include <QClipboard>
 #include <QCoroFuture>
@@ -196,7 +197,7 @@ void DraftsDialog::fill()
         const bool first = m_list->topLevelItemCount() == 0;
         m_list->clear();
         for (const auto &row : std::as_const(m_rows)) {
-            const auto &id = row.letter.transactionId.isEmpty() ? row.letter.rowId : row.letter.transactionId;
+            const QString id = entrytexts::listedName(m_workspace.session(row.connection), row.letter);
             const auto when = DisplayTime::dateAndMinute(row.at);
             m_list->addTopLevelItem(
                 new QTreeWidgetItem({row.onDisk ? when : tr("%1 (not saved)").arg(when), connectionName(row.connection),

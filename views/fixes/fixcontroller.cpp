@@ -273,7 +273,7 @@ QString FixController::notice(const FixOffer &offer) const
     const bool includesEdit = offer.source == FixOffer::Source::Edit && offer.includesShown;
     QStringList lines;
     if (includesEdit)
-        lines.append(tr("Includes the message that you edited."));
+        lines.append(tr("Includes your edited message."));
     if (offer.headersEdited)
         lines.append(tr("Header edits are not included."));
     if (!isListComplete(m_session->loader()))

@@ -62,6 +62,8 @@ DetailsView::DetailsView(QWidget *parent)
     addRow(grid, u"group"_s, tr("Consumer group"));
     addRow(grid, u"siblings"_s, tr("Also failed in"));
     addRow(grid, u"transactionId"_s, tr("Transaction ID"));
+    addRow(grid, u"redriveId"_s, tr("Redrive ID"));
+    addRow(grid, u"deduplicationId"_s, tr("Deduplication ID"));
     addRow(grid, u"messageId"_s, tr("Message ID"));
     addRow(grid, u"rowId"_s, tr("Dead letter ID"));
     addRow(grid, u"failedAt"_s, tr("Failed at"));
@@ -118,6 +120,10 @@ void DetailsView::showPlace(const DeadLetter &letter)
     setOrNotTold(u"sequence"_s, letter.sequence);
     const bool isFifo = !letter.sequence.isEmpty() && address.group.isEmpty() && !letter.isLogRecord();
     const bool hasPartition = !isFifo && (address.partition != QString() || !address.group.isEmpty());
+    for (const auto &[id, applies] : {std::pair(u"deduplicationId"_s, isFifo), std::pair(u"redriveId"_s, !isFifo)}) {
+        setOrNotTold(id, letter.transactionId);
+        setRowVisible(id, applies && address.group.isEmpty() && !letter.transactionId.isEmpty());
+    }
     setRowVisible(u"fifoGroup"_s, isFifo);
     setRowVisible(u"sequence"_s, !letter.sequence.isEmpty());
     setRowVisible(u"partition"_s, hasPartition);
@@ -196,7 +202,7 @@ void DetailsView::showLetter(const DeadLetter &letter)
     showState(letter.state);
     showHandling(letter.handling);
     setOrNotTold(u"transactionId"_s, letter.transactionId);
-    setRowVisible(u"transactionId"_s, !letter.transactionId.isEmpty() || !letter.address.group.isEmpty());
+    setRowVisible(u"transactionId"_s, !letter.address.group.isEmpty());
     setOrNotTold(u"messageId"_s, letter.messageId);
     setOrNotTold(u"rowId"_s, letter.rowId);
     m_failedAt = letter.failureTime();

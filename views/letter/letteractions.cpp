@@ -282,12 +282,17 @@ void LetterActions::copyAddressNow() const
     if (!m_state.letter)
         return;
     const auto &address = m_state.letter->address;
-    QStringList lines{tr("Queue: %1").arg(address.queue)};
-    if (address.partition)
-        lines.append(tr("Partition: %1").arg(*address.partition));
-    lines.append({tr("Partition ID: %1").arg(address.partitionId), tr("Consumer group: %1").arg(address.group),
-                  tr("Transaction ID: %1").arg(m_state.letter->transactionId),
-                  tr("Dead letter ID: %1").arg(m_state.letter->rowId)});
+    QStringList lines;
+    const auto add = [&lines](const QString &line, const QString &value) {
+        if (!value.isEmpty())
+            lines += line.arg(value);
+    };
+    add(tr("Queue: %1"), address.queue);
+    add(tr("Partition: %1"), address.partition.value_or(QString()));
+    add(tr("Partition ID: %1"), address.partitionId);
+    add(tr("Consumer group: %1"), address.group);
+    add(address.group.isEmpty() ? tr("Message: %1") : tr("Transaction ID: %1"), m_state.letter->name());
+    add(tr("Dead letter ID: %1"), m_state.letter->rowId);
     QGuiApplication::clipboard()->setText(lines.join(u'\n'));
 }
 

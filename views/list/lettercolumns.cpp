@@ -324,8 +324,10 @@ void LetterColumns::arrange()
         return;
     const QScopedValueRollback arranging(m_arranging, true);
     Choices shown = m_choices;
-    // State takes the place of the expiry, unless the user asked for that.
-    shown.insert(Model::ExpiresAt, showsExpiry() && (!m_scope.withHandled || m_choices.value(Model::ExpiresAt)));
+    // The expiry gives way to the state and to the error, unless the user asked for it.
+    const bool isExpiryWanted
+        = m_choices.value(Model::ExpiresAt) || header()->sortIndicatorSection() == Model::ExpiresAt;
+    shown.insert(Model::ExpiresAt, showsExpiry() && isExpiryWanted);
     shown.insert(Model::State, m_scope.withHandled);
     std::vector<ListColumn> optional;
     for (const ListColumn &each : m_automatic) {
@@ -341,6 +343,11 @@ void LetterColumns::arrange()
     for (int column = 0; column < Model::ColumnCount; ++column)
         header()->setSectionHidden(column, !shown.value(column));
     int room = m_view->viewport()->width() - header()->length() + header()->sectionSize(mainColumn(*m_view));
+    if (constexpr int errorCharacters = 45; showsExpiry() && !isExpiryWanted && !m_scope.withHandled
+        && room - widthOf(Model::ExpiresAt) >= errorCharacters * m_view->fontMetrics().averageCharWidth()) {
+        header()->showSection(Model::ExpiresAt);
+        room -= widthOf(Model::ExpiresAt);
+    }
     for (const ListColumn &each : optional) {
         const int width = widthOf(each.field);
         if (room - width < each.mainCharacters * m_view->fontMetrics().averageCharWidth())

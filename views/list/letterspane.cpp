@@ -348,6 +348,7 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::TransactionId;
     m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
+    m_session->letters().setPartitionTitle(descriptorFor(m_session->profile().kind).vocabulary().partition);
     // These brokers remove expired messages only from time to time.
     m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !ofQueues);
 }

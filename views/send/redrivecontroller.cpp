@@ -77,7 +77,9 @@ void RedriveController::askToResolve(const JournalEntry &entry, QWidget *over)
     const auto *dialog
         = ask({.name = u"resolve"_s,
                .title = tr("Resolve unknown outcome"),
-               .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterName(entry.letter)),
+               .subject = tr("%1: %2").arg(
+                   entrytexts::action(entry),
+                   entrytexts::letterName(entry.letter, entrytexts::listedName(m_session, entry.letter))),
                .lines = entrytexts::findingOut(entry, mayResend),
                .confirm = tr("&Resolve"),
                .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }},
@@ -108,7 +110,9 @@ void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QW
     const auto *dialog
         = ask({.name = u"settle"_s,
                .title = tr("Set outcome manually"),
-               .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterName(entry.letter)),
+               .subject = tr("%1: %2").arg(
+                   entrytexts::action(entry),
+                   entrytexts::letterName(entry.letter, entrytexts::listedName(m_session, entry.letter))),
                .lines = entrytexts::settling(entry, happened),
                .confirm = confirm,
                .whyNot = busy},
@@ -129,15 +133,15 @@ void RedriveController::askToSendAgain(const LetterKey &letter)
     const auto whyNot = [this, action = request.action, row = request.letter] {
         return m_session ? sentences::whyNot(m_session->policy().may(action, &row).reason) : QString();
     };
-    const auto *dialog = ask({.name = u"sendAgain"_s,
-                              .title = tr("Send again?"),
-                              .subject = entrytexts::letterName(letter),
-                              .lines = {tr("The journal shows that this message was already sent."),
-                                        tr("Sending it again delivers a duplicate to all consumer groups of the "
-                                           "destination, unless the broker still recognises the transaction ID.")},
-                              .confirm = tr("&Send again"),
-                              .whyNot = whyNot},
-                             nullptr);
+    const auto *dialog
+        = ask({.name = u"sendAgain"_s,
+               .title = tr("Send again?"),
+               .subject = entrytexts::letterName(letter, entrytexts::listedName(m_session, letter)),
+               .lines = {tr("The journal shows that this message was already sent."),
+                         tr("Sending it again delivers a duplicate, unless the broker still recognises its ID.")},
+               .confirm = tr("&Send again"),
+               .whyNot = whyNot},
+              nullptr);
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, request] { send(request); });
 }
 

@@ -128,7 +128,8 @@ void UnfinishedDialog::showVerdict(Banner::Kind kind, const Verdict &verdict)
         return;
     auto message = sentences::ofVerdict(verdict);
     message.what = tr("%1: %2", "a dead letter, and what happened to it")
-                       .arg(entrytexts::letterName(verdict.letter), message.what);
+                       .arg(entrytexts::letterName(verdict.letter, entrytexts::listedName(m_session, verdict.letter)),
+                            message.what);
     m_banner->show(kind, message);
 }
 
@@ -149,9 +150,10 @@ void UnfinishedDialog::fill()
         const QSignalBlocker quiet(m_list);
         m_list->clear();
         for (const auto &entry : std::as_const(m_entries))
-            m_list->addItem(tr("%1  %2: %3", "time, action, dead letter")
-                                .arg(sentences::localTime(entry.at), entrytexts::action(entry),
-                                     entrytexts::letterName(entry.letter)));
+            m_list->addItem(
+                tr("%1  %2: %3", "time, action, dead letter")
+                    .arg(sentences::localTime(entry.at), entrytexts::action(entry),
+                         entrytexts::letterName(entry.letter, entrytexts::listedName(m_session, entry.letter))));
         const auto same = std::ranges::find_if(m_entries, isChosen);
         const auto stay = same != m_entries.end() ? int(same - m_entries.begin()) : std::max(row, 0);
         m_list->setCurrentRow(std::min(stay, int(m_entries.size()) - 1), QItemSelectionModel::ClearAndSelect);
@@ -193,8 +195,9 @@ void UnfinishedDialog::showCurrent()
         updateButtons();
         return;
     }
-    QStringList lines{tr("Action: %1").arg(entrytexts::action(*entry)),
-                      tr("Message: %1").arg(entrytexts::letterName(entry->letter))};
+    QStringList lines{
+        tr("Action: %1").arg(entrytexts::action(*entry)),
+        tr("Message: %1").arg(entrytexts::letterName(entry->letter, entrytexts::listedName(m_session, entry->letter)))};
     if (!entry->to.queue.isEmpty())
         lines.append(tr("Destination: %1").arg(sentences::destination(entry->to)));
     if (m_session && entry->connection != m_session->profile().id)

@@ -57,6 +57,14 @@ QString letterName(const LetterKey &key, const QString &name)
     return Tr::tr("%1 › %2, transaction %3").arg(visible(key.queue), sentences::groupName(key.group), visible(id));
 }
 
+QString listedName(Session *session, const LetterKey &key)
+{
+    const qsizetype row = session ? session->letters().store().find(key) : -1;
+    if (row >= 0)
+        return session->letters().store().at(row).name();
+    return key.transactionId.isEmpty() ? key.rowId : key.transactionId;
+}
+
 QString letterInShort(const LetterKey &key)
 {
     if (key.failedAt == 0)
@@ -157,12 +165,12 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
         return {Tr::tr("Looks for evidence that the message arrived. Nothing is sent."),
                 Tr::tr("If there is evidence, the action is completed as planned.")};
     if (entry.action == RedriveAction::Push)
-        return {Tr::tr("The message is published to %1 again with the same transaction ID, %2. If the first attempt "
+        return {Tr::tr("The message is published to %1 again with the same ID, %2. If the first attempt "
                        "was stored, the broker ignores the duplicate, but a queue without deduplication gets a second "
                        "copy. If it was not stored, the message is sent now.")
                     .arg(placeOf(entry), visible(entry.newTransactionId))};
     QStringList steps{look,
-                      Tr::tr("If so, the message is published to %1 again with the same transaction ID, %2. If the "
+                      Tr::tr("If so, the message is published to %1 again with the same ID, %2. If the "
                              "first attempt was stored, the broker ignores the duplicate, but a queue without "
                              "deduplication gets a second copy. If it was not stored, the message is sent now.")
                           .arg(placeOf(entry), visible(entry.newTransactionId))};

@@ -18,6 +18,8 @@ namespace entrytexts {
 
 //! "orders › billing, transaction tx-1": which dead letter.
 [[nodiscard]] QString letterName(const LetterKey &key, const QString &name = {});
+//! DeadLetter::name() if the message is in the list, else an ID from its key.
+[[nodiscard]] QString listedName(Session *session, const LetterKey &key);
 //! "orders › billing, failed 10:32": the same for who has just seen it.
 [[nodiscard]] QString letterInShort(const LetterKey &key);
 //! "Replay", "Republish", "Republish a copy", "Delete".

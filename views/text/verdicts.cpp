@@ -174,9 +174,8 @@ Message failed(const Verdict &verdict)
 Message duplicate(const Verdict &verdict)
 {
     const auto place = placeOf(verdict);
-    const auto id = verdict.newTransactionId.isEmpty()
-        ? QString()
-        : Tr::tr(" (transaction ID %1)").arg(visible(verdict.newTransactionId));
+    const auto id
+        = verdict.newTransactionId.isEmpty() ? QString() : Tr::tr(" (ID %1)").arg(visible(verdict.newTransactionId));
     const auto next = Tr::tr("Check the message in the destination. If it is correct, delete the dead letter.");
     if (verdict.code == VerdictCode::SentWithOther)
         return {Tr::tr("This run sends the message once, for another consumer group's dead letter. Both dead letters "

@@ -75,7 +75,7 @@ QString sentTo(const Verdict &verdict)
     }
     if (verdict.letter.group.isEmpty() && !verdict.newMessageId.isEmpty()) // SQS and EZGH know it by nothing else
         parts.append(Tr::tr("New message ID: %1.").arg(visible(verdict.newMessageId)));
-    else if (!verdict.newTransactionId.isEmpty() && verdict.settlement != Settlement::Delete)
+    else if (!verdict.newTransactionId.isEmpty() && verdict.letter.group.isEmpty())
         parts.append(Tr::tr("Redrive ID: %1.").arg(visible(verdict.newTransactionId)));
     else if (!verdict.newTransactionId.isEmpty())
         parts.append(Tr::tr("New transaction ID: %1.").arg(visible(verdict.newTransactionId)));

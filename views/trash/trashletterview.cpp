@@ -118,6 +118,8 @@ void TrashLetterView::showLetter(const TrashedLetter &letter)
     m_error->setVisible(!letter.letter.error.isEmpty());
     m_tabs->show();
     m_headers->showHeaders(letter.letter.headers);
+    m_tabs->setTabVisible(m_masked->indexOf(m_headers), !letter.letter.headers.empty());
+    m_details->setNumbersPartitions(letter.letter.isLogRecord());
     m_details->showLetter(letter.letter);
     m_history->showLetter(letter.entry.broker, letter.letter);
     m_payload->clear();

@@ -58,6 +58,7 @@ QueueSummary::QueueSummary(Workspace &workspace, const DepthStrip &depth, const 
     : m_workspace(workspace)
     , m_depth(depth)
     , m_lastRun(lastRun)
+    , m_latest(workspace.journal(), nullptr)
     , m_form(new QFormLayout(new QWidget(this)))
     , m_title(wrappedLabel("summaryTitle"_L1, this))
 {
@@ -74,6 +75,7 @@ QueueSummary::QueueSummary(Workspace &workspace, const DepthStrip &depth, const 
     m_title->setFont(bold);
     connect(&m_tick, &QTimer::timeout, this, &QueueSummary::refresh);
     connect(&workspace, &Workspace::currentChanged, this, &QueueSummary::refresh);
+    connect(&m_latest, &LatestRedrive::changed, this, &QueueSummary::refresh);
     connect(&m_causes, &LetterGroupsModel::computed, this, &QueueSummary::findTimes);
 }
 
@@ -86,6 +88,7 @@ void QueueSummary::showEvent(QShowEvent * /*event*/)
 void QueueSummary::hideEvent(QHideEvent * /*event*/)
 {
     m_tick.stop();
+    m_latest.setSuspended(true);
     m_causes.setActive(false);
 }
 
@@ -153,8 +156,21 @@ void QueueSummary::refresh()
     setRow("summaryCauses"_L1, tr("Top causes"),
            isRead || isLive ? causes.join(u'\n') : tr("The messages have not been read yet."));
     setRow("summaryConsumers"_L1, tr("Consumers"), consumers());
-    setRow("summaryRedrive"_L1, tr("Last redrive\n(any queue)"),
-           m_lastRun.status().text.isEmpty() ? tr("None") : m_lastRun.status().text);
+    showLastRedrive(query.queue.value_or(QString()));
+}
+
+void QueueSummary::showLastRedrive(const QString &queue)
+{
+    const bool isRunning = m_lastRun.status().kind == RunStatus::Kind::Running;
+    m_latest.setSuspended(isRunning);
+    m_latest.setBroker(m_session->broker(), queue);
+    QStringList parts;
+    if (const auto &last = m_latest.summary(); last && !isRunning) {
+        parts << DisplayTime::dateAndMinute(last->run.at) << runstatus::outcome(*last);
+        if (last->run.diedAgain > 0)
+            parts << tr("%Ln failed again", nullptr, int(last->run.diedAgain));
+    }
+    setRow("summaryRedrive"_L1, tr("Last redrive"), parts.join(u" · "_s));
 }
 
 //! Of the listed queue and of the queues whose dead letters it holds.
@@ -174,8 +190,9 @@ QString QueueSummary::consumers() const
     };
     for (const ConsumerGroup &group : m_session->catalogue().groups()) {
         if (isRelated(group.queue))
-            add(sentences::groupName(group.name), group.lag,
-                m_session->policy().hasDlqs() ? group.members : std::nullopt);
+            add((group.queue == listed ? QString() : visible(group.queue) + u" › "_s)
+                    + sentences::groupName(group.name),
+                group.lag, m_session->policy().hasDlqs() ? group.members : std::nullopt);
     }
     for (const Queue &queue : queues) {
         if (!m_session->policy().exists(Ability::ListGroups) && !queue.isDeadLetterQueue() && isRelated(queue.name))

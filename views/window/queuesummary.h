@@ -4,6 +4,7 @@
 #pragma once
 
 #include "letters/groups/lettergroupsmodel.h"
+#include "repeats/latestredrive.h"
 
 #include <QFormLayout>
 #include <QPointer>
@@ -35,6 +36,7 @@ private:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
     void findTimes();
+    void showLastRedrive(const QString &queue);
     void refresh();
     [[nodiscard]] QString consumers() const;
     void setRow(QLatin1StringView name, const QString &title, const QString &text); //!< hidden while \a text is empty
@@ -42,6 +44,7 @@ private:
     Workspace &m_workspace;
     const DepthStrip &m_depth;
     const RunCard &m_lastRun;
+    LatestRedrive m_latest;
     QPointer<Session> m_session;
     LetterGroupsModel m_causes{nullptr};
     LatestJob<Times> m_findingTimes;

@@ -229,8 +229,7 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
     }
     if (!m_sources.isEmpty() && m_kafka->ledgerTopic.isEmpty())
         add(Level::Warning, "marks-local",
-            tr("Handled marks are on this computer only, so a colleague may redrive the same records. To share them, "
-               "set the connection's ledger topic."));
+            tr("Handled marks are on this computer only. Set a ledger topic to share them."));
     for (const QString &topic : std::as_const(m_sources))
         add(Level::Info, "record-stays",
             tr("Kafka cannot delete single records. They stay in “%1” until retention removes them, and other "

@@ -287,6 +287,8 @@ std::vector<Queue> DeadLetterGraph::queues() const
         queue.errorQueue &= queue.sources.isEmpty();
         queue.isRoleUncertain = !queue.isDeadLetterQueue() && m_nodes[i].hint == NameHint::DeadLetter;
         (queue.isDeadLetterQueue() ? queue.deadLetters : queue.pending) = facts.messages();
+        if (queue.isDeadLetterQueue() && facts.messageTtl && !facts.deadLetterExchange)
+            queue.retentionSeconds = facts.messageTtl->count() / 1000;
     }
     return queues;
 }

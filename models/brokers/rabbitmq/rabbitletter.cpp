@@ -122,6 +122,8 @@ DeadLetter toLetter(Delivery delivery, const RowId &id, const LetterContext &con
     // failedAt stays empty: it is part of the key, and the failure time depends on the user's mapping.
     const Failure failure = failureOf(letter, context);
     FailureRules::fillIn(letter, failure);
+    if (context.messageTtl && failure.failedAt)
+        letter.expiresAt = *failure.failedAt + context.messageTtl->count();
     // A redriven message that failed again may have been wrapped, together with the headers that the redrive added.
     const bool isWrapped = failure.wrapped && failure.wrapped->headers && !findHeader(rows, redriveIdHeader);
     const auto &redriven = isWrapped ? *failure.wrapped->headers : rows;

@@ -34,6 +34,7 @@ struct LetterContext
     //! The only queue that an exchange routes a key to; empty if there are none or several. May be null.
     std::function<QString(const QString &exchange, const QString &routingKey)> routedQueue = {};
     QStringList sources = {}; //!< the queues that dead-letter into the DLQ
+    std::optional<std::chrono::milliseconds> messageTtl = std::nullopt; //!< of the DLQ
 };
 
 /*! With the failure already read, which may parse the body: call it on a worker. The key depends only on \a id, the

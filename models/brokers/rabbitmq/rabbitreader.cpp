@@ -126,6 +126,7 @@ private:
             co_return fail(snapshot.error());
         m_snapshot = *std::move(snapshot);
         auto context = co_await services.letterContext(queue, m_snapshot.deliveryLimit);
+        context.messageTtl = facts->messageTtl;
         m_pages = std::make_shared<SnapshotPages>(std::exchange(m_snapshot.messages, {}), std::move(context));
         co_return {};
     }

@@ -298,6 +298,19 @@ private Q_SLOTS:
         QVERIFY(!m_pane->grab().isNull());
     }
 
+    void closeMarksKeepTheirLabels()
+    {
+        make(8);
+        give();
+        m_pane->resize(1200, 400);
+        const EpochMs at = view()->plot().span.to - 60'000;
+        m_pane->setMarks({{.at = at, .text = u"first"_s}, {.at = at + 1, .text = u"second"_s}});
+        QTRY_COMPARE(view()->layer().markLabels().size(), 2);
+        const auto labels = view()->layer().markLabels();
+        QCOMPARE(labels[0].text, u"second"_s);
+        QVERIFY(!labels[0].rect.intersects(labels[1].rect));
+    }
+
     void thresholdLabelsStandClearOfTheCurves()
     {
         make(8);

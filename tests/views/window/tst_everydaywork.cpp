@@ -65,7 +65,7 @@ private Q_SLOTS:
         QTRY_COMPARE(label("summaryCauses"), u"3 × timeout"_s);
         QVERIFY(label("summaryOldest")
                     .startsWith(m_session->letters().index(2, LetterTableModel::FailedAt).data().toString()));
-        QVERIFY(label("summaryConsumers").startsWith(u"billing"));
+        QVERIFY(label("summaryConsumers").contains(u"billing"));
         table()->selectRow(0);
         QTRY_VERIFY(!m_fixture->find<QWidget>("queueSummary")->isVisible());
     }

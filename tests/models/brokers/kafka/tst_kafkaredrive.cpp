@@ -467,6 +467,9 @@ private Q_SLOTS:
 
         const auto summary = await(redrivesummary::latest(m_journal.get(), m_origin.broker)).value();
         QCOMPARE(summary.value_or(RedriveSummary()).checkedAt.has_value(), failsInto.isEmpty());
+        for (const QString &queue : {m_dlt, u"other"_s})
+            QCOMPARE(await(redrivesummary::latest(m_journal.get(), m_origin.broker, {}, queue)).value().has_value(),
+                     queue == m_dlt);
     }
 
     void checkFindsADlqAmongManyTopics()
