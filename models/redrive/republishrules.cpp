@@ -266,7 +266,7 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
             names.append(header.name);
     }
     message.notReset = failures::remainingRetryState(message.headers, message.payload)
-        + m_failures->mappedFailureHeaders(message.headers);
+        + m_failures->mappedState(message.headers, message.payload);
     message.notReset.removeDuplicates();
     QByteArray reset = message.payload;
     (request.copy.keepsRetryState ? message.notReset : message.resetInPayload)

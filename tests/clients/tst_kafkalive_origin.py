@@ -559,11 +559,26 @@ class OriginTest(JavaClientCase):
     def test_mapped_failure_headers_are_removed_or_named(self):
         mapping = "failureMapping=error = e\nsource-queue = s\ntype = meta#/type"
         self.broker += ("--option", mapping)
-        self.fill(record("0", ("e", "old"), ("s", self.source), ("meta", "{}")))
+        self.fill(
+            record("0", ("e", "old"), ("s", self.source), ("meta", '{"type":"T"}'))
+        )
         self.assertRegex(self.execute(mode="--dry-run"), "next error: [^,]*meta")
         self.execute()
         [copy] = self.copies(self.source)
-        self.assertEqual([each["name"] for each in copy[3]], ["s", "meta"])
+        self.assertEqual([each["name"] for each in copy[3]], ["meta"])
+
+    def test_mapped_state_of_a_copy_yields_to_its_failure(self):
+        mapping = "error = e\nsource-queue = s\ngroup = g\noriginal = /data\nstrip = e"
+        self.broker += ("--option", f"failureMapping={mapping}")
+        stale = (("s", "legacy"), ("g", "old"), ("x-dlo-redrive-id", "fix-1"))
+        self.fill(record('{"data":1}', *stale, *connect(self.source)))
+        self.execute()
+        self.assertEqual(self.copies(self.source)[0][:3], (1, b"k", b'{"data":1}'))
+
+    def test_order_after_a_retry_topic_is_unknown(self):
+        [retry] = self.create("orders-retry")
+        self.fill(*(record(str(n), *streams(retry, offset=n)) for n in (3, 0)))
+        self.assertIn("order-unchecked", self.execute(mode="--dry-run"))
 
     def test_delay_topic_is_no_destination(self):
         self.fill(record("0", *streams(*self.create("orders-delay-5m"))))

@@ -5,7 +5,7 @@
 import unittest
 
 from evidence_case import EvidenceChecks
-from rabbit_case import RabbitCase, numbered
+from rabbit_case import RabbitCase, numbered, records
 from rabbit_vhost import message, wait_for
 
 
@@ -77,6 +77,17 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.rabbit.dead_letter("mail", "mail.dlq", [message("{}")])
         [row] = self.list(queue="mail.dlq")
         self.assertEqual(row["expiresAtMs"], row["statedFailedAtMs"] + 600000)
+
+    def test_error_in_the_payload_yields_to_a_later_rejection(self):
+        self.connection += ("--option", "failureMapping=error = /n")
+        self.republish()
+        self.fail_again()
+        listed = self.dlo("list", self.dlq, "--json").stdout
+        self.assertEqual(
+            {row["error"] for row in records(listed)}, {"Rejected by a consumer"}
+        )
+        self.dlo("plan", self.dlq, "q", "--action", "republish")
+        self.assertIn("next error: /n", self.dlo("redrive", "q", "--dry-run").stderr)
 
     def test_held_messages_count(self):
         for _ in range(3):

@@ -5,6 +5,7 @@
 
 #include "brokers/failures/failurerules.h"
 #include "views/common/plainlabel.h"
+#include "brokers/failures/failuremapping.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>
@@ -40,7 +41,7 @@ FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     column->addWidget(m_mapping);
     column->addWidget(note(
         tr("One “field = source” per line. A source is a header name or a JSON Pointer into the payload. Fields: %1.")
-            .arg("error, type, stack-trace, time, attempts, origin, original, strip"_L1)));
+            .arg(failures::mappingFieldNames().join(", "_L1))));
     column->addWidget(m_keep);
     column->addStretch(1);
     connect(m_mapping, &QPlainTextEdit::textChanged, this, &FailureOptionsForm::changed);

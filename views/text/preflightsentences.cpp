@@ -139,8 +139,7 @@ QString effect(Effect effect, const PreflightReport &report)
                       nullptr, int(report.stillOccurring))
             .arg(ago(report.lastOccurredAt, QDateTime::currentMSecsSinceEpoch()));
     case Effect::OrderUnchecked:
-        return Tr::tr("Not checked: the original order. These messages have no offsets, and are in several consumer "
-                      "groups or DLQ partitions.");
+        return Tr::tr("Not checked: the original order. These messages have no source offsets.");
     case Effect::MayOvertake:
         return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters cannot be read.");
     case Effect::DestinationIsDlq:

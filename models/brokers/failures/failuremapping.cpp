@@ -63,6 +63,18 @@ QString addStripped(Format &format, const QString &value)
     return {};
 }
 
+//! The producer may have set a time, the other members of a JSON header, and all that a mapping without a reason reads.
+QStringList strippedByDefault(Format format)
+{
+    format.time.clear();
+    QStringList names;
+    for (const Source &source : mappedSources(format)) {
+        if (source.pointer.isEmpty())
+            names += source.header;
+    }
+    return format.error.empty() && format.type.empty() ? QStringList() : names;
+}
+
 QString setEncoding(std::optional<WrappedMessage::Encoding> &encoding, const QString &name)
 {
     const qsizetype index = QStringList{u"json"_s, u"text"_s, u"base64"_s}.indexOf(name.toLower());
@@ -102,21 +114,34 @@ QString addMappingLine(Format &format, Wrapping &wrapping, const QString &line)
     }
     const auto known = std::ranges::find(mappedFields, field, &MappedField::first);
     if (known == mappedFields.end()) {
-        QStringList names;
-        for (const MappedField &each : mappedFields)
-            names << each.first;
-        for (const WrappedField &each : wrappedFields)
-            names << each.first;
-        for (const EncodingField &each : encodingFields)
-            names << each.first;
-        names << stripField;
-        return MappingTr::tr("Unknown field \"%1\". Use one of: %2.").arg(field, names.join(u", "));
+        return MappingTr::tr("Unknown field \"%1\". Use one of: %2.").arg(field, mappingFieldNames().join(u", "));
     }
     (format.*known->second).push_back(source);
     return {};
 }
 
 } // namespace
+
+QStringList mappingFieldNames()
+{
+    QStringList names;
+    for (const MappedField &each : mappedFields)
+        names << each.first;
+    for (const WrappedField &each : wrappedFields)
+        names << each.first;
+    for (const EncodingField &each : encodingFields)
+        names << each.first;
+    names << stripField;
+    return names;
+}
+
+Sources mappedSources(const Format &format)
+{
+    Sources sources;
+    for (const MappedField &field : mappedFields)
+        std::ranges::copy(format.*field.second, std::back_inserter(sources));
+    return sources;
+}
 
 ParsedMapping parseMapping(const QString &mapping)
 {
@@ -135,6 +160,8 @@ ParsedMapping parseMapping(const QString &mapping)
         if (!problem.isEmpty() && parsed.problem.isEmpty())
             parsed.problem = MappingTr::tr("Line %1: %2").arg(QString::number(number), problem);
     }
+    if (parsed.format.strip.isEmpty())
+        parsed.format.strip = strippedByDefault(parsed.format);
     if (!wrapping.pointer.isEmpty())
         parsed.format.wrapping = wrapping;
     else if (parsed.problem.isEmpty() && (wrapping.encoding || !wrapping.key.isEmpty() || !wrapping.headers.isEmpty()))

@@ -17,4 +17,8 @@ struct ParsedMapping
 //! Parses a value of failureMappingOption.
 [[nodiscard]] ParsedMapping parseMapping(const QString &mapping);
 
+//! Every place from which \a format, a mapping, reads the failure and its origin.
+[[nodiscard]] Sources mappedSources(const Format &format);
+[[nodiscard]] QStringList mappingFieldNames();
+
 } // namespace dlo::failures

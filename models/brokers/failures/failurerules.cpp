@@ -197,9 +197,47 @@ bool failedLaterElsewhere(const Format &builtIn, const Format &custom, MessageFi
     const bool isOtherRecord = source.isEmpty() || source == topic
         ? differs(&Format::partition) || differs(&Format::offset)
         : !topic.startsWith(source);
-    const bool wasRedrivenSince = fields.lastIndexOf({.oneOf = {{.header = u"x-dlo-redrive-id"_s}}}) > mappedAt;
-    return !topic.isEmpty() && (isOtherRecord || wasRedrivenSince) && mappedAt >= 0
-        && fields.lastIndexOf(builtIn) > mappedAt;
+    return !topic.isEmpty() && isOtherRecord && mappedAt >= 0 && fields.lastIndexOf(builtIn) > mappedAt;
+}
+
+bool matchesStripPattern(const QString &name, const QString &pattern)
+{
+    return pattern.endsWith(u'*') ? name.startsWith(QStringView(pattern).chopped(1)) : name == pattern;
+}
+
+/*! A redrive removes the headers of the built-in formats, so those of a copy are new. What the mapping reads may have
+    been there before, unless it includes an error that the redrive would have removed too. */
+bool predatesRedrive(const Format &custom, const std::vector<const Format *> &formats,
+                     const std::vector<Header> &headers, MessageFields &fields)
+{
+    const auto indexOf = [&fields](const QString &name) { return fields.lastIndexOf({.oneOf = {{.header = name}}}); };
+    const qsizetype redrivenAt = indexOf(u"x-dlo-redrive-id"_s);
+    if (redrivenAt < 0)
+        return false;
+    const auto latest = std::ranges::find_if(
+        formats, [](const Format *each) { return !each->error.empty() && !each->strip.isEmpty(); });
+    const auto isFailure = [](const DeadLettering &death) { return death.reason != DeadLettering::Reason::Expired; };
+    if (latest == formats.end() && std::ranges::none_of(failures::deathHistory(headers), isFailure))
+        return false;
+    const bool hasOrder = latest != formats.end() && !(*latest)->partition.empty();
+    const auto isNew = [&](const failures::Source &source) {
+        return !source.header.isEmpty() && !fields.bytes(source).isNull()
+            && (hasOrder ? indexOf(source.header) > redrivenAt
+                         : std::ranges::any_of(custom.strip, std::bind_front(matchesStripPattern, source.header)));
+    };
+    return std::ranges::none_of(custom.error, isNew) && std::ranges::none_of(custom.type, isNew);
+}
+
+//! \a mapped is not the latest failure of the message.
+bool isStale(const Failure &mapped, const Format &custom, const std::vector<const Format *> &formats,
+             const std::vector<Header> &headers, MessageFields &fields)
+{
+    const bool lacksErrorHeader
+        = !statesReason(mapped) && !custom.error.empty() && !custom.error.front().header.isEmpty();
+    if (mapped.wrapped || mapped.lacksOriginal)
+        return lacksErrorHeader && predatesRedrive(custom, formats, headers, fields);
+    return (!formats.empty() && failedLaterElsewhere(*formats.front(), custom, fields))
+        || predatesRedrive(custom, formats, headers, fields);
 }
 
 //! Only one built-in format supplies the reason, so that two failures are never mixed.
@@ -211,8 +249,7 @@ Failure readLayer(const std::optional<Format> &custom, const std::vector<Header>
         fields.unpack(packing);
     Failure failure = custom ? readFormat(*custom, fields) : Failure();
     const auto formats = matchingFormats(fields, dlq);
-    if (custom && !formats.empty() && !failure.wrapped && !failure.lacksOriginal
-        && failedLaterElsewhere(*formats.front(), *custom, fields))
+    if (custom && isStale(failure, *custom, formats, headers, fields))
         failure = {};
     bool hasReason = false;
     for (const Format *format : formats) {
@@ -238,21 +275,6 @@ QByteArrayView annotatablePayload(const DeadLetter &letter)
     return letter.protection == Protection::Plain ? letter.payload.view() : QByteArrayView();
 }
 
-bool matchesStripPattern(const QString &name, const QString &pattern)
-{
-    return pattern.endsWith(u'*') ? name.startsWith(QStringView(pattern).chopped(1)) : name == pattern;
-}
-
-//! The sources of a mapping that describe one failure. The others, such as the source queue, also hold for a copy.
-failures::Sources failureSourcesOf(const Format &format)
-{
-    failures::Sources sources;
-    for (const auto field :
-         {&Format::error, &Format::type, &Format::stackTrace, &Format::attempts, &Format::partition, &Format::offset})
-        std::ranges::copy(format.*field, std::back_inserter(sources));
-    return sources;
-}
-
 } // namespace
 
 struct FailureRules::Mapping
@@ -260,7 +282,6 @@ struct FailureRules::Mapping
     std::optional<Format> custom = std::nullopt;
     bool keepsFailureData = false;
     QString digest = {};
-    QStringList failureHeaders = {};
 };
 
 FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
@@ -269,15 +290,6 @@ FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
     if (const QString text = options.value(failureMappingOption); !text.trimmed().isEmpty()) {
         auto parsed = failures::parseMapping(text);
         mapping.custom = parsed.format;
-        for (const failures::Source &source : failureSourcesOf(parsed.format)) {
-            mapping.failureHeaders += source.header;
-            // A header with JSON may have other members that the consumer needs.
-            if (parsed.format.strip.isEmpty() && source.pointer.isEmpty())
-                mapping.custom->strip += source.header;
-        }
-        for (const failures::Source &source : parsed.format.time) // it may be the producer's, so it is not stripped
-            mapping.failureHeaders += source.header;
-        mapping.failureHeaders.removeAll(QString());
         std::ranges::stable_sort(parsed.lines, {}, [](const QString &line) { return line.section(u'=', 0, 0); });
         mapping.digest = QString::fromLatin1(
             QCryptographicHash::hash(parsed.lines.join(u'\n').toUtf8(), QCryptographicHash::Sha256).first(8).toHex());
@@ -371,10 +383,16 @@ QStringList FailureRules::strippedHeaders(const std::vector<Header> &headers) co
     return names;
 }
 
-QStringList FailureRules::mappedFailureHeaders(const std::vector<Header> &headers) const
+QStringList FailureRules::mappedState(const std::vector<Header> &headers, QByteArrayView payload) const
 {
-    QStringList names = m_mapping ? m_mapping->failureHeaders : QStringList();
-    names.removeIf([&headers](const QString &name) { return !std::ranges::contains(headers, name, &Header::name); });
+    if (!m_mapping || !m_mapping->custom)
+        return {};
+    MessageFields fields(headers, payload);
+    QStringList names;
+    for (const failures::Source &source : failures::mappedSources(*m_mapping->custom)) {
+        if (!fields.bytes(source).isNull())
+            names += source.header.isEmpty() ? source.pointer : source.header;
+    }
     return names;
 }
 

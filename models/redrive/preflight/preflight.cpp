@@ -967,13 +967,14 @@ void Preflight::checkOrder(const DeadLetter &letter, const Destination &to)
     if (!isAtRisk || m_report.effects.contains(effect))
         return;
     // Without positions, the order is known only within one consumer group, or one partition of the DLQ.
+    // A record that names its source but no offset there may have passed through retry topics.
     const auto partition
         = keepsOrder && isRecord ? std::pair(to.queue, to.partition) : RedriveLanes::partitionOf(letter);
     const QString &list = isRecord ? letter.address.partitionId : letter.address.group;
     const auto earlier = m_partitions.constFind(partition);
     if (earlier == m_partitions.cend())
         m_partitions.insert(partition, list);
-    else if (!keepsOrder || *earlier != list)
+    else if (!keepsOrder || *earlier != list || (isRecord && !letter.sourceQueue.isEmpty()))
         m_report.effects.insert(effect);
 }
 

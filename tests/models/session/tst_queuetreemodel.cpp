@@ -274,6 +274,8 @@ void QueueTreeModelTest::notesOfTheTopology()
         QCOMPARE(m_model->find(id, queue).data(QueueTreeModel::BadgeRole).toInt(), int(badge));
         QCOMPARE(m_model->find(id, queue).data(QueueTreeModel::NotesRole).toString(), text);
     };
+    const Queue topic{.name = u"pay"_s, .policy = RedrivePolicy{u"pay-dlt"_s}};
+    QCOMPARE(QueueNotes(topic, {{.queue = topic.name, .lag = 3, .committed = {{0, 2}}}}).backlog(), 3);
     check(u"plain"_s, QueueNotes::Badge::None, {});
     check(u"dead"_s, QueueNotes::Badge::DeadLetters, u"DLQ of work\nQueue type: quorum"_s);
     check(u"wait"_s, QueueNotes::Badge::Retry, u"Retry queue: messages return to work after 30 s"_s);
