@@ -62,11 +62,12 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
             watched.withoutDlq.insert(destination);
         watched.toRead += isOriginDlq ? places << origin : places;
         for (const Queue &queue : watched.all) {
-            if (queue.name == destination || !queue.retriesTo.contains(destination))
+            const bool retries = queue.name != destination && queue.retriesTo.contains(destination);
+            if (!retries && !failurequeues::mayServe(queue, destination))
                 continue;
-            if (queue.isRetryStage)
+            if (can.readsRanges)
                 watched.toRead += queue.name;
-            else if (queue.pending != 0)
+            else if (failurequeues::isForRetries(queue) && (queue.pending != 0 || queue.notPending > 0))
                 watched.busyRetryQueue = queue.name;
         }
     }
@@ -75,12 +76,12 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
 }
 
 //! Such a queue is not read, because that has side effects.
-QString grownErrorQueue(const std::vector<Queue> &queues, const QHash<QString, qint64> &before,
-                        const QSet<CanaryWatch::Route> &routes)
+QString changedErrorQueue(const std::vector<Queue> &queues, const QHash<QString, qint64> &before,
+                          const QSet<CanaryWatch::Route> &routes)
 {
     for (const Queue &queue : queues) {
         if (failurequeues::isCandidate(queue) && !std::ranges::contains(routes, queue.name, &CanaryWatch::Route::second)
-            && messagesIn(queue) > before.value(queue.name))
+            && messagesIn(queue) > 0 && messagesIn(queue) != before.value(queue.name))
             return queue.name;
     }
     return {};
@@ -272,9 +273,8 @@ QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::
         copies[each.verdict.to.queue].insert(each.verdict.newTransactionId, 0);
     QString unattributedIn = search->unattributedIn;
     const Secret key = m_journal ? m_journal->idKey() : Secret();
-    const auto hasNoOrigin = [this](const DeadLetter &letter) {
-        return letter.transactionId.isEmpty() && letter.sourceQueue.isEmpty() && letter.failedAt >= m_beganAt;
-    };
+    const auto hasNoOrigin
+        = [](const DeadLetter &letter) { return letter.transactionId.isEmpty() && letter.sourceQueue.isEmpty(); };
     const auto isBareCopy = [&](const DeadLetter &letter) {
         return hasNoOrigin(letter) && search->payloads.contains(journalrow::hashOf(letter.payload.view(), key));
     };
@@ -282,30 +282,31 @@ QCoro::Task<QString> CanaryWatch::searchOtherLogs(QPointer<Broker> broker, std::
     const QStringList destinations = copies.keys();
     QString retriedIn;
     for (const Queue &queue : others) {
-        const bool isNamed = std::ranges::any_of(destinations, std::bind_front(failurequeues::mayServe, queue));
         const auto count = [&](const DeadLetter &letter) {
             if (auto &ids = copies[queue.name];
                 isBareCopy(letter) || (ids.contains(letter.transactionId) && ++ids[letter.transactionId] > 1))
                 retriedIn = queue.name;
         };
         const auto visit = [&](const DeadLetter &letter) {
-            if (isNamed || queue.isDeadLetterQueue())
+            if (queue.isDeadLetterQueue())
                 search->visit(letter);
             else if (search->matcher.match(letter).isCopy.value() == Observed::Yes) // or an event with its headers
                 unattributedIn = queue.name;
             const auto isMentioned
                 = [&letter](const QString &topic) { return letter.payload.view().contains(topic.toUtf8()); };
             if (isBareCopy(letter)
-                || (hasNoOrigin(letter) && (isNamed || std::ranges::any_of(destinations, isMentioned))))
+                || (hasNoOrigin(letter) && letter.failedAt >= m_beganAt
+                    && std::ranges::any_of(destinations, isMentioned)))
                 unattributedIn = queue.name;
         };
         Result<void> read;
         if (copies.contains(queue.name))
             read = co_await visitQueue(broker, queue.name, count, m_beganAt);
-        else if (queue.isDeadLetterQueue() ? isNamed || queue.deadLetters != m_depths.value(queue.name)
-                                           : failurequeues::isCandidate(queue))
+        else if (queue.isDeadLetterQueue() && queue.deadLetters != m_depths.value(queue.name))
+            read = co_await visitQueue(broker, queue.name, visit);
+        else if (!queue.isDeadLetterQueue() && failurequeues::isCandidate(queue))
             read = co_await visitQueue(broker, queue.name, visit, since);
-        if (!read && (isNamed || !isUsualForOtherTopics(read.error())))
+        if (!read && !isUsualForOtherTopics(read.error()))
             search->read = read;
     }
     search->unattributedIn = unattributedIn;
@@ -340,7 +341,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     if (broker && broker->info().capabilities.readsRanges)
         watched->busyRetryQueue += co_await searchOtherLogs(broker, search, watched->all, sent);
     else if (search->unattributedIn.isEmpty() && watched->busyRetryQueue.isEmpty())
-        search->unattributedIn = grownErrorQueue(watched->all, m_depths, routes);
+        search->unattributedIn = changedErrorQueue(watched->all, m_depths, routes);
     co_await search->record(m_journal);
     if (const int failed = int(search->found.size()) + search->foundEarlier; failed > 0)
         co_return failed;

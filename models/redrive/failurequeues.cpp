@@ -59,10 +59,11 @@ bool mayServe(const Queue &queue, const QString &destination)
                                [&](const QString &word) { return destination.contains(word, Qt::CaseInsensitive); });
 }
 
-bool isNamedForRetries(const QString &name)
+bool isForRetries(const Queue &queue)
 {
     static const QRegularExpression words(retryWords, QRegularExpression::CaseInsensitiveOption);
-    return name.contains(words);
+    return !queue.retriesTo.isEmpty() || isDelayQueue(queue)
+        || (!queue.isDeadLetterQueue() && queue.name.contains(words));
 }
 
 qint64 messagesIn(const Queue &queue)

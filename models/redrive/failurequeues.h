@@ -16,8 +16,8 @@ using Route = std::pair<QString, QString>; //!< from a DLQ to a destination
 [[nodiscard]] bool isCandidate(const Queue &queue);
 //! A candidate that is named after \a destination ("order-failures"), or after no service at all ("retry.5m").
 [[nodiscard]] bool mayServe(const Queue &queue, const QString &destination);
-//! Its name suggests that its messages are tried again.
-[[nodiscard]] bool isNamedForRetries(const QString &name);
+//! By its settings or its name, its messages are tried again.
+[[nodiscard]] bool isForRetries(const Queue &queue);
 //! Ready, delayed and unacknowledged.
 [[nodiscard]] qint64 messagesIn(const Queue &queue);
 

@@ -8,6 +8,7 @@
 #include "repeats/redrivesummary.h"
 #include "brokers/queueroles.h"
 #include "core/errorcode.h"
+#include "journal/entries/journalrow.h"
 
 #include <QDateTime>
 
@@ -35,7 +36,8 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 }
 
 //! \a queue is not a known DLQ of \a destination.
-QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString destination, EpochMs sentAt)
+QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString destination, ReadCheck::Copies copies,
+                                Secret idKey)
 {
     if (queue.name == destination)
         co_return queue.notPending > 0;
@@ -47,11 +49,15 @@ QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString de
         co_return failurequeues::messagesIn(queue) > 0 || (!queue.pending && !queue.deadLetters);
     bool isFound = false;
     const auto look = [&](const DeadLetter &letter) {
-        isFound = isFound || letter.sourceQueue.isEmpty() || letter.sourceQueue == destination;
+        if (isFound || (!letter.sourceQueue.isEmpty() && letter.sourceQueue != destination))
+            return;
+        // The writer of a record chooses its timestamp.
+        isFound = letter.failedAt >= copies.firstSentAt || copies.ids.contains(letter.transactionId)
+            || copies.payloads.contains(journalrow::hashOf(letter.payload.view(), idKey));
     };
-    if (!co_await failurequeues::visitQueue(broker, queue.name, look, sentAt))
+    if (!co_await failurequeues::visitQueue(broker, queue.name, look))
         co_return true;
-    if (isFound && failurequeues::isNamedForRetries(queue.name))
+    if (isFound && failurequeues::isForRetries(queue))
         co_return !co_await isKnownToBeDrained(broker, queue);
     co_return isFound;
 }
@@ -60,11 +66,13 @@ QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString de
 
 void ReadCheck::add(Routes &routes, const SentLetters::Sent &sent)
 {
-    const failurequeues::Route route{sent.from.queue, sent.queue};
-    routes.insert(route, std::min(sent.at, routes.value(route, sent.at)));
+    Copies &copies = routes[{sent.from.queue, sent.queue}];
+    copies.firstSentAt = std::min(copies.firstSentAt, sent.at);
+    copies.ids.insert(sent.transactionId);
+    copies.payloads.insert(sent.content);
 }
 
-QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker, Routes routes)
+QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker, Routes routes, Secret idKey)
 {
     const QSet<failurequeues::Route> all(routes.keyBegin(), routes.keyEnd());
     const auto queues = co_await failurequeues::list(broker, all, failurequeues::Scope::OfDestinations);
@@ -78,7 +86,7 @@ QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker
         bool isInDoubt = (co_await broker->mayDropFailures(destination)).value_or(true);
         for (const Queue &queue : *queues) {
             if (!isInDoubt && (!dlqs.contains(queue.name) || !queue.retriesTo.isEmpty()))
-                isInDoubt = co_await mayHoldCopies(broker, queue, destination, routes.value(route));
+                isInDoubt = co_await mayHoldCopies(broker, queue, destination, routes.value(route), idKey);
         }
         if (isInDoubt)
             found.unverifiable.insert(destination);
@@ -153,13 +161,14 @@ QCoro::Task<> ReadCheck::finish(QString dlq, qint64 hidden)
 {
     if (m_routes.isEmpty())
         co_return;
-    const auto handled = co_await handledSince(&m_broker, dlq, std::ranges::min(m_routes));
+    const auto handled
+        = co_await handledSince(&m_broker, dlq, std::ranges::min(m_routes, {}, &Copies::firstSentAt).firstSentAt);
     if (handled)
         co_await take(&*handled);
     if (!handled || !m_isRecorded)
         co_return;
     const Capabilities can = m_broker.info().capabilities;
-    const auto found = co_await survey(&m_broker, m_routes);
+    const auto found = co_await survey(&m_broker, m_routes, m_journal.idKey());
     if (!found)
         co_return;
     const std::vector<Queue> &queues = found->queues;

@@ -27,7 +27,13 @@ public:
     //! Only if the pages had every open dead letter of \a dlq, except for \a hidden ones.
     QCoro::Task<> finish(QString dlq, qint64 hidden);
 
-    using Routes = QHash<failurequeues::Route, EpochMs>; //!< with the time of the first send
+    struct Copies
+    {
+        EpochMs firstSentAt = std::numeric_limits<EpochMs>::max();
+        QSet<QString> ids = {};
+        QSet<QByteArray> payloads = {}; //!< journalrow::hashOf()
+    };
+    using Routes = QHash<failurequeues::Route, Copies>;
     static void add(Routes &routes, const SentLetters::Sent &sent);
 
     struct Survey
@@ -36,7 +42,7 @@ public:
         //! Destinations whose DLQs prove nothing: a failed message may be in another queue, or may have been dropped.
         QSet<QString> unverifiable = {};
     };
-    static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes);
+    static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes, Secret idKey);
     //! What failed into \a dlq after \a sentAt and is marked as handled, perhaps by a colleague. Lists leave it out.
     static QCoro::Task<Result<std::vector<DeadLetter>>> handledSince(QPointer<Broker> broker, QString dlq,
                                                                      EpochMs sentAt);

@@ -126,10 +126,16 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
             --m_scans;
         }
         ++m_scans;
-        ReadCheck::Routes routes;
-        for (const Followed &each : std::as_const(m_followed))
-            ReadCheck::add(routes, each.sent);
-        const auto survey = co_await ReadCheck::survey(m_session.client(), routes);
+        const QPointer<Broker> broker = m_session.client();
+        const Secret key = matchRules().key;
+        auto collecting = QtConcurrent::run([followed = m_followed] {
+            ReadCheck::Routes routes;
+            for (const Followed &each : followed)
+                ReadCheck::add(routes, each.sent);
+            return routes;
+        });
+        const auto routes = co_await collecting;
+        const auto survey = co_await ReadCheck::survey(broker, routes, key);
         if (!self)
             co_return;
         --m_scans;

@@ -6,6 +6,7 @@ import base64
 import http.server
 import json
 import threading
+import time
 import unittest
 
 from java_case import JavaClientCase, decoded
@@ -93,6 +94,7 @@ class OriginTest(JavaClientCase):
     def setUp(self):
         super().setUp()
         self.source, self.dlq = self.create("orders", "orders-dlt")
+        self.copy_fields = {}
         self.broker = ("--url", f"kafka://{self.kafka.bootstrap}")
 
     def fill(self, *records):
@@ -388,9 +390,10 @@ class OriginTest(JavaClientCase):
         headers = [
             (each["name"], decoded(each["value"]).decode()) for each in copy["headers"]
         ]
-        self.call("produce", topic, [record("0", *headers)], "None")
+        self.call("produce", topic, [record("0", *headers) | self.copy_fields], "None")
 
     def test_canary_in_a_shared_dlq(self):
+        self.copy_fields = {"timestamp": int(time.time() - 3600) * 1000}
         self.assertIn("canary-died", self.canary_returns_to(*self.create("app-dlq")))
 
     def test_canary_that_is_retried_in_its_own_topic(self):
@@ -403,6 +406,7 @@ class OriginTest(JavaClientCase):
         self.assertIsNone(self.lines("runs")[0]["diedAgainCheckedAtMs"])
 
     def test_canary_in_an_unmarked_error_topic(self):
+        self.copy_fields = {"timestamp": int(time.time() - 3600) * 1000}
         [errors] = self.create("orders-errors")
         self.assertIn("canary-died", self.canary_returns_to(errors))
 
@@ -411,6 +415,7 @@ class OriginTest(JavaClientCase):
         self.assertIn("not-attributed", self.canary_returns_to(retry))
 
     def test_copy_in_an_unmarked_error_topic_prevents_a_check(self):
+        self.copy_fields = {"timestamp": int(time.time() - 3600) * 1000}
         self.fill(record("0", *streams(self.source)))
         self.execute()
         self.return_copy(*self.create("order-failures"))

@@ -146,7 +146,7 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.rabbit.declare_queue("hold", arguments=delay)
         self.canary(
             lambda copy: self.rabbit.publish("hold", [message(copy.body)]),
-            "not-attributed",
+            "in-retry-queue",
         )
 
     def test_canary_with_its_own_ttl_in_a_delay_queue(self):
@@ -155,8 +155,17 @@ class Rabbit(EvidenceChecks, RabbitCase):
             lambda copy: self.rabbit.publish(
                 "hold", [message(copy.body, expiration="600000")]
             ),
-            "not-attributed",
+            "in-retry-queue",
         )
+
+    def test_departures_hide_no_canary_in_a_retry_queue(self):
+        self.fill("retry.5m", numbered(1))
+
+        def swap(copy):
+            self.rabbit.take("retry.5m")
+            self.rabbit.publish("retry.5m", [message(copy.body)])
+
+        self.canary(swap, "in-retry-queue")
 
     def test_canary_in_a_parking_lot(self):
         lot = "orders.parkingLot"

@@ -7,6 +7,7 @@
 
 #include <QAbstractButton>
 #include <QScrollBar>
+#include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -127,6 +128,19 @@ private Q_SLOTS:
         confirm("actionRepublish", "sendConfirm");
         expectRows(2);
         QCOMPARE(m_server.records(m_source).size(), 2U);
+
+        // A repeat failure counts even if it is handled before any check has seen it.
+        m_server.produce(m_dlq, {{.partition = 0, .value = arrived[0].value, .headers = arrived[0].headers}});
+        m_session->refresh();
+        expectRows(3);
+        select(0);
+        confirm("actionDelete", "deleteConfirm");
+        expectRows(2);
+        const RepeatFailureTracker tracker(*m_session, m_session->journal(), nullptr, {});
+        QTRY_VERIFY(!m_session->isBusy() && tracker.isIdle());
+        const QSignalSpy failedAgain(&tracker, &RepeatFailureTracker::diedAgain);
+        m_session->refresh();
+        QTRY_VERIFY(!failedAgain.isEmpty());
     }
 };
 
