@@ -164,9 +164,11 @@ CommandPage trashPage()
           "(kept, encrypted, none, emptied), payloadBytes and journal (as printed by `journal`). With --plan: "
           "{\"plan\":{file, letters, bytes, payloadsLeftOut}}."_s,
         .options
-        = std::vector<CommandOption>{{u"search"_s, u"WORDS"_s, u"List only entries that contain all these words."_s},
-                                     {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s},
-                                     {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s}}
+        = std::vector<
+              CommandOption>{{u"search"_s, u"WORDS"_s,
+                              u"List only entries that contain all these words. Payloads are searched as stored, not decoded or decrypted."_s},
+                             {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s},
+                             {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s}}
             + pushPlanOptions() + connectionOptions()};
 }
 

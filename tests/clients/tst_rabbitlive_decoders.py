@@ -163,6 +163,21 @@ class Decryption(DecoderCase):
         )
         self.assertIn("/state", self.output)
 
+    def test_new_oneof_member_follows_an_unknown_one(self):
+        text = 'syntax="proto3"; message A{int32 id=1; oneof pay{string card=4;}}'
+        self.seed([b"\x08\x01\x2a\x01i", b"\x08\x02\x22\x01x\x32\x01u"])
+        self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
+        self.assertEqual(
+            self.repair(*self.patch({"card": "c"})),
+            [b"\x08\x01\x2a\x01i\x22\x01c", b"\x08\x02\x22\x01c\x32\x01u"],
+        )
+
+    def test_member_with_a_dot_is_not_duplicated(self):
+        stored = self.seed([b'{"id":1,"a.b":"old"}'])
+        self.repair(*self.lookup("id,a.b\n1,new", "id", "a.b"), left=stored)
+        copies = self.repair(*self.lookup("id,a.b\n1,new", "id", "/a.b"))
+        self.assertEqual(copies, [b'{"id":1,"a.b":"new"}'])
+
     def test_encrypted_member_hides_a_plain_one(self):
         envelope = json.loads(Envelope("iv ciphertext tag").seal(b'{"version":7}'))
         self.seed([as_json(envelope | {"version": 1})])

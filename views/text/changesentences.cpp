@@ -165,7 +165,7 @@ QString schemaSentence(const Refusal &refusal)
     case Code::LeavesEncryption:
         return Tr::tr("%1 is encrypted, and cannot be moved or copied to a place that is not.").arg(path);
     case Code::NoLookupKey:
-        return Tr::tr("The message lacks the field to match.");
+        return Tr::tr("The message lacks the field to match, or it is not text.");
     case Code::KeyNotInTable:
         return Tr::tr("The CSV file has no row for the message.");
     case Code::DuplicateKey:

@@ -291,6 +291,8 @@ void TrashWindow::reflect()
         m_state->setText(tr("Searching…"));
     else
         m_state->setText(state == State::More ? tr("%1 shown, scroll for more").arg(count) : tr("%1 shown").arg(count));
+    if (!m_search->text().trimmed().isEmpty())
+        m_state->setText(m_state->fullText() + u" · "_s + tr("Encrypted and encoded payloads are not searched."));
     if (state == State::Failed)
         m_banner->show(Banner::Kind::Error, sentences::ofError(*m_model->error()));
     if (state == State::More || state == State::Complete)

@@ -118,7 +118,7 @@ std::expected<void, Refusal> DecoderChain::pushOnto(DecoderStack &stack, const H
             break;
         }
     }
-    if (stack.plainText())
+    if (stack.plainText() || (isAutomatic() && (!result || stack.has(DecoderId::Decrypt)))) // the key may follow
         m_hasDecrypted = true;
     return result;
 }

@@ -7,6 +7,7 @@
 #include "change/jsonpatch.h"
 #include "change/specificationtext.h"
 #include "change/values/conversion.h"
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -96,12 +97,16 @@ ValueLookup::Json ValueLookup::withCell(const QByteArray &json, const LookupFiel
 {
     using enum Refusal::Code;
     const auto document = JsonIndex::of(json);
-    const bool isSqlNull = field.type != ValueType::Text && (cell.text == "NULL" || cell.text == "\\N");
-    if (!document || cell.text.isEmpty() || isSqlNull)
+    static const QRegularExpression null(uR"(\A([(\[<]?(?:NULL|null)[)\]>]?|\\N|NaN)\z)"_s);
+    const bool isNull = field.type != ValueType::Text && QString::fromUtf8(cell.text).contains(null);
+    if (!document || cell.text.isEmpty() || isNull)
         return std::unexpected(document ? EmptyCell : TooDeep);
     const auto existing = pointerpath::find(*document, field.path);
     if (existing && document->isContainer(*existing))
         return std::unexpected(NotConvertible);
+    if (const QByteArray dotted = QByteArrayList(field.path.begin(), field.path.end()).join('.');
+        !existing && pointerpath::find(*document, {&dotted, 1}))
+        return std::unexpected(PathNotFound); // that member is meant, and needs a JSON Pointer
     const auto put = [&](const QByteArray &token) { return withValueAt(*document, field.path, token); };
     if (const auto type = field.type ? field.type : typeOfValue(*document, existing))
         return tokenOf(cell.text, *type).and_then(put);

@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <set>
+#include <ranges>
 
 namespace dlo::codec {
 
@@ -489,6 +490,51 @@ private:
     const JsonValues &m_json;
 };
 
+using SetField = std::pair<pb::Message *, const Field *>;
+
+//! The oneof members of messages that also have unknown fields, outermost first.
+std::vector<SetField> oneofsBesideUnknownFields(pb::Message &root)
+{
+    std::vector<SetField> found;
+    for (std::vector<pb::Message *> pending{&root}; !pending.empty();) {
+        pb::Message *message = pending.back();
+        pending.pop_back();
+        const pb::Reflection &reflection = *message->GetReflection();
+        std::vector<const Field *> fields;
+        reflection.ListFields(*message, &fields);
+        for (const Field *field : fields) {
+            if (field->real_containing_oneof() && !reflection.GetUnknownFields(*message).empty())
+                found.emplace_back(message, field);
+            if (field->cpp_type() != Field::CPPTYPE_MESSAGE)
+                continue;
+            if (!field->is_repeated())
+                pending.push_back(reflection.MutableMessage(message, field));
+            for (int i = 0; field->is_repeated() && i < reflection.FieldSize(*message, field); ++i)
+                pending.push_back(reflection.MutableRepeatedMessage(message, field, i));
+        }
+    }
+    return found;
+}
+
+//! An unknown field may be a newer member of a oneof that the edit has set, and consumers keep the last member.
+void writeNewOneofsLast(pb::Message &edited, QByteArrayView original)
+{
+    const auto members = oneofsBesideUnknownFields(edited);
+    const std::unique_ptr<pb::Message> before(edited.New());
+    if (members.empty()
+        || (before->ParsePartialFromString(std::string(original.begin(), original.end()))
+            && std::ranges::equal(members, oneofsBesideUnknownFields(*before), {}, &SetField::second,
+                                  &SetField::second)))
+        return;
+    for (const auto &[message, field] : members | std::views::reverse) {
+        const std::unique_ptr<pb::Message> alone(message->New());
+        message->GetReflection()->SwapFields(message, alone.get(), {field});
+        pb::UnknownFieldSet written;
+        written.ParseFromString(alone->SerializePartialAsString());
+        message->GetReflection()->MutableUnknownFields(message)->MergeFrom(written);
+    }
+}
+
 } // namespace
 
 std::expected<ProtobufSchema, DecodeLimit> ProtobufSchema::parse(const RegisteredSchema &schema)
@@ -545,7 +591,7 @@ DecodeResult ProtobufSchema::toJson(QByteArrayView data, std::span<const quint64
                    .facts = {{Fact::TypeName, QByteArray::fromStdString(message->GetTypeName())}}};
 }
 
-EncodeResult ProtobufSchema::fromJson(QByteArrayView text, std::span<const quint64> path) const
+EncodeResult ProtobufSchema::fromJson(QByteArrayView text, std::span<const quint64> path, QByteArrayView original) const
 {
     const pb::LogSilencer silencer;
     const auto message = m_types->create(path);
@@ -555,6 +601,7 @@ EncodeResult ProtobufSchema::fromJson(QByteArrayView text, std::span<const quint
     return JsonValues::parse(text)
         .and_then([&](const JsonValues &json) { return JsonToMessage(*m_types, json).object(*message, 0, 0); })
         .and_then([&]() -> EncodeResult {
+            writeNewOneofsLast(*message, original);
             // An edited "$unknown" can hold anything, including a broken form of a known field.
             const std::string bytes = message->SerializePartialAsString();
             if (!message->ParsePartialFromString(bytes)) {

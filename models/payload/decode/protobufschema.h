@@ -30,7 +30,8 @@ public:
 
     //! \a path: the index of a message in the file, then of those nested in it.
     [[nodiscard]] DecodeResult toJson(QByteArrayView data, std::span<const quint64> path, qsizetype limit) const;
-    [[nodiscard]] EncodeResult fromJson(QByteArrayView text, std::span<const quint64> path) const;
+    [[nodiscard]] EncodeResult fromJson(QByteArrayView text, std::span<const quint64> path,
+                                        QByteArrayView original) const;
 
     struct Outline
     {

@@ -68,7 +68,8 @@ private Q_SLOTS:
                                                {"null", Code::NoLookupKey}};
         for (const auto &[id, code] : cases)
             QCOMPARE(apply(change, "{\"v\":0,\"id\":" + id + '}'), refused(code));
-        QCOMPARE(apply(lookup("id;v\n1;NULL"), R"({"v":"a","id":1})"), refused(Code::EmptyCell));
+        for (const char *table : {"id;v\n1;NULL", "id;v\n1;(null)"})
+            QCOMPARE(apply(lookup(table), R"({"v":"a","id":1})"), refused(Code::EmptyCell));
         for (const char *table : {"id;v\n1;#N/D", "id;v\n1;#¡VALOR!"})
             QCOMPARE(apply(lookup(table), R"({"v":"a","id":1})"), refused(Code::DamagedNumber));
     }

@@ -225,6 +225,18 @@ for line in sys.stdin:
         QCOMPARE(first.transactionId, second.transactionId);
     }
 
+    void typedTextIsSecretBeforeTheKeyIsAdded()
+    {
+        const auto keys = std::make_shared<KeyRing>([] { });
+        keys->setKeys({});
+        broker().setDecoders(std::make_shared<QueueDecoders>(m_world->dir.filePath(u"decoders"_s), QString(), keys));
+        put(R"({"iv":"bm5ubm5ubm5ubm5u","ciphertext":"D8Dy7/FOMFTh11PapXqZt38eydetuE8="})");
+        const auto decoding = RepublishRules::of(&broker()).payloadDecoding();
+        QVERIFY(!decoding.hasDecrypted());
+        QVERIFY(!decoding.byChain(plan().letters[0]));
+        QVERIFY(decoding.hasDecrypted());
+    }
+
     void textInPlaceOfEncryptedBytesCountsAsDecrypted()
     {
         const auto keys = std::make_shared<KeyRing>([] { });

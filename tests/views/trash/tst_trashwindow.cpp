@@ -108,6 +108,7 @@ void TrashWindowTest::searchByKeyboard()
     QVERIFY(window->isVisible()); // Enter searches and closes nothing
     QTest::keyClicks(window->focusWidget(), u" nowhere"_s);
     QTRY_VERIFY(text("trashEmpty").contains("No matches"_L1));
+    QVERIFY(text("trashState").contains("not searched"_L1));
 }
 
 void TrashWindowTest::showsALetter()
