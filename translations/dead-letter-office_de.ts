@@ -1309,10 +1309,6 @@
         </translation>
     </message>
     <message>
-        <source>Handled marks are on this computer only, so a colleague may redrive the same records. To share them, set the connection&apos;s ledger topic.</source>
-        <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Andere könnten dieselben Records erneut senden. Legen Sie zum Teilen das Ledger-Topic der Verbindung fest.</translation>
-    </message>
-    <message>
         <source>The headers name “%1” as the source, but the records may have failed in “%2”. Check the destination.</source>
         <translation>Die Header nennen „%1“ als Quelle, aber die Records sind möglicherweise in „%2“ fehlgeschlagen. Prüfen Sie das Ziel.</translation>
     </message>
@@ -1332,8 +1328,8 @@
         <translation>Records mit demselben Key stammen aus mehreren Partitionen, daher bleibt ihre Reihenfolge in „%1“ nicht erhalten.</translation>
     </message>
     <message>
-        <source>This user may not write to the shared ledger, so the run will be refused.</source>
-        <translation>Dieser Benutzer darf nicht in das gemeinsame Ledger schreiben, daher wird der Lauf abgelehnt.</translation>
+        <source>Handled marks are on this computer only. Set a ledger topic to share them.</source>
+        <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Legen Sie zum Teilen ein Ledger-Topic fest.</translation>
     </message>
 </context>
 <context>
@@ -4973,10 +4969,6 @@
         <translation>Die Aktion ist fehlgeschlagen. Es wurde nichts geändert, der Dead Letter bleibt erhalten.%1</translation>
     </message>
     <message>
-        <source> (transaction ID %1)</source>
-        <translation> (Transaktions-ID %1)</translation>
-    </message>
-    <message>
         <source>Check the message in the destination. If it is correct, delete the dead letter.</source>
         <translation>Prüfen Sie die Nachricht im Ziel. Ist sie korrekt, löschen Sie den Dead Letter.</translation>
     </message>
@@ -5718,14 +5710,6 @@
         <translation>Falls ja, wird er jetzt wie geplant gelöscht.</translation>
     </message>
     <message>
-        <source>The message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
-        <translation>Die Nachricht wird mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
-    </message>
-    <message>
-        <source>If so, the message is published to %1 again with the same transaction ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
-        <translation>Falls ja, wird die Nachricht mit derselben Transaktions-ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
-    </message>
-    <message>
         <source>The original is then deleted, as planned.</source>
         <translation>Danach wird das Original wie geplant gelöscht.</translation>
     </message>
@@ -6008,13 +5992,6 @@
     <message>
         <source>Unless you specify a queue, such messages are refused.</source>
         <translation>Ohne Angabe einer Queue werden solche Nachrichten abgelehnt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
-        <translation>
-            <numerusform>%Ln Dead Letter gehört zu einer Nachricht, die auch für eine andere Consumer-Gruppe ausgewählt ist. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
-            <numerusform>%Ln Dead Letters gehören zu Nachrichten, die auch für eine andere Consumer-Gruppe ausgewählt sind. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Interrupted</source>
@@ -8000,14 +7977,6 @@
         <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde. Neuveröffentlichen oder Löschen lässt sich erzwingen.</translation>
     </message>
     <message>
-        <source>Not checked: the original order. These messages have no offsets, and are in several consumer groups or DLQ partitions.</source>
-        <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Diese Nachrichten haben keine Offsets und gehören zu mehreren Consumer-Gruppen oder DLQ-Partitionen.</translation>
-    </message>
-    <message>
-        <source>Keeps this retry state, so a consumer may give up at the first failure: %1.</source>
-        <translation>Behält diesen Wiederholungsstatus, sodass ein Consumer schon beim ersten Fehler aufgeben kann: %1.</translation>
-    </message>
-    <message>
         <source>Resets this retry state: %1.</source>
         <translation>Setzt diesen Wiederholungsstatus zurück: %1.</translation>
     </message>
@@ -8213,10 +8182,6 @@
         <translation>Die Änderung wurde mit den Decodern der Queue erstellt, die hier nicht eingerichtet sind.</translation>
     </message>
     <message>
-        <source>The message lacks the field to match.</source>
-        <translation>Der Nachricht fehlt das Schlüsselfeld.</translation>
-    </message>
-    <message>
         <source>The CSV file has no row for the message.</source>
         <translation>Die CSV-Datei hat keine Zeile für die Nachricht.</translation>
     </message>
@@ -8340,6 +8305,37 @@
     <message>
         <source>Check that it has a DLQ, that the DLQ is not full, and that neither it nor a shared error queue has a consumer.</source>
         <translation>Prüfen Sie, ob sie eine DLQ hat, die nicht voll ist, und ob weder diese noch eine gemeinsame Fehler-Queue einen Consumer hat.</translation>
+    </message>
+    <message>
+        <source>The message lacks the field to match, or it is not text.</source>
+        <translation>Der Nachricht fehlt das Vergleichsfeld, oder es ist kein Text.</translation>
+    </message>
+    <message>
+        <source>Not checked: the original order. These messages have no source offsets.</source>
+        <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Diese Nachrichten haben keine Quell-Offsets.</translation>
+    </message>
+    <message>
+        <source>Keeps this retry state, which may stop retries or hide the next error: %1.</source>
+        <translation>Behält diesen Wiederholungsstatus, der Wiederholungen verhindern oder den nächsten Fehler verdecken kann: %1.</translation>
+    </message>
+    <message>
+        <source> (ID %1)</source>
+        <translation> (ID %1)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s) belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <translation>
+            <numerusform>%Ln Dead Letter gehört zu einer bereits ausgewählten Nachricht. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+            <numerusform>%Ln Dead Letters gehören zu bereits ausgewählten Nachrichten. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The message is published to %1 again with the same ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
+        <translation>Die Nachricht wird mit derselben ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+    </message>
+    <message>
+        <source>If so, the message is published to %1 again with the same ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
+        <translation>Falls ja, wird die Nachricht mit derselben ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
     </message>
 </context>
 <context>
@@ -11267,6 +11263,14 @@ Nicht verfügbar: %2</translation>
         <source>Source offset</source>
         <translation>Quell-Offset</translation>
     </message>
+    <message>
+        <source>Redrive ID</source>
+        <translation>Redrive-ID</translation>
+    </message>
+    <message>
+        <source>Deduplication ID</source>
+        <translation>Deduplizierungs-ID</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DiffView</name>
@@ -12739,10 +12743,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Bearbeiten Sie eine Nachricht, deren Fehlerursache auch andere haben.</translation>
     </message>
     <message>
-        <source>Includes the message that you edited.</source>
-        <translation>Die bearbeitete Nachricht ist enthalten.</translation>
-    </message>
-    <message>
         <source>Header edits are not included.</source>
         <translation>Header-Änderungen sind nicht enthalten.</translation>
     </message>
@@ -12753,6 +12753,10 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Drafts of other messages are ignored.</source>
         <translation>Entwürfe anderer Nachrichten werden ignoriert.</translation>
+    </message>
+    <message>
+        <source>Includes your edited message.</source>
+        <translation>Die bearbeitete Nachricht ist enthalten.</translation>
     </message>
 </context>
 <context>
@@ -14179,6 +14183,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Send the selected messages back to their consumers</source>
         <translation>Die ausgewählten Nachrichten an ihre Consumer zurücksenden</translation>
+    </message>
+    <message>
+        <source>Message: %1</source>
+        <translation>Nachricht: %1</translation>
     </message>
 </context>
 <context>
@@ -16543,16 +16551,6 @@ Nicht verfügbar: %2</translation>
         <translation>Consumer</translation>
     </message>
     <message>
-        <source>Last redrive
-(any queue)</source>
-        <translation>Letzter Redrive
-(alle Queues)</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>Keine Datei</translation>
-    </message>
-    <message>
         <source>%1: %2 waiting</source>
         <translation>%1: %2 wartend</translation>
     </message>
@@ -16570,6 +16568,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Last full refresh: %1. F5 updates this.</source>
         <translation>Letzte vollständige Aktualisierung: %1. F5 aktualisiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Last redrive</source>
+        <translation>Letzter Redrive</translation>
     </message>
 </context>
 <context>
@@ -16836,12 +16845,12 @@ Nicht verfügbar: %2</translation>
         <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
     </message>
     <message>
-        <source>Sending it again delivers a duplicate to all consumer groups of the destination, unless the broker still recognises the transaction ID.</source>
-        <translation>Erneutes Senden stellt allen Consumer-Gruppen des Ziels ein Duplikat zu, sofern der Broker die Transaktions-ID nicht mehr kennt.</translation>
-    </message>
-    <message>
         <source>&amp;Send again</source>
         <translation>Erneut &amp;senden</translation>
+    </message>
+    <message>
+        <source>Sending it again delivers a duplicate, unless the broker still recognises its ID.</source>
+        <translation>Erneutes Senden stellt ein Duplikat zu, sofern der Broker die ID nicht mehr kennt.</translation>
     </message>
 </context>
 <context>
@@ -18508,6 +18517,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Trash</source>
         <translation>Papierkorb</translation>
+    </message>
+    <message>
+        <source>Encrypted and encoded payloads are not searched.</source>
+        <translation>Verschlüsselte und kodierte Payloads werden nicht durchsucht.</translation>
     </message>
 </context>
 <context>

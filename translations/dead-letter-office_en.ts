@@ -499,13 +499,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln dead letter(s) belong to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
-        <translation>
-            <numerusform>%Ln dead letter belongs to a message that is also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
-            <numerusform>%Ln dead letters belong to messages that are also selected for another consumer group. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln message(s) replayed.</source>
         <translation>
             <numerusform>%Ln message replayed.</numerusform>
@@ -840,6 +833,13 @@
         <translation>
             <numerusform>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message will fail again.</numerusform>
             <numerusform>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged messages will fail again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s) belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <translation>
+            <numerusform>%Ln dead letter belongs to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+            <numerusform>%Ln dead letters belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
         </translation>
     </message>
 </context>
@@ -1414,6 +1414,13 @@
         <translation>
             <numerusform>%Ln consumer</numerusform>
             <numerusform>%Ln consumers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln failed again</source>
+        <translation>
+            <numerusform>%Ln failed again</numerusform>
+            <numerusform>%Ln failed again</numerusform>
         </translation>
     </message>
 </context>
