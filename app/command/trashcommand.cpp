@@ -80,6 +80,8 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
         printTable(out, rows);
         below = page->next;
     } while (below && listed < limit && !context->isInterrupted() && !out.isBroken());
+    if (listed == 0 && !query.words.isEmpty() && !out.isJson())
+        out.warn(u"searched-as-stored"_s, u"No matches. Encrypted and encoded payloads are not searched."_s);
     co_return ExitCode::Done;
 }
 

@@ -242,8 +242,8 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
         if (told.contains(letter.key()))
             continue;
         Fact fact{.at = letter.failureTime().value_or(0),
-                  .text
-                  = tr("Failed again and is in the list: %1").arg(entrytexts::letterName(letter.key(), letter.letter().name())),
+                  .text = tr("Failed again and is in the list: %1")
+                              .arg(entrytexts::letterName(letter.key(), letter.letter().name())),
                   .letter = letter.key()};
         fact.heading = letter.failureTime() ? historytexts::when(*letter.failureTime()) : tr("Time not reported");
         facts.push_back(std::move(fact));

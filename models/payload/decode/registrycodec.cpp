@@ -323,7 +323,7 @@ EncodeResult encode(QByteArrayView json, QByteArrayView original, const QByteArr
     if (const auto *avro = std::get_if<codec::AvroSchema>(framed->schema.get())) {
         data = codec::jsonToAvro(json, *avro, original);
     } else if (const auto *protobuf = std::get_if<codec::ProtobufSchema>(framed->schema.get())) {
-        data = protobuf->fromJson(json, framed->messagePath, data);
+        data = protobuf->fromJson(json, framed->messagePath, original.sliced(framed->prefixSize));
     } else {
         data = encodeJsonPayload(json, std::get<JsonRules>(*framed->schema));
     }

@@ -289,3 +289,4 @@ QTEST_GUILESS_MAIN(RepublishRulesTest)
 #include "tst_republishrules.moc"
 #include "change/chain/queuedecoders.h"
 #include "change/chain/keyring.h"
+#include "letters/payloaddecoding.h"
