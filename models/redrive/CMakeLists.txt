@@ -6,6 +6,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         plannedletters.h
         preflight/presencecheck.cpp
         preflight/presencecheck.h
+        preflight/copypairs.h
         preflight/journalqueries.cpp
         preflight/journalqueries.h
         plantotals.cpp

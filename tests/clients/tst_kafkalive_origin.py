@@ -8,6 +8,7 @@ import json
 import threading
 import time
 import unittest
+from functools import partial
 
 from java_case import JavaClientCase, decoded
 from power_cut import run_until_power_cut
@@ -435,6 +436,15 @@ class OriginTest(JavaClientCase):
         self.fill(record("0", *connect(self.source)))
         self.program = Program(self)
         self.assertIn("origin-redriven", self.execute(mode="--dry-run"))
+
+    def test_original_beside_a_colleagues_failed_copy(self):
+        self.fill(record("0", *streams(self.source)))
+        self.execute()
+        self.return_copy(self.dlq)
+        preview = partial(self.execute, "--to-queue", self.source, mode="--dry-run")
+        self.assertNotIn("original-and-copy", preview())
+        self.program = Program(self)
+        self.assertIn("original-and-copy", preview())
 
     def test_merged_partitions_have_no_order(self):
         self.fill(*(record("0", *streams(self.source, partition=n)) for n in (2, 0)))

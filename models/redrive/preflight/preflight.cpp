@@ -363,6 +363,11 @@ QCoro::Task<bool> Preflight::collectNotes()
         m_report.notes.push_back({ActionNote::Level::Warning, u"changes-nothing"_s,
                                   tr("The change has no effect on %Ln message(s).", nullptr, m_missed)});
     }
+    if (m_copyPairs.count() > 0) {
+        m_report.notes.push_back({ActionNote::Level::Warning, u"original-and-copy"_s,
+                                  tr("Sends %Ln message(s) twice: both the original and a failed copy are selected.",
+                                     nullptr, m_copyPairs.count())});
+    }
     if (m_changesEnvelope) {
         m_report.notes.push_back({ActionNote::Level::Warning, u"changes-envelope"_s,
                                   tr("The change applies to the envelope, not to the message inside it. To change the "
@@ -861,6 +866,8 @@ void Preflight::countSending(const Case &letter)
 
     if (!isRestore)
         countRedrives(request.letter, letter.verdict.letter);
+    if (request.action == RedriveAction::Republish)
+        m_copyPairs.add(queue, request.letter.transactionId, letter.message.item.transactionId);
     countPayloadFindings(letter);
     if (!isEdited && !isRestore && (!m_plan->to || queue == request.letter.home().queue))
         m_sentBackUnchanged.push_back(letter.row);

@@ -12,6 +12,7 @@
 #include "redrive/removalguard.h"
 #include "redrive/sourceorder.h"
 #include "redrive/preflight/payloadchecks.h"
+#include "redrive/preflight/copypairs.h"
 
 #include <QObject>
 #include <QSet>
@@ -168,6 +169,7 @@ private:
     std::shared_ptr<const EntryList> m_listed;
     RecentFailures m_recent;
     OvertakeCheck m_refusedOrder;
+    CopyPairs m_copyPairs;
     QHash<QString, Result<void>> m_access; //!< by DLQ
     std::vector<Row> m_sentBackUnchanged;
     std::shared_ptr<AttachedSchemas> m_schemas; //!< may be null
