@@ -32,18 +32,21 @@ QueueCatalogue::QueueCatalogue(Session &session)
             m_changed.insert(queue);
         }
     });
-    // A depth poll finds a new DLQ first.
+    // A depth poll finds a new or deleted DLQ first.
     connect(&session.depth(), &DepthSampler::sampled, this, [this, seen = QSet<QString>()] mutable {
         if (!m_broker || m_broker->poller() || m_readAt == 0 || !m_discovery.isActive())
             return;
-        bool hasNew = false;
-        for (const DepthReading &reading : m_session.depth().readings()) {
-            hasNew |= !seen.contains(reading.queue)
-                && (!std::ranges::contains(m_queues, reading.queue, &Queue::name)
-                    || isLiveQueue(m_session.info().capabilities, m_queues, reading.queue));
-            seen.insert(reading.queue);
-        }
-        if (hasNew)
+        if (m_session.depth().error())
+            return;
+        QSet<QString> polled;
+        for (const DepthReading &reading : m_session.depth().readings())
+            polled.insert(reading.queue);
+        const auto isUnlisted = [this](const QString &name) {
+            return !std::ranges::contains(m_queues, name, &Queue::name)
+                || isLiveQueue(m_session.info().capabilities, m_queues, name);
+        };
+        const QSet<QString> before = std::exchange(seen, polled);
+        if (!polled.contains(before) || std::ranges::any_of(polled - before, isUnlisted))
             readQueues();
     });
     connect(&m_discovery, &QTimer::timeout, this, &QueueCatalogue::discover);

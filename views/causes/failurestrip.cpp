@@ -87,6 +87,8 @@ void FailureStrip::fold(bool open)
 
 void FailureStrip::reflectRange()
 {
+    const bool usesSendTime = m_histogram->letters() && m_histogram->letters()->rangeUsesSendTime();
+    m_toggle->setText(usesSendTime ? tr("Messages by send time") : tr("Failures over time"));
     m_bars->setRange(m_histogram->letters() ? m_histogram->letters()->failedBetween() : std::nullopt);
 }
 

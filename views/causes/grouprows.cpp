@@ -9,6 +9,7 @@
 #include "views/text/timerange.h"
 #include "views/text/visibletext.h"
 #include "views/causes/grouptexts.h"
+#include "letters/lettertablemodel.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -123,6 +124,8 @@ QVariant GroupRows::headerData(int section, Qt::Orientation orientation, int rol
         return {};
     switch (Column(section)) {
     case Value:
+        if (groupBy().kind == GroupBy::Kind::Partition && letters())
+            return letters()->headerData(LetterTableModel::Partition, orientation, role);
         return grouptexts::by(groupBy());
     case Count:
         return tr("Count");

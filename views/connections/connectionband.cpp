@@ -217,7 +217,8 @@ void ConnectionBand::reflectColours()
 {
     const QPalette base = QGuiApplication::palette();
     const bool offline = m_session && m_session->isUnreachable();
-    const colours::Pair usual = m_session && m_session->state() != Session::State::Closed
+    const colours::Pair usual
+        = m_session && m_session->state() != Session::State::Closed && m_session->state() != Session::State::Failed
         ? colours::environment(m_session->profile().environment, base)
         : colours::Pair{.background = base.color(QPalette::Window), .text = base.color(QPalette::WindowText)};
     const colours::Pair notice = colours::state(offline ? colours::State::Warning : colours::State::Success, base);

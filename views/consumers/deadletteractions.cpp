@@ -6,6 +6,7 @@
 #include "views/common/icons.h"
 
 #include <QAction>
+#include <QMap>
 
 using namespace Qt::StringLiterals;
 
@@ -29,16 +30,19 @@ DeadLetterActions::DeadLetterActions(const QString &prefix, QObject *parent)
 
 void DeadLetterActions::permit(const std::function<QString(Kind)> &whyNot)
 {
-    m_reasons.clear();
+    QMap<QString, QStringList> actionsByReason;
     for (qsizetype at = 0; at < m_actions.size(); ++at) {
         QAction *action = m_actions[at];
         const QString reason = whyNot(Kind(at));
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason.isEmpty() ? action->statusTip()
                                             : tr("%1\nUnavailable: %2").arg(action->statusTip(), reason));
-        if (!reason.isEmpty() && !m_reasons.contains(reason))
-            m_reasons.append(reason);
+        if (action->isVisible() && !reason.isEmpty())
+            actionsByReason[reason] += action->iconText().remove(u'…');
     }
+    m_reasons.clear();
+    for (const auto &[reason, names] : actionsByReason.asKeyValueRange())
+        m_reasons += names.size() == 1 ? tr("%1: %2").arg(names.first(), reason) : reason;
     Q_EMIT permissionsChanged();
 }
 

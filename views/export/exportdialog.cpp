@@ -14,6 +14,7 @@
 #include "views/text/visibletext.h"
 #include "views/export/exporttexts.h"
 #include "core/errorcode.h"
+#include "views/common/theme.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -169,6 +170,7 @@ void ExportDialog::build()
     m_cancel->setObjectName(u"exportCancel"_s);
     m_cancel->setAutoDefault(false);
     buttons->addButton(m_export, QDialogButtonBox::ActionRole);
+    m_export->setProperty(theme::primary, true);
     buttons->addButton(m_cancel, QDialogButtonBox::RejectRole);
     column->addWidget(buttons);
 }

@@ -19,6 +19,7 @@
 #include <QVBoxLayout>
 
 #include <chrono>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -99,7 +100,8 @@ void LetterHeading::showLetter(const DeadLetter &letter)
     m_failedAt = letter.failureTime();
     m_retries = letter.retries;
     m_error->setText(error.isEmpty() ? tr("No error reported") : firstWords(error));
-    m_more->setVisible(!error.isEmpty() && firstWords(error) != error);
+    static const QRegularExpression longWord(uR"(\S{36})"_s); // a label cannot wrap it
+    m_more->setVisible(firstWords(error) != error || error.contains(longWord));
     if (!same) {
         m_whole->setPlainText(visibleLines(error.left(PlainLabel::maxShown)));
         m_more->setChecked(false);

@@ -251,6 +251,7 @@ void LettersPane::setSession(Session *session)
         connect(session, &Session::stateChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectNews);
+        connect(session, &Session::dataChanged, this, &LettersPane::reflectSummary);
         connect(session, &Session::stateChanged, &m_summaryDelay, qOverload<>(&QTimer::start));
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectLoading);
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectError);
@@ -440,6 +441,9 @@ void LettersPane::reflectSummary()
         parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
                      .arg(number(shown), number(known));
     }
+    if (const auto depth = m_session->counts().ofList();
+        loader.tellsAll() && depth && *depth != known && m_session->depth().sampledAt() > loader.readAt())
+        parts << tr("now %1 in the DLQ, press F5").arg(number(*depth));
     if (m_session->letters().isPartial())
         parts << tr("searching…");
     if (const qsizetype untested = m_session->letters().untested(); untested > 0)

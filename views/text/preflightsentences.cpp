@@ -134,9 +134,8 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::ReprintsJson:
         return Tr::tr("The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.");
     case Effect::StillOccurring:
-        return Tr::tr("The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message(s) "
-                      "will fail again.",
-                      nullptr, int(report.stillOccurring))
+        return Tr::tr("Cause still occurring (%1): %Ln unchanged message(s) may fail again.", nullptr,
+                      int(report.stillOccurring))
             .arg(ago(report.lastOccurredAt, QDateTime::currentMSecsSinceEpoch()));
     case Effect::OrderUnchecked:
         return Tr::tr("Not checked: the original order. These messages have no source offsets.");
@@ -194,7 +193,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::PresenceUnchecked:
         return Tr::tr("Not checked: whether the messages are still in the DLQ.");
     case Effect::AllGroupsSeeCopy:
-        return Tr::tr("All consumer groups receive the copy, even those that already processed it.");
+        return Tr::tr("All consumer groups receive the copy.");
     case Effect::Unwrapped:
         return Tr::tr("Unwraps %Ln failure record(s): only the original message is sent.", nullptr,
                       int(report.unwrapped));

@@ -153,7 +153,7 @@ void QueueSummary::refresh()
             = cause.maskedText.isEmpty() ? grouptexts::value(GroupBy(), cause.value) : visible(cause.maskedText);
         causes.append(u"%1 × %2"_s.arg(QLocale().toString(cause.count), text.left(120)));
     }
-    setRow("summaryCauses"_L1, tr("Top causes"),
+    setRow("summaryCauses"_L1, tr("Top listed causes"),
            isRead || isLive ? causes.join(u'\n') : tr("The messages have not been read yet."));
     setRow("summaryConsumers"_L1, tr("Consumers"), consumers());
     showLastRedrive(query.queue.value_or(QString()));
@@ -182,11 +182,12 @@ QString QueueSummary::consumers() const
     const auto isRelated = [&](const QString &name) {
         return !listed || name == listed || (dlq != queues.end() && dlq->sources.contains(name));
     };
-    QStringList lines;
-    const auto add = [&lines](const QString &name, std::optional<qint64> waiting, std::optional<qint64> consumers) {
-        lines.append(tr("%1: %2 waiting").arg(name, waiting ? QLocale().toString(*waiting) : u"?"_s));
+    std::multimap<qint64, QString, std::greater<>> byBacklog;
+    const auto add = [&byBacklog](const QString &name, std::optional<qint64> waiting, std::optional<qint64> consumers) {
+        const auto line = byBacklog.emplace(
+            waiting.value_or(0), tr("%1: %2 waiting").arg(name, waiting ? QLocale().toString(*waiting) : u"?"_s));
         if (consumers)
-            lines.last() += u", "_s + tr("%Ln consumer(s)", nullptr, int(*consumers));
+            line->second += u", "_s + tr("%Ln consumer(s)", nullptr, int(*consumers));
     };
     for (const ConsumerGroup &group : m_session->catalogue().groups()) {
         if (isRelated(group.queue))
@@ -198,6 +199,8 @@ QString QueueSummary::consumers() const
         if (!m_session->policy().exists(Ability::ListGroups) && !queue.isDeadLetterQueue() && isRelated(queue.name))
             add(visible(queue.name), queue.pending, queue.consumers);
     }
+    QStringList lines;
+    std::ranges::copy(byBacklog | std::views::values, std::back_inserter(lines));
     constexpr qsizetype most = 8;
     if (lines.size() > most)
         lines = lines.mid(0, most) << u"…"_s;

@@ -69,7 +69,7 @@ Times readTimes(const LetterSnapshot &snapshot, const Chunk &chunk, std::vector<
         const LetterEntry &letter = (*snapshot.letters)[row];
         if (!snapshot.has(letter))
             continue;
-        const auto at = letter.failureTime();
+        const auto at = snapshot.usesSendTime ? letter.ageFrom() : letter.failureTime();
         if (!at || *at < -furthest || *at > furthest) {
             ++times.unknown;
             continue;

@@ -39,6 +39,7 @@ public:
     explicit LetterGroupsModel(QThreadPool *pool, QObject *parent = nullptr);
 
     void setLetters(LetterTableModel *letters); //!< null: none
+    [[nodiscard]] const LetterTableModel *letters() const { return m_follower.letters(); }
     void setGroupBy(const GroupBy &by);
     [[nodiscard]] const GroupBy &groupBy() const { return m_by; }
     //! All letters at first.

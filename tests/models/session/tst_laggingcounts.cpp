@@ -144,6 +144,15 @@ private Q_SLOTS:
         QTRY_VERIFY(std::ranges::contains(m_session->queues(), u"new"_s, &Queue::name));
     }
 
+    void aPollFindsADeletedQueue()
+    {
+        openLagging();
+        m_broker->queueLists.always([] { return std::vector<Queue>(); });
+        m_broker->depths.always([] { return std::vector<DepthReading>(); });
+        poll(0);
+        QTRY_VERIFY(m_session->queues().empty());
+    }
+
     void anEmptyListAnnouncesArrivals()
     {
         openLagging(0);

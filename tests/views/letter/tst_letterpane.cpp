@@ -33,6 +33,7 @@ private Q_SLOTS:
 
     void emptyStatesSaySo();
     void aLetterIsShown();
+    void aLongWordCanBeReadInFull();
     void nothingIsRichText();
     void everyReasonIsShown_data();
     void everyReasonIsShown();
@@ -74,6 +75,14 @@ void TestLetterPane::emptyStatesSaySo()
     m_session->close();
     m_pane->showSeveral(3);
     QCOMPARE(actions->whyDisabled(actions->replay()), sentences::whyNot(Reason::NotProbed));
+}
+
+void TestLetterPane::aLongWordCanBeReadInFull()
+{
+    m_letters[1].error = QString(64, u'f');
+    open();
+    show(2);
+    QVERIFY(!find<QWidget>(u"letterErrorMore"_s)->isHidden());
 }
 
 void TestLetterPane::aLetterIsShown()

@@ -60,6 +60,15 @@ private Q_SLOTS:
     }
     void cleanup() { m_fixture.reset(); }
 
+    void listSaysThatTheQueueHasChanged()
+    {
+        m_session->loader().load({.queue = u"orders"_s});
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        static_cast<test::FakeBroker *>(m_session->client())->setLetters(test::sampleLetters(9));
+        m_session->depth().setInterval(std::chrono::milliseconds(100));
+        QTRY_VERIFY(label("lettersSummary").contains(u"now 9 in the DLQ"));
+    }
+
     void summaryGivesWayToAMessage()
     {
         QTRY_COMPARE(label("summaryCauses"), u"3 × timeout"_s);
