@@ -54,9 +54,11 @@ bool mayServe(const Queue &queue, const QString &destination)
     if (queue.name.contains(destination))
         return queue.isDeadLetterQueue() || QString(queue.name).remove(destination).contains(failureWords());
     static const QRegularExpression noService(
-        uR"((?i)\d+[a-z]*|[^a-z]|letters?|queue|topic|messages?|events?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
-    return std::ranges::all_of(QString(queue.name).replace(failureWords(), u"."_s).split(noService),
-                               [&](const QString &word) { return destination.contains(word, Qt::CaseInsensitive); });
+        uR"((?i)(?<![a-z\d])\d+(ms|[smhd]|sec|min)(?![a-z\d])|[^a-z\d]|letters?|queue|topic|messages?|events?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
+    return std::ranges::all_of(
+        QString(queue.name).replace(failureWords(), u"."_s).split(noService), [&](const QString &word) {
+            return destination.contains(word, Qt::CaseInsensitive) || (word.front().isDigit() && isForRetries(queue));
+        });
 }
 
 bool isForRetries(const Queue &queue)

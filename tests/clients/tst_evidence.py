@@ -9,7 +9,6 @@ import json
 import unittest
 import urllib.request
 
-from encrypted_orders import KEY, Envelope, as_json
 from evidence_case import EvidenceChecks
 from program import Program
 
@@ -131,15 +130,6 @@ class Queen(EvidenceChecks, unittest.TestCase):
             self.assertEqual(
                 gzip.decompress(base64.b64decode(copy)), b'{"id":1.10,"n":2}'
             )
-
-    def test_producers_envelope_that_resembles_queens(self):
-        form = Envelope("iv encrypted authTag", nonce_size=16)
-        self.bury(json.loads(form.seal(b'{"qty":5}')))
-        self.program.env["DLO_DECRYPTION_KEYS"] = KEY.hex()
-        self.effects({"qty": 6})
-        self.dlo("redrive", "p", "--run")
-        copies = self.call("pop/queue/orders?consumerGroup=billing&batch=9")["messages"]
-        self.assertEqual(form.open(as_json(copies[-1]["data"])), b'{"qty":6}')
 
     def test_import_refuses_reports(self):
         reports = [

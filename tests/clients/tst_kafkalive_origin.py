@@ -625,9 +625,7 @@ class OriginTest(JavaClientCase):
         self.fill(record("0", *streams(self.source)))
         self.restrict((self.prefix + "ledger", "READ", "DESCRIBE_CONFIGS"))
         for mode in ("--dry-run", "--run"):
-            self.assertIn(
-                "access to the shared ledger", self.execute(mode=mode, code=6)
-            )
+            self.assertIn("ledger-denied", self.execute(mode=mode, code=6))
         self.assertEqual(self.values(), [])
 
     def test_later_position_outranks_a_mapped_one(self):

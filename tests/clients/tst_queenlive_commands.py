@@ -8,6 +8,7 @@ import random
 import time
 import unittest
 
+from encrypted_orders import KEY, Envelope, as_json
 from program import Program
 from queen_server import Server
 from queen_tenant import Tenant

@@ -297,7 +297,7 @@ class RoutesTest(RabbitCase):
 
     def test_own_retry_counter_is_named(self):
         self.fail_in_orders([message("m", {"x-retry-count": 3, "x-max-retries": 3})])
-        self.assertIn("first failure: x-retry-count (1).", self.redrive()["output"])
+        self.assertIn("next error: x-retry-count (1).", self.redrive()["output"])
 
     def test_diff_shows_the_decoded_payload(self):
         self.fail_in_orders([message(zlib.compress(b'{"n":1}'))])

@@ -275,7 +275,7 @@ class MainJob(DesktopCase):
             self.enter("Search the trash", "", trash)
             app.find(f"{count} shown", within=trash)
             self.enter("Search the trash", piece, trash)
-            app.find("1 shown", within=trash)
+            app.find(re.compile("^1 shown"), within=trash)
             app.click(table.cell(0))
             app.click("Payload", "page tab", trash)
             self.editor_with(letter.payload, trash)

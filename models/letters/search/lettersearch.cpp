@@ -236,8 +236,9 @@ private:
         const bool isQuoted = inner.startsWith('"');
         while (isQuoted && (inner.startsWith('"') || inner.startsWith('\\')))
             inner = inner.sliced(1);
+        const bool mayHaveFields = std::string_view(inner).find_first_of("{[<:=,;|\t") != std::string_view::npos;
         const bool isBroken = (isQuoted && (startsLikeJson(inner) || inner.startsWith('<')))
-            || (!inner.isEmpty() && !jsontext::validate(text));
+            || (mayHaveFields && !jsontext::validate(text));
         return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 

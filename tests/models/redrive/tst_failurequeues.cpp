@@ -21,7 +21,7 @@ private Q_SLOTS:
         for (const char *name : {"shop-orders.parkingLot", "order-failures", "retry_5m_topic", "dead-letter-queue",
                                  "FAILED_ORDERS", "OrderErrors.fifo", "global-dlq"})
             QVERIFY2(serves(name), name);
-        for (const char *name : {"shop-orders", "shop-orders-shipped", "payments-errors", "spark-orders",
+        for (const char *name : {"shop-orders", "shop-orders-shipped", "payments-errors", "q-12-dlq", "spark-orders",
                                  "orders-transferred", "order-retrieval"})
             QVERIFY2(!serves(name), name);
     }

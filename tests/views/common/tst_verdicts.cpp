@@ -56,6 +56,7 @@ private Q_SLOTS:
         verdict.outcome = Outcome(outcome);
         verdict.to = {u"orders"_s, u"8812"_s};
         verdict.newTransactionId = u"fix-1"_s;
+        verdict.letter.group = u"billing"_s;
         const auto message = sentences::ofVerdict(verdict);
         QVERIFY2(message.what.contains(says), qPrintable(message.what));
         QCOMPARE(!message.next.isEmpty(), hasAdvice);
@@ -109,6 +110,7 @@ private Q_SLOTS:
         verdict.outcome = Outcome::Done;
         verdict.to = {u"orders"_s, u"8812"_s};
         verdict.newTransactionId = u"fix-1"_s;
+        verdict.letter.group = u"billing"_s;
         verdict.letterGone = verdict.removed = true;
         verdict.takesOthers = true;
         verdict.otherGroups = *static_cast<const QStringList *>(QTest::qData("groups", qMetaTypeId<QStringList>()));
@@ -200,6 +202,7 @@ private Q_SLOTS:
         verdict.outcome = Outcome(outcome);
         verdict.to = {u"orders"_s, u"8812"_s};
         verdict.newTransactionId = u"fix-1"_s;
+        verdict.letter.group = u"billing"_s;
         const auto plain = sentences::ofVerdict(verdict).what;
         verdict.code = verdictCodeOf(code);
         const auto what = sentences::ofVerdict(verdict).what;

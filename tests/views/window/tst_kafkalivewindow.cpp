@@ -8,6 +8,7 @@
 #include <QAbstractButton>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QLineEdit>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -41,6 +42,8 @@ class TestKafkaLiveWindow : public QObject
     {
         QTRY_VERIFY2(m_window->find<QAction>(action)->isEnabled(), action);
         m_window->trigger(action);
+        if (auto *reason = m_window->window->findChild<QLineEdit *>(u"deleteReason"_s))
+            reason->setText(u"obsolete"_s);
         QTRY_VERIFY2(m_window->find<QAbstractButton>(button)->isEnabled(), button);
         m_window->find<QAbstractButton>(button)->click();
         QTRY_VERIFY(!m_window->window->findChild<QAbstractButton *>(QLatin1StringView(button)));

@@ -336,7 +336,7 @@ private Q_SLOTS:
         other.payload = payload.isEmpty() ? Slice() : Slice::of(payload);
         for (const auto &line : {u"/amount = 7"_s, u"/amount != 8"_s, u"/amount"_s, u"$..amount > 0"_s})
             QVERIFY2(!finds(line, other), qPrintable(line));
-        QCOMPARE(finds(u"not /amount = 7"_s, other), payload == "amount = 7"); // only plain text has no such field
+        QVERIFY(!finds(u"not /amount = 7"_s, other)); // only plain text has no such field
         QVERIFY(finds(u"not $"_s, other));
     }
     void aNameGivenTwice()
