@@ -427,8 +427,9 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
         putBack(row, ruling.why);
     } else {
         m_tally->edit(row).verdict = std::make_shared<const Verdict>(verdict);
+        const bool wasOutage = m_policy->trouble() > 1;
         if (m_policy->noteResponse(verdict, ruling, number, m_sender->latestNumber(), m_clock->now()))
-            failParked();
+            failParked(wasOutage);
         if (ruling.mayTryAgain)
             tryAgain(row, ruling);
         else
@@ -475,10 +476,17 @@ void RedriveRunner::tryAgain(Row row, const RetryDecision &ruling)
         end(row, RowState::Failed, ruling.why);
 }
 
-void RedriveRunner::failParked()
+//! A message that spent its attempts on an unreachable broker gets one more.
+void RedriveRunner::failParked(bool afterOutage)
 {
-    for (const Row row : m_scheduler->takeParked())
-        end(row, RowState::Failed, {m_tally->row(row).code, m_tally->row(row).detail});
+    for (const Row row : m_scheduler->takeParked()) {
+        const RedriveRow &parked = m_tally->row(row);
+        const auto &error = parked.verdict->error;
+        if (afterOutage && error && error->kind == ErrorKind::Network && parked.attempts <= m_plan->pace.attempts)
+            m_scheduler->retry(row);
+        else
+            end(row, RowState::Failed, {parked.code, parked.detail});
+    }
 }
 
 void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)

@@ -135,7 +135,7 @@ private:
     void onNotPrepared(Row row, const LetterRefusal &why);
     void putBack(Row row, const LetterRefusal &why = {});
     void tryAgain(Row row, const RetryDecision &ruling);
-    void failParked();
+    void failParked(bool afterOutage = false);
     void end(Row row, RowState state, const LetterRefusal &why);
     void onIdle();
     QCoro::Task<> checkCanary();

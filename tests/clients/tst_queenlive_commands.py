@@ -70,6 +70,15 @@ class SharedServerTest(QueenCase):
         super().setUp()
         self.use_shared_server()
 
+    def test_producers_envelope_that_resembles_queens(self):
+        form = Envelope("iv encrypted authTag", nonce_size=16)
+        self.queen.dead_letter("orders", "p", [("t", form.seal(b'{"qty":5}').decode())])
+        self.program.env["DLO_DECRYPTION_KEYS"] = KEY.hex()
+        (self.program.home / "fix").write_text('{"qty":6}')
+        self.plan("republish", "--merge-patch", "fix")
+        self.redrive()
+        self.assertEqual(form.open(as_json(self.arrived()[-1])), b'{"qty":6}')
+
     def test_preview_counts_the_numbers_that_change(self):
         rng = random.Random(1)
         long = [

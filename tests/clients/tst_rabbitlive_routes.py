@@ -138,6 +138,28 @@ class RoutesTest(RabbitCase):
                 (self.rabbit.total("audit"), "audit" in output), (audited, audited == 2)
             )
 
+    def test_refusal_by_one_of_several_queues_is_unknown(self):
+        self.fail_event()
+        full = {"x-max-length": 0, "x-overflow": "reject-publish"}
+        self.rabbit.declare_queue("audit", arguments=full)
+        self.rabbit.bind("audit", "events", "order.*")
+        self.plan("--to-exchange", "events")
+        result = self.execute(exit_codes=range(1, 12))
+        self.assertEqual([row["outcome"] for row in result["rows"]], ["unknown"])
+        self.assertNotIn("not added", result["output"])
+        self.assertEqual(self.rabbit.total("orders"), 1)
+
+    def test_identical_messages_that_came_back_get_a_warning(self):
+        self.rabbit.declare_queue("orders")
+        self.fill("orders.dlq", [message("m")] * 4)
+        self.redrive("--to-queue", "orders", "--id", self.list()[0]["rowId"])
+        self.assertNotIn(
+            "identical-sent", self.redrive("--to-queue", "orders")["output"]
+        )
+        self.fill("orders.dlq", [message("m")] * 2)
+        self.plan("--to-queue", "orders")
+        self.assertIn("identical-sent", self.execute(mode="--dry-run")["output"])
+
     def test_route_that_misses_the_destination_is_refused(self):
         self.fail_event()
         for options, code in (

@@ -251,7 +251,7 @@ void LettersPane::setSession(Session *session)
         connect(session, &Session::stateChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectError);
         connect(session, &Session::dataChanged, this, &LettersPane::reflectNews);
-        connect(session, &Session::dataChanged, this, &LettersPane::reflectSummary);
+        connect(&session->depth(), &DepthSampler::sampled, this, &LettersPane::reflectSummary);
         connect(session, &Session::stateChanged, &m_summaryDelay, qOverload<>(&QTimer::start));
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectLoading);
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectError);

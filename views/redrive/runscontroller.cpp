@@ -109,6 +109,8 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
     if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0)
         lines.append(
             tr("Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”."));
+    if (rest.plan.head.pace.keepOrder && rest.before.of(RowState::Unknown) > 0)
+        lines.append(tr("Out of order: this may overtake messages whose outcome is still unknown."));
     lines.append(tr("Remaining: %1. The run resumes with the same changes, destination and options.")
                      .arg(locale.toString(left)));
     if (rest.plan.leftOut > 0)

@@ -18,33 +18,45 @@ namespace {
 //! A redrive, or a message to renew.
 using Outgoing = std::variant<PushItem, AmqpMessage>;
 
-Result<Publication> publicationOf(const Outgoing &outgoing, const Target &target)
+struct RoutedPublication
+{
+    Publication publication;
+    bool reachesOtherQueues = false;
+};
+
+Result<RoutedPublication> publicationOf(const Outgoing &outgoing, const Target &target)
 {
     if (const auto *item = std::get_if<PushItem>(&outgoing)) {
         return planPush(*item, target).transform([](PlannedPush plan) {
-            return Publication{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message)};
+            return RoutedPublication{{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message)},
+                                     !plan.others.goesNowhere()};
         });
     }
     const auto &message = std::get<AmqpMessage>(outgoing);
     return target.routeFor(message.headers).transform([&](const PublishRoute &route) {
-        return Publication{route.exchange, route.routingKey, renewalCopy(message, target.user)};
+        return RoutedPublication{{route.exchange, route.routingKey, renewalCopy(message, target.user)}};
     });
 }
 
-Error publishFailure(Error error, const QString &queue, const QString &exchange)
+Error publishFailure(Error error, const QString &queue, const QString &exchange, bool reachesOtherQueues)
 {
     if (error.mayHaveHappened)
         return error;
-    if (error.code == amqperror::nacked)
-        return destinationFullError(queue);
+    if (error.code == amqperror::nacked) {
+        error = destinationFullError(queue);
+        error.mayHaveHappened = reachesOtherQueues; // one queue's refusal does not take it back from the others
+        return error;
+    }
     if (exchange.isEmpty() && (error.code == amqperror::unroutable || error.code == managementcode::unroutable))
         return {.kind = ErrorKind::NotFound, .code = senderror::destinationMissing, .serverText = queue};
     return error;
 }
 
 QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbit,
-                                         std::shared_ptr<RabbitTargets> targets, QString queue, Publication publication)
+                                         std::shared_ptr<RabbitTargets> targets, QString queue,
+                                         RoutedPublication routed)
 {
+    Publication &publication = routed.publication;
     const QString exchange = publication.exchange;
     const QString scope = permissionScope(exchange, publication.routingKey);
     targets->notePublishing();
@@ -55,13 +67,13 @@ QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbi
         rabbit->catalogue()->noteChanged(queue);
     targets->notePublished(scope, result);
     if (!result)
-        co_return fail(publishFailure(result.error(), queue, exchange));
+        co_return fail(publishFailure(result.error(), queue, exchange, routed.reachesOtherQueues));
     co_return result;
 }
 
-QCoro::Task<Result<Publication>> preparePublication(std::shared_ptr<RabbitConnection> rabbit,
-                                                    std::shared_ptr<RabbitTargets> targets, QString queue,
-                                                    const Outgoing *outgoing)
+QCoro::Task<Result<RoutedPublication>> preparePublication(std::shared_ptr<RabbitConnection> rabbit,
+                                                          std::shared_ptr<RabbitTargets> targets, QString queue,
+                                                          const Outgoing *outgoing)
 {
     const bool renews = std::holds_alternative<AmqpMessage>(*outgoing);
     auto target = co_await targets->lookUp(rabbit, queue);
@@ -72,14 +84,15 @@ QCoro::Task<Result<Publication>> preparePublication(std::shared_ptr<RabbitConnec
         co_return fail(target.error());
     if (target->alarm) // the broker would take the message and leave its outcome unknown
         co_return fail(amqpError(ErrorKind::Unavailable, amqperror::blocked, *target->alarm));
-    auto publication = publicationOf(*outgoing, *target);
-    if (!publication)
-        co_return publication;
+    auto routed = publicationOf(*outgoing, *target);
+    if (!routed)
+        co_return routed;
     if (renews) // the statistics still count the bytes of the original
         target->queue.maxLengthBytes.reset();
-    if (const auto room = co_await targets->reserveRoom(rabbit, target->queue, publication->message.body.size()); !room)
+    if (const auto room = co_await targets->reserveRoom(rabbit, target->queue, routed->publication.message.body.size());
+        !room)
         co_return fail(room.error());
-    co_return publication;
+    co_return routed;
 }
 
 //! Messages are checked one at a time and published in their order, but wait for their confirms together.
@@ -93,22 +106,22 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
     bool hasTurn = true;
     QSet<QString> tried;
     for (bool tryNextRoute = true; tryNextRoute;) {
-        auto publication = co_await preparePublication(rabbit, targets, queue, &outgoing);
-        if (!publication) {
-            result = fail(publication.error());
+        auto routed = co_await preparePublication(rabbit, targets, queue, &outgoing);
+        if (!routed) {
+            result = fail(routed.error());
             break;
         }
-        const QString scope = permissionScope(publication->exchange, publication->routingKey);
+        const QString scope = permissionScope(routed->publication.exchange, routed->publication.routingKey);
         if (tried.contains(scope))
             break;
         tried.insert(scope);
         // A refusal closes the channel, which would leave the outcome of other messages in flight unknown.
         // Requests to the management API have no order.
-        const bool goesAlone
-            = !rabbit->hasAmqp() || !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
+        const bool goesAlone = !rabbit->hasAmqp() || !targets->isProven(scope)
+            || routed->publication.message.body.size() > defaultMaxBodyBytes;
         if (goesAlone)
             co_await targets->awaitIdle();
-        auto publishing = publishCounted(rabbit, targets, queue, *std::move(publication));
+        auto publishing = publishCounted(rabbit, targets, queue, *std::move(routed));
         if (!goesAlone) {
             hasTurn = false;
             Turns::leave(targets->turns);

@@ -16,6 +16,10 @@ struct SendErrorTr
 
 std::optional<BrokerDescriptor::Explanation> explainSendError(const Error &error, BrokerDescriptor::Escape escape)
 {
+    if (error.code == senderror::destinationFull && error.mayHaveHappened)
+        return {{SendErrorTr::tr(
+                     "One of the queues that the exchange reaches has rejected the message. The others may have it."),
+                 {}}};
     if (error.code == senderror::destinationFull)
         return {{SendErrorTr::tr("The queue “%1” is full or is rejecting messages. The message was not added.")
                      .arg(escape(error.serverText)),

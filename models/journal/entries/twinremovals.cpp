@@ -5,6 +5,7 @@
 
 #include "journal/entries/journalrow.h"
 #include "journal/journalworker.h"
+#include "journal/entries/letterrecord.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,7 +16,8 @@ namespace {
 Result<std::vector<TwinRemoval>> selectTwinRemovals(JournalFile &file, const JournalEntry &entry, const QString &prefix)
 {
     static const QString sql
-        = u"SELECT id, run, changed_at, step='done' FROM entries INDEXED BY by_message WHERE broker=? AND %1 BETWEEN "
+        = u"SELECT id, run, changed_at, step='done', letter_key FROM entries INDEXED BY by_message WHERE broker=? AND "
+          u"%1 BETWEEN "
           "? AND ? AND id<>? AND ((action='remove' AND step IN ('removing','unknown','done')) OR "
           "(action='republish' AND removes_original AND step IN ('sent','removing','done')))"_s.arg(
               journalrow::messageKey);
@@ -26,7 +28,8 @@ Result<std::vector<TwinRemoval>> selectTwinRemovals(JournalFile &file, const Jou
         return TwinRemoval{.entry = row.value(0).toLongLong(),
                            .run = row.value(1).toLongLong(),
                            .changedAt = row.value(2).toLongLong(),
-                           .isDone = row.value(3).toBool()};
+                           .isDone = row.value(3).toBool(),
+                           .letter = readLetterKey(row.value(4).toString()).value_or(LetterKey())};
     });
 }
 

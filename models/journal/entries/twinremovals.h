@@ -14,6 +14,7 @@ struct TwinRemoval
     qint64 run = 0;
     EpochMs changedAt = 0;
     bool isDone = false;
+    LetterKey letter = {};
 };
 
 //! The other entries for messages identical to that of \a entry. \a twinPrefix: Broker::Twins::content.

@@ -17,6 +17,7 @@
 #include "letters/serialindex.h"
 #include "change/chain/decoderchain.h"
 #include "change/readablepayload.h"
+#include "journal/entries/twinremovals.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -266,7 +267,7 @@ QCoro::Task<void> Preflight::run()
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
     if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed()
-        && co_await decodeSamples())
+        && co_await findReturnedTwins() && co_await decodeSamples())
         end(State::Finished);
 }
 
@@ -312,6 +313,30 @@ QCoro::Task<bool> Preflight::findOvertaken()
         m_report.effects.insert(overtakes == Observed::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive);
     else if (m_readings->presence->hasUnreadableRows())
         m_report.effects.insert(Effect::MayOvertake);
+    co_return true;
+}
+
+//! Identical messages are renumbered, so only their count shows that a broker crash has brought some back.
+QCoro::Task<bool> Preflight::findReturnedTwins()
+{
+    const QPointer<Preflight> self(this);
+    const auto countOf = [this](const LetterKey &key) {
+        return m_broker ? m_broker->twinsOf(key).value_or(Broker::Twins()).count : 0;
+    };
+    for (const auto twins = m_twins; const auto &[content, key] : twins.asKeyValueRange()) {
+        const JournalEntry entry{.broker = m_origin.broker, .letter = key};
+        const auto removed = co_await twinRemovals(&m_journal, entry, content);
+        if (!self || !isRunning())
+            co_return false;
+        const auto accountsForAll
+            = [&](const TwinRemoval &each) { return countOf(each.letter) >= std::ssize(*removed) + countOf(key); };
+        if (removed && (removed->empty() || std::ranges::any_of(*removed, accountsForAll)))
+            continue;
+        m_report.notes.push_back({ActionNote::Level::Warning, u"identical-sent"_s,
+                                  tr("Identical messages were sent or deleted before. If the broker has crashed since, "
+                                     "these may be the same ones.")});
+        break;
+    }
     co_return true;
 }
 
@@ -579,7 +604,10 @@ QCoro::Task<bool> Preflight::askJournal(Cases cases)
         } else if (each.isKnown) {
             claims.push_back(m_origin.stamp(preconditions::claim(each.request, m_broker->info())));
             claims.back().newTransactionId = each.message.item.transactionId;
-            claims.back().twinPrefix = m_broker->twinsOf(each.verdict.letter).value_or(Broker::Twins()).content;
+            const auto twins = m_broker->twinsOf(each.verdict.letter).value_or(Broker::Twins());
+            claims.back().twinPrefix = twins.content;
+            if (twins.count > 1 && m_plan->action == RedriveAction::Republish)
+                m_twins.insert(twins.content, each.verdict.letter);
             claims.back().otherTransactionIds = each.message.otherTransactionIds;
             claims.back().originPrefix = each.message.originPrefix;
         }

@@ -116,6 +116,7 @@ private:
     QCoro::Task<bool> collectNotes();
     QCoro::Task<bool> findRecurringCauses();
     QCoro::Task<bool> findOvertaken();
+    QCoro::Task<bool> findReturnedTwins();
     QCoro::Task<bool> askAccess(Case *letter);
     QCoro::Task<bool> askQueueType(QString queue);
     QCoro::Task<bool> askRole(QString queue);
@@ -170,6 +171,7 @@ private:
     RecentFailures m_recent;
     OvertakeCheck m_refusedOrder;
     CopyPairs m_copyPairs;
+    QHash<QString, LetterKey> m_twins; //!< one of each set of identical messages, by Broker::Twins::content
     QHash<QString, Result<void>> m_access; //!< by DLQ
     std::vector<Row> m_sentBackUnchanged;
     std::shared_ptr<AttachedSchemas> m_schemas; //!< may be null

@@ -32,6 +32,7 @@ private Q_SLOTS:
     void haltsAndGoesOn();
     void deadNetworkWithRequestsUnderWay();
     void oneCutIsNoTrouble();
+    void aShortOutageFailsNoMessage();
     void connectionClosedUnderWay();
     void lockedUnderWay();
     void fullDisk();
@@ -183,6 +184,16 @@ void RedriveRunnerStatesTest::oneCutIsNoTrouble()
     make().start();
     QTRY_COMPARE(m_broker->replays.waiting(), 16);
     m_broker->openAll();
+    QVERIFY(reaches(State::Finished));
+    QCOMPARE(count(RowState::Done), 60);
+}
+
+void RedriveRunnerStatesTest::aShortOutageFailsNoMessage()
+{
+    m_plan.pace.atOnce = m_plan.pace.attempts = 1;
+    for (int i = 0; i < 2; ++i)
+        m_broker->replays.failNext({.kind = ErrorKind::Network});
+    make().start();
     QVERIFY(reaches(State::Finished));
     QCOMPARE(count(RowState::Done), 60);
 }
