@@ -2570,6 +2570,10 @@
         <source>The chosen exchange and routing key also lead back into the DLQ.</source>
         <translation>Der gewählte Exchange und Routing-Key führen auch zurück in die DLQ.</translation>
     </message>
+    <message>
+        <source>One of the queues that the exchange reaches has rejected the message. The others may have it.</source>
+        <translation>Eine der Queues, die der Exchange erreicht, hat die Nachricht abgelehnt. Die anderen können sie erhalten haben.</translation>
+    </message>
 </context>
 <context>
     <name>SettingsObject</name>
@@ -6820,10 +6824,6 @@
         <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1.</translation>
     </message>
     <message>
-        <source>All consumer groups receive the copy, even those that already processed it.</source>
-        <translation>Alle Consumer-Gruppen erhalten die Kopie, auch die, die sie bereits verarbeitet haben.</translation>
-    </message>
-    <message>
         <source>Publishes, then deletes. If the delete fails, the original stays in the DLQ.</source>
         <translation>Veröffentlicht und löscht danach. Schlägt das Löschen fehl, bleibt das Original in der DLQ.</translation>
     </message>
@@ -8271,13 +8271,6 @@
         <source>Messages are still failing (last seen: %1). Unless the cause is fixed, they will fail again.</source>
         <translation>Nachrichten schlagen weiterhin fehl (zuletzt gesehen: %1). Ohne Behebung der Ursache schlagen sie erneut fehl.</translation>
     </message>
-    <message numerus="yes">
-        <source>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
-        <translation>
-            <numerusform>Die Ursache tritt weiterhin auf (zuletzt gesehen: %1). Ohne Behebung schlägt %Ln unveränderte Nachricht erneut fehl.</numerusform>
-            <numerusform>Die Ursache tritt weiterhin auf (zuletzt gesehen: %1). Ohne Behebung schlagen %Ln unveränderte Nachrichten erneut fehl.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>These messages differ in what is encrypted. A value for a field that is missing or not encrypted is sent as plain text.</source>
         <translation>Diese Nachrichten sind unterschiedlich verschlüsselt. Ein Wert für ein fehlendes oder unverschlüsseltes Feld wird im Klartext gesendet.</translation>
@@ -8336,6 +8329,17 @@
     <message>
         <source>If so, the message is published to %1 again with the same ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
         <translation>Falls ja, wird die Nachricht mit derselben ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Cause still occurring (%1): %Ln unchanged message(s) may fail again.</source>
+        <translation>
+            <numerusform>Ursache tritt noch auf (%1): %Ln unveränderte Nachricht kann erneut fehlschlagen.</numerusform>
+            <numerusform>Ursache tritt noch auf (%1): %Ln unveränderte Nachrichten können erneut fehlschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All consumer groups receive the copy.</source>
+        <translation>Alle Consumer-Gruppen erhalten die Kopie.</translation>
     </message>
 </context>
 <context>
@@ -10608,6 +10612,10 @@ Nicht verfügbar: %2</translation>
         <source>Redrive all dead letters of this queue or group</source>
         <translation>Redrive aller Dead Letters dieser Queue oder Gruppe</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DecodersDialog</name>
@@ -12199,6 +12207,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Collapsed</source>
         <translation>Eingeklappt</translation>
+    </message>
+    <message>
+        <source>Messages by send time</source>
+        <translation>Nachrichten nach Sendezeit</translation>
     </message>
 </context>
 <context>
@@ -14722,6 +14734,10 @@ Nicht verfügbar: %2</translation>
         <source>by record timestamp, which may be that of the source</source>
         <translation>nach Record-Zeitstempel, der von der Quelle stammen kann</translation>
     </message>
+    <message>
+        <source>now %1 in the DLQ, press F5</source>
+        <translation>jetzt %1 in der DLQ, F5 drücken</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LimitationNotice</name>
@@ -16112,6 +16128,17 @@ Nicht verfügbar: %2</translation>
             <numerusform>Die Änderung hat auf %Ln Nachrichten keine Wirkung.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones.</source>
+        <translation>Identische Nachrichten wurden bereits gesendet oder gelöscht. Falls der Broker seitdem abgestürzt ist, können es dieselben sein.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln message(s) twice: both the original and a failed copy are selected.</source>
+        <translation>
+            <numerusform>Sendet %Ln Nachricht doppelt: Das Original und eine fehlgeschlagene Kopie sind ausgewählt.</numerusform>
+            <numerusform>Sendet %Ln Nachrichten doppelt: Das Original und eine fehlgeschlagene Kopie sind ausgewählt.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::PreflightPanel</name>
@@ -16539,10 +16566,6 @@ Nicht verfügbar: %2</translation>
         <translation>Älteste gelistete</translation>
     </message>
     <message>
-        <source>Top causes</source>
-        <translation>Häufigste Ursachen</translation>
-    </message>
-    <message>
         <source>The messages have not been read yet.</source>
         <translation>Die Nachrichten wurden noch nicht gelesen.</translation>
     </message>
@@ -16579,6 +16602,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Last redrive</source>
         <translation>Letzter Redrive</translation>
+    </message>
+    <message>
+        <source>Top listed causes</source>
+        <translation>Häufigste Ursachen der Liste</translation>
     </message>
 </context>
 <context>
@@ -17262,6 +17289,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”.</source>
         <translation>Nachrichten mit unbekanntem Ergebnis oder unvollständigem Redrive stehen unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>Out of order: this may overtake messages whose outcome is still unknown.</source>
+        <translation>Falsche Reihenfolge: Dies kann Nachrichten überholen, deren Ergebnis noch unbekannt ist.</translation>
     </message>
 </context>
 <context>

@@ -829,17 +829,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message(s) will fail again.</source>
-        <translation>
-            <numerusform>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged message will fail again.</numerusform>
-            <numerusform>The cause is still occurring (last seen: %1). Unless it is fixed, %Ln unchanged messages will fail again.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln dead letter(s) belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
         <translation>
             <numerusform>%Ln dead letter belongs to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
             <numerusform>%Ln dead letters belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cause still occurring (%1): %Ln unchanged message(s) may fail again.</source>
+        <translation>
+            <numerusform>Cause still occurring (%1): %Ln unchanged message may fail again.</numerusform>
+            <numerusform>Cause still occurring (%1): %Ln unchanged messages may fail again.</numerusform>
         </translation>
     </message>
 </context>
@@ -1377,6 +1377,13 @@
         <translation>
             <numerusform>The change has no effect on %Ln message.</numerusform>
             <numerusform>The change has no effect on %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln message(s) twice: both the original and a failed copy are selected.</source>
+        <translation>
+            <numerusform>Sends %Ln message twice: both the original and a failed copy are selected.</numerusform>
+            <numerusform>Sends %Ln messages twice: both the original and a failed copy are selected.</numerusform>
         </translation>
     </message>
 </context>
