@@ -255,7 +255,7 @@ private Q_SLOTS:
 
     void ignoresImpossibleValues()
     {
-        const auto rules = mapped(u"time = v\nattempts = v\nerror = /a/9"_s);
+        const auto rules = mapped(u"time = v\nattempts = v\nerror = /a/9\nstrip = other"_s);
         for (const char *value : {"-1", "1e300", "nan", "inf", "99999999999999999999", "2026-13-45T00:00:00Z", ""})
             QCOMPARE(describe(rules.read({header("v", value)}, json("{'a':[1]}"))), u"||||||||");
         QCOMPARE(describe(rules.read({{.name = u"ErrorMessage"_s}}, {})), u"||||||||");
