@@ -590,6 +590,13 @@ class OriginTest(JavaClientCase):
         self.execute()
         self.assertEqual(self.copies(self.source)[0][:3], (1, b"k", b'{"data":1}'))
 
+    def test_failed_copy_that_resembles_a_wrapper_is_sent_whole(self):
+        self.map_wrapper()
+        payload = '{"error":"declined","value":1}'
+        self.fill(record(payload, ("x-dlo-redrive-id", "fix-1"), *streams(self.source)))
+        self.execute()
+        self.assertEqual(self.values(), [payload.encode()])
+
     def test_order_after_a_retry_topic_is_unknown(self):
         [retry] = self.create("orders-retry")
         self.fill(*(record(str(n), *streams(retry, offset=n)) for n in (3, 0)))

@@ -149,6 +149,22 @@ class RoutesTest(RabbitCase):
         self.assertNotIn("not added", result["output"])
         self.assertEqual(self.rabbit.total("orders"), 1)
 
+    def test_refusal_by_a_queue_that_was_bound_during_the_run(self):
+        self.fail_event()
+        self.rabbit.publish(KEY, numbered(19), "events")
+        self.rabbit.reject_all("orders", "orders.dlq")
+        full = {"x-max-length": 0, "x-overflow": "reject-publish"}
+        self.rabbit.declare_queue("audit", arguments=full)
+        self.plan("--rate", "5")
+        run = self.program.start("redrive", "plan.jsonl", "--run", "--json")
+        wait_for(lambda: self.rabbit.ready("orders"), "the first copy")
+        self.rabbit.bind("audit", "events", "order.*")
+        output = run.communicate()[0]
+        reported = output.count('"outcome":"done"') + output.count(
+            '"outcome":"unknown"'
+        )
+        self.assertEqual(self.rabbit.total("orders"), reported)
+
     def test_identical_messages_that_came_back_get_a_warning(self):
         self.rabbit.declare_queue("orders")
         self.fill("orders.dlq", [message("m")] * 4)

@@ -63,16 +63,21 @@ QString addStripped(Format &format, const QString &value)
     return {};
 }
 
-//! The producer may have set a time, the other members of a JSON header, and all that a mapping without a reason reads.
-QStringList strippedByDefault(Format format)
+//! Consumers may need a time, a route, the other members of a JSON header, and whatever a message without a reason has.
+void setDefaultStrip(Format &format)
 {
-    format.time.clear();
-    QStringList names;
-    for (const Source &source : mappedSources(format)) {
-        if (source.pointer.isEmpty())
-            names += source.header;
+    const Sources reasons = mappedSources({.error = format.error, .type = format.type});
+    if (reasons.empty())
+        return;
+    for (const auto field : {&Format::error, &Format::type, &Format::stackTrace, &Format::attempts,
+                             &Format::sourceQueue, &Format::partition, &Format::offset, &Format::group}) {
+        for (const Source &source : format.*field) {
+            if (source.pointer.isEmpty())
+                format.strip += source.header;
+        }
     }
-    return format.error.empty() && format.type.empty() ? QStringList() : names;
+    if (!std::ranges::contains(reasons, QString(), &Source::header))
+        format.oneOf = reasons;
 }
 
 QString setEncoding(std::optional<WrappedMessage::Encoding> &encoding, const QString &name)
@@ -161,7 +166,7 @@ ParsedMapping parseMapping(const QString &mapping)
             parsed.problem = MappingTr::tr("Line %1: %2").arg(QString::number(number), problem);
     }
     if (parsed.format.strip.isEmpty())
-        parsed.format.strip = strippedByDefault(parsed.format);
+        setDefaultStrip(parsed.format);
     if (!wrapping.pointer.isEmpty())
         parsed.format.wrapping = wrapping;
     else if (parsed.problem.isEmpty() && (wrapping.encoding || !wrapping.key.isEmpty() || !wrapping.headers.isEmpty()))

@@ -234,8 +234,10 @@ bool isStale(const Failure &mapped, const Format &custom, const std::vector<cons
 {
     const bool lacksErrorHeader
         = !statesReason(mapped) && !custom.error.empty() && !custom.error.front().header.isEmpty();
-    if (mapped.wrapped || mapped.lacksOriginal)
-        return lacksErrorHeader && predatesRedrive(custom, formats, headers, fields);
+    const bool lacksOrigin = mapped.sourceQueue.isEmpty() && !mapped.route && !mapped.position
+        && (!custom.sourceQueue.empty() || !custom.routingKey.empty() || !custom.partition.empty());
+    if (mapped.wrapped || mapped.lacksOriginal) // the copy's own payload may resemble a wrapper
+        return (lacksErrorHeader || lacksOrigin) && predatesRedrive(custom, formats, headers, fields);
     return (!formats.empty() && failedLaterElsewhere(*formats.front(), custom, fields))
         || predatesRedrive(custom, formats, headers, fields);
 }
@@ -368,8 +370,11 @@ QStringList FailureRules::strippedHeaders(const std::vector<Header> &headers) co
 {
     if (headers.empty() || keepsFailureData())
         return {};
-    QStringList patterns = m_mapping && m_mapping->custom ? m_mapping->custom->strip : QStringList();
     MessageFields fields(headers, {});
+    QStringList patterns;
+    if (const auto *custom = m_mapping && m_mapping->custom ? &*m_mapping->custom : nullptr;
+        custom && (custom->oneOf.empty() || fields.lastIndexOf(*custom) >= 0))
+        patterns = custom->strip;
     for (const Format &format : failures::builtInFormats()) {
         if (fields.matches(format))
             patterns += format.strip;

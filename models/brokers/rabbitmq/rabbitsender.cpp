@@ -21,15 +21,17 @@ using Outgoing = std::variant<PushItem, AmqpMessage>;
 struct RoutedPublication
 {
     Publication publication;
-    bool reachesOtherQueues = false;
+    bool mayReachOthers = false;
 };
 
 Result<RoutedPublication> publicationOf(const Outgoing &outgoing, const Target &target)
 {
     if (const auto *item = std::get_if<PushItem>(&outgoing)) {
-        return planPush(*item, target).transform([](PlannedPush plan) {
+        return planPush(*item, target).transform([&target](PlannedPush plan) {
+            // A refusal that no limit of the destination explains may come from a queue that was just bound.
+            const bool isUnlimited = !target.queue.maxLength && !target.queue.maxLengthBytes;
             return RoutedPublication{{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message)},
-                                     !plan.others.goesNowhere()};
+                                     !plan.others.goesNowhere() || (isUnlimited && !plan.route.exchange.isEmpty())};
         });
     }
     const auto &message = std::get<AmqpMessage>(outgoing);
@@ -38,13 +40,13 @@ Result<RoutedPublication> publicationOf(const Outgoing &outgoing, const Target &
     });
 }
 
-Error publishFailure(Error error, const QString &queue, const QString &exchange, bool reachesOtherQueues)
+Error publishFailure(Error error, const QString &queue, const QString &exchange, bool mayReachOthers)
 {
     if (error.mayHaveHappened)
         return error;
     if (error.code == amqperror::nacked) {
-        error = destinationFullError(queue);
-        error.mayHaveHappened = reachesOtherQueues; // one queue's refusal does not take it back from the others
+        error = destinationFullError(mayReachOthers ? QString() : queue);
+        error.mayHaveHappened = mayReachOthers; // one queue's refusal does not take it back from the others
         return error;
     }
     if (exchange.isEmpty() && (error.code == amqperror::unroutable || error.code == managementcode::unroutable))
@@ -67,7 +69,7 @@ QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbi
         rabbit->catalogue()->noteChanged(queue);
     targets->notePublished(scope, result);
     if (!result)
-        co_return fail(publishFailure(result.error(), queue, exchange, routed.reachesOtherQueues));
+        co_return fail(publishFailure(result.error(), queue, exchange, routed.mayReachOthers));
     co_return result;
 }
 

@@ -16,7 +16,7 @@ struct SendErrorTr
 
 std::optional<BrokerDescriptor::Explanation> explainSendError(const Error &error, BrokerDescriptor::Escape escape)
 {
-    if (error.code == senderror::destinationFull && error.mayHaveHappened)
+    if (error.code == senderror::destinationFull && error.serverText.isEmpty())
         return {{SendErrorTr::tr(
                      "One of the queues that the exchange reaches has rejected the message. The others may have it."),
                  {}}};

@@ -253,6 +253,14 @@ private Q_SLOTS:
         QVERIFY(!fields.number({{.header = u"n"_s}}));
     }
 
+    void stripsOnlyMappedFailuresByDefault()
+    {
+        const auto rules = mapped(u"error = why\norigin = task\nattempts = n"_s);
+        QCOMPARE(rules.strippedHeaders({header("task", "t"), header("n", "1")}), QStringList());
+        QCOMPARE(rules.strippedHeaders({header("why", "e"), header("task", "t"), header("n", "1")}),
+                 QStringList({u"why"_s, u"n"_s}));
+    }
+
     void ignoresImpossibleValues()
     {
         const auto rules = mapped(u"time = v\nattempts = v\nerror = /a/9\nstrip = other"_s);
