@@ -41,6 +41,7 @@ struct WatchedQueues
 {
     std::vector<Queue> all = {};
     QStringList toRead = {};
+    QStringList consumed = {}; //!< error queues whose depth proves nothing
     QSet<QString> withoutDlq = {}; //!< destinations
     QString busyRetryQueue = {}; //!< not read, because that would disturb its messages
 };
@@ -51,10 +52,10 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
     if (!broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
     const Capabilities can = broker->info().capabilities;
-    auto queues = co_await failurequeues::list(broker, routes, scope);
-    if (!queues)
-        co_return fail(queues.error());
-    WatchedQueues watched{.all = *std::move(queues)};
+    const auto listing = co_await failurequeues::list(broker, routes, scope);
+    if (!listing)
+        co_return fail(listing.error());
+    WatchedQueues watched{.all = listing->queues};
     for (const auto &[origin, destination] : std::as_const(routes)) {
         const bool isOriginDlq = can.deadLetterQueues && std::ranges::contains(watched.all, origin, &Queue::name);
         QStringList places = repeatFailureQueuesOf(can, watched.all, {}, destination);
@@ -63,12 +64,14 @@ QCoro::Task<Result<WatchedQueues>> watchedQueues(QPointer<Broker> broker, QSet<C
         watched.toRead += isOriginDlq ? places << origin : places;
         for (const Queue &queue : watched.all) {
             const bool retries = queue.name != destination && queue.retriesTo.contains(destination);
-            if (!retries && !failurequeues::mayServe(queue, destination))
+            if (!retries && !listing->mayServe(queue, destination))
                 continue;
             if (can.readsRanges)
                 watched.toRead += queue.name;
             else if (failurequeues::isForRetries(queue) && (queue.pending != 0 || queue.notPending > 0))
                 watched.busyRetryQueue = queue.name;
+            else if (queue.inFlight > 0 || queue.consumers > 0)
+                watched.consumed += queue.name;
         }
     }
     watched.toRead.removeDuplicates();
@@ -85,6 +88,21 @@ QString changedErrorQueue(const std::vector<Queue> &queues, const QHash<QString,
             return queue.name;
     }
     return {};
+}
+
+//! WatchedQueues::withoutDlq, corrected by how the originals reached their DLQ.
+QSet<QString> withoutDlqFor(const std::vector<CanaryWatch::Sent> &sent, const WatchedQueues &watched,
+                            const failurequeues::Listing &listing)
+{
+    QSet<QString> failedBefore;
+    QSet<QString> withoutPolicy;
+    for (const auto &[verdict, original, at] : sent) {
+        if (listing.lacksPolicyFor(original, verdict.to.queue))
+            withoutPolicy.insert(verdict.to.queue);
+        else if (watched.toRead.contains(original.address.queue))
+            failedBefore.insert(original.sourceQueue);
+    }
+    return watched.withoutDlq - failedBefore + withoutPolicy;
 }
 
 //! A user need not have access to them, and a busy topic always has an open transaction.
@@ -192,7 +210,7 @@ QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> rou
 {
     const WatchedQueues watched = (co_await watchedQueues(broker, routes)).value_or(WatchedQueues());
     for (const Queue &queue : watched.all)
-        m_depths.insert(queue.name, messagesIn(queue));
+        m_depths.insert(queue.name, watched.consumed.contains(queue.name) ? 0 : messagesIn(queue));
     for (const QString &queue : watched.toRead) {
         const auto contents = std::make_shared<Contents>();
         const auto count = [contents](const DeadLetter &letter) { ++(*contents)[baselineHash(letter)]; };
@@ -337,6 +355,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         if (const auto visited = co_await visitQueue(broker, queue, std::bind_front(&Search::visit, search)); !visited)
             search->read = visited;
     }
+    const failurequeues::Listing listing{watched->all};
     std::erase_if(watched->all, [&watched](const Queue &queue) { return watched->toRead.contains(queue.name); });
     if (broker && broker->info().capabilities.readsRanges)
         watched->busyRetryQueue += co_await searchOtherLogs(broker, search, watched->all, sent);
@@ -346,10 +365,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     if (const int failed = int(search->found.size()) + search->foundEarlier; failed > 0)
         co_return failed;
 
-    for (const auto &[verdict, original, at] : sent) {
-        if (watched->toRead.contains(original.address.queue)) // it has failed into that DLQ before
-            watched->withoutDlq.remove(original.sourceQueue);
-    }
+    watched->withoutDlq = withoutDlqFor(sent, *watched, listing);
     for (const auto &[origin, destination] : std::as_const(routes)) {
         if (!broker)
             co_return fail(closedError());

@@ -6,6 +6,7 @@
 #include "brokers/queuepoller.h"
 #include "core/errorcode.h"
 #include "letters/letterpages.h"
+#include "brokers/failures/deathhistory.h"
 
 #include <QCoroFuture>
 #include <QDeadlineTimer>
@@ -45,7 +46,18 @@ bool isCandidate(const Queue &queue)
             || (queue.isRoleUncertain && queue.pending) || queue.name.contains(failureWords()));
 }
 
-bool mayServe(const Queue &queue, const QString &destination)
+bool Listing::lacksPolicyFor(const DeadLetter &original, const QString &destination) const
+{
+    const auto isFailure = [](const DeadLettering &death) { return death.reason != DeadLettering::Reason::Expired; };
+    const bool isByPolicy = std::ranges::any_of(failures::deathHistory(original.headers), isFailure)
+        || (!original.sourceQueue.isEmpty() && original.error.isEmpty() && !original.isLogRecord());
+    return isByPolicy && !queues.empty() && std::ranges::none_of(queues, [&destination](const Queue &queue) {
+               return queue.name == destination ? queue.policy || !queue.deadLetterRoute.isEmpty()
+                                                : queue.sources.contains(destination);
+           });
+}
+
+bool Listing::mayServe(const Queue &queue, const QString &destination) const
 {
     if (!isCandidate(queue) || queue.name == destination || !queue.retriesTo.isEmpty())
         return false;
@@ -54,10 +66,11 @@ bool mayServe(const Queue &queue, const QString &destination)
     if (queue.name.contains(destination))
         return queue.isDeadLetterQueue() || QString(queue.name).remove(destination).contains(failureWords());
     static const QRegularExpression noService(
-        uR"((?i)(?<![a-z\d])\d+(ms|[smhd]|sec|min)(?![a-z\d])|[^a-z\d]|letters?|queue|topic|messages?|events?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
+        uR"((?i)(?<![a-z\d])\d+(ms|[smhd]|sec|min)(?![a-z\d])|[^a-z\d]|letters?|queue|topic|messages?|events?|jobs?|tasks?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
     return std::ranges::all_of(
         QString(queue.name).replace(failureWords(), u"."_s).split(noService), [&](const QString &word) {
-            return destination.contains(word, Qt::CaseInsensitive) || (word.front().isDigit() && isForRetries(queue));
+            return destination.contains(word, Qt::CaseInsensitive) || !liveNames.contains(word, Qt::CaseInsensitive)
+                || (word.front().isDigit() && isForRetries(queue));
         });
 }
 
@@ -73,31 +86,42 @@ qint64 messagesIn(const Queue &queue)
     return queue.deadLetters.value_or(queue.pending.value_or(0) + queue.notPending);
 }
 
-QCoro::Task<Result<std::vector<Queue>>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope)
+QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope)
 {
     if (!broker)
         co_return fail(closedError());
     if (!broker->info().capabilities.deadLetterQueues || routes.isEmpty())
         co_return {};
+    Listing listing;
+    const auto noteName = [&listing](const Queue &queue) {
+        if (!isCandidate(queue) && !queue.isDeadLetterQueue())
+            listing.liveNames += queue.name + u'\n';
+    };
+    const auto complete = [&](std::vector<Queue> queues) {
+        std::ranges::for_each(queues, noteName);
+        return Listing{std::move(queues), listing.liveNames};
+    };
     if (!broker->poller())
-        co_return co_await broker->queues();
+        co_return (co_await broker->queues()).transform(complete);
     auto names = co_await broker->poller()->queueNames();
     if (!names && names.error().kind == ErrorKind::Forbidden) // this user works with named queues
         names = QStringList();
     if (!names || !broker)
         co_return fail(names.error_or(closedError()));
+    for (const QString &name : std::as_const(*names))
+        noteName({.name = name});
     names->removeIf([&](const QString &name) {
         const Queue queue{.name = name};
         return scope == Scope::AllCandidates
             ? !isCandidate(queue)
-            : std::ranges::none_of(routes, std::bind_front(mayServe, queue), &Route::second);
+            : std::ranges::none_of(routes, std::bind_front(&Listing::mayServe, &listing, queue), &Route::second);
     });
     *names += broker->deadLetterMarks().keys();
     for (const auto &[origin, destination] : std::as_const(routes))
         *names << origin << destination;
     names->removeIf([&broker](const QString &name) { return !broker->canonicalName(name); });
     names->removeDuplicates();
-    co_return co_await broker->queuesNamed(*names);
+    co_return (co_await broker->queuesNamed(*names)).transform(complete);
 }
 
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,

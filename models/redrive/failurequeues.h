@@ -14,12 +14,21 @@ using Route = std::pair<QString, QString>; //!< from a DLQ to a destination
 
 //! By its settings or its name, \a queue is for failed or delayed messages, and no source of them is known.
 [[nodiscard]] bool isCandidate(const Queue &queue);
-//! A candidate that is named after \a destination ("order-failures"), or after no service at all ("retry.5m").
-[[nodiscard]] bool mayServe(const Queue &queue, const QString &destination);
 //! By its settings or its name, its messages are tried again.
 [[nodiscard]] bool isForRetries(const Queue &queue);
 //! Ready, delayed and unacknowledged.
 [[nodiscard]] qint64 messagesIn(const Queue &queue);
+
+struct Listing
+{
+    std::vector<Queue> queues = {};
+    QString liveNames = {}; //!< of all queues that are no candidates, one per line
+
+    //! \a queue is a candidate that is not named after another service than that of \a destination.
+    [[nodiscard]] bool mayServe(const Queue &queue, const QString &destination) const;
+    //! The broker dead-lettered \a original, but would not dead-letter a copy that fails in \a destination.
+    [[nodiscard]] bool lacksPolicyFor(const DeadLetter &original, const QString &destination) const;
+};
 
 enum class Scope : std::uint8_t
 {
@@ -28,7 +37,7 @@ enum class Scope : std::uint8_t
 };
 
 //! The current state of at least the queues of \a routes and those in \a scope. GUI thread.
-QCoro::Task<Result<std::vector<Queue>>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope);
+QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope);
 //! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden. GUI thread.
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
                                      std::function<void(const DeadLetter &)> visit,

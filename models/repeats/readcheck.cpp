@@ -9,6 +9,9 @@
 #include "brokers/queueroles.h"
 #include "core/errorcode.h"
 #include "journal/entries/journalrow.h"
+#include "journal/journalsql.h"
+#include "journal/entries/letterrecord.h"
+#include "journal/journalworker.h"
 
 #include <QDateTime>
 
@@ -17,6 +20,13 @@
 namespace dlo {
 
 namespace {
+
+//! Without its payload.
+Result<DeadLetter> readOriginal(JournalFile &file, qint64 entry)
+{
+    auto row = file.query(QStringLiteral("SELECT letter FROM entries WHERE id=?"), {entry});
+    return row.result(row.next() ? readLetterRecord(row.value(0).toByteArray()).value_or(DeadLetter()) : DeadLetter());
+}
 
 QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 {
@@ -43,8 +53,6 @@ QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString de
         co_return queue.notPending > 0;
     if (queue.retriesTo.contains(destination))
         co_return !co_await isKnownToBeDrained(broker, queue);
-    if (!failurequeues::mayServe(queue, destination))
-        co_return false;
     if (!broker || !broker->info().capabilities.readsRanges)
         co_return failurequeues::messagesIn(queue) > 0 || (!queue.pending && !queue.deadLetters);
     bool isFound = false;
@@ -70,22 +78,31 @@ void ReadCheck::add(Routes &routes, const SentLetters::Sent &sent)
     copies.firstSentAt = std::min(copies.firstSentAt, sent.at);
     copies.ids.insert(sent.transactionId);
     copies.payloads.insert(sent.content);
+    copies.lastEntry = std::max(copies.lastEntry, sent.id);
 }
 
-QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker, Routes routes, Secret idKey)
+QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker, Routes routes,
+                                                         QPointer<Journal> journal)
 {
     const QSet<failurequeues::Route> all(routes.keyBegin(), routes.keyEnd());
-    const auto queues = co_await failurequeues::list(broker, all, failurequeues::Scope::OfDestinations);
-    Survey found{.queues = queues.value_or(std::vector<Queue>())};
+    const Secret idKey = journal ? journal->idKey() : Secret();
+    const auto listing = co_await failurequeues::list(broker, all, failurequeues::Scope::OfDestinations);
+    if (!listing)
+        co_return fail(listing.error());
+    Survey found{.queues = listing->queues};
     for (const auto &route : all) {
-        if (!queues || !broker)
-            co_return fail(queues.error_or(closedError()));
+        const auto original = co_await callJournal(journal, readOriginal, routes.value(route).lastEntry);
+        if (!original || !broker)
+            co_return fail(original.error_or(closedError()));
         const auto &[origin, destination] = route;
-        const QStringList dlqs = repeatFailureQueuesOf(broker->info().capabilities, *queues, origin, destination)
+        const QStringList dlqs = repeatFailureQueuesOf(broker->info().capabilities, found.queues, origin, destination)
             << origin;
-        bool isInDoubt = (co_await broker->mayDropFailures(destination)).value_or(true);
-        for (const Queue &queue : *queues) {
-            if (!isInDoubt && (!dlqs.contains(queue.name) || !queue.retriesTo.isEmpty()))
+        bool isInDoubt = (co_await broker->mayDropFailures(destination)).value_or(true)
+            || listing->lacksPolicyFor(*original, destination);
+        for (const Queue &queue : found.queues) {
+            const bool isOnTheWay = queue.retriesTo.contains(destination)
+                || (!dlqs.contains(queue.name) && (queue.name == destination || listing->mayServe(queue, destination)));
+            if (!isInDoubt && isOnTheWay)
                 isInDoubt = co_await mayHoldCopies(broker, queue, destination, routes.value(route), idKey);
         }
         if (isInDoubt)
@@ -168,7 +185,7 @@ QCoro::Task<> ReadCheck::finish(QString dlq, qint64 hidden)
     if (!handled || !m_isRecorded)
         co_return;
     const Capabilities can = m_broker.info().capabilities;
-    const auto found = co_await survey(&m_broker, m_routes, m_journal.idKey());
+    const auto found = co_await survey(&m_broker, m_routes, &m_journal);
     if (!found)
         co_return;
     const std::vector<Queue> &queues = found->queues;

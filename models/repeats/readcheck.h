@@ -32,6 +32,7 @@ public:
         EpochMs firstSentAt = std::numeric_limits<EpochMs>::max();
         QSet<QString> ids = {};
         QSet<QByteArray> payloads = {}; //!< journalrow::hashOf()
+        qint64 lastEntry = 0;
     };
     using Routes = QHash<failurequeues::Route, Copies>;
     static void add(Routes &routes, const SentLetters::Sent &sent);
@@ -42,7 +43,7 @@ public:
         //! Destinations whose DLQs prove nothing: a failed message may be in another queue, or may have been dropped.
         QSet<QString> unverifiable = {};
     };
-    static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes, Secret idKey);
+    static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes, QPointer<Journal> journal);
     //! What failed into \a dlq after \a sentAt and is marked as handled, perhaps by a colleague. Lists leave it out.
     static QCoro::Task<Result<std::vector<DeadLetter>>> handledSince(QPointer<Broker> broker, QString dlq,
                                                                      EpochMs sentAt);

@@ -127,7 +127,7 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
         }
         ++m_scans;
         const QPointer<Broker> broker = m_session.client();
-        const Secret key = matchRules().key;
+        const QPointer<Journal> journal = m_journal;
         auto collecting = QtConcurrent::run([followed = m_followed] {
             ReadCheck::Routes routes;
             for (const Followed &each : followed)
@@ -135,7 +135,7 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
             return routes;
         });
         const auto routes = co_await collecting;
-        const auto survey = co_await ReadCheck::survey(broker, routes, key);
+        const auto survey = co_await ReadCheck::survey(broker, routes, journal);
         if (!self)
             co_return;
         --m_scans;

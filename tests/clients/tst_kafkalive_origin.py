@@ -412,7 +412,7 @@ class OriginTest(JavaClientCase):
         self.assertIn("canary-died", self.canary_returns_to(errors))
 
     def test_canary_in_a_shared_retry_topic(self):
-        [retry] = self.create("billing_retry_5m")
+        retry, _ = self.create("billing_retry_5m", "billing")
         self.assertIn("not-attributed", self.canary_returns_to(retry))
 
     def test_copy_in_an_unmarked_error_topic_prevents_a_check(self):

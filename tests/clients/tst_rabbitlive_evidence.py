@@ -203,6 +203,16 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
+    def test_destination_that_lost_its_policy_is_no_evidence(self):
+        self.dlq = "orders.dlq"
+        self.rabbit.connection.channel().queue_delete("orders")
+        self.fail_in_orders(numbered(3))
+        self.rabbit.connection.channel().queue_delete("orders")
+        self.rabbit.declare_queue("orders")
+        self.canary(lambda _: None, "no-dead-letter-queue")
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
     def test_deleted_destination_is_no_evidence(self):
         self.connection += ("--option", f"deadLetterQueues={self.dlq}")
         self.dlo("plan", self.dlq, "p", "--action", "republish")

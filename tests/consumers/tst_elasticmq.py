@@ -185,6 +185,9 @@ class Evidence(EvidenceChecks, SqsCase):
         self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_parked_canary_pauses_the_run(self):
+        parked = self.create(f"{self.source}-parked")
+        parked.send_message(MessageBody="{}")
+        [leaving] = parked.receive_messages(VisibilityTimeout=600)
         self.queue.send_message(MessageBody=json.dumps(order(1)))
         self.await_dead(2)
         self.plan("--canary", "1", "--canary-wait", "3")
@@ -192,6 +195,7 @@ class Evidence(EvidenceChecks, SqsCase):
             "redrive", "plan.jsonl", "--run", "--json", *self.connection
         )
         self.park_copy()
+        leaving.delete()  # so the depth stays the same
         self.assertIn("not-attributed", run.communicate()[0])
         self.assertEqual(self.depth(self.dead), 1)
 
