@@ -445,6 +445,8 @@ class OriginTest(JavaClientCase):
         self.assertNotIn("original-and-copy", preview())
         self.program = Program(self)
         self.assertIn("original-and-copy", preview())
+        self.return_copy(self.dlq)
+        self.assertIn("original-and-copy", preview("--id", "0:1", "--id", "0:2"))
 
     def test_merged_partitions_have_no_order(self):
         self.fill(*(record("0", *streams(self.source, partition=n)) for n in (2, 0)))

@@ -172,6 +172,13 @@ class Decryption(DecoderCase):
             [b"\x08\x01\x2a\x01i\x22\x01c", b"\x08\x02\x22\x01c\x32\x01u"],
         )
 
+    def test_proto2_enum_value_that_the_schema_lacks(self):
+        text = 'syntax="proto2"; enum S{NEW=0;PAID=1;} message A{optional S s=1; repeated S log=2;}'
+        stored = self.seed([b"\x08\x02", b"\x10\x02\x10\x01"])
+        self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
+        copies = self.repair(*self.patch({"s": "PAID"}), left=stored[1:])
+        self.assertEqual(copies, [b"\x08\x01"])
+
     def test_member_with_a_dot_is_not_duplicated(self):
         stored = self.seed([b'{"id":1,"a.b":"old"}'])
         self.repair(*self.lookup("id,a.b\n1,new", "id", "a.b"), left=stored)

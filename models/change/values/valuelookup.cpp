@@ -97,7 +97,7 @@ ValueLookup::Json ValueLookup::withCell(const QByteArray &json, const LookupFiel
 {
     using enum Refusal::Code;
     const auto document = JsonIndex::of(json);
-    static const QRegularExpression null(uR"(\A([(\[<]?(?:NULL|null)[)\]>]?|\\N|NaN)\z)"_s);
+    static const QRegularExpression null(uR"(\A([(\[<]?(?:NULL|[Nn]ull)[)\]>]?|\\N|NaN)\z)"_s);
     const bool isNull = field.type != ValueType::Text && QString::fromUtf8(cell.text).contains(null);
     if (!document || cell.text.isEmpty() || isNull)
         return std::unexpected(document ? EmptyCell : TooDeep);

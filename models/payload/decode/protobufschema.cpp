@@ -200,6 +200,25 @@ struct ProtobufSchema::Types
 
 namespace {
 
+//! proto2 keeps a value that its enum lacks among the unknown fields, where it would override a new one.
+void dropReplacedEnumValue(pb::Message &message, const Field *field)
+{
+    const pb::Reflection &reflection = *message.GetReflection();
+    if (field->enum_type() && !field->is_repeated() && reflection.HasField(message, field))
+        reflection.MutableUnknownFields(&message)->DeleteByNumber(field->number());
+}
+
+//! A field has both known and unknown values, whose order is lost.
+bool hasSplitEnum(const pb::Message &message)
+{
+    const pb::Reflection &reflection = *message.GetReflection();
+    const pb::UnknownFieldSet &unknown = reflection.GetUnknownFields(message);
+    return std::ranges::any_of(std::views::iota(0, unknown.field_count()), [&](int at) {
+        const Field *field = message.GetDescriptor()->FindFieldByNumber(unknown.field(at).number());
+        return field && field->enum_type() && (field->is_repeated() || reflection.HasField(message, field));
+    });
+}
+
 class MessageToJson
 {
 public:
@@ -213,6 +232,7 @@ public:
 
     void object(const pb::Message &message)
     {
+        m_lossy = m_lossy || hasSplitEnum(message);
         const pb::Reflection &reflection = *message.GetReflection();
         m_out.openObject();
         for (int i = 0; i < message.GetDescriptor()->field_count() && !m_out.isFull(); ++i) {
@@ -345,6 +365,7 @@ public:
             }
         }
         for (int i = 0; i < type.field_count(); ++i) {
+            dropReplacedEnumValue(message, type.field(i));
             if (type.field(i)->is_required() && !seen.contains(type.field(i))) {
                 return typed::memberProblem(Code::MissingField, m_json, at, type.field(i)->name());
             }

@@ -64,9 +64,12 @@ private Q_SLOTS:
     {
         m_session->loader().load({.queue = u"orders"_s});
         QTRY_VERIFY(m_session->loader().tellsAll());
-        static_cast<test::FakeBroker *>(m_session->client())->setLetters(test::sampleLetters(9));
+        auto *broker = dynamic_cast<test::FakeBroker *>(m_session->client());
+        broker->setLetters(test::sampleLetters(9));
         m_session->depth().setInterval(std::chrono::milliseconds(100));
         QTRY_VERIFY(label("lettersSummary").contains(u"now 9 in the DLQ"));
+        broker->setLetters(test::sampleLetters(3));
+        QTRY_VERIFY(label("lettersSummary").contains(u"may have changed"));
     }
 
     void summaryGivesWayToAMessage()
