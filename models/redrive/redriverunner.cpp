@@ -479,7 +479,9 @@ void RedriveRunner::tryAgain(Row row, const RetryDecision &ruling)
 //! A message that spent its attempts on an unreachable broker gets one more.
 void RedriveRunner::failParked(bool afterOutage)
 {
-    for (const Row row : m_scheduler->takeParked()) {
+    const std::vector<Row> rows = m_scheduler->takeParked();
+    afterOutage = afterOutage || rows.size() > 1;
+    for (const Row row : rows) {
         const RedriveRow &parked = m_tally->row(row);
         const auto &error = parked.verdict->error;
         if (afterOutage && error && error->kind == ErrorKind::Network && parked.attempts <= m_plan->pace.attempts)
