@@ -14738,6 +14738,10 @@ Nicht verfügbar: %2</translation>
         <source>now %1 in the DLQ, press F5</source>
         <translation>jetzt %1 in der DLQ, F5 drücken</translation>
     </message>
+    <message>
+        <source>the DLQ may have changed, press F5</source>
+        <translation>die DLQ kann sich geändert haben, F5 drücken</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LimitationNotice</name>
@@ -16133,10 +16137,10 @@ Nicht verfügbar: %2</translation>
         <translation>Identische Nachrichten wurden bereits gesendet oder gelöscht. Falls der Broker seitdem abgestürzt ist, können es dieselben sein.</translation>
     </message>
     <message numerus="yes">
-        <source>Sends %Ln message(s) twice: both the original and a failed copy are selected.</source>
+        <source>Sends %Ln message(s) twice: a failed copy of an earlier redrive is selected too.</source>
         <translation>
-            <numerusform>Sendet %Ln Nachricht doppelt: Das Original und eine fehlgeschlagene Kopie sind ausgewählt.</numerusform>
-            <numerusform>Sendet %Ln Nachrichten doppelt: Das Original und eine fehlgeschlagene Kopie sind ausgewählt.</numerusform>
+            <numerusform>Sendet %Ln Nachricht doppelt: Eine fehlgeschlagene Kopie eines früheren Redrives ist ebenfalls ausgewählt.</numerusform>
+            <numerusform>Sendet %Ln Nachrichten doppelt: Eine fehlgeschlagene Kopie eines früheren Redrives ist ebenfalls ausgewählt.</numerusform>
         </translation>
     </message>
 </context>

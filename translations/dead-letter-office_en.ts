@@ -1380,10 +1380,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Sends %Ln message(s) twice: both the original and a failed copy are selected.</source>
+        <source>Sends %Ln message(s) twice: a failed copy of an earlier redrive is selected too.</source>
         <translation>
-            <numerusform>Sends %Ln message twice: both the original and a failed copy are selected.</numerusform>
-            <numerusform>Sends %Ln messages twice: both the original and a failed copy are selected.</numerusform>
+            <numerusform>Sends %Ln message twice: a failed copy of an earlier redrive is selected too.</numerusform>
+            <numerusform>Sends %Ln messages twice: a failed copy of an earlier redrive is selected too.</numerusform>
         </translation>
     </message>
 </context>
