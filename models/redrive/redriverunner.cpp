@@ -427,7 +427,7 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
         putBack(row, ruling.why);
     } else {
         m_tally->edit(row).verdict = std::make_shared<const Verdict>(verdict);
-        const bool wasOutage = m_policy->trouble() > 1;
+        const bool wasOutage = m_policy->trouble() > 1 || m_scheduler->parked() > 1;
         if (m_policy->noteResponse(verdict, ruling, number, m_sender->latestNumber(), m_clock->now()))
             failParked(wasOutage);
         if (ruling.mayTryAgain)
@@ -479,9 +479,7 @@ void RedriveRunner::tryAgain(Row row, const RetryDecision &ruling)
 //! A message that spent its attempts on an unreachable broker gets one more.
 void RedriveRunner::failParked(bool afterOutage)
 {
-    const std::vector<Row> rows = m_scheduler->takeParked();
-    afterOutage = afterOutage || rows.size() > 1;
-    for (const Row row : rows) {
+    for (const Row row : m_scheduler->takeParked()) {
         const RedriveRow &parked = m_tally->row(row);
         const auto &error = parked.verdict->error;
         if (afterOutage && error && error->kind == ErrorKind::Network && parked.attempts <= m_plan->pace.attempts)
@@ -545,7 +543,7 @@ void RedriveRunner::onIdle()
             m_state = State::Watching;
     }
     if (m_state == State::Pausing && m_haltReason == HaltReason::SecondOperator && !m_scheduler->hasMore()
-        && !m_scheduler->hasParked()) {
+        && m_scheduler->parked() == 0) {
         m_haltReason = HaltReason::None; // there is nothing left to hold back
         m_state = State::Running;
     }

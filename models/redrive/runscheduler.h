@@ -38,7 +38,7 @@ public:
 
     //! For a letter that used up its attempts while the broker was in trouble: whose fault that was is not known yet.
     void park(Row row) { m_parked.push_back(row); }
-    [[nodiscard]] bool hasParked() const { return !m_parked.empty(); }
+    [[nodiscard]] size_t parked() const { return m_parked.size(); }
     [[nodiscard]] std::vector<Row> takeParked() { return std::exchange(m_parked, {}); }
 
 private:
