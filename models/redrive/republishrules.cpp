@@ -268,6 +268,7 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
     message.notReset = failures::remainingRetryState(message.headers, message.payload)
         + m_failures->mappedState(message.headers, message.payload);
     message.notReset.removeDuplicates();
+    message.notReset.removeIf([&message](const QString &name) { return message.resetInHeaders.contains(name); });
     QByteArray reset = message.payload;
     (request.copy.keepsRetryState ? message.notReset : message.resetInPayload)
         += failures::resetRetryState(reset, message.unedited);

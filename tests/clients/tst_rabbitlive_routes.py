@@ -150,8 +150,11 @@ class RoutesTest(RabbitCase):
         self.assertEqual(self.rabbit.total("orders"), 1)
 
     def test_refusal_by_a_queue_that_was_bound_during_the_run(self):
-        self.fail_event()
-        self.rabbit.publish(KEY, numbered(19), "events")
+        roomy = {"x-max-length": 10000, "x-overflow": "reject-publish"}
+        self.rabbit.declare_queue("orders.dlq")
+        self.dead_letter_into("orders", "orders.dlq", **roomy)
+        self.subscribe("orders")
+        self.rabbit.publish(KEY, numbered(20), "events")
         self.rabbit.reject_all("orders", "orders.dlq")
         full = {"x-max-length": 0, "x-overflow": "reject-publish"}
         self.rabbit.declare_queue("audit", arguments=full)
@@ -164,6 +167,11 @@ class RoutesTest(RabbitCase):
             '"outcome":"unknown"'
         )
         self.assertEqual(self.rabbit.total("orders"), reported)
+
+    def test_two_dead_letters_of_one_message_get_a_warning(self):
+        self.fail_in_orders([message("m", {"try": n}, message_id="a") for n in (0, 1)])
+        self.plan()
+        self.assertIn("Sends 1 message twice", self.notes())
 
     def test_identical_messages_that_came_back_get_a_warning(self):
         self.rabbit.declare_queue("orders")

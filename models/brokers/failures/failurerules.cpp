@@ -228,16 +228,19 @@ bool predatesRedrive(const Format &custom, const std::vector<const Format *> &fo
     return std::ranges::none_of(custom.error, isNew) && std::ranges::none_of(custom.type, isNew);
 }
 
+bool lacksErrorHeader(const Failure &mapped, const Format &custom)
+{
+    return !statesReason(mapped) && !custom.error.empty() && !custom.error.front().header.isEmpty();
+}
+
 //! \a mapped is not the latest failure of the message.
 bool isStale(const Failure &mapped, const Format &custom, const std::vector<const Format *> &formats,
              const std::vector<Header> &headers, MessageFields &fields)
 {
-    const bool lacksErrorHeader
-        = !statesReason(mapped) && !custom.error.empty() && !custom.error.front().header.isEmpty();
     const bool lacksOrigin = mapped.sourceQueue.isEmpty() && !mapped.route && !mapped.position
         && (!custom.sourceQueue.empty() || !custom.routingKey.empty() || !custom.partition.empty());
     if (mapped.wrapped || mapped.lacksOriginal) // the copy's own payload may resemble a wrapper
-        return (lacksErrorHeader || lacksOrigin) && predatesRedrive(custom, formats, headers, fields);
+        return (lacksErrorHeader(mapped, custom) || lacksOrigin) && predatesRedrive(custom, formats, headers, fields);
     return (!formats.empty() && failedLaterElsewhere(*formats.front(), custom, fields))
         || predatesRedrive(custom, formats, headers, fields);
 }
@@ -253,6 +256,10 @@ Failure readLayer(const std::optional<Format> &custom, const std::vector<Header>
     const auto formats = matchingFormats(fields, dlq);
     if (custom && isStale(failure, *custom, formats, headers, fields))
         failure = {};
+    if (custom && lacksErrorHeader(failure, *custom)) { // a redrive removes the error, but leaves these
+        failure.failedAt.reset();
+        failure.origin = failure.position ? positionText(*failure.position) : QString();
+    }
     bool hasReason = false;
     for (const Format *format : formats) {
         if (hasReason && !format->error.empty())
@@ -394,7 +401,9 @@ QStringList FailureRules::mappedState(const std::vector<Header> &headers, QByteA
         return {};
     MessageFields fields(headers, payload);
     QStringList names;
-    for (const failures::Source &source : failures::mappedSources(*m_mapping->custom)) {
+    Format state = *m_mapping->custom;
+    state.origin.clear(); // it is only shown
+    for (const failures::Source &source : failures::mappedSources(state)) {
         if (!fields.bytes(source).isNull())
             names += source.header.isEmpty() ? source.pointer : source.header;
     }

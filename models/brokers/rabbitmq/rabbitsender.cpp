@@ -18,49 +18,46 @@ namespace {
 //! A redrive, or a message to renew.
 using Outgoing = std::variant<PushItem, AmqpMessage>;
 
-struct RoutedPublication
-{
-    Publication publication;
-    bool mayReachOthers = false;
-};
-
-Result<RoutedPublication> publicationOf(const Outgoing &outgoing, const Target &target)
+Result<Publication> publicationOf(const Outgoing &outgoing, const Target &target)
 {
     if (const auto *item = std::get_if<PushItem>(&outgoing)) {
-        return planPush(*item, target).transform([&target](PlannedPush plan) {
-            // A refusal that no limit of the destination explains may come from a queue that was just bound.
-            const bool isUnlimited = !target.queue.maxLength && !target.queue.maxLengthBytes;
-            return RoutedPublication{{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message)},
-                                     !plan.others.goesNowhere() || (isUnlimited && !plan.route.exchange.isEmpty())};
+        return planPush(*item, target).transform([](PlannedPush plan) {
+            return Publication{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message)};
         });
     }
     const auto &message = std::get<AmqpMessage>(outgoing);
     return target.routeFor(message.headers).transform([&](const PublishRoute &route) {
-        return RoutedPublication{{route.exchange, route.routingKey, renewalCopy(message, target.user)}};
+        return Publication{route.exchange, route.routingKey, renewalCopy(message, target.user)};
     });
 }
 
-Error publishFailure(Error error, const QString &queue, const QString &exchange, bool mayReachOthers)
+Error publishFailure(Error error, const QString &queue, const QString &exchange)
 {
     if (error.mayHaveHappened)
         return error;
-    if (error.code == amqperror::nacked) {
-        error = destinationFullError(mayReachOthers ? QString() : queue);
-        error.mayHaveHappened = mayReachOthers; // one queue's refusal does not take it back from the others
-        return error;
-    }
+    if (error.code == amqperror::nacked)
+        return destinationFullError(queue);
     if (exchange.isEmpty() && (error.code == amqperror::unroutable || error.code == managementcode::unroutable))
         return {.kind = ErrorKind::NotFound, .code = senderror::destinationMissing, .serverText = queue};
     return error;
 }
 
-QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbit,
-                                         std::shared_ptr<RabbitTargets> targets, QString queue,
-                                         RoutedPublication routed)
+//! By the current bindings, because a queue may have been bound since the route was chosen.
+QCoro::Task<bool> reachesOnly(std::shared_ptr<RabbitConnection> rabbit, QString queue, PublishRoute route)
 {
-    Publication &publication = routed.publication;
-    const QString exchange = publication.exchange;
-    const QString scope = permissionScope(exchange, publication.routingKey);
+    if (route.exchange.isEmpty() || !rabbit->hasManagement())
+        co_return route.exchange.isEmpty();
+    const auto topology = co_await rabbit->management->topology();
+    const ExchangeFacts *exchange = topology ? topology->exchange(route.exchange) : nullptr;
+    co_return exchange != nullptr && exchange->type != QLatin1StringView("headers")
+        && topology->soleQueue(route.exchange, route.routingKey) == queue;
+}
+
+QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbit,
+                                         std::shared_ptr<RabbitTargets> targets, QString queue, Publication publication)
+{
+    const PublishRoute route{.exchange = publication.exchange, .routingKey = publication.routingKey};
+    const QString scope = permissionScope(route.exchange, route.routingKey);
     targets->notePublishing();
     auto publishing = rabbit->hasAmqp() ? rabbit->publisher->publish(std::move(publication))
                                         : rabbit->management->publish(std::move(publication));
@@ -68,14 +65,19 @@ QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbi
     if (!rabbit->isClosed())
         rabbit->catalogue()->noteChanged(queue);
     targets->notePublished(scope, result);
+    if (!result && result.error().code == amqperror::nacked && !co_await reachesOnly(rabbit, queue, route)) {
+        Error error = destinationFullError({});
+        error.mayHaveHappened = true; // one queue's refusal does not take it back from the others
+        co_return fail(error);
+    }
     if (!result)
-        co_return fail(publishFailure(result.error(), queue, exchange, routed.mayReachOthers));
+        co_return fail(publishFailure(result.error(), queue, route.exchange));
     co_return result;
 }
 
-QCoro::Task<Result<RoutedPublication>> preparePublication(std::shared_ptr<RabbitConnection> rabbit,
-                                                          std::shared_ptr<RabbitTargets> targets, QString queue,
-                                                          const Outgoing *outgoing)
+QCoro::Task<Result<Publication>> preparePublication(std::shared_ptr<RabbitConnection> rabbit,
+                                                    std::shared_ptr<RabbitTargets> targets, QString queue,
+                                                    const Outgoing *outgoing)
 {
     const bool renews = std::holds_alternative<AmqpMessage>(*outgoing);
     auto target = co_await targets->lookUp(rabbit, queue);
@@ -86,15 +88,14 @@ QCoro::Task<Result<RoutedPublication>> preparePublication(std::shared_ptr<Rabbit
         co_return fail(target.error());
     if (target->alarm) // the broker would take the message and leave its outcome unknown
         co_return fail(amqpError(ErrorKind::Unavailable, amqperror::blocked, *target->alarm));
-    auto routed = publicationOf(*outgoing, *target);
-    if (!routed)
-        co_return routed;
+    auto publication = publicationOf(*outgoing, *target);
+    if (!publication)
+        co_return publication;
     if (renews) // the statistics still count the bytes of the original
         target->queue.maxLengthBytes.reset();
-    if (const auto room = co_await targets->reserveRoom(rabbit, target->queue, routed->publication.message.body.size());
-        !room)
+    if (const auto room = co_await targets->reserveRoom(rabbit, target->queue, publication->message.body.size()); !room)
         co_return fail(room.error());
-    co_return routed;
+    co_return publication;
 }
 
 //! Messages are checked one at a time and published in their order, but wait for their confirms together.
@@ -108,22 +109,22 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
     bool hasTurn = true;
     QSet<QString> tried;
     for (bool tryNextRoute = true; tryNextRoute;) {
-        auto routed = co_await preparePublication(rabbit, targets, queue, &outgoing);
-        if (!routed) {
-            result = fail(routed.error());
+        auto publication = co_await preparePublication(rabbit, targets, queue, &outgoing);
+        if (!publication) {
+            result = fail(publication.error());
             break;
         }
-        const QString scope = permissionScope(routed->publication.exchange, routed->publication.routingKey);
+        const QString scope = permissionScope(publication->exchange, publication->routingKey);
         if (tried.contains(scope))
             break;
         tried.insert(scope);
         // A refusal closes the channel, which would leave the outcome of other messages in flight unknown.
         // Requests to the management API have no order.
-        const bool goesAlone = !rabbit->hasAmqp() || !targets->isProven(scope)
-            || routed->publication.message.body.size() > defaultMaxBodyBytes;
+        const bool goesAlone
+            = !rabbit->hasAmqp() || !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
         if (goesAlone)
             co_await targets->awaitIdle();
-        auto publishing = publishCounted(rabbit, targets, queue, *std::move(routed));
+        auto publishing = publishCounted(rabbit, targets, queue, *std::move(publication));
         if (!goesAlone) {
             hasTurn = false;
             Turns::leave(targets->turns);

@@ -3,26 +3,35 @@
 
 #pragma once
 
+#include "brokers/capabilities.h"
+#include "brokers/values.h"
+
 #include <QSet>
-#include <QString>
 
 namespace dlo {
 
-//! Counts dead letters that are sent together with a failed copy of the same message, which an earlier redrive has
-//! left.
+//! Counts dead letters that are sent together with a duplicate or a failed copy of the same message.
 class CopyPairs
 {
 public:
-    //! \a carriedId: the redrive ID that the dead letter has, if any. \a newId: the one that it is sent with.
-    void add(const QString &destination, QStringView carriedId, QStringView newId, bool hasRowPerGroup)
+    //! \a newId: the redrive ID that \a letter is sent with.
+    void add(const DeadLetter &letter, const QString &destination, QStringView newId, const Capabilities &can)
     {
+        const QStringView carriedId = letter.transactionId;
+        bool isDuplicate = false;
+        if (can.hasExchanges && !letter.messageId.isEmpty()) { // there, the producer sets the ID
+            const size_t message = qHashMulti(0, destination, letter.messageId, letter.payload.view());
+            isDuplicate = m_messages.contains(message);
+            m_messages.insert(message);
+        }
         // Up to its last hyphen, an ID names the dead letter that was sent: see transactionIdPrefix().
         const auto sourceOf
             = [&destination](QStringView id) { return qHashMulti(0, destination, id.left(id.lastIndexOf(u'-'))); };
         const bool isCopy = carriedId.startsWith(u"fix-");
-        const bool isSecondCopy
-            = isCopy && !hasRowPerGroup && m_copied.contains(sourceOf(carriedId)) && !m_sent.contains(sourceOf(newId));
-        if (isSecondCopy || m_copied.contains(sourceOf(newId)) || (isCopy && m_sent.contains(sourceOf(carriedId))))
+        const bool isSecondCopy = isCopy && !can.lettersHaveGroups() && m_copied.contains(sourceOf(carriedId))
+            && !m_sent.contains(sourceOf(newId));
+        if (isDuplicate || isSecondCopy || m_copied.contains(sourceOf(newId))
+            || (isCopy && m_sent.contains(sourceOf(carriedId))))
             ++m_count;
         m_sent.insert(sourceOf(newId));
         if (isCopy)
@@ -31,6 +40,7 @@ public:
     [[nodiscard]] int count() const { return m_count; }
 
 private:
+    QSet<size_t> m_messages;
     QSet<size_t> m_sent;
     QSet<size_t> m_copied;
     int m_count = 0;

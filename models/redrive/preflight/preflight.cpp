@@ -390,7 +390,7 @@ QCoro::Task<bool> Preflight::collectNotes()
     }
     if (m_copyPairs.count() > 0) {
         m_report.notes.push_back({ActionNote::Level::Warning, u"original-and-copy"_s,
-                                  tr("Sends %Ln message(s) twice: a failed copy of an earlier redrive is selected too.",
+                                  tr("Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.",
                                      nullptr, m_copyPairs.count())});
     }
     if (m_changesEnvelope) {
@@ -895,8 +895,7 @@ void Preflight::countSending(const Case &letter)
     if (!isRestore)
         countRedrives(request.letter, letter.verdict.letter);
     if (request.action == RedriveAction::Republish)
-        m_copyPairs.add(queue, request.letter.transactionId, letter.message.item.transactionId,
-                        m_can.lettersHaveGroups());
+        m_copyPairs.add(request.letter, queue, letter.message.item.transactionId, m_can);
     countPayloadFindings(letter);
     if (!isEdited && !isRestore && (!m_plan->to || queue == request.letter.home().queue))
         m_sentBackUnchanged.push_back(letter.row);

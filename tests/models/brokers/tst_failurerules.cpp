@@ -261,6 +261,14 @@ private Q_SLOTS:
                  QStringList({u"why"_s, u"n"_s}));
     }
 
+    void mappedTimeNeedsItsErrorHeader()
+    {
+        const auto rules = mapped(u"error = why\ntime = at"_s);
+        const Header at = header("at", "2026-12-01T00:00:00Z");
+        QVERIFY(rules.read({header("why", "e"), at}, {}).failedAt);
+        QVERIFY(!rules.read({at}, {}).failedAt);
+    }
+
     void ignoresImpossibleValues()
     {
         const auto rules = mapped(u"time = v\nattempts = v\nerror = /a/9\nstrip = other"_s);
