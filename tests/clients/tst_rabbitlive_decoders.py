@@ -176,8 +176,21 @@ class Decryption(DecoderCase):
         text = 'syntax="proto2"; enum S{NEW=0;PAID=1;} message A{optional S s=1; repeated S log=2;}'
         stored = self.seed([b"\x08\x02", b"\x10\x02\x10\x01"])
         self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
+        self.assertEqual(self.matches("/s = 2"), 1)
         copies = self.repair(*self.patch({"s": "PAID"}), left=stored[1:])
         self.assertEqual(copies, [b"\x08\x01"])
+
+    def test_unnamed_proto2_enum_value_is_kept_or_removed(self):
+        text = 'syntax="proto2"; enum S{NEW=0;} message A{optional int32 id=1; optional S s=2;}'
+        for patch, copy in (
+            ({}, b"\x08\x02\x10\x02\x18\x07"),
+            ({"s": None}, b"\x08\x02\x18\x07"),
+        ):
+            self.seed([b"\x08\x01\x10\x02\x18\x07"])
+            self.decoders(
+                "schema", "--schema", self.file("a.proto", text), "--type", "A"
+            )
+            self.assertEqual(self.repair(*self.patch({"id": 2} | patch)), [copy])
 
     def test_member_with_a_dot_is_not_duplicated(self):
         stored = self.seed([b'{"id":1,"a.b":"old"}'])

@@ -200,12 +200,18 @@ struct ProtobufSchema::Types
 
 namespace {
 
-//! proto2 keeps a value that its enum lacks among the unknown fields, where it would override a new one.
-void dropReplacedEnumValue(pb::Message &message, const Field *field)
+//! proto2 keeps a value that its enum lacks among the \a unknown fields.
+std::optional<int> takeUnnamedValue(pb::UnknownFieldSet &unknown, const Field *field)
 {
-    const pb::Reflection &reflection = *message.GetReflection();
-    if (field->enum_type() && !field->is_repeated() && reflection.HasField(message, field))
-        reflection.MutableUnknownFields(&message)->DeleteByNumber(field->number());
+    std::optional<int> value;
+    for (int at = 0; field->enum_type() && at < unknown.field_count(); ++at) {
+        if (const auto &each = unknown.field(at);
+            each.number() == field->number() && each.type() == pb::UnknownField::TYPE_VARINT)
+            value = int(each.varint());
+    }
+    if (value)
+        unknown.DeleteByNumber(field->number());
+    return value;
 }
 
 //! A field has both known and unknown values, whose order is lost.
@@ -227,19 +233,24 @@ public:
         , m_out(out)
     { }
 
-    //! A map entry has unknown fields, for which its JSON has no place.
+    //! The JSON has no place for the unknown fields of a map entry, or for the order of hasSplitEnum().
     [[nodiscard]] bool isLossy() const { return m_lossy; }
 
     void object(const pb::Message &message)
     {
         m_lossy = m_lossy || hasSplitEnum(message);
         const pb::Reflection &reflection = *message.GetReflection();
+        pb::UnknownFieldSet others;
+        others.MergeFrom(reflection.GetUnknownFields(message));
         m_out.openObject();
         for (int i = 0; i < message.GetDescriptor()->field_count() && !m_out.isFull(); ++i) {
             // A field without presence is shown with its default, so that a patch finds it.
             const Field *field = message.GetDescriptor()->field(i);
             if (!field->has_presence() || reflection.HasField(message, field)) {
                 member(message, field, field->name());
+            } else if (const auto number = takeUnnamedValue(others, field)) {
+                m_out.key(field->name());
+                m_out.integer(*number);
             }
         }
         std::vector<const Field *> present;
@@ -249,7 +260,7 @@ public:
                 member(message, field, '[' + field->full_name() + ']');
             }
         }
-        if (std::string unknown; reflection.GetUnknownFields(message).SerializeToString(&unknown) && !unknown.empty()) {
+        if (std::string unknown; others.SerializeToString(&unknown) && !unknown.empty()) {
             m_out.key(unknownKey);
             m_out.binary(unknown);
         }
@@ -339,7 +350,6 @@ public:
     Done object(pb::Message &message, Index at, int depth)
     {
         const pb::Descriptor &type = *message.GetDescriptor();
-        const pb::Reflection &reflection = *message.GetReflection();
         if (depth > ProtobufSchema::maxMessageDepth) {
             return pastLimit(Code::TooDeep, DecodeLimit::ProtobufMessageDepth, m_json.begin(at));
         }
@@ -347,6 +357,7 @@ public:
             return typed::invalid(m_json, at, type.full_name());
         }
         std::set<const Field *> seen;
+        std::set<const pb::OneofDescriptor *> oneofs;
         for (const Index key : m_json.children(at)) {
             const QByteArray name = m_json.string(key);
             const Field *field = fieldNamed(type, name);
@@ -357,7 +368,7 @@ public:
                 continue;
             }
             const auto *oneof = field ? field->real_containing_oneof() : nullptr;
-            if (!seen.insert(field).second || (oneof && reflection.HasOneof(message, oneof))) {
+            if (!seen.insert(field).second || (oneof && !oneofs.insert(oneof).second)) {
                 return typed::memberProblem(Code::ConflictingField, m_json, at, name);
             }
             if (auto done = field ? member(message, field, key + 2, depth) : unknown(message, key + 2); !done) {
@@ -365,7 +376,6 @@ public:
             }
         }
         for (int i = 0; i < type.field_count(); ++i) {
-            dropReplacedEnumValue(message, type.field(i));
             if (type.field(i)->is_required() && !seen.contains(type.field(i))) {
                 return typed::memberProblem(Code::MissingField, m_json, at, type.field(i)->name());
             }
@@ -386,8 +396,9 @@ private:
     Done unknown(pb::Message &message, Index at)
     {
         const auto bytes = typed::readBytes(m_json, at);
-        auto *fields = message.GetReflection()->MutableUnknownFields(&message);
-        const bool isRead = bytes && fields->ParseFromArray(bytes->data(), int(bytes->size()));
+        pb::UnknownFieldSet fields;
+        const bool isRead = bytes && fields.ParseFromArray(bytes->data(), int(bytes->size()));
+        message.GetReflection()->MutableUnknownFields(&message)->MergeFrom(fields);
         return isRead ? Done() : typed::invalid(m_json, at, "Protobuf");
     }
 
@@ -467,7 +478,9 @@ private:
             return named ? std::optional(named->number()) : std::nullopt;
         }
         const auto number = typed::readInteger<int>(m_json.token(at));
-        return number && (isProto3(field) || field->enum_type()->FindValueByNumber(*number)) ? number : std::nullopt;
+        return number && (isProto3(field) || !field->is_repeated() || field->enum_type()->FindValueByNumber(*number))
+            ? number
+            : std::nullopt;
     }
 
     bool setScalar(pb::Message &message, const Field *field, Index at) const
