@@ -16137,10 +16137,10 @@ Nicht verfügbar: %2</translation>
         <translation>Identische Nachrichten wurden bereits gesendet oder gelöscht. Falls der Broker seitdem abgestürzt ist, können es dieselben sein.</translation>
     </message>
     <message numerus="yes">
-        <source>Sends %Ln message(s) twice: a failed copy of an earlier redrive is selected too.</source>
+        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
         <translation>
-            <numerusform>Sendet %Ln Nachricht doppelt: Eine fehlgeschlagene Kopie eines früheren Redrives ist ebenfalls ausgewählt.</numerusform>
-            <numerusform>Sendet %Ln Nachrichten doppelt: Eine fehlgeschlagene Kopie eines früheren Redrives ist ebenfalls ausgewählt.</numerusform>
+            <numerusform>Sendet %Ln Nachricht doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
+            <numerusform>Sendet %Ln Nachrichten doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
         </translation>
     </message>
 </context>

@@ -1380,10 +1380,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Sends %Ln message(s) twice: a failed copy of an earlier redrive is selected too.</source>
+        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
         <translation>
-            <numerusform>Sends %Ln message twice: a failed copy of an earlier redrive is selected too.</numerusform>
-            <numerusform>Sends %Ln messages twice: a failed copy of an earlier redrive is selected too.</numerusform>
+            <numerusform>Sends %Ln message twice: a duplicate or a failed copy is selected too.</numerusform>
+            <numerusform>Sends %Ln messages twice: a duplicate or a failed copy is selected too.</numerusform>
         </translation>
     </message>
 </context>
