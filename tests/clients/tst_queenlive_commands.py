@@ -8,7 +8,6 @@ import random
 import time
 import unittest
 
-from encrypted_orders import KEY, Envelope, as_json
 from program import Program
 from queen_server import Server
 from queen_tenant import Tenant
@@ -71,6 +70,9 @@ class SharedServerTest(QueenCase):
         self.use_shared_server()
 
     def test_producers_envelope_that_resembles_queens(self):
+        # Imported late, because it loads an older typing_extensions than the Queen client needs.
+        from encrypted_orders import KEY, Envelope, as_json
+
         form = Envelope("iv encrypted authTag", nonce_size=16)
         self.queen.dead_letter("orders", "p", [("t", form.seal(b'{"qty":5}').decode())])
         self.program.env["DLO_DECRYPTION_KEYS"] = KEY.hex()

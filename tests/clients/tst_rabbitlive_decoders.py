@@ -177,7 +177,10 @@ class Decryption(DecoderCase):
         stored = self.seed([b"\x08\x02", b"\x10\x02\x10\x01"])
         self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
         self.assertEqual(self.matches("/s = 2"), 1)
-        copies = self.repair(*self.patch({"s": "PAID"}), left=stored[1:])
+        self.repair(*self.patch({"s": 77}), left=stored)
+        fix = self.lookup("old,s\n2,PAID", "s=old", "s")
+        copies = self.repair(*fix, left=stored[1:])
+        self.repair(*self.patch({"s": "PAID"}), left=stored[1:])
         self.assertEqual(copies, [b"\x08\x01"])
 
     def test_unnamed_proto2_enum_value_is_kept_or_removed(self):

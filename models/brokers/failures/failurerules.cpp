@@ -230,7 +230,9 @@ bool predatesRedrive(const Format &custom, const std::vector<const Format *> &fo
 
 bool lacksErrorHeader(const Failure &mapped, const Format &custom)
 {
-    return !statesReason(mapped) && !custom.error.empty() && !custom.error.front().header.isEmpty();
+    const auto isHeader = [](const failures::Source &source) { return !source.header.isEmpty(); };
+    return !statesReason(mapped)
+        && (std::ranges::any_of(custom.error, isHeader) || std::ranges::any_of(custom.type, isHeader));
 }
 
 //! \a mapped is not the latest failure of the message.
@@ -256,7 +258,8 @@ Failure readLayer(const std::optional<Format> &custom, const std::vector<Header>
     const auto formats = matchingFormats(fields, dlq);
     if (custom && isStale(failure, *custom, formats, headers, fields))
         failure = {};
-    if (custom && lacksErrorHeader(failure, *custom)) { // a redrive removes the error, but leaves these
+    if (custom && !statesReason(failure)
+        && !(custom->error.empty() && custom->type.empty())) { // a redrive removes the error, but leaves these
         failure.failedAt.reset();
         failure.origin = failure.position ? positionText(*failure.position) : QString();
     }

@@ -108,6 +108,14 @@ ValueLookup::Json ValueLookup::withCell(const QByteArray &json, const LookupFiel
         !existing && pointerpath::find(*document, {&dotted, 1}))
         return std::unexpected(PathNotFound); // that member is meant, and needs a JSON Pointer
     const auto put = [&](const QByteArray &token) { return withValueAt(*document, field.path, token); };
+    const auto accepts = [&](const QByteArray &text) {
+        const Json tried = put(exactstring::quoted(text));
+        return tried && !message.rejectsType(*tried, pointerpath::write(field.path));
+    };
+    // An enum value without a name is shown as a number, and may be replaced by a name.
+    if (!field.type && message.rejectsType && typeOfValue(*document, existing) == ValueType::Number
+        && std::isalpha(uchar(cell.text.front())) != 0 && accepts(cell.text) && !accepts(cell.text + '?'))
+        return put(exactstring::quoted(cell.text));
     if (const auto type = field.type ? field.type : typeOfValue(*document, existing))
         return tokenOf(cell.text, *type).and_then(put);
     std::vector<Json> candidates;

@@ -383,6 +383,9 @@ public:
         return {};
     }
 
+    //! A proto2 enum accepts a number without a name only if the original had it.
+    void allowUnnamed(std::function<bool(const Field *, int)> wasStored) { m_wasStored = std::move(wasStored); }
+
 private:
     [[nodiscard]] const Field *fieldNamed(const pb::Descriptor &type, const QByteArray &name) const
     {
@@ -478,7 +481,9 @@ private:
             return named ? std::optional(named->number()) : std::nullopt;
         }
         const auto number = typed::readInteger<int>(m_json.token(at));
-        return number && (isProto3(field) || !field->is_repeated() || field->enum_type()->FindValueByNumber(*number))
+        return number
+                && (isProto3(field) || field->enum_type()->FindValueByNumber(*number)
+                    || (m_wasStored && m_wasStored(field, *number)))
             ? number
             : std::nullopt;
     }
@@ -522,23 +527,22 @@ private:
 
     const ProtobufSchema::Types &m_types;
     const JsonValues &m_json;
+    std::function<bool(const Field *, int)> m_wasStored;
 };
 
 using SetField = std::pair<pb::Message *, const Field *>;
 
-//! The oneof members of messages that also have unknown fields, outermost first.
-std::vector<SetField> oneofsBesideUnknownFields(pb::Message &root)
+//! \a root and every message inside it, outermost first.
+std::vector<pb::Message *> messagesIn(pb::Message &root)
 {
-    std::vector<SetField> found;
+    std::vector<pb::Message *> found;
     for (std::vector<pb::Message *> pending{&root}; !pending.empty();) {
-        pb::Message *message = pending.back();
+        pb::Message *message = found.emplace_back(pending.back());
         pending.pop_back();
         const pb::Reflection &reflection = *message->GetReflection();
         std::vector<const Field *> fields;
         reflection.ListFields(*message, &fields);
         for (const Field *field : fields) {
-            if (field->real_containing_oneof() && !reflection.GetUnknownFields(*message).empty())
-                found.emplace_back(message, field);
             if (field->cpp_type() != Field::CPPTYPE_MESSAGE)
                 continue;
             if (!field->is_repeated())
@@ -550,15 +554,47 @@ std::vector<SetField> oneofsBesideUnknownFields(pb::Message &root)
     return found;
 }
 
+std::unique_ptr<pb::Message> parsedLike(const pb::Message &type, QByteArrayView bytes)
+{
+    std::unique_ptr<pb::Message> message(type.New());
+    if (!message->ParsePartialFromString(std::string(bytes.begin(), bytes.end())))
+        message->Clear();
+    return message;
+}
+
+bool hasUnnamedValue(pb::Message &root, const Field *field, int number)
+{
+    return std::ranges::any_of(messagesIn(root), [&](const pb::Message *message) {
+        pb::UnknownFieldSet unknown;
+        unknown.MergeFrom(message->GetReflection()->GetUnknownFields(*message));
+        return message->GetDescriptor() == field->containing_type() && takeUnnamedValue(unknown, field) == number;
+    });
+}
+
+//! The oneof members of messages that also have unknown fields, outermost first.
+std::vector<SetField> oneofsBesideUnknownFields(pb::Message &root)
+{
+    std::vector<SetField> found;
+    for (pb::Message *message : messagesIn(root)) {
+        std::vector<const Field *> fields;
+        if (const pb::Reflection &reflection = *message->GetReflection();
+            !reflection.GetUnknownFields(*message).empty())
+            reflection.ListFields(*message, &fields);
+        for (const Field *field : fields) {
+            if (field->real_containing_oneof())
+                found.emplace_back(message, field);
+        }
+    }
+    return found;
+}
+
 //! An unknown field may be a newer member of a oneof that the edit has set, and consumers keep the last member.
 void writeNewOneofsLast(pb::Message &edited, QByteArrayView original)
 {
     const auto members = oneofsBesideUnknownFields(edited);
-    const std::unique_ptr<pb::Message> before(edited.New());
     if (members.empty()
-        || (before->ParsePartialFromString(std::string(original.begin(), original.end()))
-            && std::ranges::equal(members, oneofsBesideUnknownFields(*before), {}, &SetField::second,
-                                  &SetField::second)))
+        || std::ranges::equal(members, oneofsBesideUnknownFields(*parsedLike(edited, original)), {}, &SetField::second,
+                              &SetField::second))
         return;
     for (const auto &[message, field] : members | std::views::reverse) {
         const std::unique_ptr<pb::Message> alone(message->New());
@@ -633,7 +669,15 @@ EncodeResult ProtobufSchema::fromJson(QByteArrayView text, std::span<const quint
         return problem(Code::SchemaMismatch, 0);
     }
     return JsonValues::parse(text)
-        .and_then([&](const JsonValues &json) { return JsonToMessage(*m_types, json).object(*message, 0, 0); })
+        .and_then([&](const JsonValues &json) {
+            JsonToMessage reader(*m_types, json);
+            std::set<std::pair<const Field *, int>> seen; // a value that was not stored ends the reading
+            reader.allowUnnamed([&](const Field *field, int number) {
+                return !seen.emplace(field, number).second
+                    || hasUnnamedValue(*parsedLike(*message, original), field, number);
+            });
+            return reader.object(*message, 0, 0);
+        })
         .and_then([&]() -> EncodeResult {
             writeNewOneofsLast(*message, original);
             // An edited "$unknown" can hold anything, including a broken form of a known field.

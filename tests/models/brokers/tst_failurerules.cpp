@@ -267,11 +267,13 @@ private Q_SLOTS:
         const Header at = header("at", "2026-12-01T00:00:00Z");
         QVERIFY(rules.read({header("why", "e"), at}, {}).failedAt);
         QVERIFY(!rules.read({at}, {}).failedAt);
+        for (const QString &reason : {u"type = why"_s, u"error = /why"_s})
+            QVERIFY(!mapped(reason + u"\ntime = at"_s).read({at}, {}).failedAt);
     }
 
     void ignoresImpossibleValues()
     {
-        const auto rules = mapped(u"time = v\nattempts = v\nerror = /a/9\nstrip = other"_s);
+        const auto rules = mapped(u"time = v\nattempts = v\norigin = /a/9"_s);
         for (const char *value : {"-1", "1e300", "nan", "inf", "99999999999999999999", "2026-13-45T00:00:00Z", ""})
             QCOMPARE(describe(rules.read({header("v", value)}, json("{'a':[1]}"))), u"||||||||");
         QCOMPARE(describe(rules.read({{.name = u"ErrorMessage"_s}}, {})), u"||||||||");
