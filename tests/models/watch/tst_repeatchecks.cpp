@@ -52,7 +52,8 @@ class RepeatChecksTest : public QObject, protected WatchFixture
         info.capabilities.deadLetterQueues = true;
         info.capabilities.reading = reading;
         m_broker->setInfo(info);
-        m_broker->setQueues({{.name = u"emails"_s, .marked = true}, {.name = u"orders"_s, .marked = true}});
+        m_broker->setQueues(
+            {{.name = u"emails"_s, .deadLetters = 0, .marked = true}, {.name = u"orders"_s, .marked = true}});
         m_session->catalogue().refresh();
         QTRY_VERIFY(m_session->queues().front().marked);
     }
