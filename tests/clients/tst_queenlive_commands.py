@@ -71,7 +71,7 @@ class SharedServerTest(QueenCase):
 
     def test_producers_envelope_that_resembles_queens(self):
         # Imported late, because it loads an older typing_extensions than the Queen client needs.
-        from encrypted_orders import KEY, Envelope, as_json
+        from encrypted_orders import KEY, Envelope
 
         form = Envelope("iv encrypted authTag", nonce_size=16)
         self.queen.dead_letter("orders", "p", [("t", form.seal(b'{"qty":5}').decode())])
@@ -79,7 +79,7 @@ class SharedServerTest(QueenCase):
         (self.program.home / "fix").write_text('{"qty":6}')
         self.plan("republish", "--merge-patch", "fix")
         self.redrive()
-        self.assertEqual(form.open(as_json(self.arrived()[-1])), b'{"qty":6}')
+        self.assertEqual(form.open(self.arrived()[-1].encode()), b'{"qty":6}')
 
     def test_preview_counts_the_numbers_that_change(self):
         rng = random.Random(1)
