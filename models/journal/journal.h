@@ -76,6 +76,8 @@ struct JournalEntry
     bool removesSiblings = false;
     //! For claim(), not kept: the person was told that this letter may have been sent before and wants it all the same.
     bool knowsSentBefore = false;
+    //! For claim(): Broker::losesFailures(). No later read of the DLQ counts as a check.
+    bool isUnverifiable = false;
     //! For claim(), not kept: PreparedMessage::otherTransactionIds, which count as sent before too.
     QStringList otherTransactionIds = {};
     //! For claim(), not kept: Broker::Twins::content. An unresolved action on an identical message blocks the claim,

@@ -192,6 +192,8 @@ void RunCard::refresh()
             status.kind = RunStatus::Kind::Unchecked;
             status.hint = (tr("Messages that were not yet consumed may still fail.") + u' ' + status.hint).trimmed();
         }
+        if (follower() && !summary->checkedAt && !summary->isInDoubt)
+            status.hint = (follower()->obstacleOf(summary->id()) + u' ' + status.hint).trimmed();
         subject = cardSubject(*summary);
     }
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));

@@ -7,6 +7,7 @@
 #include "journal/journalfile.h"
 #include "journal/entries/letterrecord.h"
 #include "brokers/sha256.h"
+#include "journal/repeatfailures.h"
 
 #include <QDateTime>
 #include <QSqlQuery>
@@ -184,7 +185,10 @@ Result<qint64> insert(JournalFile &file, const JournalEntry &entry, const DeadLe
           "to_queue, to_partition, new_transaction_id, note, removes_original, owner, letter, payload_kept, payload, "
           "sent_payload_kept, sent_payload, sent_headers_kept, sent_headers, who, run, letter_hash, sent_hash, "
           "account, reason) VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s;
-    return file.query(sql, values).insertedId();
+    auto id = file.query(sql, values).insertedId();
+    if (!id || !entry.isUnverifiable)
+        return id;
+    return repeatfailures::noteDoubt(file, entry.run, *id).and_then([&id] { return id; });
 }
 
 JournalEntry entryOf(const QSqlQuery &query)
