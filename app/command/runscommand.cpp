@@ -30,14 +30,17 @@ QString repeatFailuresOf(const RunRecord &run, const RedriveSummary &summary)
 QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
 {
     const auto &counts = run.counts;
-    const auto unknown = counts.of(RowState::Unknown);
-    const auto others = counts.matched() - counts.of(RowState::Done) - counts.of(RowState::NotStarted) - unknown;
+    QString others;
+    for (int index = 0; index < int(RowState::Repeated); ++index) {
+        if (const auto state = RowState(index);
+            counts.of(state) > 0 && state != RowState::Done && state != RowState::NotStarted)
+            others += u", %1 %2"_s.arg(counts.of(state)).arg(redriverecord::nameOf(state).replace(u'-', u' '));
+    }
     const QString progress = u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                                     QString::number(counts.matched()),
                                                                     QString::number(counts.of(RowState::NotStarted)))
-        + (unknown > 0 ? u", %1 unknown"_s.arg(unknown) : QString())
-        + (others > 0 ? u", %1 other"_s.arg(others) : QString())
-        + (run.state == RunRecord::State::Open ? u" at last update"_s : QString()) + repeatFailuresOf(run, summary);
+        + others + (run.state == RunRecord::State::Open ? u" at last update"_s : QString())
+        + repeatFailuresOf(run, summary);
     return {QString::number(run.id),
             sentences::utcTime(run.at),
             redriverecord::nameOf(run),

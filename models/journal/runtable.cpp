@@ -209,7 +209,9 @@ Result<RunRecord> takeOver(JournalFile &file, qint64 id)
     if (std::exchange(found->front().isWorkedOn, true))
         return fail(
             {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Claimed), .component = Component::Journal});
-    return file.query(u"UPDATE runs SET owner=? WHERE id=?"_s, {file.owner(), id}).result(found->front());
+    return file
+        .query(u"UPDATE runs SET owner=?, counts=? WHERE id=?"_s, {file.owner(), textOf(found->front().counts), id})
+        .result(found->front());
 }
 
 Result<std::vector<RunRecord>> newest(JournalFile &file, int limit)

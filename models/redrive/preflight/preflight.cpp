@@ -354,6 +354,8 @@ QCoro::Task<bool> Preflight::findRecurringCauses()
             recent.add(ofQueue);
         if (listed)
             recent.add(*listed);
+        if (recent.latest())
+            std::ranges::sort(rows); // the order in memory
         const auto countAmong = [&](std::span<const Row> some, RecentFailures failures) {
             std::pair<qsizetype, EpochMs> found;
             for (auto row = some.begin(); row != some.end() && failures.latest() && !stop.stop_requested(); ++row) {
