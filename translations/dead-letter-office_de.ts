@@ -8341,6 +8341,10 @@
         <source>All consumer groups receive the copy.</source>
         <translation>Alle Consumer-Gruppen erhalten die Kopie.</translation>
     </message>
+    <message>
+        <source>A repeat failure may have been lost, or could not be attributed. Check with the consumer.</source>
+        <translation>Ein erneuter Fehlschlag ging möglicherweise verloren oder ließ sich nicht zuordnen. Prüfen Sie den Consumer.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -16142,6 +16146,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Sendet %Ln Nachricht doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
             <numerusform>Sendet %Ln Nachrichten doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“%1” has no redrive policy. A message that fails again stays there until it expires.</source>
+        <translation>„%1“ hat keine Redrive-Richtlinie. Eine Nachricht, die erneut fehlschlägt, bleibt dort, bis sie abläuft.</translation>
     </message>
 </context>
 <context>
