@@ -14,6 +14,7 @@ namespace dlo {
 
 namespace {
 
+constexpr QLatin1StringView coloursKey("depth/colours");
 constexpr int spansRead = 3; //!< what is looked at, and as much to each side
 
 QList<DepthKey> chosen(const std::vector<DepthKey> &known, const QList<DepthKey> &wanted)
@@ -46,6 +47,13 @@ DepthLoader::DepthLoader(QObject *parent)
 DepthLoader::~DepthLoader()
 {
     m_stop.request_stop();
+}
+
+void DepthLoader::setSettings(QSettings *settings)
+{
+    m_settings = settings;
+    if (settings)
+        m_choice.restore(settings->value(coloursKey).toStringList());
 }
 
 void DepthLoader::setSource(std::unique_ptr<DepthSource> source)
@@ -107,6 +115,8 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     auto chosenOnes = co_await qCoro(choosing).takeResult();
     if (!self || isLate(wish))
         co_return;
+    if (const QStringList colours = chosenOnes.first.substitutes(); m_settings && colours != m_choice.substitutes())
+        m_settings->setValue(coloursKey, colours);
     m_choice = std::move(chosenOnes.first);
     loaded.series = std::move(chosenOnes.second);
     m_loaded = std::move(loaded);

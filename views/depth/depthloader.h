@@ -11,6 +11,8 @@
 #include <memory>
 #include <optional>
 #include <stop_token>
+#include <QPointer>
+#include <QSettings>
 
 namespace dlo {
 
@@ -39,6 +41,7 @@ public:
     explicit DepthLoader(QObject *parent = nullptr);
     ~DepthLoader() override;
 
+    void setSettings(QSettings *settings); //!< where substituted colours are kept; null: nowhere
     //! Null: none. Forgets what was read.
     void setSource(std::unique_ptr<DepthSource> source);
     [[nodiscard]] bool hasSource() const { return m_source != nullptr; }
@@ -70,6 +73,7 @@ private:
     QList<DepthKey> m_keys;
     std::stop_source m_stop;
     DepthChoice m_choice;
+    QPointer<QSettings> m_settings;
     Loaded m_loaded;
     std::optional<Error> m_error;
     bool m_reading = false;

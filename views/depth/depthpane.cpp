@@ -190,6 +190,7 @@ void DepthPane::connectParts()
 
 void DepthPane::setSettings(QSettings *settings)
 {
+    m_loader->setSettings(settings);
     m_tools->setSettings(settings);
 }
 

@@ -233,6 +233,8 @@ void LettersPane::setSession(Session *session)
     m_chosen.reset();
     m_selected = 0;
     m_failedOffline = false;
+    m_hidesUntimed = false;
+    findUntimed();
     m_banner->dismiss();
     m_table->setLetters(session ? &session->letters() : nullptr);
     m_filter->setLetters(session ? &session->letters() : nullptr);
@@ -255,6 +257,8 @@ void LettersPane::setSession(Session *session)
         connect(session, &Session::stateChanged, &m_summaryDelay, qOverload<>(&QTimer::start));
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectLoading);
         connect(&session->loader(), &LetterLoader::changed, this, &LettersPane::reflectError);
+        for (const auto changed : {&LetterTableModel::orderChanged, &LetterTableModel::totalChanged})
+            connect(&session->letters(), changed, this, &LettersPane::findUntimed);
         for (const auto changed : {&LetterTableModel::orderChanged, &LetterTableModel::totalChanged,
                                    &LetterTableModel::earlyShown, &LetterTableModel::busyChanged})
             connect(&session->letters(), changed, &m_summaryDelay, qOverload<>(&QTimer::start));
@@ -349,6 +353,7 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::TransactionId;
     m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
+    m_table->columns().setHasHeaders(m_session->info().capabilities.headers.carried);
     m_session->letters().setPartitionTitle(descriptorFor(m_session->profile().kind).vocabulary().partition);
     // These brokers remove expired messages only from time to time.
     m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !ofQueues);
@@ -435,6 +440,25 @@ QString LettersPane::outdatedNote(qint64 listed)
     return m_outdatedRead == loader.readAt() ? tr("the DLQ may have changed, press F5") : QString();
 }
 
+void LettersPane::findUntimed()
+{
+    if (!m_session || !m_session->letters().failedBetween() || m_session->letters().rangeUsesSendTime()) {
+        m_findingUntimed.cancel();
+        m_hidesUntimed = false;
+        return;
+    }
+    m_findingUntimed.start(
+        *QThreadPool::globalInstance(), this,
+        [letters = m_session->letters().store().snapshot()](const std::atomic_bool &) {
+            return std::optional(
+                std::ranges::any_of(*letters, [](const LetterEntry &each) { return !each.failureTime(); }));
+        },
+        [this](bool found) {
+            m_hidesUntimed = found;
+            reflectSummary();
+        });
+}
+
 void LettersPane::reflectSummary()
 {
     m_scope->setText(scope());
@@ -481,7 +505,7 @@ void LettersPane::reflectSummary()
         parts << tr("cannot write the temporary file (%1): messages stay in memory").arg(visible(why));
     if (loader.keptBeyondLimit())
         parts << tr("cache limit exceeded: payloads that may have been encrypted are not written to disk");
-    if (m_filter->isFilteringByTime() && !m_session->letters().rangeUsesSendTime())
+    if (m_hidesUntimed)
         parts << tr("messages with no failure time are hidden");
     if (m_filter->isTooLong())
         parts.prepend(tr("Filter: %1").arg(fieldlimit::sentence()));

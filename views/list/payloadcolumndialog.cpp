@@ -22,8 +22,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, QWidget *parent)
+PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, bool hasHeaders,
+                                         QWidget *parent)
     : QDialog(parent)
+    , m_hasHeaders(hasHeaders)
     , m_path(new QLineEdit(this))
     , m_list(new QListView(this))
     , m_offered(new QStringListModel(this))
@@ -57,7 +59,8 @@ void PayloadColumnDialog::build()
     auto *label = new QLabel(tr("&Path:"), this);
     label->setBuddy(m_path);
     m_path->setObjectName(u"payloadColumnPath"_s);
-    m_path->setPlaceholderText(tr("/customer/id, $.items[0].sku or header:tenant"));
+    m_path->setPlaceholderText(m_hasHeaders ? tr("/customer/id, $.items[0].sku or header:tenant")
+                                            : tr("/customer/id or $.items[0].sku"));
     m_path->setMaxLength(int(PayloadPath::longest));
     m_path->setClearButtonEnabled(true);
     m_path->installEventFilter(this);
@@ -101,8 +104,10 @@ void PayloadColumnDialog::reflect()
     if (m_offered->stringList() != fitting)
         m_offered->setStringList(fitting);
     m_add->setEnabled(fine);
+    const QString invalid = m_hasHeaders ? tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME.")
+                                         : tr("Invalid path. Enter a JSON Pointer or a JSONPath.");
     m_note->setText(fine || typed.isEmpty() ? tr("Numbers sort before text. Messages without this field come last.")
-                                            : tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME."));
+                                            : invalid);
 }
 
 void PayloadColumnDialog::choose()

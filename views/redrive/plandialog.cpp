@@ -633,7 +633,10 @@ QString PlanDialog::whyNot(qsizetype processed) const
     if (std::ssize(m_letters) > planfile::mostLetters)
         return tr("A run is limited to %1 messages. Select fewer and process the rest afterwards.")
             .arg(plantexts::number(planfile::mostLetters));
-    if (processed == 0)
+    const PreflightReport *report = m_preflight->report();
+    const bool areAllGone
+        = report && report->counts.of(RowState::Done) == 0 && report->counts.of(RowState::Gone) >= processed;
+    if (processed == 0 || areAllGone)
         return tr("None of the messages can be processed.");
     if (action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
         return tr("Enter a reason.");

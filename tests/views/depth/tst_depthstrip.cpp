@@ -52,6 +52,17 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
+    void sparklineHasNoQueuesColour()
+    {
+        m_strip->setSummary({.depth = 9, .runs = {{QPointF(0, 1), QPointF(500, 9), QPointF(1000, 2)}}, .now = 1000});
+        const QImage drawn = m_strip->grab().toImage();
+        const QRgb first = seriesPen(0, m_strip->palette()).color().rgb();
+        for (int y = 0; y < drawn.height(); ++y) {
+            for (int x = 0; x < drawn.width(); ++x)
+                QVERIFY(drawn.pixel(x, y) != first);
+        }
+    }
+
     void asksToExpandAndCollapse()
     {
         QSignalSpy asked(m_strip.get(), &DepthStrip::expandRequested);
@@ -137,3 +148,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestDepthStrip)
 #include "tst_depthstrip.moc"
+#include "views/depth/seriesstyle.h"

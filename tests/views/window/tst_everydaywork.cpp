@@ -17,6 +17,7 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QTabWidget>
+#include <QMenu>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -112,6 +113,36 @@ private Q_SLOTS:
         QTRY_COMPARE(causes().letters, 1);
     }
 
+    void headersAreOfferedOnlyWhereTheyExist()
+    {
+        QVERIFY(!m_session->info().capabilities.headers.carried);
+        QCOMPARE(m_fixture->find<QComboBox>("groupByKind")->itemText(int(GroupBy::Kind::Field)), u"By field…"_s);
+        for (const bool has : {false, true}) {
+            if (has)
+                table()->columns().setHasHeaders(true);
+            Q_EMIT m_fixture->find<QMenu>("columnMenu")->aboutToShow();
+            QCOMPARE(m_fixture->find<QAction>("addPayloadColumn")->text().contains(u"header"), has);
+            trigger("addPayloadColumn");
+            QCOMPARE(m_fixture->find<QLineEdit>("payloadColumnPath")->placeholderText().contains(u"header"), has);
+            delete m_fixture->find<QDialog>("payloadColumnDialog");
+        }
+    }
+
+    void aDraggedRangeFiltersUntilItIsCleared()
+    {
+        const EpochMs at = test::sampleLetter(2).failedAt.value();
+        auto *chart = m_fixture->find<DepthChartView>("depthChart");
+        chart->setBrush(DepthSpan{at, at + 1});
+        Q_EMIT chart->brushDragged();
+        QTRY_VERIFY(label("lettersSummary").startsWith(u"1 of 3"));
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::processEvents();
+        QVERIFY(!label("lettersSummary").contains(u"no failure time"));
+        QVERIFY(chart->brush());
+        m_fixture->find<QAbstractButton>("lettersFailedBetween")->click();
+        QTRY_VERIFY(!chart->brush());
+    }
+
     void aQueueKeepsItsColour()
     {
         DepthChoice choice;
@@ -182,3 +213,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestEverydayWork)
 #include "tst_everydaywork.moc"
+#include "views/depth/depthchartview.h"
