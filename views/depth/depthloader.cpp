@@ -99,7 +99,7 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     if (!self || isLate(wish))
         co_return;
     if (!known || !curves)
-        co_return finish(wish, known ? curves.error() : known.error());
+        co_return finish(known ? curves.error() : known.error());
 
     Loaded loaded{.span = read,
                   .wanted = wish.span,
@@ -121,7 +121,7 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     loaded.series = std::move(chosenOnes.second);
     m_loaded = std::move(loaded);
     if (most >= fine)
-        co_return finish(wish, std::nullopt);
+        co_return finish(std::nullopt);
     Q_EMIT changed();
 
     QList<DepthKey> single;
@@ -133,19 +133,17 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     if (!self || isLate(wish))
         co_return;
     if (!finer)
-        co_return finish(wish, finer.error());
+        co_return finish(finer.error());
     for (auto &shown : m_loaded.series) {
         const auto found = std::ranges::find(*finer, shown.curve.key, &DepthCurve::key);
         if (shown.others == 0 && found != finer->end())
             shown.curve = std::move(*found);
     }
-    finish(wish, std::nullopt);
+    finish(std::nullopt);
 }
 
-void DepthLoader::finish(const Wish &wish, std::optional<Error> error)
+void DepthLoader::finish(std::optional<Error> error)
 {
-    if (isLate(wish))
-        return;
     m_reading = false;
     m_error = std::move(error);
     Q_EMIT changed();

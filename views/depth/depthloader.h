@@ -66,7 +66,7 @@ private:
         std::stop_token stop;
     };
     QCoro::Task<void> run(Wish wish);
-    void finish(const Wish &wish, std::optional<Error> error);
+    void finish(std::optional<Error> error);
     [[nodiscard]] bool isLate(const Wish &wish) const { return wish.stop.stop_requested(); }
 
     std::unique_ptr<DepthSource> m_source;

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/latestjob.h"
 
 #include <QElapsedTimer>
 #include <QPointer>
@@ -71,7 +70,6 @@ private:
     void reflectNews();
     void reflectScope();
     void countSelection();
-    void findUntimed();
     void reflectSummary();
     [[nodiscard]] QString outdatedNote(qint64 listed);
     void reflectEmptiness();
@@ -100,8 +98,6 @@ private:
     QToolButton *m_goOn;
     QAction *m_retry;
     QAction *m_refresh; //!< for the news
-    LatestJob<bool> m_findingUntimed;
-    bool m_hidesUntimed = false; //!< a time range is set, and some messages have no failure time
     QTimer m_summaryDelay;
     QElapsedTimer m_loadingSince;
     std::optional<LetterKey> m_chosen;

@@ -5,7 +5,7 @@
 
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
 
 #include <QDialogButtonBox>
@@ -29,7 +29,7 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Paylo
     , m_path(new QLineEdit(this))
     , m_list(new QListView(this))
     , m_offered(new QStringListModel(this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("payloadColumnNote"_L1, this))
 {
     setObjectName(u"payloadColumnDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -56,8 +56,6 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Paylo
 
 void PayloadColumnDialog::build()
 {
-    auto *label = new QLabel(tr("&Path:"), this);
-    label->setBuddy(m_path);
     m_path->setObjectName(u"payloadColumnPath"_s);
     m_path->setPlaceholderText(m_hasHeaders ? tr("/customer/id, $.items[0].sku or header:tenant")
                                             : tr("/customer/id or $.items[0].sku"));
@@ -70,7 +68,6 @@ void PayloadColumnDialog::build()
     m_list->setItemDelegate(new VisibleDelegate(m_list));
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_list->setUniformItemSizes(true);
-    m_note->setObjectName(u"payloadColumnNote"_s);
     auto *buttons = new QDialogButtonBox(this);
     m_add = buttons->addButton(tr("&Add column"), QDialogButtonBox::AcceptRole);
     m_add->setObjectName(u"payloadColumnAdd"_s);
@@ -79,7 +76,7 @@ void PayloadColumnDialog::build()
     connect(buttons, &QDialogButtonBox::accepted, this, &PayloadColumnDialog::choose);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(label);
+    column->addWidget(labelFor(m_path, tr("&Path:")));
     column->addWidget(m_path);
     column->addWidget(m_list, 1);
     column->addWidget(m_note);

@@ -4,14 +4,14 @@
 #include "views/redrive/runcard.h"
 
 #include "core/displaytime.h"
+#include "repeats/latestredrive.h"
+#include "repeats/repeatfailuremonitor.h"
+#include "repeats/repeatfailuretracker.h"
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/text/runtexts.h"
-#include "views/send/dialogparts.h"
-#include "repeats/repeatfailuretracker.h"
-#include "repeats/repeatfailuremonitor.h"
-#include "repeats/latestredrive.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -63,7 +63,7 @@ RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *par
     , m_flow(&flow)
     , m_latest(new LatestRedrive(workspace.journal(), this))
     , m_icon(new QLabel(this))
-    , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_text(elidedLabel("runCardText"_L1, this))
     , m_bar(progressBar("runCardBar"_L1, tr("Redrive progress"), this))
 {
     setObjectName("runCard"_L1);
@@ -82,7 +82,6 @@ void RunCard::buildLayout()
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_icon->setObjectName("runCardIcon"_L1);
-    m_text->setObjectName("runCardText"_L1);
     m_bar->setFixedSize(14 * fontMetrics().averageCharWidth(), fontMetrics().ascent());
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 2, 0);

@@ -4,12 +4,14 @@
 #include "core/displaytime.h"
 #include "madesource.h"
 #include "support/loopwatch.h"
+#include "support/scale.h"
+#include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/depth/depthchartview.h"
-#include "views/common/colours.h"
 #include "views/depth/depthframe.h"
 #include "views/depth/depthlayer.h"
 #include "views/depth/depthlegend.h"
+#include "views/depth/depthloader.h"
 #include "views/depth/depthpane.h"
 
 #include <QAction>
@@ -519,5 +521,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestDepthPane)
 #include "tst_depthpane.moc"
-#include "support/scale.h"
-#include "views/depth/depthloader.h"

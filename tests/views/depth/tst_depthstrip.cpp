@@ -8,6 +8,7 @@
 #include "views/depth/depthpane.h"
 #include "views/depth/depthstrip.h"
 #include "views/depth/depthstripfeed.h"
+#include "views/depth/seriesstyle.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -148,4 +149,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestDepthStrip)
 #include "tst_depthstrip.moc"
-#include "views/depth/seriesstyle.h"

@@ -5,6 +5,7 @@
 #include "views/causes/causespane.h"
 #include "views/causes/grouprows.h"
 #include "views/common/plainlabel.h"
+#include "views/depth/depthchartview.h"
 #include "views/depth/depthchoice.h"
 #include "views/editor/texteditor.h"
 #include "views/list/lettercolumns.h"
@@ -135,8 +136,6 @@ private Q_SLOTS:
         chart->setBrush(DepthSpan{at, at + 1});
         Q_EMIT chart->brushDragged();
         QTRY_VERIFY(label("lettersSummary").startsWith(u"1 of 3"));
-        QThreadPool::globalInstance()->waitForDone();
-        QCoreApplication::processEvents();
         QVERIFY(!label("lettersSummary").contains(u"no failure time"));
         QVERIFY(chart->brush());
         m_fixture->find<QAbstractButton>("lettersFailedBetween")->click();
@@ -213,4 +212,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestEverydayWork)
 #include "tst_everydaywork.moc"
-#include "views/depth/depthchartview.h"
