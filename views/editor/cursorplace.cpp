@@ -85,7 +85,7 @@ void CursorPlace::take(const Found &found, quint64 generation)
     mark();
     Q_EMIT changed();
     if (m_jump)
-        jump();
+        jumpToBracket();
 }
 
 void CursorPlace::mark()
@@ -110,17 +110,9 @@ void CursorPlace::mark()
 
 void CursorPlace::jumpToBracket()
 {
-    if (m_current) {
-        jump();
-    } else {
-        m_jump = true;
-        m_soon.start();
-    }
-}
-
-void CursorPlace::jump()
-{
-    m_jump = false;
+    m_jump = !m_current;
+    if (m_jump)
+        return m_soon.start();
     if (!m_found.brackets)
         return;
     const auto [opening, closing] = *m_found.brackets;

@@ -26,9 +26,9 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     , m_replacer(qobject_cast<Finder *>(finder))
     , m_find(new QLineEdit(this))
     , m_replace(new QLineEdit(this))
-    , m_case(addSwitch(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
-    , m_word(addSwitch(u"W"_s, u"findWord"_s, tr("Whole words only")))
-    , m_expression(addSwitch(u".*"_s, u"findExpression"_s,
+    , m_case(addButton(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
+    , m_word(addButton(u"W"_s, u"findWord"_s, tr("Whole words only")))
+    , m_expression(addButton(u".*"_s, u"findExpression"_s,
                              tr("Regular expression (use \\1 to \\9 for capture groups in the replacement)")))
     , m_count(new PlainLabel(PlainLabel::Fit::Elide, this))
     , m_previous(addButton(u"↑"_s, u"findPrevious"_s, tr("Previous match (Shift+F3)")))
@@ -42,8 +42,10 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     setObjectName("findBar"_L1);
     build();
     connect(m_find, &QLineEdit::textChanged, this, &FindBar::search);
-    for (auto *button : {m_case, m_word, m_expression})
+    for (auto *button : {m_case, m_word, m_expression}) {
+        button->setCheckable(true);
         connect(button, &QToolButton::toggled, this, &FindBar::search);
+    }
     connect(m_previous, &QToolButton::clicked, finder, &MatchFinder::findPrevious);
     connect(m_next, &QToolButton::clicked, finder, &MatchFinder::findNext);
     connect(m_close, &QToolButton::clicked, this, &FindBar::closeRequested);
@@ -55,13 +57,6 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     for (auto *button : {m_word, m_expression})
         button->setVisible(m_replacer);
     showState();
-}
-
-QToolButton *FindBar::addSwitch(const QString &text, const QString &name, const QString &says)
-{
-    auto *button = addButton(text, name, says);
-    button->setCheckable(true);
-    return button;
 }
 
 QToolButton *FindBar::addButton(const QString &text, const QString &name, const QString &says)

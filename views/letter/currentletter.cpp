@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"
+#include "exchange/letterline.h"
 
 #include <chrono>
 
@@ -14,11 +15,6 @@ using namespace std::chrono_literals;
 namespace dlo {
 
 namespace {
-bool isDecrypted(Protection protection)
-{
-    return protection == Protection::DecryptedByBroker || protection == Protection::DecryptedHere;
-}
-
 //! The row with what only a single read tells. Error and retries stay the row's: the single read may answer with
 //! another group's (pitfalls Q11).
 DeadLetter merged(DeadLetter row, const DeadLetter &details)

@@ -34,7 +34,6 @@ namespace dlo {
 
 HistoryView::HistoryView(QWidget *parent)
     : QScrollArea(parent)
-    , m_empty(nullptr)
 {
     setObjectName("historyView"_L1);
     setAccessibleName(tr("Message history"));
@@ -75,17 +74,12 @@ void HistoryView::setSession(Session *session)
 
 void HistoryView::showLetter(const QString &broker, const DeadLetter &letter)
 {
-    const bool same = m_letter && m_letter->key() == letter.key() && m_broker == broker;
-    m_broker = broker;
-    m_letter = letter;
-    if (!same) {
-        ++m_generation;
-        m_history.reset();
-        m_diedAgain.clear();
-        m_traces = {};
-        m_typedAt.reset();
+    if (!m_letter || m_letter->key() != letter.key() || m_broker != broker) {
+        clear();
         say(tr("Loading history…"));
     }
+    m_broker = broker;
+    m_letter = letter;
     readSoon();
 }
 

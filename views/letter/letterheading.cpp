@@ -156,9 +156,6 @@ void LetterHeading::updateFacts()
 
 void LetterHeading::applyStyle()
 {
-    if (m_styling)
-        return;
-    m_styling = true;
     auto big = font();
     big.setPointSizeF(big.pointSizeF() * 1.15);
     big.setWeight(QFont::DemiBold);
@@ -166,7 +163,6 @@ void LetterHeading::applyStyle()
     auto quiet = palette();
     quiet.setColor(QPalette::WindowText, colours::muted(palette()));
     m_facts->setPalette(quiet);
-    m_styling = false;
 }
 
 void LetterHeading::changeEvent(QEvent *event)

@@ -28,6 +28,8 @@
 #include "views/payload/schemaview.h"
 #include "views/send/redrivecontroller.h"
 #include "views/send/unlockdialog.h"
+#include "views/payload/payloadbar.h"
+#include "views/payload/payloadviews.h"
 
 #include <QAction>
 #include <QStackedWidget>
@@ -92,7 +94,7 @@ void LetterPane::buildTabs()
     m_tabs->setObjectName("letterTabs"_L1);
     m_tabs->setDocumentMode(true);
     m_payload->setRevertAction(m_actions->revert());
-    m_payload->addTool(m_schema->menuButton());
+    m_payload->views()->bar()->addTool(m_schema->menuButton());
     m_payload->addBelow(m_schema);
     m_unwrapped->setObjectName("letterUnwrapped"_L1);
     m_unwrapped->setText(tr("This is the original message inside a failure record. Republish sends only this."));
@@ -175,15 +177,13 @@ void LetterPane::connectWidgets()
 {
     addActions(m_actions->all());
     connect(m_actions->edit(), &QAction::triggered, this, &LetterPane::focusEditor);
-    connect(m_actions->revert(), &QAction::triggered, m_payload, &PayloadPanel::revert);
+    connect(m_actions->revert(), &QAction::triggered, m_payload->views(), &PayloadViews::revert);
     connect(m_actionBar, &LetterActionBar::unlockRequested, this, [this] {
         if (auto *session = m_current->session())
             (new UnlockDialog(session, this))->open(); // deletes itself when closed
     });
     connect(m_payload, &PayloadPanel::stateChanged, this, &LetterPane::updateState);
-    connect(m_payload, &PayloadPanel::leaveRequested, this, &LetterPane::leaveEditor);
-    connect(m_schema, &SchemaView::marksChanged, this,
-            [this] { m_payload->editor()->setViolations(m_schema->marks()); });
+    connect(m_payload->views(), &PayloadViews::leaveRequested, this, &LetterPane::leaveEditor);
     connect(m_headers, &HeadersView::changed, this, &LetterPane::updateHeaders);
     connect(m_headers, &HeadersView::leaveRequested, this, &LetterPane::leaveEditor);
     connect(m_history, &HistoryView::letterRequested, this, &LetterPane::letterRequested);
@@ -209,8 +209,7 @@ void LetterPane::setSession(Session *session)
         return;
     showLetter(std::nullopt); // saves the draft under the previous connection and its rules
     if (previous) {
-        previous->disconnect(this);
-        previous->loader().disconnect(this);
+        previous->disconnectFrom(this);
         previous->redriver().disconnect(this);
     }
     m_current->setSession(session);
@@ -458,7 +457,7 @@ void LetterPane::updateState()
     const auto *session = m_current->session();
     const auto &key = m_current->key();
     m_schema->setProtection(m_payload->shownProtection());
-    m_schema->setEditorShown(m_payload->isTextShown());
+    m_schema->setEditorShown(m_payload->views()->view() != PayloadView::Hex);
     m_actionBar->setBusy(m_current->isBusy() || m_sending->isPreparing());
     m_actionBar->setLocked(session && session->writeLock().isLocked());
     m_actions->setState({.letter = m_current->shown(),
@@ -510,7 +509,7 @@ void LetterPane::focusEditor()
     if (m_masked->focusReveal())
         return;
     m_tabs->setCurrentWidget(m_payload);
-    m_payload->focusView();
+    m_payload->views()->focusView();
 }
 
 void LetterPane::leaveEditor()

@@ -28,7 +28,6 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     : QDialog(parent)
     , m_store(std::move(store))
     , m_shown(std::move(shown))
-    , m_form(new QFormLayout)
     , m_queue(new QComboBox)
     , m_steps(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_command(new QLineEdit)
@@ -58,13 +57,14 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
                       "encoded again."));
     auto *column = new QVBoxLayout(this);
     column->addWidget(about);
-    column->addLayout(m_form);
-    m_form->addRow(tr("&Queue:"), m_queue);
-    m_form->addRow(tr("Decoders:"), buildSteps());
-    m_form->addRow(tr("Codec co&mmand:"), m_command);
-    m_form->addRow(QString(), m_secret);
-    m_form->addRow(tr("Schema &file:"), m_schema);
-    m_form->addRow(tr("Message t&ype:"), m_type);
+    auto *form = new QFormLayout;
+    column->addLayout(form);
+    form->addRow(tr("&Queue:"), m_queue);
+    form->addRow(tr("Decoders:"), buildSteps());
+    form->addRow(tr("Codec co&mmand:"), m_command);
+    form->addRow(QString(), m_secret);
+    form->addRow(tr("Schema &file:"), m_schema);
+    form->addRow(tr("Message t&ype:"), m_type);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     column->addWidget(m_problem, 1);
     column->addWidget(buttons);

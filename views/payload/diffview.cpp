@@ -35,10 +35,7 @@ namespace {
 
 constexpr qsizetype syncLimit = qsizetype(64) * 1024; // characters
 
-QString inlineKey()
-{
-    return u"diff/inline"_s;
-}
+constexpr auto inlineKey = "diff/inline"_L1;
 
 QToolButton *diffButton(const QString &name, const QString &text, QWidget *parent)
 {
@@ -103,7 +100,7 @@ DiffView::DiffView(QSettings *settings, QWidget *parent)
     buildColumns();
     column->addWidget(m_pages, 1);
     column->addWidget(m_why);
-    setInline(m_settings && m_settings->value(inlineKey()).toBool());
+    setInline(m_settings && m_settings->value(inlineKey).toBool());
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         m_diff = {};
         fill();
@@ -227,7 +224,7 @@ void DiffView::compare(const Input &input)
     }
     m_isComparing = true;
     updateSummary();
-    onWorker([input, masks] { return outcomeOf(input, masks); }).then(this, [this, generation](const Outcome &outcome) {
+    onWorker(outcomeOf, input, masks).then(this, [this, generation](const Outcome &outcome) {
         if (generation == m_generation)
             showOutcome(outcome);
     });
@@ -251,18 +248,17 @@ void DiffView::showOutcome(const Outcome &outcome)
 
 void DiffView::setInline(bool isInline)
 {
-    m_isInline = isInline;
     m_inline->setChecked(isInline);
     m_sideBySide->setChecked(!isInline);
-    if (m_settings && m_settings->value(inlineKey()).toBool() != isInline)
-        m_settings->setValue(inlineKey(), isInline);
+    if (m_settings && m_settings->value(inlineKey).toBool() != isInline)
+        m_settings->setValue(inlineKey, isInline);
     m_pages->setCurrentIndex(isInline ? 1 : 0);
     fill();
 }
 
 void DiffView::fill()
 {
-    if (m_isInline) {
+    if (m_inline->isChecked()) {
         m_text->showLines(inlineLines(m_diff));
     } else {
         constexpr std::array sides{DiffSide::Before, DiffSide::After, DiffSide::Stored};
@@ -280,7 +276,7 @@ void DiffView::fill()
 
 DiffColumn *DiffView::leader() const
 {
-    if (m_isInline)
+    if (m_inline->isChecked())
         return m_text;
     const auto focused = std::ranges::find_if(m_sides, [](const DiffColumn *side) { return side->hasFocus(); });
     return focused != m_sides.end() ? *focused : m_sides[1];
@@ -305,7 +301,7 @@ void DiffView::go(int direction)
     if (direction > 0 ? next == all.end() : next == all.begin())
         return;
     const int line = direction > 0 ? *next : *std::prev(next);
-    if (m_isInline) {
+    if (m_inline->isChecked()) {
         m_text->goTo(line);
     } else {
         for (auto *side : m_sides)

@@ -70,8 +70,6 @@ HeadersView::HeadersView(QWidget *parent)
     reflect();
 }
 
-HeadersView::~HeadersView() = default;
-
 void HeadersView::buildBar()
 {
     m_bar->setObjectName("headersBar"_L1);
@@ -373,8 +371,9 @@ bool HeadersView::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
+template <typename Slot>
 QAction *HeadersView::add(const char *name, const QString &text, const QString &tip, const QKeySequence &keys,
-                          void (HeadersView::*what)())
+                          Slot what)
 {
     auto *action = new QAction(text, this);
     action->setObjectName(QLatin1StringView(name));
@@ -396,19 +395,21 @@ void HeadersView::makeActions()
     m_duplicate = add("headersDuplicate", tr("Duplicate"), tr("Duplicate the selected header"),
                       QKeySequence(Qt::CTRL | Qt::Key_D), &HeadersView::duplicateHeader);
     m_up = add("headersUp", tr("Up"), tr("Move the selected header up"), QKeySequence(Qt::ALT | Qt::Key_Up),
-               &HeadersView::moveUp);
+               [this] { moveHeader(-1); });
     m_down = add("headersDown", tr("Down"), tr("Move the selected header down"), QKeySequence(Qt::ALT | Qt::Key_Down),
-                 &HeadersView::moveDown);
+                 [this] { moveHeader(1); });
     m_null = add("headersNull", tr("Set to null"), tr("Set the value to null, which is not the same as empty"),
                  QKeySequence(Qt::CTRL | Qt::Key_Backspace), &HeadersView::toggleNull);
     m_bytes = add("headersBytes", tr("Edit as bytes"), tr("Show and edit the value as hex bytes"),
                   QKeySequence(Qt::CTRL | Qt::Key_B), &HeadersView::toggleBytes);
-    m_undo = add("headersUndo", tr("Undo"), tr("Undo the last change"), QKeySequence::Undo, &HeadersView::undo);
-    m_redo = add("headersRedo", tr("Redo"), tr("Redo the last undone change"), QKeySequence::Redo, &HeadersView::redo);
+    m_undo = add("headersUndo", tr("Undo"), tr("Undo the last change"), QKeySequence::Undo,
+                 [this] { goTo(m_model->undo()); });
+    m_redo = add("headersRedo", tr("Redo"), tr("Redo the last undone change"), QKeySequence::Redo,
+                 [this] { goTo(m_model->redo()); });
     m_copy = add("headersCopy", tr("Copy value"), tr("Copy the selected header's value"), QKeySequence::Copy,
                  &HeadersView::copyValue);
     m_revertCurrent = add("headersRevertCurrent", tr("Revert header"), tr("Revert the selected header to the original"),
-                          QKeySequence(Qt::CTRL | Qt::Key_R), &HeadersView::revertCurrent);
+                          QKeySequence(Qt::CTRL | Qt::Key_R), [this] { m_model->revertHeader(currentRow()); });
     m_revert = add("headersRevert", tr("Revert all"), tr("Restore the message's original headers"), QKeySequence(),
                    &HeadersView::revert);
 }
@@ -482,18 +483,11 @@ void HeadersView::duplicateHeader()
         goTo(row + 1);
 }
 
-void HeadersView::moveUp()
+void HeadersView::moveHeader(int by)
 {
     const int row = currentRow();
-    if (m_model->moveHeader(row, row - 1))
-        goTo(row - 1);
-}
-
-void HeadersView::moveDown()
-{
-    const int row = currentRow();
-    if (m_model->moveHeader(row, row + 1))
-        goTo(row + 1);
+    if (m_model->moveHeader(row, row + by))
+        goTo(row + by);
 }
 
 void HeadersView::toggleNull()
@@ -520,21 +514,6 @@ void HeadersView::toggleBytes()
     updateActions();
     if (m_model->flags(value).testFlag(Qt::ItemIsEditable))
         m_table->edit(value);
-}
-
-void HeadersView::undo()
-{
-    goTo(m_model->undo());
-}
-
-void HeadersView::redo()
-{
-    goTo(m_model->redo());
-}
-
-void HeadersView::revertCurrent()
-{
-    m_model->revertHeader(currentRow());
 }
 
 //! As text, which is what can be pasted into a cell again; bytes as hex.

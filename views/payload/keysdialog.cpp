@@ -84,7 +84,6 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
 void KeysDialog::buildLayout()
 {
     m_result->setObjectName("keysResult"_L1);
-    m_result->hide();
     auto *about = new PlainLabel(
         tr("These keys open AES-GCM envelopes and JWE, as a whole payload or in a field. They are tried in "
            "order.\nKeys are stored "
@@ -103,7 +102,7 @@ void KeysDialog::buildLayout()
     column->addWidget(m_result);
     column->addLayout(listRow(), 1);
     column->addWidget(m_about);
-    column->addLayout(addingRow());
+    column->addWidget(addingRow());
     column->addWidget(buttons);
 }
 
@@ -133,7 +132,7 @@ QHBoxLayout *KeysDialog::listRow()
     return row;
 }
 
-QLayout *KeysDialog::addingRow()
+QWidget *KeysDialog::addingRow()
 {
     m_name->setObjectName("keysName"_L1);
     m_name->setAccessibleName(tr("Name of the new key"));
@@ -155,9 +154,7 @@ QLayout *KeysDialog::addingRow()
     last->addWidget(m_problem, 1);
     last->addWidget(m_add, 0, Qt::AlignTop);
     form->addRow(last);
-    auto *whole = new QVBoxLayout;
-    whole->addWidget(group);
-    return whole;
+    return group;
 }
 
 void KeysDialog::connectAll()
@@ -166,8 +163,9 @@ void KeysDialog::connectAll()
     connect(&m_keys, &QObject::destroyed, this, &QDialog::reject);
     connect(&m_keys, &DecryptionKeys::notRemoved, this, [this](const QString &name, const Error &error) {
         const auto why = sentences::ofError(error);
-        say(tr("Key “%1” is no longer used, but is still in the keychain. %2").arg(visible(name), why.what),
-            tr("Remove it with the system's keychain manager."), false);
+        m_result->show(Banner::Kind::Warning,
+                       {tr("Key “%1” is no longer used, but is still in the keychain. %2").arg(visible(name), why.what),
+                        tr("Remove it with the system's keychain manager.")});
     });
     connect(m_list, &QTreeWidget::currentItemChanged, this, &KeysDialog::reflect);
     connect(m_list, &QTreeWidget::itemChanged, this, &KeysDialog::renamed);
@@ -228,7 +226,7 @@ void KeysDialog::fill()
 {
     const auto *before = current();
     const auto id = before ? before->id : QString();
-    m_filling = true;
+    const QSignalBlocker quiet(m_list);
     m_list->clear();
     for (const auto &key : m_keys.keys()) {
         auto *item = new QTreeWidgetItem(m_list, {key.name, whereKept(key)});
@@ -237,14 +235,11 @@ void KeysDialog::fill()
         if (key.id == id || (id.isEmpty() && !m_list->currentItem()))
             m_list->setCurrentItem(item);
     }
-    m_filling = false;
     reflect();
 }
 
 void KeysDialog::reflect()
 {
-    if (m_filling)
-        return;
     const auto *key = current();
     const auto row = m_list->indexOfTopLevelItem(m_list->currentItem());
     m_up->setEnabled(key && row > 0);
@@ -313,12 +308,10 @@ void KeysDialog::add()
 
 void KeysDialog::renamed(QTreeWidgetItem *item)
 {
-    if (m_filling)
-        return;
     const auto id = item->data(0, idRole).toString();
     const auto result = m_keys.rename(id, item->text(0));
     if (!result)
-        say(tr("Could not rename the key. %1").arg(problem(result.error())), {}, false);
+        m_result->show(Banner::Kind::Warning, {tr("Could not rename the key. %1").arg(problem(result.error())), {}});
     // The list is made anew once the cell has been left.
     QMetaObject::invokeMethod(this, &KeysDialog::fill, Qt::QueuedConnection);
 }
@@ -349,17 +342,12 @@ void KeysDialog::test()
     const auto at = key ? std::ranges::find(usable.names, key->name) - usable.names.begin() : 0;
     if (!key || at == std::ssize(usable.names) || m_envelope.isEmpty())
         return;
-    const auto &value = usable.values[size_t(at)];
-    if (m_envelope.size() > PayloadEditor::syncLimit)
-        return testOnLong(key->name, value);
-    sayTest(key->name, envelope::openWithAny(m_envelope, {&value, 1}).has_value());
-}
-
-void KeysDialog::testOnLong(const QString &name, const Secret &value)
-{
-    onWorker([envelope = m_envelope, value] {
+    const auto tryKey = [envelope = m_envelope, value = usable.values[size_t(at)]] {
         return envelope::openWithAny(envelope, {&value, 1}).has_value();
-    }).then(this, [this, name, test = ++m_tests](bool opens) {
+    };
+    if (m_envelope.size() <= PayloadEditor::syncLimit)
+        return sayTest(key->name, tryKey());
+    onWorker(tryKey).then(this, [this, name = key->name, test = ++m_tests](bool opens) {
         if (test == m_tests)
             sayTest(name, opens);
     });
@@ -368,15 +356,11 @@ void KeysDialog::testOnLong(const QString &name, const Secret &value)
 void KeysDialog::sayTest(const QString &name, bool opens)
 {
     if (opens)
-        say(tr("Key “%1” decrypts the current payload.").arg(visible(name)), {}, true);
+        m_result->show(Banner::Kind::Success, {tr("Key “%1” decrypts the current payload.").arg(visible(name)), {}});
     else
-        say(tr("Key “%1” does not decrypt the current payload.").arg(visible(name)),
-            tr("The payload was encrypted with another key or is corrupt."), false);
-}
-
-void KeysDialog::say(const QString &what, const QString &next, bool good)
-{
-    m_result->show(good ? Banner::Kind::Success : Banner::Kind::Warning, {what, next});
+        m_result->show(Banner::Kind::Warning,
+                       {tr("Key “%1” does not decrypt the current payload.").arg(visible(name)),
+                        tr("The payload was encrypted with another key or is corrupt.")});
 }
 
 } // namespace dlo

@@ -14,6 +14,7 @@
 #include "views/payload/drafts.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadviews.h"
+#include "views/payload/payloadbar.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -83,7 +84,7 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     m_revert->setIcon(lineIcon(u"revert"_s));
     m_status->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     m_status->setMinimumHeight(m_revert->sizeHint().height()); // the editor keeps its height when a button appears
-    m_views->addBadge(m_badge);
+    m_views->bar()->addBadge(m_badge);
 
     auto *errorRow = new QHBoxLayout;
     errorRow->setSpacing(8);
@@ -129,12 +130,9 @@ PayloadPanel::PayloadPanel(QWidget *parent)
         Q_EMIT stateChanged();
     });
     connect(m_views, &PayloadViews::typed, this, &PayloadPanel::typed);
-    connect(m_views, &PayloadViews::leaveRequested, this, &PayloadPanel::leaveRequested);
     connect(m_views, &PayloadViews::positionChanged, this, &PayloadPanel::updateStatus);
     clear();
 }
-
-PayloadPanel::~PayloadPanel() = default;
 
 void PayloadPanel::setRevertAction(QAction *action)
 {
@@ -193,69 +191,9 @@ void PayloadPanel::clear()
     updateNote();
 }
 
-void PayloadPanel::addTool(QWidget *tool)
-{
-    m_views->addTool(tool);
-}
-
-bool PayloadPanel::isTextShown() const
-{
-    return m_views->view() != PayloadView::Hex;
-}
-
 bool PayloadPanel::isEdited() const
 {
     return m_views->isEdited();
-}
-
-const ComposedPayload &PayloadPanel::lastComposed() const
-{
-    return m_views->lastComposed();
-}
-
-bool PayloadPanel::isComposedCurrent() const
-{
-    return m_views->isComposedCurrent();
-}
-
-void PayloadPanel::composeSoon()
-{
-    m_views->composeSoon();
-}
-
-QString PayloadPanel::whyNotSendable() const
-{
-    return m_views->whyNotSendable();
-}
-
-void PayloadPanel::goToError()
-{
-    m_views->goToError();
-}
-
-void PayloadPanel::focusView()
-{
-    m_views->focusView();
-}
-
-void PayloadPanel::revert()
-{
-    m_views->revert();
-}
-
-QByteArray PayloadPanel::shownBefore() const
-{
-    return m_views->controller().document().before();
-}
-
-QByteArray PayloadPanel::shownAfter() const
-{
-    return m_views->controller().document().present();
-}
-
-std::optional<payloadtext::Comparison> PayloadPanel::comparison() const
-{
-    return m_views->comparison();
 }
 
 std::optional<Draft> PayloadPanel::draft() const
