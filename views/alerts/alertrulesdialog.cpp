@@ -31,8 +31,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace { } // namespace
-
 AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     : QDialog(parent)
     , m_watch(watch)
@@ -61,7 +59,10 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     connect(m_add, &QPushButton::clicked, this, [this] { addRuleFor({}, {}, {}); });
     connect(m_remove, &QPushButton::clicked, this, &AlertRulesDialog::removeRule);
     connect(m_suggest, &QPushButton::clicked, this, &AlertRulesDialog::addSuggested);
-    connect(m_try, &QPushButton::clicked, this, &AlertRulesDialog::tryOut);
+    connect(m_try, &QPushButton::clicked, this, [this] {
+        if (const int row = m_list->currentRow(); row >= 0)
+            tryOut(m_rules[std::size_t(row)]);
+    });
     connect(&watch, &AlertWatch::told, this, &AlertRulesDialog::noteTried);
     connect(m_form, &AlertRuleForm::webhookTestRequested, this, &AlertRulesDialog::testWebhook);
     if (const auto &problem = watch.webhookSecrets().problem())
@@ -240,12 +241,8 @@ void AlertRulesDialog::removeRule()
     fillList(row);
 }
 
-void AlertRulesDialog::tryOut()
+void AlertRulesDialog::tryOut(const AlertRule &rule)
 {
-    const int row = m_list->currentRow();
-    if (row < 0)
-        return;
-    const auto &rule = m_rules[std::size_t(row)];
     m_tried = rule.id;
     m_testFailed = false;
     const bool silent = !rule.notify && !rule.command.enabled && !rule.webhook.enabled;
@@ -259,10 +256,7 @@ void AlertRulesDialog::testWebhook()
 {
     AlertRule rule = m_form->rule();
     rule.notify = rule.command.enabled = false;
-    m_tried = rule.id;
-    m_testFailed = false;
-    m_banner->show(Banner::Kind::Info, {tr("Test alert triggered."), {}});
-    m_watch.tryOut(rule);
+    tryOut(rule);
 }
 
 void AlertRulesDialog::noteTried(const AlertRecord &alert, const QString &code, const QString &detail)

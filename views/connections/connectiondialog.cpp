@@ -113,7 +113,6 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may contain a command
     m_problem->setObjectName(u"connectionProblem"_s);
     m_banner->setObjectName(u"connectionBanner"_s);
-    m_banner->hide();
     m_result->hide();
     build();
     m_form->setProfile(profile);
@@ -191,7 +190,6 @@ void ConnectionDialog::reflect()
 void ConnectionDialog::test()
 {
     m_testing = true;
-    const quint64 run = ++m_testRun;
     m_result->setText(tr("Connecting…"));
     m_result->show();
     m_save->setFocus(); // disabling Test would pass the focus, and with it Enter, to Cancel
@@ -201,10 +199,8 @@ void ConnectionDialog::test()
     const Secret typed = m_form->proxy().password();
     credential.proxyPassword = typed.isEmpty() && !profile.id.isEmpty() ? m_workspace.proxyPasswords().of(profile)
                                                                         : fixedProxyPassword(typed);
-    QCoro::connect(m_workspace.test(profile, credential), this, [this, run](const Result<BrokerInfo> &result) {
-        if (run == m_testRun)
-            showResult(result);
-    });
+    QCoro::connect(m_workspace.test(profile, credential), this,
+                   [this](const Result<BrokerInfo> &result) { showResult(result); });
 }
 
 void ConnectionDialog::showResult(const Result<BrokerInfo> &result)

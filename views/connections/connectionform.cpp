@@ -451,11 +451,6 @@ QString ConnectionForm::problem() const
     return profilecheck::problem(profile(), broker()).sentence;
 }
 
-QString ConnectionForm::tlsProblem() const
-{
-    return profilecheck::certificateProblem(profile(), broker()).sentence;
-}
-
 void ConnectionForm::reflect()
 {
     const UrlInput input = address();
@@ -486,8 +481,9 @@ void ConnectionForm::reflect()
     m_paceCost->setText(broker().pollsEachQueue()
                             ? tr("Up to %1 requests per day for each DLQ").arg(QLocale().toString(pollsPerDay))
                             : QString());
-    m_tlsNote->setText(tlsProblem());
-    m_tlsNote->setVisible(!tlsProblem().isEmpty());
+    const QString tlsProblem = profilecheck::certificateProblem(profile(), broker()).sentence;
+    m_tlsNote->setText(tlsProblem);
+    m_tlsNote->setVisible(!tlsProblem.isEmpty());
     m_form->setRowVisible(m_safetyNote, m_environment->currentData().toInt() == int(Environment::Production));
     Q_EMIT changed();
 }

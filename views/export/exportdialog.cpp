@@ -237,7 +237,6 @@ void ExportDialog::addFile(QVBoxLayout *column)
 void ExportDialog::buildProgress()
 {
     m_banner->setObjectName(u"exportBanner"_s);
-    m_banner->hide();
     m_progress->setObjectName(u"exportProgress"_s);
     m_progress->setAccessibleName(tr("Export progress"));
     m_progress->setRange(0, 1000); // per mille, so that no count is too large for an int

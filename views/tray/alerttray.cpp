@@ -43,19 +43,15 @@ AlertTray::AlertTray(AlertWatch &watch, ClosingController &closing, QMainWindow 
     m_telling.setSingleShot(true);
     m_telling.setInterval(300ms);
     connect(&m_telling, &QTimer::timeout, this, &AlertTray::tell);
-    const auto soon = [this] {
-        if (!m_soon.isActive())
-            m_soon.start();
-    };
-    connect(&watch, &AlertWatch::changed, this, soon);
-    connect(&watch.rules(), &AlertRuleStore::changed, this, soon);
+    connect(&watch, &AlertWatch::changed, this, &AlertTray::reflectSoon);
+    connect(&watch.rules(), &AlertRuleStore::changed, this, &AlertTray::reflectSoon);
     connect(&watch, &AlertWatch::notify, this, &AlertTray::collect);
     connect(&closing, &ClosingController::trayChanged, this, &AlertTray::reflectPresence);
     auto &workspace = watch.workspace();
-    connect(&workspace, &Workspace::sessionClosing, this, soon);
+    connect(&workspace, &Workspace::sessionClosing, this, &AlertTray::reflectSoon);
     workspace.forEachSession(this, &AlertTray::follow);
     window->installEventFilter(this);
-    soon();
+    reflectSoon();
 }
 
 AlertTray::~AlertTray()
@@ -72,13 +68,9 @@ void AlertTray::setSurroundings(Surroundings surroundings)
 
 void AlertTray::follow(Session *session)
 {
-    const auto soon = [this] {
-        if (!m_soon.isActive())
-            m_soon.start();
-    };
-    connect(session, &Session::stateChanged, this, soon);
-    connect(session, &Session::dataChanged, this, soon);
-    connect(&session->depth(), &DepthSampler::sampled, this, soon);
+    connect(session, &Session::stateChanged, this, &AlertTray::reflectSoon);
+    connect(session, &Session::dataChanged, this, &AlertTray::reflectSoon);
+    connect(&session->depth(), &DepthSampler::sampled, this, &AlertTray::reflectSoon);
 }
 
 TrayIcon *AlertTray::icon() const
@@ -106,6 +98,12 @@ void AlertTray::reflectPresence()
         connect(icon, &TrayIcon::messageClicked, this, &AlertTray::openTold, Qt::QueuedConnection);
         icon->setCount(total(), m_watch.unacknowledged());
     }
+}
+
+void AlertTray::reflectSoon()
+{
+    if (!m_soon.isActive())
+        m_soon.start();
 }
 
 void AlertTray::reflect()
