@@ -13,6 +13,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
+#include "views/common/dialogparts.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -101,7 +102,7 @@ bool waitsForAReader(const AlertRule &rule, Workspace &workspace)
 AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
-    , m_sentence(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_sentence(wrappedLabel("alertSentence", this))
     , m_name(new QLineEdit(this))
     , m_connection(new QComboBox(this))
     , m_queue(nameBox("alertQueue", tr("Queue"), tr("Any queue"), this))
@@ -109,25 +110,22 @@ AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     , m_kind(new QComboBox(this))
     , m_limit(figure("alertLimit", tr("Threshold"), this))
     , m_age(new DurationField(u"alertAge"_s, tr("Age"), this))
-    , m_ownClear(new QCheckBox(tr("Recover&y threshold"), this))
+    , m_ownClear(checkBox("alertOwnClear", tr("Recover&y threshold"), this))
     , m_clear(figure("alertClear", tr("Recovery threshold"), this))
     , m_clearAge(new DurationField(u"alertClearAge"_s, tr("Recovery threshold"), this))
     , m_hold(new DurationField(u"alertHold"_s, tr("For at least"), this))
     , m_quiet(new DurationField(u"alertQuiet"_s, tr("Cooldown"), this))
-    , m_hasHours(new QCheckBox(tr("&Quiet hours (local time)"), this))
+    , m_hasHours(checkBox("alertHasHours", tr("&Quiet hours (local time)"), this))
     , m_from(new QTimeEdit(this))
     , m_to(new QTimeEdit(this))
-    , m_notify(new QCheckBox(tr("Des&ktop notification"), this))
-    , m_runs(new QCheckBox(tr("&Run a program"), this))
+    , m_notify(checkBox("alertNotify", tr("Des&ktop notification"), this))
+    , m_runs(checkBox("alertRuns", tr("&Run a program"), this))
     , m_program(new QLineEdit(this))
     , m_arguments(new QPlainTextEdit(this))
     , m_form(new QFormLayout)
 {
     setObjectName("alertRuleForm"_L1);
-    m_sentence->setObjectName("alertSentence"_L1);
-    auto bold = m_sentence->font();
-    bold.setBold(true);
-    m_sentence->setFont(bold);
+    setFontWeight(m_sentence, QFont::Bold);
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setHorizontalSpacing(12);
     m_form->setVerticalSpacing(6);
@@ -169,7 +167,6 @@ void AlertRuleForm::buildWhat()
     m_form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
     qobject_cast<QLabel *>(m_form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
     addProblem(Fault::Limit);
-    m_ownClear->setObjectName("alertOwnClear"_L1);
     m_ownClear->setToolTip(tr("By default, an alert recovers at 80% of the threshold, so a value that fluctuates "
                               "around the threshold raises only one alert"));
     m_form->addRow(QString(), inARow({m_ownClear, m_clear, m_clearAge}, this));
@@ -190,8 +187,7 @@ void AlertRuleForm::buildWhere()
     m_form->addRow(tr("Qu&eue"), m_queue);
     m_form->addRow(tr("Consumer &group"), m_group);
     addProblem(Fault::Place);
-    m_cannotFire = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    m_cannotFire->setObjectName("alertCannotFire"_L1);
+    m_cannotFire = wrappedLabel("alertCannotFire", this);
     m_cannotFire->setMinimumHeight(m_cannotFire->fontMetrics().height());
     m_form->addRow(QString(), m_cannotFire);
     for (const Session *session : m_workspace.sessions())
@@ -212,7 +208,6 @@ void AlertRuleForm::buildTimes()
     m_quiet->setToolTip(tr("How long after recovery this rule stays silent for the same queue"));
     m_form->addRow(tr("Coo&ldown"), m_quiet);
     addProblem(Fault::Times);
-    m_hasHours->setObjectName("alertHasHours"_L1);
     m_hasHours->setToolTip(
         tr("During quiet hours, alerts are only listed. Those still firing afterwards notify you then."));
     for (auto *time : {m_from, m_to})
@@ -230,9 +225,7 @@ void AlertRuleForm::buildTimes()
 
 void AlertRuleForm::buildTold()
 {
-    m_notify->setObjectName("alertNotify"_L1);
     m_form->addRow(tr("Actions"), m_notify);
-    m_runs->setObjectName("alertRuns"_L1);
     m_form->addRow(QString(), m_runs);
     m_program->setObjectName("alertProgram"_L1);
     m_program->setMaxLength(int(alertrules::longestPlace));

@@ -10,6 +10,7 @@
 #include "views/common/plainlabel.h"
 #include "watch/alertwatch.h"
 #include "views/common/rowtable.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -42,7 +43,7 @@ QToolButton *buttonOf(QAction *action, QWidget *parent)
 AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     : QWidget(parent)
     , m_watch(watch)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("alertsBanner", this))
     , m_table(new QTableView(this))
     , m_stack(new QStackedLayout)
     , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)")))
@@ -51,7 +52,6 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     , m_rules(add("alertsRules", tr("Alert r&ules…"), tr("Configure alert conditions and actions")))
 {
     setObjectName("alertsPane"_L1);
-    m_banner->setObjectName("alertsBanner"_L1);
     buildTable();
     auto *row = new QHBoxLayout;
     row->setSpacing(4);

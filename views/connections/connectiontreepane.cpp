@@ -7,6 +7,7 @@
 #include "session/workspace.h"
 #include "views/common/fieldlimit.h"
 #include "views/connections/treerowdelegate.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHeaderView>
@@ -99,9 +100,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ConnectionTreePane::reflectEmptiness);
     connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &ConnectionTreePane::reflectEmptiness);
     connect(&m_model, &QAbstractItemModel::modelReset, this, &ConnectionTreePane::reflectEmptiness);
-    m_sizing.setSingleShot(true);
-    m_sizing.setInterval(0ms); // many rows change together
-    connect(&m_sizing, &QTimer::timeout, this, &ConnectionTreePane::sizeColumns);
+    setUpDelay(m_sizing, 0ms, this, &ConnectionTreePane::sizeColumns); // many rows change together
     for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
         connect(&m_model, changed, &m_sizing, qOverload<>(&QTimer::start));
     connect(&m_model, &QAbstractItemModel::dataChanged, &m_sizing, qOverload<>(&QTimer::start));

@@ -7,6 +7,7 @@
 #include "json/jsonpointer.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"
+#include "views/common/dialogparts.h"
 
 #include <QTextBlock>
 
@@ -20,9 +21,7 @@ CursorPlace::CursorPlace(TextEditor *editor)
     : QObject(editor)
     , m_editor(editor)
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(0ms);
-    connect(&m_soon, &QTimer::timeout, this, &CursorPlace::look);
+    setUpDelay(m_soon, 0ms, this, &CursorPlace::look);
     connect(editor, &QPlainTextEdit::cursorPositionChanged, this, &CursorPlace::onMoved);
     connect(editor->document(), &QTextDocument::contentsChanged, this, &CursorPlace::onMoved);
     connect(editor, &TextEditor::snapshotChanged, this, &CursorPlace::onMoved);

@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "json/utf8.h"
 #include "views/editor/largetextview.h"
+#include "views/common/dialogparts.h"
 
 #include <chrono>
 #include <cstdlib>
@@ -22,9 +23,7 @@ LinePlace::LinePlace(LargeTextView *view)
     : QObject(view)
     , m_view(view)
 {
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(100ms);
-    connect(&m_timer, &QTimer::timeout, this, &LinePlace::count);
+    setUpDelay(m_timer, 100ms, this, &LinePlace::count);
     connect(view, &LargeTextView::edited, this, &LinePlace::onEdited);
     connect(view, &LargeTextView::replaced, this, [this] { onEdited(0); });
     connect(view, &LargeTextView::moved, this, &LinePlace::onMoved);

@@ -10,6 +10,7 @@
 #include "views/editor/linenumberarea.h"
 #include "views/editor/problems.h"
 #include "views/common/colours.h"
+#include "views/common/dialogparts.h"
 
 #include <QFontDatabase>
 #include <QHelpEvent>
@@ -49,12 +50,8 @@ TextEditor::TextEditor(QWidget *parent)
     document()->setDefaultTextOption(option);
     document()->setDocumentMargin(6);
 
-    m_moved.setSingleShot(true);
-    m_moved.setInterval(0ms);
-    connect(&m_moved, &QTimer::timeout, this, &TextEditor::viewMoved);
-    m_settle.setSingleShot(true);
-    m_settle.setInterval(0ms);
-    connect(&m_settle, &QTimer::timeout, this, &TextEditor::settle);
+    setUpDelay(m_moved, 0ms, this, &TextEditor::viewMoved);
+    setUpDelay(m_settle, 0ms, this, &TextEditor::settle);
     const auto moved = [this] { m_moved.start(); };
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, moved);
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, moved);

@@ -7,6 +7,7 @@
 #include "redrive/republishrules.h"
 #include "session/session.h"
 #include "exchange/letterline.h"
+#include "views/common/dialogparts.h"
 
 #include <chrono>
 
@@ -44,9 +45,8 @@ DeadLetter merged(DeadLetter row, const DeadLetter &details)
 CurrentLetter::CurrentLetter(std::function<bool()> isPayloadEdited)
     : m_isPayloadEdited(std::move(isPayloadEdited))
 {
-    m_detailsTimer.setSingleShot(true);
-    m_detailsTimer.setInterval(80ms); // moving through the list with the keyboard reads only the last message
-    connect(&m_detailsTimer, &QTimer::timeout, this, &CurrentLetter::readDetails);
+    // moving through the list with the keyboard reads only the last message
+    setUpDelay(m_detailsTimer, 80ms, this, &CurrentLetter::readDetails);
 }
 
 Session *CurrentLetter::session() const

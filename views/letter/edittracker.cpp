@@ -7,6 +7,7 @@
 #include "views/payload/headersview.h"
 #include "views/payload/payloadpanel.h"
 #include "views/payload/payloadviews.h"
+#include "views/common/dialogparts.h"
 
 #include <algorithm>
 #include <chrono>
@@ -20,9 +21,8 @@ EditTracker::EditTracker(const CurrentLetter &current, const PayloadPanel &paylo
     , m_payload(payload)
     , m_headers(headers)
 {
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(50ms); // the editor has already waited for a pause in typing
-    connect(&m_timer, &QTimer::timeout, this, &EditTracker::changed);
+    // the editor has already waited for a pause in typing
+    setUpDelay(m_timer, 50ms, this, &EditTracker::changed);
     connect(&payload, &PayloadPanel::stateChanged, &m_timer, qOverload<>(&QTimer::start));
     connect(&headers, &HeadersView::changed, &m_timer, qOverload<>(&QTimer::start));
     connect(&payload, &PayloadPanel::composedChanged, this, &EditTracker::trackDecoders);

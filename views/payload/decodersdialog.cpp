@@ -9,6 +9,7 @@
 #include "views/text/decodersentences.h"
 #include "views/text/schemafilesentences.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -35,7 +36,7 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     , m_schema(new FileField(u"decodersSchema"_s, tr("Schema file"),
                              tr("Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;All files (*)")))
     , m_type(new QLineEdit)
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("decodersProblem", this))
 {
     setObjectName("decodersDialog"_L1);
     setWindowTitle(tr("Queue decoders"));
@@ -44,7 +45,6 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     m_command->setPlaceholderText(tr("A program and its arguments, without a shell"));
     m_type->setObjectName("decodersType"_L1);
     m_type->setPlaceholderText(tr("Needed if a Protobuf schema has several"));
-    m_problem->setObjectName("decodersProblem"_L1);
     m_steps->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     std::erase_if(m_shown, [](DecoderId id) { return decoder::nameOf(id).isEmpty(); });
     for (const QString &queue : queues)

@@ -13,6 +13,7 @@
 #include "views/payload/diffcolumn.h"
 #include "views/payload/payloadtext.h"
 #include "views/payload/storedsentence.h"
+#include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QLocale>
@@ -78,8 +79,8 @@ TextDiff maskedDiff(const DiffView::Input &input, const std::optional<QByteArray
 DiffView::DiffView(QSettings *settings, QWidget *parent)
     : QWidget(parent)
     , m_settings(settings)
-    , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_summary(elidedLabel("diffSummary", this))
+    , m_why(wrappedLabel("diffStoredWhy", this))
     , m_masked(new MaskNotice(tr("Changes to masked values are not shown."), this))
     , m_previous(diffButton(u"diffPrevious"_s, tr("Previous change"), this))
     , m_next(diffButton(u"diffNext"_s, tr("Next change"), this))
@@ -88,12 +89,8 @@ DiffView::DiffView(QSettings *settings, QWidget *parent)
     , m_pages(new QStackedWidget(this))
     , m_columns(new QSplitter(this))
 {
-    m_summary->setObjectName("diffSummary"_L1);
-    m_why->setObjectName("diffStoredWhy"_L1);
     m_why->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     m_masked->hide();
     column->addWidget(m_masked);
     buildBar();
@@ -142,9 +139,7 @@ void DiffView::buildColumns()
     const std::array spoken{tr("Before"), tr("After (to be sent)"), tr("As stored by the broker")};
     for (size_t i = 0; i < m_sides.size(); ++i) {
         auto *side = new QWidget(m_columns);
-        auto *rows = new QVBoxLayout(side);
-        rows->setContentsMargins(0, 0, 0, 0);
-        rows->setSpacing(2);
+        auto *rows = innerColumn(side, 2);
         m_headings[i] = new PlainLabel(spoken[i], PlainLabel::Fit::Elide, side);
         m_sides[i] = new DiffColumn(side);
         m_sides[i]->setObjectName(names[i]);

@@ -11,6 +11,7 @@
 #include "views/common/visiblelines.h"
 #include "views/payload/headerdelegate.h"
 #include "views/common/rowtable.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QEvent>
@@ -39,11 +40,11 @@ HeadersView::HeadersView(QWidget *parent)
     , m_revertButton(new QToolButton(this))
     , m_pages(new QStackedWidget(this))
     , m_table(new QTableView(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("headersEmpty", this))
     , m_value(new QPlainTextEdit(this))
     , m_edited(new Badge(this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_status(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("headersProblem", this))
+    , m_status(wrappedLabel("headersStatus", this))
 {
     makeActions();
     buildLayout();
@@ -132,7 +133,6 @@ void HeadersView::buildLayout()
 {
     buildBar();
     buildTable();
-    m_empty->setObjectName("headersEmpty"_L1);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
     m_value->setObjectName("headersValue"_L1);
@@ -143,8 +143,6 @@ void HeadersView::buildLayout()
     m_value->setTabStopDistance(4 * m_value->fontMetrics().horizontalAdvance(u' '));
     m_value->setMaximumHeight(7 * m_value->fontMetrics().lineSpacing());
     m_edited->setObjectName("headersEdited"_L1);
-    m_problem->setObjectName("headersProblem"_L1);
-    m_status->setObjectName("headersStatus"_L1);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_table);
 
@@ -311,11 +309,8 @@ void HeadersView::reflectStatus()
         m_edited->hide();
     m_revertButton->setVisible(isEdited);
     const auto problem = m_refused.isEmpty() ? whyNotSendable() : m_refused;
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
-    auto own = palette();
-    own.setColor(QPalette::WindowText, colours::state(colours::State::Error, palette()).text);
-    m_problem->setPalette(own);
+    showLine(m_problem, problem);
+    setTextColour(m_problem, colours::state(colours::State::Error, palette()).text);
 
     const bool any = m_model->rowCount() > 0;
     QStringList lines;
@@ -335,8 +330,7 @@ void HeadersView::reflectStatus()
                         "would change. Edit it as bytes."));
     if (row >= 0 && m_model->header(row).value && m_model->header(row).value->size() > HeadersModel::maxEdited)
         lines.append(tr("This value is too long to edit."));
-    m_status->setText(lines.join(u'\n'));
-    m_status->setVisible(!lines.isEmpty());
+    showLine(m_status, lines.join(u'\n'));
 }
 
 int HeadersView::currentRow() const

@@ -12,6 +12,7 @@
 #include "views/text/visibletext.h"
 #include "views/payload/payloadeditor.h"
 #include "core/errorcode.h"
+#include "views/common/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -46,10 +47,8 @@ public:
 
 QPushButton *button(const QString &text, const QString &name, const QString &tip, QWidget *parent)
 {
-    auto *made = new QPushButton(text, parent);
-    made->setObjectName(name);
+    auto *made = plainButton(name, text, parent);
     made->setToolTip(tip);
-    made->setAutoDefault(false);
     return made;
 }
 } // namespace
@@ -57,9 +56,9 @@ QPushButton *button(const QString &text, const QString &name, const QString &tip
 KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     : QDialog(parent)
     , m_keys(keys)
-    , m_result(new Banner(this))
+    , m_result(hiddenBanner("keysResult", this))
     , m_list(new QTreeWidget(this))
-    , m_about(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_about(wrappedLabel("keysSelected", this))
     , m_up(button(tr("Move &up"), u"keysUp"_s, tr("Try the selected key earlier"), this))
     , m_down(button(tr("Move &down"), u"keysDown"_s, tr("Try the selected key later"), this))
     , m_rename(button(tr("Re&name"), u"keysRename"_s, tr("Rename the selected key"), this))
@@ -67,7 +66,7 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     , m_test(button(tr("&Test"), u"keysTest"_s, {}, this))
     , m_name(new QLineEdit(this))
     , m_value(new QLineEdit(this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("keysProblem", this))
     , m_add(button(tr("&Add"), u"keysAdd"_s, {}, this))
 {
     setObjectName("keysDialog"_L1);
@@ -83,21 +82,17 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
 
 void KeysDialog::buildLayout()
 {
-    m_result->setObjectName("keysResult"_L1);
-    auto *about = new PlainLabel(
+    auto *about = wrappedLabel(
+        "keysAbout", this,
         tr("These keys open AES-GCM envelopes and JWE, as a whole payload or in a field. They are tried in "
            "order.\nKeys are stored "
-           "in the system keychain and in memory, never in a file. Their names and order are stored in the settings."),
-        PlainLabel::Fit::Wrap, this);
-    about->setObjectName("keysAbout"_L1);
+           "in the system keychain and in memory, never in a file. Their names and order are stored in the settings."));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto *close = buttons->button(QDialogButtonBox::Close);
     close->setObjectName("keysClose"_L1);
     close->setAutoDefault(false);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(about);
     column->addWidget(m_result);
     column->addLayout(listRow(), 1);
@@ -119,7 +114,6 @@ QHBoxLayout *KeysDialog::listRow()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    m_about->setObjectName("keysSelected"_L1);
     auto *side = new QVBoxLayout;
     side->setSpacing(8);
     for (auto *one : {m_up, m_down, m_rename, m_remove, m_test})
@@ -143,7 +137,6 @@ QWidget *KeysDialog::addingRow()
     m_value->setPlaceholderText(tr("AES key in hex or base64"));
     fieldlimit::guard(m_name, DecryptionKeys::maxName);
     fieldlimit::guard(m_value);
-    m_problem->setObjectName("keysProblem"_L1);
     auto *group = new QGroupBox(tr("Add key"), this);
     auto *form = new QFormLayout(group);
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
@@ -258,8 +251,7 @@ void KeysDialog::reflect()
         about = sentences::ofError(*key->trouble).what;
     else if (key && key->place == Place::Lost)
         about = tr("This key is no longer in the keychain. Remove it here, then add it again if you have it.");
-    m_about->setText(about);
-    m_about->setVisible(!about.isEmpty());
+    showLine(m_about, about);
 
     const bool typed = !m_value->text().isEmpty();
     const auto bad = typed ? DecryptionKeys::problemOf(DecryptionKeys::typed(m_value->text()).reveal()) : QString();

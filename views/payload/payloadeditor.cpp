@@ -8,6 +8,7 @@
 #include "views/editor/hiddencharacters.h"
 #include "views/payload/jsonhighlighter.h"
 #include "views/payload/payloadtext.h"
+#include "views/common/dialogparts.h"
 
 #include <KSyntaxHighlighting/Definition>
 #include <KSyntaxHighlighting/Repository>
@@ -53,9 +54,7 @@ PayloadEditor::PayloadEditor(QWidget *parent)
     setAccessibleName(tr("Payload"));
     m_loadTimer.setInterval(0ms);
     connect(&m_loadTimer, &QTimer::timeout, this, &PayloadEditor::insertPiece);
-    m_validateTimer.setSingleShot(true);
-    m_validateTimer.setInterval(200ms);
-    connect(&m_validateTimer, &QTimer::timeout, this, &PayloadEditor::validate);
+    setUpDelay(m_validateTimer, 200ms, this, &PayloadEditor::validate);
     connect(document(), &QTextDocument::contentsChanged, this, &PayloadEditor::onContentsChanged);
     connect(this, &TextEditor::hiddenShownChanged, this, &PayloadEditor::showHidden);
     clearContent();

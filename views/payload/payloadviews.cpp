@@ -14,6 +14,7 @@
 #include "views/payload/payloadbar.h"
 #include "views/payload/payloadeditor.h"
 #include "views/text/sentences.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -37,13 +38,12 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     , m_hex(new HexView(this))
     , m_fields(new FieldsView(editor, this))
     , m_bar(new PayloadBar(this))
-    , m_hint(new Banner(this))
+    , m_hint(hiddenBanner("payloadHint", this))
     , m_stack(new QStackedWidget(this))
     , m_decodeSuggested(new QAction(tr("Decode"), this))
     , m_decodeMore(new QAction(tr("Decode more"), this))
     , m_lookAtPart(new QAction(tr("Show partial result"), this))
 {
-    m_hint->setObjectName("payloadHint"_L1);
     m_decodeSuggested->setObjectName("payloadDecodeSuggested"_L1);
     m_decodeMore->setObjectName("payloadDecodeMore"_L1);
     m_lookAtPart->setObjectName("payloadLookAtPart"_L1);
@@ -51,15 +51,11 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     m_stack->addWidget(m_large);
     m_stack->addWidget(m_hex);
     m_stack->addWidget(m_fields);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(3);
+    auto *column = innerColumn(this, 3);
     column->addWidget(m_bar);
     column->addWidget(m_hint);
     column->addWidget(m_stack, 1);
-    m_bytesTimer.setSingleShot(true);
-    m_bytesTimer.setInterval(200ms);
-    connect(&m_bytesTimer, &QTimer::timeout, this, &PayloadViews::composeBytes);
+    setUpDelay(m_bytesTimer, 200ms, this, &PayloadViews::composeBytes);
     connect(m_stack, &QStackedWidget::currentChanged, this, &PayloadViews::positionChanged);
     connectBar();
     connectViews();

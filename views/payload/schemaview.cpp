@@ -14,6 +14,7 @@
 #include "views/text/schemafilesentences.h"
 #include "views/text/visibletext.h"
 #include "json/utf8.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -38,15 +39,13 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
     , m_button(new QToolButton(this))
-    , m_state(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_state(wrappedLabel("schemaState", this))
+    , m_note(wrappedLabel("schemaNote", this))
     , m_showList(new QToolButton(this))
     , m_list(new QListWidget(this))
 {
     setObjectName("schemaView"_L1);
     m_button->setObjectName("schemaMenu"_L1);
-    m_state->setObjectName("schemaState"_L1);
-    m_note->setObjectName("schemaNote"_L1);
     m_showList->setObjectName("schemaShowList"_L1);
     m_showList->setCheckable(true);
     m_showList->setChecked(true);
@@ -60,9 +59,7 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     row->setSpacing(8);
     row->addWidget(m_state, 1);
     row->addWidget(m_showList, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addLayout(row);
     column->addWidget(m_note);
     column->addWidget(m_list);
@@ -251,8 +248,7 @@ void SchemaView::say(const QString &text, bool warns)
 
 void SchemaView::note(const QString &text)
 {
-    m_note->setText(text);
-    m_note->setVisible(!text.isEmpty());
+    showLine(m_note, text);
     updateVisible();
 }
 

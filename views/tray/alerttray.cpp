@@ -12,6 +12,7 @@
 #include "views/tray/trayicon.h"
 #include "watch/alertwatch.h"
 #include "watch/watchstart.h"
+#include "views/common/dialogparts.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -37,12 +38,8 @@ AlertTray::AlertTray(AlertWatch &watch, ClosingController &closing, QMainWindow 
                .sessionBus = &DesktopNotifier::sessionBus,
                .trayTimeout = 10s}
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(500ms);
-    connect(&m_soon, &QTimer::timeout, this, &AlertTray::reflect);
-    m_telling.setSingleShot(true);
-    m_telling.setInterval(300ms);
-    connect(&m_telling, &QTimer::timeout, this, &AlertTray::tell);
+    setUpDelay(m_soon, 500ms, this, &AlertTray::reflect);
+    setUpDelay(m_telling, 300ms, this, &AlertTray::tell);
     connect(&watch, &AlertWatch::changed, this, &AlertTray::reflectSoon);
     connect(&watch.rules(), &AlertRuleStore::changed, this, &AlertTray::reflectSoon);
     connect(&watch, &AlertWatch::notify, this, &AlertTray::collect);
