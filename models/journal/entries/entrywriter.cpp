@@ -115,13 +115,6 @@ Result<std::vector<qint64>> updateTogether(JournalFile &file, std::span<const En
     return changed;
 }
 
-} // namespace
-
-Result<void> settleAbandoned(JournalFile &file)
-{
-    return settle(file, {}, {});
-}
-
 Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
 {
     const QString key = letter.key().toString();
@@ -135,6 +128,13 @@ Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLet
     if (found->refusal() != VerdictCode::None)
         return conflict(codeName(found->refusal()));
     return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {key});
+}
+
+} // namespace
+
+Result<void> settleAbandoned(JournalFile &file)
+{
+    return settle(file, {}, {});
 }
 
 Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims)
@@ -181,11 +181,6 @@ Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate>
                                                                    : conflict(codeName(ErrorCode::Claimed)));
     }
     return ids;
-}
-
-Result<void> update(JournalFile &file, const EntryUpdate &change)
-{
-    return updateAll(file, {change}).and_then([](const auto &ids) { return ids.front().transform([](qint64) { }); });
 }
 
 Result<JournalEntry> takeOver(JournalFile &file, qint64 id)

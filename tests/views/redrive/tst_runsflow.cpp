@@ -189,7 +189,8 @@ private Q_SLOTS:
         open(6);
         interrupt(1);
         const JournalEntry entry{.broker = m_session->broker(), .step = Step::Sending, .run = 1};
-        const qint64 id = await(m_journal->claim(entry, m_broker->lettersThere().front())).value();
+        const DeadLetter letter = m_broker->lettersThere().front();
+        const qint64 id = await(m_journal->claimAll({{&entry, &letter}})).value().front().value();
         QVERIFY(await(m_journal->updateAll({{.id = id, .step = Step::Unknown}})));
         m_runs->open();
         QTRY_COMPARE(rows(), 1);
