@@ -21,11 +21,6 @@ namespace dlo::entrywriter {
 
 namespace {
 
-std::unexpected<Error> conflict(const QString &code)
-{
-    return fail({.kind = ErrorKind::Conflict, .code = code, .component = Component::Journal});
-}
-
 //! Settles the abandoned entries among those that match the SQL \a condition.
 Result<void> settle(JournalFile &file, QLatin1StringView condition, const QVariantList &values)
 {
@@ -126,7 +121,7 @@ Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLet
             return fail(settled.error());
     }
     if (found->refusal() != VerdictCode::None)
-        return conflict(codeName(found->refusal()));
+        return fail({.kind = ErrorKind::Conflict, .code = codeName(found->refusal()), .component = Component::Journal});
     return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {key});
 }
 
@@ -151,11 +146,15 @@ Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &
     if (!hasHistory)
         return fail(hasHistory.error());
     std::vector<Result<qint64>> ids;
+    const auto sharesStatement = [&](qsizetype index) {
+        constexpr qsizetype largestPayload = 65'536; // a cached statement keeps its last values
+        return !hasHistory->contains(index) && claims[size_t(index)].letter->payload.size() <= largestPayload;
+    };
     while (ids.size() < claims.size()) {
         constexpr qsizetype mostPerStatement = 32;
         const qsizetype first = std::ssize(ids);
         qsizetype count = 0;
-        while (count < mostPerStatement && first + count < keys.size() && !hasHistory->contains(first + count))
+        while (count < mostPerStatement && first + count < keys.size() && sharesStatement(first + count))
             ++count;
         const auto rest = std::span(claims).subspan(ids.size());
         const auto id = count == 0 ? claim(file, *rest.front().entry, *rest.front().letter)
@@ -178,7 +177,7 @@ Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate>
             return fail(changed.error());
         for (const EntryUpdate &each : alike)
             ids.push_back(std::ranges::contains(*changed, each.id) ? Result<qint64>(each.id)
-                                                                   : conflict(codeName(ErrorCode::Claimed)));
+                                                                   : fail(journalConflict(ErrorCode::Claimed)));
     }
     return ids;
 }
@@ -192,13 +191,13 @@ Result<JournalEntry> takeOver(JournalFile &file, qint64 id)
         if (!open)
             return fail(open.error());
         if (open->empty())
-            return conflict(codeName(ErrorCode::Settled));
+            return fail(journalConflict(ErrorCode::Settled));
         const auto taken = file.query(u"UPDATE entries SET owner=? WHERE id=? AND owner IS NULL"_s, {file.owner(), id})
                                .changedRows();
         if (!taken)
             return fail(taken.error());
         if (!*taken)
-            return conflict(codeName(ErrorCode::Claimed));
+            return fail(journalConflict(ErrorCode::Claimed));
         return std::move(open->front());
     });
     if (entry)
