@@ -18,8 +18,8 @@ namespace {
 QString repeatFailuresOf(const RunRecord &run, const RedriveSummary &summary)
 {
     if (summary.checkedAt)
-        return u", %1 failed again as of %2"_s.arg(QString::number(run.diedAgain),
-                                                   sentences::utcTime(*summary.checkedAt));
+        return u", %1 failed again as of %2 (unconsumed messages may still fail)"_s.arg(
+            QString::number(run.diedAgain), sentences::utcTime(*summary.checkedAt));
     if (run.diedAgain > 0)
         return u", %1 failed again so far"_s.arg(run.diedAgain);
     if (run.action == RedriveAction::Remove || run.counts.of(RowState::Done) == 0)

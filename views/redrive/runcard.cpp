@@ -185,14 +185,16 @@ void RunCard::refresh()
         const CheckState check = follower() ? follower()->checkState(summary->id())
             : isOnline                      ? CheckState::Possible
                                             : CheckState::Offline;
-        status = runstatus::of(*summary, check, QDateTime::currentMSecsSinceEpoch());
+        const QString obstacle = follower() && !summary->checkedAt ? follower()->obstacleOf(summary->id()) : QString();
+        status = runstatus::of(*summary, obstacle.isEmpty() ? check : CheckState::Incomplete,
+                               QDateTime::currentMSecsSinceEpoch());
         if (status.kind == RunStatus::Kind::Clean && summary->run.action != RedriveAction::Remove
             && (check == CheckState::Unsupported || awaitsConsumers(*m_flow->session(), *summary))) {
             status.kind = RunStatus::Kind::Unchecked;
             status.hint = (tr("Messages that were not yet consumed may still fail.") + u' ' + status.hint).trimmed();
         }
-        if (follower() && !summary->checkedAt && !summary->isInDoubt)
-            status.hint = (follower()->obstacleOf(summary->id()) + u' ' + status.hint).trimmed();
+        if (!obstacle.isEmpty() && status.kind == RunStatus::Kind::Unchecked)
+            status.hint = obstacle;
         subject = cardSubject(*summary);
     }
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));
