@@ -38,8 +38,9 @@ void ByteView::step(const std::optional<ByteBuffer::Stepped> &stepped)
     if (!stepped)
         return;
     layOut();
+    m_cursor = m_anchor = stepped->offset;
+    Q_EMIT edited(stepped->offset, stepped->removed, stepped->added); // first: line numbers are cached
     showStep(*stepped);
-    Q_EMIT edited(stepped->offset, stepped->removed, stepped->added);
 }
 
 void ByteView::revert()

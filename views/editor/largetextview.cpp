@@ -432,7 +432,9 @@ bool LargeTextView::editByKey(const QKeyEvent &event)
 //! As the line above ends.
 void LargeTextView::newLine()
 {
-    const auto feed = m_buffer.lastIndexOf('\n', std::max<qsizetype>(0, m_cursor - TextRows::reach), m_cursor);
+    auto feed = m_buffer.lastIndexOf('\n', std::max<qsizetype>(0, m_cursor - TextRows::reach), m_cursor);
+    if (feed < 0)
+        feed = m_buffer.indexOf('\n', m_cursor, std::min(m_buffer.size(), m_cursor + TextRows::reach));
     typeText(feed > 0 && m_buffer.read(feed - 1, 1) == "\r" ? u"\r\n"_s : u"\n"_s);
 }
 
@@ -592,7 +594,7 @@ void LargeTextView::goToEnd(bool selecting)
         const auto feed = m_buffer.indexOf('\n', m_cursor, m_buffer.size());
         end = feed < 0 ? m_buffer.size() : feed;
     }
-    moveTo(end, selecting);
+    moveTo(end > 0 && m_buffer.read(end - 1, 2) == "\r\n" ? end - 1 : end, selecting);
 }
 
 qsizetype LargeTextView::nextCharacter(qsizetype offset) const
