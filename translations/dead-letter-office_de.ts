@@ -19619,6 +19619,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>payloadtext</name>
+    <message>
+        <source>[Not shown: further changes, up to byte %1]</source>
+        <translation>[Nicht angezeigt: weitere Änderungen, bis Byte %1]</translation>
+    </message>
+</context>
+<context>
     <name>sentences</name>
     <message>
         <source>%1 to %2</source>
