@@ -88,7 +88,7 @@ private Q_SLOTS:
         auto broker = made();
         broker->queueLists.hold();
         m_session->loader().load({});
-        m_broker = open(std::move(broker));
+        m_session->open(std::unique_ptr<Broker>(std::move(broker)));
         QTRY_VERIFY(m_session->loader().tellsAll());
         QCOMPARE(m_session->counts().ofList(), std::nullopt);
     }
