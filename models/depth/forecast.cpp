@@ -219,7 +219,8 @@ Forecast forecast(std::span<const ForecastPoint> run, EpochMs now, EpochMs gapLi
     if (isEmptied(run) && found.rate.most < 0)
         found.rate = {.likely = 0, .least = 0, .most = 0};
     const Forecast result = told(found, depth);
-    const bool hasJustJumped = usable.size() < evened.size() && duration(usable) < hour / 4;
+    const bool hasJustJumped
+        = usable.size() < evened.size() && duration(usable) < hour / 4 && depth > evened.front().value;
     return hasJustJumped && result.kind == Forecast::Kind::Steady ? Forecast() : result;
 }
 

@@ -56,7 +56,11 @@ void SentLetters::add(const Sent &sent)
 
 void SentLetters::noteEarliest(const Sent &sent)
 {
-    m_earliest.insert(sent.queue, std::min(m_earliest.value(sent.queue, sent.at), sent.at));
+    const auto earliest = m_earliest.find(sent.queue);
+    if (earliest == m_earliest.end())
+        m_earliest.insert(sent.queue, sent.at);
+    else
+        *earliest = std::min(*earliest, sent.at);
 }
 
 void SentLetters::remove(qint64 id)
@@ -78,13 +82,16 @@ void SentLetters::remove(qint64 id)
 
 void SentLetters::removeBefore(EpochMs at)
 {
-    m_earliest.clear();
-    for (const qint64 id : m_sent.keys()) {
-        if (const Sent &sent = *m_sent.constFind(id); sent.at < at)
-            remove(id);
-        else
-            noteEarliest(sent);
+    std::vector<qint64> old;
+    for (const Sent &sent : std::as_const(m_sent)) {
+        if (sent.at < at)
+            old.push_back(sent.id);
     }
+    for (const qint64 id : old)
+        remove(id);
+    m_earliest.clear();
+    for (const Sent &sent : std::as_const(m_sent))
+        noteEarliest(sent);
 }
 
 std::optional<EpochMs> SentLetters::earliest(const QString &queue) const

@@ -75,8 +75,10 @@ QCoro::Task<void> LetterTableModel::update(std::vector<LetterEntry> letters)
     }
     // Letters that were replaced are let go of by the worker: there may be many.
     auto *const pool = m_pool;
+    const auto replaced = std::make_shared<LetterDifference>();
     apply(difference);
-    pool->start([replaced = std::move(difference)] { });
+    *replaced = std::move(difference);
+    pool->start([replaced] { *replaced = {}; });
 }
 
 void LetterTableModel::apply(LetterDifference &difference)
@@ -188,7 +190,7 @@ void LetterTableModel::setFilter(const QString &line)
     if (search) {
         m_search = *search;
         m_search.setDecoding(m_decoding);
-        reorder(true);
+        reorderFor(true);
     }
 }
 
@@ -210,7 +212,7 @@ void LetterTableModel::setFailedBetween(const FailedBetween &range)
         return;
     }
     m_failedBetween = range;
-    reorder(true);
+    reorderFor(true);
 }
 
 void LetterTableModel::sort(int column, Qt::SortOrder order)

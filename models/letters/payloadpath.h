@@ -3,7 +3,8 @@
 
 #pragma once
 
-#include "letters/search/jsontest.h"
+#include "letters/search/jsonplace.h"
+#include "core/needle.h"
 #include "letters/headerfield.h"
 
 #include <QByteArray>
@@ -67,14 +68,20 @@ public:
     bool operator==(const PayloadPath &other) const { return m_text == other.m_text; }
 
 private:
+    struct Place
+    {
+        JsonPlace place;
+        std::vector<Needle> needed; //!< a payload without escapes and without one of these has nothing there
+    };
     explicit PayloadPath(QString text)
         : m_text(std::move(text))
     { }
     PayloadPath(QString text, JsonPlace place);
+    [[nodiscard]] bool mayBeIn(QByteArrayView payload) const;
     [[nodiscard]] PayloadValue in(const JsonIndex &document) const;
 
     QString m_text;
-    std::shared_ptr<const JsonTest> m_test; //!< null for a header or the preview
+    std::shared_ptr<const Place> m_place; //!< null for a header or the preview
 };
 
 } // namespace dlo

@@ -37,6 +37,11 @@ void SelectionTally::setLetters(LetterTableModel *letters)
 void SelectionTally::count(const QItemSelection &selection)
 {
     m_selection = selection;
+    begin();
+}
+
+void SelectionTally::begin()
+{
     m_turn.stop();
     m_rows.clear();
     m_next = 0;
@@ -88,7 +93,7 @@ void SelectionTally::lookAgain()
     const auto &serials = m_letters->store().serials();
     const size_t last = *std::ranges::max_element(m_rows);
     if (last >= serials.size() || serials[last] != m_lastSerial)
-        count(m_selection);
+        begin();
 }
 
 } // namespace dlo

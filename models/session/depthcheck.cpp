@@ -47,9 +47,7 @@ CheckStatus DepthCheck::statusOf(const SurveyedDepth &depth) const
         return CheckStatus::Unknown;
     if (critical && critical->alerts(*depth.depth))
         return CheckStatus::Critical;
-    if (warning && warning->alerts(*depth.depth))
-        return CheckStatus::Warning;
-    return depth.isFull ? CheckStatus::Unknown : CheckStatus::Ok;
+    return warning && warning->alerts(*depth.depth) ? CheckStatus::Warning : CheckStatus::Ok;
 }
 
 void DepthCheck::dropHarmless(std::vector<SurveyedDepth> &depths) const

@@ -16,6 +16,11 @@ WriteLock::WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds
     connect(&m_timer, &QTimer::timeout, this, &WriteLock::lock);
 }
 
+bool WriteLock::isLockable() const
+{
+    return m_profile.readOnly || m_profile.environment == Environment::Production;
+}
+
 std::chrono::milliseconds WriteLock::unlockedFor() const
 {
     using std::chrono::milliseconds;
@@ -27,7 +32,7 @@ std::chrono::milliseconds WriteLock::unlockedFor() const
 
 bool WriteLock::unlock(const QString &typedName)
 {
-    if (!isProtected(m_profile))
+    if (!isLockable())
         return true;
     if (typedName != m_profile.name || typedName.isEmpty())
         return false;

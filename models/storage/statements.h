@@ -8,7 +8,7 @@
 #include <QSqlQuery>
 #include <QString>
 
-#include <unordered_map>
+#include <memory>
 
 namespace dlo {
 
@@ -42,10 +42,12 @@ public:
     //! Not the same one twice at a time.
     [[nodiscard]] Use use(const QString &sql)
     {
-        Kept &kept = m_kept.try_emplace(sql, m_db).first->second;
-        if (!kept.prepared) // what was in the way may have passed
-            kept.prepared = kept.query.prepare(sql);
-        return Use(kept.query);
+        auto &kept = m_kept[sql];
+        if (!kept)
+            kept = std::make_shared<Kept>(m_db);
+        if (!kept->prepared) // what was in the way may have passed
+            kept->prepared = kept->query.prepare(sql);
+        return Use(kept->query);
     }
 
 private:
@@ -60,7 +62,7 @@ private:
         bool prepared = false;
     };
     QSqlDatabase m_db;
-    std::unordered_map<QString, Kept> m_kept;
+    QHash<QString, std::shared_ptr<Kept>> m_kept;
 };
 
 } // namespace dlo

@@ -3,7 +3,6 @@
 
 #include "views/causes/failurebars.h"
 
-#include "views/common/dialogparts.h"
 #include "views/text/timerange.h"
 
 #include <QDateTime>
@@ -37,7 +36,9 @@ FailureBars::FailureBars(QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setUpDelay(m_tellLater, 200ms, this, &FailureBars::tell);
+    m_tellLater.setSingleShot(true);
+    m_tellLater.setInterval(200ms);
+    connect(&m_tellLater, &QTimer::timeout, this, &FailureBars::tell);
 }
 
 QSize FailureBars::sizeHint() const
@@ -62,7 +63,8 @@ void FailureBars::setRange(const Range &range)
         return; // what is being brushed comes later
     m_range = range;
     m_anchor = std::nullopt;
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::layOut()
@@ -73,7 +75,8 @@ void FailureBars::layOut()
     m_pointed = std::nullopt;
     if (m_anchor && *m_anchor > last)
         m_anchor = std::nullopt;
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::resizeEvent(QResizeEvent *event)
@@ -104,17 +107,17 @@ QString FailureBars::reading() const
     return words(0, m_bars.count() - 1);
 }
 
-void FailureBars::reflect()
+void FailureBars::read()
 {
     setAccessibleName((tr("Failures over time") + u' ' + reading()).trimmed());
     Q_EMIT readingChanged();
-    update();
 }
 
 void FailureBars::brush(size_t from, size_t to, bool now)
 {
     m_range = m_bars.range(std::min(from, to), std::max(from, to));
-    reflect();
+    read();
+    update();
     if (now)
         tell();
     else
@@ -132,7 +135,8 @@ void FailureBars::clear()
     m_anchor = std::nullopt;
     m_dragging = false;
     m_range = std::nullopt;
-    reflect();
+    read();
+    update();
     tell();
 }
 
@@ -144,7 +148,8 @@ void FailureBars::mousePressEvent(QMouseEvent *event)
     m_anchor = m_cursor;
     m_dragging = true;
     m_range = m_bars.range(m_cursor, m_cursor);
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::mouseMoveEvent(QMouseEvent *event)
@@ -156,7 +161,8 @@ void FailureBars::mouseMoveEvent(QMouseEvent *event)
         m_cursor = *m_pointed;
         m_range = m_bars.range(std::min(*m_anchor, m_cursor), std::max(*m_anchor, m_cursor));
     }
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::mouseReleaseEvent(QMouseEvent *event)
@@ -170,7 +176,8 @@ void FailureBars::leaveEvent(QEvent *event)
 {
     QWidget::leaveEvent(event);
     m_pointed = std::nullopt;
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::moveCursor(size_t to, bool extend)
@@ -183,7 +190,8 @@ void FailureBars::moveCursor(size_t to, bool extend)
         return;
     }
     m_anchor = std::nullopt;
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::keyPressEvent(QKeyEvent *event)
@@ -218,7 +226,8 @@ void FailureBars::keyPressEvent(QKeyEvent *event)
 void FailureBars::focusInEvent(QFocusEvent *event)
 {
     QWidget::focusInEvent(event);
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::focusOutEvent(QFocusEvent *event)
@@ -226,7 +235,8 @@ void FailureBars::focusOutEvent(QFocusEvent *event)
     QWidget::focusOutEvent(event);
     if (m_tellLater.isActive())
         tell();
-    reflect();
+    read();
+    update();
 }
 
 void FailureBars::paintEvent(QPaintEvent * /*event*/)

@@ -5,7 +5,6 @@
 
 #include "views/causes/groupdelegate.h"
 #include "views/causes/grouprows.h"
-#include "views/common/rowtable.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -55,15 +54,19 @@ GroupsTable::GroupsTable(GroupRows &rows, QSettings &settings, QWidget *parent)
     setAccessibleName(tr("Failure causes"));
     setModel(&rows);
     setItemDelegate(new GroupDelegate(this));
-    setUpRowTable(this);
-    setWordWrap(true);
+    setSelectionBehavior(SelectRows);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
+    setAlternatingRowColors(true);
+    setShowGrid(false);
+    setTabKeyNavigation(false);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollMode(ScrollPerPixel);
+    verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSortIndicator(GroupRows::Count, Qt::DescendingOrder);
     setSortingEnabled(true);
     buildColumnMenu();

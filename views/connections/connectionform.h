@@ -68,6 +68,7 @@ private:
     [[nodiscard]] UrlInput address() const;
     void reflect();
     [[nodiscard]] QString urlProblem() const;
+    [[nodiscard]] QString tlsProblem() const;
     [[nodiscard]] CredentialKind kind() const;
 
     BrokerDescriptors m_brokers;

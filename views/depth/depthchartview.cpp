@@ -50,6 +50,8 @@ DepthChartView::DepthChartView(QWidget *parent)
     applyLook();
 }
 
+DepthChartView::~DepthChartView() = default;
+
 void DepthChartView::show(const Scale &scale)
 {
     m_scale = scale;

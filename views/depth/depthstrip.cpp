@@ -5,6 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/depth/seriesstyle.h"
 
 #include <QKeyEvent>
 #include <QLocale>
@@ -165,7 +166,7 @@ void DepthStrip::paintSparkline(QPainter &painter) const
     QColor faint = palette().color(QPalette::WindowText);
     faint.setAlphaF(0.2F);
     painter.fillRect(area.left(), area.bottom() + 1, area.width(), 1, faint);
-    const QColor colour = colours::muted(palette());
+    const QColor colour = seriesPen(0, palette()).color();
     QColor fill = colour;
     fill.setAlphaF(0.2F);
     painter.setRenderHint(QPainter::Antialiasing);

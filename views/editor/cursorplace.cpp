@@ -7,7 +7,6 @@
 #include "json/jsonpointer.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"
-#include "views/common/dialogparts.h"
 
 #include <QTextBlock>
 
@@ -21,7 +20,9 @@ CursorPlace::CursorPlace(TextEditor *editor)
     : QObject(editor)
     , m_editor(editor)
 {
-    setUpDelay(m_soon, 0ms, this, &CursorPlace::look);
+    m_soon.setSingleShot(true);
+    m_soon.setInterval(0ms);
+    connect(&m_soon, &QTimer::timeout, this, &CursorPlace::look);
     connect(editor, &QPlainTextEdit::cursorPositionChanged, this, &CursorPlace::onMoved);
     connect(editor->document(), &QTextDocument::contentsChanged, this, &CursorPlace::onMoved);
     connect(editor, &TextEditor::snapshotChanged, this, &CursorPlace::onMoved);
@@ -84,7 +85,7 @@ void CursorPlace::take(const Found &found, quint64 generation)
     mark();
     Q_EMIT changed();
     if (m_jump)
-        jumpToBracket();
+        jump();
 }
 
 void CursorPlace::mark()
@@ -109,9 +110,17 @@ void CursorPlace::mark()
 
 void CursorPlace::jumpToBracket()
 {
-    m_jump = !m_current;
-    if (m_jump)
-        return m_soon.start();
+    if (m_current) {
+        jump();
+    } else {
+        m_jump = true;
+        m_soon.start();
+    }
+}
+
+void CursorPlace::jump()
+{
+    m_jump = false;
     if (!m_found.brackets)
         return;
     const auto [opening, closing] = *m_found.brackets;

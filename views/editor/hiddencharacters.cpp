@@ -13,7 +13,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -44,9 +43,16 @@ qreal roomEnd(const QTextLine &line, QStringView text, qsizetype at)
 //! First line of \a layout that ends below \a y.
 int lineAt(const QTextLayout &layout, qreal y)
 {
-    const auto lines = std::views::iota(0, layout.lineCount());
-    const auto isAbove = [&](int line) { return layout.lineAt(line).rect().bottom() < y; };
-    return int(std::ranges::partition_point(lines, isAbove) - lines.begin());
+    int from = 0;
+    int to = layout.lineCount();
+    while (from < to) {
+        const auto middle = (from + to) / 2;
+        if (layout.lineAt(middle).rect().bottom() < y)
+            from = middle + 1;
+        else
+            to = middle;
+    }
+    return from;
 }
 } // namespace
 

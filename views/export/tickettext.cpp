@@ -10,7 +10,6 @@
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
-#include "exchange/letterline.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -136,7 +135,7 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
 
 bool Ticket::hasDecryptedSample() const
 {
-    return isDecrypted(sample.protection);
+    return sample.protection == Protection::DecryptedByBroker || sample.protection == Protection::DecryptedHere;
 }
 
 QString ticketText(const Ticket &ticket)

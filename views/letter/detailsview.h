@@ -45,8 +45,7 @@ private:
         QString copied;
     };
     void addRow(QGridLayout *grid, const QString &id, const QString &title);
-    void set(const QString &id, const QString &shown, const QString &copied);
-    void setTitle(const QString &id, const QString &title);
+    void set(const QString &id, const QString &shown, const QString &copied, const QString &toolTip = {});
     void showPlace(const DeadLetter &letter);
     void showState(LetterState state);
     void setRowVisible(const QString &id, bool shown);
@@ -58,7 +57,11 @@ private:
     void showHash(const QByteArray &hash);
 
     std::vector<Row> m_rows;
-    DeadLetter m_letter;
+    std::optional<EpochMs> m_failedAt;
+    std::optional<EpochMs> m_enqueuedAt;
+    std::optional<EpochMs> m_expiresAt;
+    std::optional<EpochMs> m_handledAt;
+    Slice m_payload;
     bool m_hashWanted = false;
     quint64 m_generation = 0; //!< of the letter
 };

@@ -77,10 +77,13 @@ QString action(const JournalEntry &entry)
     QStringList parts;
     if (isOpen(entry.step)) {
         parts << Tr::tr("Started: %1.", "the name of an action").arg(entrytexts::action(entry));
-        auto bare = entry;
-        if (entry.action == RedriveAction::Remove)
+        if (entry.action == RedriveAction::Remove && !entry.note.isEmpty()) {
+            auto bare = entry;
             bare.note.clear(); // the person's reason, and no code
-        parts << entrytexts::known(bare);
+            parts << entrytexts::known(bare);
+        } else {
+            parts << entrytexts::known(entry);
+        }
     } else if (entry.action == RedriveAction::Remove || entry.note.isEmpty()) {
         parts << said(entry, {});
     } else {

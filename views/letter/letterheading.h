@@ -48,6 +48,7 @@ private:
     Badge *m_siblings;
     SentBefore *m_sentBefore;
     QTimer m_clock;
+    bool m_styling = false;
 };
 
 } // namespace dlo

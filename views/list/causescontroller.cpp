@@ -40,6 +40,8 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     follow(workspace);
 }
 
+CausesController::~CausesController() = default;
+
 void CausesController::sessionChanged()
 {
     m_commonClause.clear();

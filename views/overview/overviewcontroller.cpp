@@ -31,8 +31,7 @@ OverviewController::OverviewController(QAction *open, Workspace &workspace, Conn
 
 OverviewController::~OverviewController()
 {
-    if (m_overview)
-        m_settings.setValue(placeKey, m_overview->saveGeometry());
+    keepPlace();
 }
 
 void OverviewController::show()
@@ -72,6 +71,12 @@ void OverviewController::choose(const QString &profileId, const QString &queue, 
     m_main->show();
     m_main->raise();
     m_main->activateWindow();
+}
+
+void OverviewController::keepPlace()
+{
+    if (m_overview)
+        m_settings.setValue(placeKey, m_overview->saveGeometry());
 }
 
 } // namespace dlo

@@ -44,6 +44,7 @@ public:
 private:
     void make();
     void choose(const QString &profileId, const QString &queue, const QString &group);
+    void keepPlace();
 
     Workspace &m_workspace;
     ConnectionTreePane &m_tree;

@@ -6,13 +6,12 @@
 #include "core/displaytime.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
-#include "views/common/dialogparts.h"
-#include "views/depth/overviewtexts.h"
-#include "views/depth/picturefile.h"
 #include "views/overview/overviewband.h"
 #include "views/overview/overviewcell.h"
 #include "views/overview/overviewlayout.h"
+#include "views/depth/overviewtexts.h"
 #include "views/overview/overviewtile.h"
+#include "views/depth/picturefile.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -29,7 +28,7 @@ namespace dlo {
 OverviewWindow::OverviewWindow(Workspace &workspace, QWidget *parent)
     : QWidget(parent, Qt::Window)
     , m_model(workspace)
-    , m_banner(hiddenBanner("overviewBanner"_L1, this))
+    , m_banner(new Banner(this))
 {
     setObjectName(u"overviewWindow"_s);
     setWindowTitle(tr("Overview – Dead Letter Office"));
@@ -38,6 +37,8 @@ OverviewWindow::OverviewWindow(Workspace &workspace, QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setMinimumSize(480, 320);
     resize(1280, 720);
+    m_banner->setObjectName(u"overviewBanner"_s);
+    m_banner->hide();
     addActions();
     connect(&m_model, &OverviewModel::changed, this, &OverviewWindow::reflect);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &OverviewWindow::reflect);
@@ -64,7 +65,10 @@ void OverviewWindow::toggleFullScreen()
 
 void OverviewWindow::choosePicture()
 {
-    auto *dialog = saveFileDialog(u"overviewPictureDialog"_s, tr("Save overview as image"), this);
+    auto *dialog = new QFileDialog(this, tr("Save overview as image"));
+    dialog->setObjectName(u"overviewPictureDialog"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
     dialog->setNameFilters(picturefile::nameFilters());
     const auto suffix = [dialog] {
         dialog->setDefaultSuffix(dialog->selectedNameFilter().contains("*.svg"_L1) ? u"svg"_s : u"png"_s);

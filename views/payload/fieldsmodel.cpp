@@ -30,6 +30,10 @@ QString nameOf(JsonField::Type type)
 }
 } // namespace
 
+FieldsModel::FieldsModel(QObject *parent)
+    : QAbstractTableModel(parent)
+{ }
+
 void FieldsModel::setFields(std::shared_ptr<const JsonFields> fields)
 {
     beginResetModel();
@@ -72,8 +76,16 @@ QVariant FieldsModel::headerData(int section, Qt::Orientation orientation, int r
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QVariantList titles{tr("JSON Pointer"), tr("Type"), tr("Value")};
-    return titles.value(section);
+    switch (section) {
+    case Pointer:
+        return tr("JSON Pointer");
+    case Type:
+        return tr("Type");
+    case Value:
+        return tr("Value");
+    default:
+        return {};
+    }
 }
 
 Qt::ItemFlags FieldsModel::flags(const QModelIndex &index) const

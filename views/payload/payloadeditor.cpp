@@ -8,7 +8,6 @@
 #include "views/editor/hiddencharacters.h"
 #include "views/payload/jsonhighlighter.h"
 #include "views/payload/payloadtext.h"
-#include "views/common/dialogparts.h"
 
 #include <KSyntaxHighlighting/Definition>
 #include <KSyntaxHighlighting/Repository>
@@ -54,7 +53,9 @@ PayloadEditor::PayloadEditor(QWidget *parent)
     setAccessibleName(tr("Payload"));
     m_loadTimer.setInterval(0ms);
     connect(&m_loadTimer, &QTimer::timeout, this, &PayloadEditor::insertPiece);
-    setUpDelay(m_validateTimer, 200ms, this, &PayloadEditor::validate);
+    m_validateTimer.setSingleShot(true);
+    m_validateTimer.setInterval(200ms);
+    connect(&m_validateTimer, &QTimer::timeout, this, &PayloadEditor::validate);
     connect(document(), &QTextDocument::contentsChanged, this, &PayloadEditor::onContentsChanged);
     connect(this, &TextEditor::hiddenShownChanged, this, &PayloadEditor::showHidden);
     clearContent();
@@ -143,6 +144,7 @@ void PayloadEditor::revert()
     QTextCursor cursor(document());
     cursor.select(QTextCursor::Document);
     cursor.insertText(m_base.shown());
+    m_validateTimer.stop();
     validate();
 }
 
@@ -210,6 +212,7 @@ void PayloadEditor::finishLoading()
         cursor.select(QTextCursor::Document);
         cursor.insertText(*m_draft);
         moveCursor(QTextCursor::Start);
+        m_validateTimer.stop();
         validate();
     }
     m_draft.reset();
@@ -227,12 +230,15 @@ void PayloadEditor::onContentsChanged()
     m_revision = document()->revision();
     if (isOnlyColoured())
         return;
-    const bool edited = document()->isModified() && !(isShort() && typedText() == m_base.shown());
+    const bool small = document()->characterCount() <= syncLimit;
+    const bool edited = document()->isModified() && !(small && typedText() == m_base.shown());
     ++m_generation;
     m_validateTimer.start();
     Q_EMIT typed();
-    if (std::exchange(m_edited, edited) != edited)
-        Q_EMIT editedChanged(edited);
+    if (edited == m_edited)
+        return;
+    m_edited = edited;
+    Q_EMIT editedChanged(edited);
 }
 
 void PayloadEditor::noteSeen(const QString &rawText)
@@ -251,12 +257,12 @@ void PayloadEditor::composeSoon()
 {
     if (isComposedCurrent() || m_composing == m_generation)
         return;
+    m_validateTimer.stop();
     validate();
 }
 
 void PayloadEditor::validate()
 {
-    m_validateTimer.stop();
     const auto generation = ++m_generation;
     const auto rawText = document()->toRawText();
     noteSeen(rawText);
@@ -297,8 +303,10 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
                     Violation{.from = error->offset, .to = error->offset + 1, .message = sentences::jsonError(*error)})
               : std::nullopt);
     const bool edited = composed.bytes != m_base.original();
-    if (std::exchange(m_edited, edited) != edited)
+    if (edited != m_edited) {
+        m_edited = edited;
         Q_EMIT editedChanged(edited);
+    }
     Q_EMIT snapshotChanged();
     Q_EMIT composedChanged();
 }

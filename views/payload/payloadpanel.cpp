@@ -14,8 +14,6 @@
 #include "views/payload/drafts.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadviews.h"
-#include "views/payload/payloadbar.h"
-#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -65,16 +63,19 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     , m_editor(new PayloadEditor(this))
     , m_editorPane(new EditorPane(m_editor, this))
     , m_views(new PayloadViews(m_editor, m_editorPane, this))
-    , m_note(wrappedLabel("payloadNote", this))
-    , m_error(wrappedLabel("payloadError", this))
+    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_error(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_goToError(new QToolButton(this))
     , m_badge(new Badge(this))
     , m_pointerArea(new QWidget(this))
     , m_revert(new QToolButton(this))
-    , m_status(elidedLabel("payloadStatus", this))
+    , m_status(new PlainLabel(PlainLabel::Fit::Elide, this))
 {
+    m_note->setObjectName("payloadNote"_L1);
+    m_error->setObjectName("payloadError"_L1);
     m_badge->setObjectName("payloadProtection"_L1);
     m_revert->setObjectName("payloadRevert"_L1);
+    m_status->setObjectName("payloadStatus"_L1);
     m_goToError->setObjectName("payloadGoToError"_L1);
     m_goToError->setText(tr("Go to error"));
     m_goToError->setToolTip(tr("Move the cursor to the JSON syntax error"));
@@ -82,7 +83,7 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     m_revert->setIcon(lineIcon(u"revert"_s));
     m_status->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     m_status->setMinimumHeight(m_revert->sizeHint().height()); // the editor keeps its height when a button appears
-    m_views->bar()->addBadge(m_badge);
+    m_views->addBadge(m_badge);
 
     auto *errorRow = new QHBoxLayout;
     errorRow->setSpacing(8);
@@ -128,9 +129,12 @@ PayloadPanel::PayloadPanel(QWidget *parent)
         Q_EMIT stateChanged();
     });
     connect(m_views, &PayloadViews::typed, this, &PayloadPanel::typed);
+    connect(m_views, &PayloadViews::leaveRequested, this, &PayloadPanel::leaveRequested);
     connect(m_views, &PayloadViews::positionChanged, this, &PayloadPanel::updateStatus);
     clear();
 }
+
+PayloadPanel::~PayloadPanel() = default;
 
 void PayloadPanel::setRevertAction(QAction *action)
 {
@@ -189,9 +193,69 @@ void PayloadPanel::clear()
     updateNote();
 }
 
+void PayloadPanel::addTool(QWidget *tool)
+{
+    m_views->addTool(tool);
+}
+
+bool PayloadPanel::isTextShown() const
+{
+    return m_views->view() != PayloadView::Hex;
+}
+
 bool PayloadPanel::isEdited() const
 {
     return m_views->isEdited();
+}
+
+const ComposedPayload &PayloadPanel::lastComposed() const
+{
+    return m_views->lastComposed();
+}
+
+bool PayloadPanel::isComposedCurrent() const
+{
+    return m_views->isComposedCurrent();
+}
+
+void PayloadPanel::composeSoon()
+{
+    m_views->composeSoon();
+}
+
+QString PayloadPanel::whyNotSendable() const
+{
+    return m_views->whyNotSendable();
+}
+
+void PayloadPanel::goToError()
+{
+    m_views->goToError();
+}
+
+void PayloadPanel::focusView()
+{
+    m_views->focusView();
+}
+
+void PayloadPanel::revert()
+{
+    m_views->revert();
+}
+
+QByteArray PayloadPanel::shownBefore() const
+{
+    return m_views->controller().document().before();
+}
+
+QByteArray PayloadPanel::shownAfter() const
+{
+    return m_views->controller().document().present();
+}
+
+std::optional<payloadtext::Comparison> PayloadPanel::comparison() const
+{
+    return m_views->comparison();
 }
 
 std::optional<Draft> PayloadPanel::draft() const
@@ -254,7 +318,8 @@ void PayloadPanel::updateNote()
         notes.append(tr("Syntax highlighting is off: the text exceeds %1 or a line exceeds %2.")
                          .arg(sentences::size(PayloadEditor::maxHighlighted),
                               sentences::size(PayloadEditor::maxHighlightedLine)));
-    showLine(m_note, notes.join(u'\n'));
+    m_note->setText(notes.join(u'\n'));
+    m_note->setVisible(!notes.isEmpty());
 
     updateBadge();
 }
@@ -300,7 +365,9 @@ void PayloadPanel::updateError()
     m_error->setVisible(shown);
     m_goToError->setVisible(shown && (composed.error || composed.unwritable >= 0));
     m_error->setText(shown ? why : QString());
-    setTextColour(m_error, colours::state(colours::State::Error, palette()).text);
+    auto own = palette();
+    own.setColor(QPalette::WindowText, colours::state(colours::State::Error, palette()).text);
+    m_error->setPalette(own);
 }
 
 void PayloadPanel::updateStatus()

@@ -14,7 +14,6 @@
 #include "views/payload/payloadbar.h"
 #include "views/payload/payloadeditor.h"
 #include "views/text/sentences.h"
-#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -38,12 +37,13 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     , m_hex(new HexView(this))
     , m_fields(new FieldsView(editor, this))
     , m_bar(new PayloadBar(this))
-    , m_hint(hiddenBanner("payloadHint", this))
+    , m_hint(new Banner(this))
     , m_stack(new QStackedWidget(this))
     , m_decodeSuggested(new QAction(tr("Decode"), this))
     , m_decodeMore(new QAction(tr("Decode more"), this))
     , m_lookAtPart(new QAction(tr("Show partial result"), this))
 {
+    m_hint->setObjectName("payloadHint"_L1);
     m_decodeSuggested->setObjectName("payloadDecodeSuggested"_L1);
     m_decodeMore->setObjectName("payloadDecodeMore"_L1);
     m_lookAtPart->setObjectName("payloadLookAtPart"_L1);
@@ -51,14 +51,31 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     m_stack->addWidget(m_large);
     m_stack->addWidget(m_hex);
     m_stack->addWidget(m_fields);
-    auto *column = innerColumn(this, 3);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(3);
     column->addWidget(m_bar);
     column->addWidget(m_hint);
     column->addWidget(m_stack, 1);
-    setUpDelay(m_bytesTimer, 200ms, this, &PayloadViews::composeBytes);
+    m_bytesTimer.setSingleShot(true);
+    m_bytesTimer.setInterval(200ms);
+    connect(&m_bytesTimer, &QTimer::timeout, this, &PayloadViews::composeBytes);
     connect(m_stack, &QStackedWidget::currentChanged, this, &PayloadViews::positionChanged);
     connectBar();
     connectViews();
+    connectLarge();
+}
+
+PayloadViews::~PayloadViews() = default;
+
+void PayloadViews::addTool(QWidget *tool)
+{
+    m_bar->addTool(tool);
+}
+
+void PayloadViews::addBadge(QWidget *badge)
+{
+    m_bar->addBadge(badge);
 }
 
 bool PayloadViews::showsEditor() const
@@ -94,13 +111,15 @@ void PayloadViews::connectViews()
         updateEdited();
         Q_EMIT composedChanged();
         goOn();
-        showProblem();
     });
-    connect(&m_controller, &PayloadController::looksChanged, this, &PayloadViews::onLooksChanged);
-    for (const auto changed : {&PayloadController::problemChanged, &PayloadController::suggestionsChanged}) {
-        connect(&m_controller, changed, this, &PayloadViews::updateBar);
-        connect(&m_controller, changed, this, &PayloadViews::updateHint);
-    }
+    connect(&m_controller, &PayloadController::problemChanged, this, [this] {
+        updateBar();
+        updateHint();
+    });
+    connect(&m_controller, &PayloadController::suggestionsChanged, this, [this] {
+        updateBar();
+        updateHint();
+    });
     connect(&m_controller, &PayloadController::workingChanged, this, [this] {
         applyEditable(); // what would be typed meanwhile would be lost
         updateBar();
@@ -112,18 +131,15 @@ void PayloadViews::connectViews()
     connect(m_editor, &PayloadEditor::typed, this, &PayloadViews::typed);
     connect(m_editor, &PayloadEditor::leaveRequested, this, &PayloadViews::leaveRequested);
     connect(m_editor, &QPlainTextEdit::cursorPositionChanged, this, &PayloadViews::positionChanged);
-    for (const ByteView *view : QList<ByteView *>{m_hex, m_large->view()}) {
-        connect(view, &ByteView::edited, this, [this] {
-            m_bytesPending = true;
-            m_bytesTimer.start();
-            Q_EMIT typed();
-            updateEdited();
-        });
-        connect(view, &ByteView::refused, this, &PayloadViews::say);
-        connect(view, &ByteView::leaveRequested, this, &PayloadViews::leaveRequested);
-    }
+    connect(m_hex, &HexView::edited, this, [this] {
+        m_bytesPending = true;
+        m_bytesTimer.start();
+        Q_EMIT typed();
+        updateEdited();
+    });
     connect(m_hex, &HexView::moved, this, &PayloadViews::positionChanged);
-    connect(m_large, &LargeTextPane::positionChanged, this, &PayloadViews::positionChanged);
+    connect(m_hex, &HexView::refused, this, &PayloadViews::say);
+    connect(m_hex, &HexView::leaveRequested, this, &PayloadViews::leaveRequested);
     connect(m_fields, &FieldsView::refused, this, &PayloadViews::say);
     connect(m_fields, &FieldsView::leaveRequested, this, &PayloadViews::leaveRequested);
     connect(m_fields, &FieldsView::showRequested, this, [this](qsizetype position) {
@@ -231,22 +247,26 @@ void PayloadViews::revert()
     if (sameBase && usesEditor() && m_editor->base().original() == document.before() && m_exact
         && (!m_editorIsPlain || m_charset == TextCharset::Utf8))
         return m_editor->revert(); // can be undone
-    if (sameBase && !usesEditor())
-        return byteView()->revert();
+    if (sameBase && usesLarge())
+        return m_large->view()->revert();
+    if (sameBase && m_view == PayloadView::Hex)
+        return m_hex->revert();
     m_controller.revert();
 }
 
 void PayloadViews::goToError()
 {
-    const auto &error = lastComposed().error;
-    const bool inEditor = usesEditor();
-    if (error && m_view == PayloadView::Fields)
-        chooseView(PayloadView::Json);
-    if (error && inEditor) {
+    if (const auto &error = lastComposed().error; error && usesEditor()) {
+        if (m_view == PayloadView::Fields)
+            chooseView(PayloadView::Json);
         m_editor->goTo(error->offset);
+    } else if (error && usesLarge()) {
+        if (m_view == PayloadView::Fields)
+            chooseView(PayloadView::Json);
+        m_large->view()->goTo(error->offset);
     } else if (error) {
-        byteView()->goTo(error->offset);
-        byteView()->setFocus(Qt::OtherFocusReason);
+        m_hex->goTo(error->offset);
+        m_hex->setFocus(Qt::OtherFocusReason);
     } else if (lastComposed().unwritable >= 0) {
         m_editor->goTo(lastComposed().unwritable);
     }
@@ -254,12 +274,14 @@ void PayloadViews::goToError()
 
 void PayloadViews::focusView()
 {
-    if (m_view == PayloadView::Fields)
+    if (m_view == PayloadView::Hex)
+        m_hex->setFocus(Qt::ShortcutFocusReason);
+    else if (m_view == PayloadView::Fields)
         m_fields->setFocus(Qt::ShortcutFocusReason);
-    else if (usesEditor())
-        m_editor->setFocus(Qt::ShortcutFocusReason);
+    else if (m_isLarge)
+        m_large->view()->setFocus(Qt::ShortcutFocusReason);
     else
-        byteView()->setFocus(Qt::ShortcutFocusReason);
+        m_editor->setFocus(Qt::ShortcutFocusReason);
 }
 
 QString PayloadViews::position() const
@@ -314,9 +336,25 @@ QStringList PayloadViews::notes() const
     return notes + largeNotes();
 }
 
-ByteView *PayloadViews::byteView() const
+void PayloadViews::connectLarge()
 {
-    return m_isLarge ? static_cast<ByteView *>(m_large->view()) : m_hex;
+    auto *view = m_large->view();
+    connect(view, &LargeTextView::edited, this, [this] {
+        m_bytesPending = true;
+        m_bytesTimer.start();
+        Q_EMIT typed();
+        updateEdited();
+    });
+    connect(m_large, &LargeTextPane::positionChanged, this, &PayloadViews::positionChanged);
+    connect(view, &LargeTextView::refused, this, &PayloadViews::say);
+    connect(view, &LargeTextView::leaveRequested, this, &PayloadViews::leaveRequested);
+    connect(&m_controller, &PayloadController::looksChanged, this, &PayloadViews::onLooksChanged);
+    connect(&m_controller, &PayloadController::composedChanged, this, &PayloadViews::showProblem);
+}
+
+const ByteBuffer &PayloadViews::buffer() const
+{
+    return m_isLarge ? m_large->view()->buffer() : m_hex->buffer();
 }
 
 bool PayloadViews::isTooLarge() const
@@ -547,7 +585,10 @@ void PayloadViews::loadBytes()
 
 void PayloadViews::setBytes(const ByteBuffer &bytes)
 {
-    byteView()->setBuffer(bytes, mayEdit() && !m_preparing);
+    const bool editable = mayEdit() && !m_preparing;
+    if (!m_isLarge)
+        return m_hex->setBuffer(bytes, editable);
+    m_large->view()->setBuffer(bytes, editable);
     showProblem();
 }
 
@@ -611,7 +652,7 @@ void PayloadViews::restore()
         }
         (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
         setBytes(*draft.bytes);
-        byteView()->select(draft.cursor, 0);
+        m_isLarge ? m_large->view()->select(draft.cursor, 0) : m_hex->goTo(draft.cursor);
         m_bytesPending = true;
         composeBytes();
         return;
@@ -628,8 +669,12 @@ void PayloadViews::restore()
 void PayloadViews::onEditorLoaded()
 {
     m_restoring.reset();
-    if (const auto place = std::exchange(m_goTo, std::nullopt))
-        m_editor->select(*place, 0);
+    if (const auto place = std::exchange(m_goTo, std::nullopt)) {
+        auto cursor = m_editor->textCursor();
+        cursor.setPosition(int(std::clamp<qsizetype>(*place, 0, m_editor->document()->characterCount() - 1)));
+        m_editor->setTextCursor(cursor);
+        m_editor->ensureCursorVisible();
+    }
     applyEditable(); // perhaps a decoder is at work by now
     if (m_view == PayloadView::Fields)
         m_fields->refresh();
@@ -666,7 +711,7 @@ void PayloadViews::composeBytes()
     m_bytesTimer.stop();
     if (!std::exchange(m_bytesPending, false))
         return;
-    m_controller.edit({.bytes = byteView()->buffer().withoutHistory()});
+    m_controller.edit({.bytes = buffer().withoutHistory()});
     (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
 }
 
@@ -677,7 +722,7 @@ void PayloadViews::updateEdited()
     if (usesEditor() && !m_editor->isComposedCurrent())
         edited = m_editor->isEdited() || (edited && m_editor->base().original() != m_controller.document().before());
     else if (!usesEditor() && (m_bytesPending || !m_controller.isComposedCurrent()))
-        edited = !byteView()->buffer().isOriginal();
+        edited = !buffer().isOriginal();
     if (edited == m_edited)
         return;
     m_edited = edited;
@@ -691,7 +736,10 @@ std::optional<PayloadViews::Look> PayloadViews::look() const
     if (m_restoring || m_edited || isLoading() || (!m_chosenByHand && document.options().empty())
         || std::ranges::any_of(document.options(), &DecodeOptions::isOfQueue))
         return std::nullopt;
-    return Look{.layers = document.parts().layers, .view = m_view, .charset = m_charset};
+    Look look{.view = m_view, .charset = m_charset};
+    for (std::size_t i = 0; i < document.options().size(); ++i)
+        look.layers.push_back({.id = document.stack().layers()[i].id, .options = document.options()[i]});
+    return look;
 }
 
 std::optional<Draft> PayloadViews::draft() const
@@ -706,15 +754,17 @@ std::optional<Draft> PayloadViews::draft() const
         draft.text = {.base = m_editor->base(), .typed = current ? m_editor->lastTyped() : m_editor->typedText()};
         draft.cursor = m_editor->textCursor().position();
     } else {
-        draft.bytes = byteView()->buffer();
-        draft.cursor = byteView()->cursor();
+        draft.bytes = buffer();
+        draft.cursor = m_isLarge ? m_large->view()->cursor() : m_hex->cursor();
     }
     return draft;
 }
 
 void PayloadViews::updateBar()
 {
-    auto layers = m_controller.decoders();
+    std::vector<DecoderId> layers;
+    for (const auto &layer : m_controller.document().stack().layers())
+        layers.push_back(layer.id);
     const bool part = m_controller.isLookingAtPart();
     if (part)
         layers.push_back(m_controller.problem()->id);

@@ -4,7 +4,7 @@
 #include "views/send/questiondialog.h"
 
 #include "session/session.h"
-#include "views/common/dialogparts.h"
+#include "views/send/dialogparts.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -23,9 +23,12 @@ QuestionDialog::QuestionDialog(const CarefulQuestion &question, Session *session
     setWindowTitle(question.title);
     auto *column = dialogColumn(this);
     auto *subject = wrappedLabel(question.name + u"Subject"_s, this, question.subject);
-    setFontWeight(subject, QFont::DemiBold);
+    auto bold = subject->font();
+    bold.setWeight(QFont::DemiBold);
+    subject->setFont(bold);
     column->addWidget(subject);
-    column->addWidget(wrappedLabel(question.name + u"Text"_s, this, question.lines.join(u"\n\n"_s)));
+    auto *text = wrappedLabel(question.name + u"Text"_s, this, question.lines.join(u"\n\n"_s));
+    column->addWidget(text);
     column->addWidget(m_reason);
     column->addStretch(1);
 

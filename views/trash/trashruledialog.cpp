@@ -3,7 +3,6 @@
 
 #include "views/trash/trashruledialog.h"
 
-#include "views/common/dialogparts.h"
 #include "views/trash/retentionform.h"
 
 #include <QDialogButtonBox>
@@ -27,7 +26,9 @@ TrashRuleDialog::TrashRuleDialog(TrashKeeper &keeper, QWidget *parent)
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(this, &QDialog::accepted, form, &RetentionForm::apply);
-    auto *column = dialogColumn(this);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(16, 16, 16, 16);
+    column->setSpacing(8);
     column->addWidget(form);
     column->addStretch(1);
     column->addWidget(buttons);

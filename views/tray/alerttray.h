@@ -67,7 +67,6 @@ protected:
 
 private:
     void follow(Session *session);
-    void reflectSoon();
     void reflect();
     void reflectPresence();
     [[nodiscard]] QStringList lines() const;

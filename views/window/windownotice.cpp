@@ -24,6 +24,7 @@ WindowNotice::WindowNotice(RunsController &runs, QAction *unfinished, QAction *l
     , m_listRuns(listRuns)
 {
     setObjectName("windowNotice"_L1);
+    hide();
     connect(&runs, &RunsController::interruptedChanged, this, [this] {
         m_told = false;
         tell();
@@ -38,7 +39,8 @@ void WindowNotice::showOutcome(Kind kind, const sentences::Message &message)
 
 void WindowNotice::showError(const Error &error)
 {
-    showOutcome(Kind::Warning, sentences::ofError(error));
+    m_ofUnfinished = false;
+    show(Kind::Warning, sentences::ofError(error));
 }
 
 void WindowNotice::forgetError()

@@ -24,14 +24,29 @@ struct Found
 {
     HistoryEntry entry;
     DeadLetter letter; //!< without its payload
+
+    [[nodiscard]] QString diedIn() const
+    {
+        return letter.sourceQueue.isEmpty() ? entry.entry.letter.queue : letter.sourceQueue;
+    }
 };
 
-//! By its queue and its failure time, \a letter can be the copy that \a sending made.
-bool mayHaveBecome(const JournalEntry &sending, const DeadLetter &letter)
+//! A letter as far as a link to it needs it.
+struct Letter
 {
-    const LetterKey key = letter.key();
-    return sending.letter != key && kinship::queueOf(sending) == letter.home().queue
-        && kinship::failedAfter(key.failedAt, sending.at);
+    LetterKey key;
+    QString messageId;
+    QString diedIn; //!< the queue, which need not be the one it lies in
+};
+
+bool failedAfter(const LetterKey &letter, const JournalEntry &sending)
+{
+    return kinship::failedAfter(letter.failedAt, sending.at);
+}
+
+bool wentTo(const JournalEntry &sending, const QString &queue)
+{
+    return kinship::queueOf(sending) == queue;
 }
 
 class Reader
@@ -44,12 +59,12 @@ public:
     { }
 
     //! Own actions, then both ways along the links.
-    Result<void> follow(const DeadLetter &letter)
+    Result<void> follow(const Letter &letter)
     {
-        auto own = actionsOn(letter.key());
+        auto own = actionsOn(letter.key);
         if (!own)
             return fail(own.error());
-        m_keys.insert(letter.key());
+        m_keys.insert(letter.key.toString());
         for (const Found &each : *own)
             add(each, Kinship::Own, MatchedBy::Key);
         if (auto back = goBack(letter); !back)
@@ -70,7 +85,7 @@ public:
                 return fail(alike.error());
             for (const Found &each : *alike) {
                 if (each.entry.entry.letter.queue == letter.address.queue
-                    || kinship::queueOf(each.entry.entry) == letter.home().queue)
+                    || wentTo(each.entry.entry, letter.home().queue))
                     add(each, Kinship::SameContent, MatchedBy::Content);
             }
         }
@@ -121,27 +136,25 @@ private:
     }
 
     //! The sendings that became \a letter, those that became their letters, and so on.
-    Result<void> goBack(const DeadLetter &letter)
+    Result<void> goBack(Letter letter)
     {
-        std::deque<DeadLetter> letters{letter};
-        const auto addEarlier = [&](const Found &found, MatchedBy by) {
-            add(found, Kinship::Before, by);
-            if (!m_keys.contains(found.letter.key()))
-                letters.push_back(found.letter);
-            m_keys.insert(found.letter.key());
-        };
+        std::deque<Letter> letters{std::move(letter)};
         for (; !letters.empty() && m_history.isWhole; letters.pop_front()) {
-            const DeadLetter became = letters.front();
+            const Letter &became = letters.front();
+            std::vector<Letter> further;
             // Also those that no id tells any more.
-            auto noted
-                = select(u"broker=? AND died_as=? AND died_at IS NOT NULL"_s, {m_broker, became.key().toString()});
+            auto noted = select(u"broker=? AND died_as=? AND died_at IS NOT NULL"_s, {m_broker, became.key.toString()});
             if (!noted)
                 return fail(noted.error());
-            for (const Found &each : *noted)
-                addEarlier(each, each.entry.entry.diedBy);
+            for (const Found &each : *noted) {
+                add(each, Kinship::Before, each.entry.entry.diedBy);
+                if (take(each.entry.entry.letter))
+                    further.push_back(
+                        {.key = each.entry.entry.letter, .messageId = each.letter.messageId, .diedIn = each.diedIn()});
+            }
             for (const auto by : {MatchedBy::TransactionId, MatchedBy::MessageId}) {
                 const bool byTransaction = by == MatchedBy::TransactionId;
-                const QString id = byTransaction ? became.key().transactionId : became.messageId;
+                const QString &id = byTransaction ? became.key.transactionId : became.messageId;
                 if (id.isEmpty())
                     continue;
                 const auto column = byTransaction ? u"new_transaction_id"_s : u"new_message_id"_s;
@@ -149,10 +162,17 @@ private:
                 if (!found)
                     return fail(found.error());
                 for (const Found &each : *found) {
-                    if (mayHaveBecome(each.entry.entry, became))
-                        addEarlier(each, by);
+                    const JournalEntry &sending = each.entry.entry;
+                    if (sending.letter == became.key || !wentTo(sending, became.diedIn)
+                        || !failedAfter(became.key, sending))
+                        continue;
+                    add(each, Kinship::Before, by);
+                    if (take(sending.letter))
+                        further.push_back(
+                            {.key = sending.letter, .messageId = each.letter.messageId, .diedIn = each.diedIn()});
                 }
             }
+            std::ranges::move(further, std::back_inserter(letters));
         }
         return {};
     }
@@ -161,19 +181,18 @@ private:
     Result<void> goOn(std::vector<Found> sendings)
     {
         std::deque<Found> open(sendings.begin(), sendings.end());
-        const auto addLater = [&](const Found &found, MatchedBy by) {
-            if (!m_ids.contains(found.entry.entry.id))
-                open.push_back(found);
-            add(found, Kinship::After, by);
-        };
         for (; !open.empty() && m_history.isWhole; open.pop_front()) {
             const JournalEntry sending = open.front().entry.entry;
             if (sending.diedAgainAt) {
                 auto noted = actionsOn(sending.diedAs);
                 if (!noted)
                     return fail(noted.error());
-                for (const Found &each : *noted)
-                    addLater(each, sending.diedBy);
+                for (const Found &each : *noted) {
+                    if (m_ids.contains(each.entry.entry.id))
+                        continue;
+                    add(each, Kinship::After, sending.diedBy);
+                    open.push_back(each);
+                }
             }
             if (sending.newTransactionId.isEmpty())
                 continue;
@@ -182,18 +201,32 @@ private:
             if (!found)
                 return fail(found.error());
             for (const Found &each : *found) {
-                if (mayHaveBecome(sending, each.letter))
-                    addLater(each, MatchedBy::TransactionId);
+                const JournalEntry &later = each.entry.entry;
+                if (later.letter == sending.letter || !wentTo(sending, each.diedIn())
+                    || !failedAfter(later.letter, sending) || m_ids.contains(later.id))
+                    continue;
+                add(each, Kinship::After, MatchedBy::TransactionId);
+                open.push_back(each);
             }
         }
         return {};
+    }
+
+    //! False: it was followed already.
+    bool take(const LetterKey &key)
+    {
+        const auto text = key.toString();
+        if (m_keys.contains(text))
+            return false;
+        m_keys.insert(text);
+        return true;
     }
 
     JournalFile &m_file;
     QString m_broker;
     LetterHistory &m_history;
     QSet<qint64> m_ids;
-    QSet<LetterKey> m_keys; //!< already followed
+    QSet<QString> m_keys;
 };
 
 } // namespace
@@ -204,7 +237,9 @@ Result<LetterHistory> read(JournalFile &file, const QString &broker, const DeadL
         return fail(indexed.error());
     LetterHistory history;
     Reader reader(file, broker, history);
-    if (auto followed = reader.follow(letter); !followed)
+    if (auto followed
+        = reader.follow({.key = letter.key(), .messageId = letter.messageId, .diedIn = letter.home().queue});
+        !followed)
         return fail(followed.error());
     if (auto alike = reader.addSameContent(letter); !alike)
         return fail(alike.error());

@@ -168,7 +168,8 @@ const LetterGroup *LetterGroups::find(const QByteArray &key) const
 
 bool LetterGroups::hasSeveral() const
 {
-    return find(GroupValue::ofKind(GroupValue::Kind::Several).key) != nullptr;
+    return std::ranges::any_of(groups,
+                               [](const LetterGroup &group) { return group.value.kind == GroupValue::Kind::Several; });
 }
 
 std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const GroupBy &by, QThreadPool &pool,

@@ -13,6 +13,16 @@
 
 namespace dlo {
 
+namespace {
+
+template <typename T>
+int sign(const T &a, const T &b)
+{
+    return a < b ? -1 : b < a ? 1 : 0;
+}
+
+} // namespace
+
 LetterGroupsModel::LetterGroupsModel(QThreadPool *pool, QObject *parent)
     : QAbstractTableModel(parent)
     , m_pool(pool ? *pool : *QThreadPool::globalInstance())
@@ -140,22 +150,22 @@ void LetterGroupsModel::swapIn(LetterGroups groups)
 
 bool LetterGroupsModel::isBefore(const LetterGroup &a, const LetterGroup &b) const
 {
-    auto result = std::strong_ordering::equal;
+    int result = 0;
     switch (m_sortColumn) {
     case Value:
-        result = a.value.text.compare(b.value.text, Qt::CaseInsensitive) <=> 0;
+        result = a.value.text.compare(b.value.text, Qt::CaseInsensitive);
         break;
     case FirstSeen:
-        result = a.first <=> b.first;
+        result = sign(a.first, b.first);
         break;
     case LastSeen:
-        result = a.last <=> b.last;
+        result = sign(a.last, b.last);
         break;
     case Note:
-        result = note(a.value.key).compare(note(b.value.key), Qt::CaseInsensitive) <=> 0;
+        result = note(a.value.key).compare(note(b.value.key), Qt::CaseInsensitive);
         break;
     default:
-        result = a.count <=> b.count;
+        result = sign(a.count, b.count);
     }
     if (result != 0)
         return m_sortOrder == Qt::AscendingOrder ? result < 0 : result > 0;

@@ -20,10 +20,7 @@ public:
         const QStringView carriedId = letter.transactionId;
         bool isDuplicate = false;
         if (can.hasExchanges && !letter.messageId.isEmpty()) { // there, the producer sets the ID
-            constexpr qsizetype quickToHash = 65'536;
-            const QByteArrayView payload = letter.payload.view();
-            const size_t message
-                = qHashMulti(0, destination, letter.messageId, payload.size(), payload.left(quickToHash));
+            const size_t message = qHashMulti(0, destination, letter.messageId, letter.payload.view());
             isDuplicate = m_messages.contains(message);
             m_messages.insert(message);
         }

@@ -4,7 +4,6 @@
 #include "redrivefixture.h"
 
 #include "core/offload.h"
-#include "support/journalsteps.h"
 
 #include <QFile>
 #include <QSemaphore>
@@ -219,7 +218,7 @@ void RedriveTroubleTest::closedWhileClaiming()
     QCOMPARE(verdict.outcome, Outcome::Refused);
     QCOMPARE(m_broker->pushes.count(), 0);
     QCOMPARE(stepOnDisk(m_file), u"failed"_s);
-    QVERIFY(await(test::claimEntry(m_journal.get(), {.broker = origin.broker}, m_letter)));
+    QVERIFY(await(m_journal->claim({.broker = origin.broker}, m_letter)));
 }
 
 void RedriveTroubleTest::closedWhileTheJournalOpens()

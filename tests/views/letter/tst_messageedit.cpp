@@ -4,7 +4,6 @@
 #include "letterfixture.h"
 
 #include "views/payload/payloadpanel.h"
-#include "views/payload/payloadviews.h"
 
 #include <QCheckBox>
 #include <QSignalSpy>
@@ -51,7 +50,7 @@ private Q_SLOTS:
         open();
         show(1);
         type(u"7"_s, Qt::Key_X);
-        QTRY_VERIFY(m_pane->findChild<PayloadPanel *>()->views()->isComposedCurrent());
+        QTRY_VERIFY(m_pane->findChild<PayloadPanel *>()->isComposedCurrent());
         QVERIFY(m_pane->isEdited());
         QVERIFY(!m_pane->edit());
     }

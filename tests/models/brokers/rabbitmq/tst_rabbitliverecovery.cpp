@@ -8,7 +8,6 @@
 #include "redrive/redriver.h"
 #include "support/await.h"
 #include "support/rabbitserver.h"
-#include "support/journalsteps.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -116,9 +115,9 @@ private:
         JournalEntry entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
         entry.run = 1;
         entry.newTransactionId = u"fix-"_s + letter.rowId;
-        const auto id = await(claimEntry(m_journal.get(), entry, letter));
+        const auto id = await(m_journal->claim(entry, letter));
         QVERIFY(id);
-        QVERIFY(await(releaseEntry(m_journal.get(), *id, step)));
+        QVERIFY(await(m_journal->release(*id, step)));
     }
     UnfinishedBatch::Summary resolveAll()
     {
