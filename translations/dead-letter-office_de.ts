@@ -5187,10 +5187,6 @@
         <translation>Schlägt die Nachricht erneut fehl, erscheint sie als neuer Dead Letter.</translation>
     </message>
     <message>
-        <source>Resolved manually in the journal: the message arrived in %1.</source>
-        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen.</translation>
-    </message>
-    <message>
         <source>Sent to %1. The dead letter shares its transaction ID with another selected message and is deleted together with it.</source>
         <translation>An %1 gesendet. Der Dead Letter hat dieselbe Transaktions-ID wie eine andere ausgewählte Nachricht und wird mit ihr zusammen gelöscht.</translation>
     </message>
@@ -8341,6 +8337,14 @@
         <source>All consumer groups receive the copy.</source>
         <translation>Alle Consumer-Gruppen erhalten die Kopie.</translation>
     </message>
+    <message>
+        <source>A repeat failure may have been lost, or could not be attributed. Check with the consumer.</source>
+        <translation>Ein erneuter Fehlschlag ging möglicherweise verloren oder ließ sich nicht zuordnen. Prüfen Sie den Consumer.</translation>
+    </message>
+    <message>
+        <source>Resolved manually in the journal: the message arrived in %1. This deletes no dead letter.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Dadurch wird kein Dead Letter gelöscht.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -9311,6 +9315,33 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>&amp;Wait</source>
         <translation>&amp;Warten</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ByteView</name>
+    <message>
+        <source>The selection is too large to copy. Select 8 MiB or less.</source>
+        <translation>Die Auswahl ist zu groß zum Kopieren. Wählen Sie höchstens 8 MiB aus.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>&amp;Rückgängig</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>Wieder&amp;herstellen</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Einfügen</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Löschen</translation>
+    </message>
+    <message>
+        <source>Select &amp;all</source>
+        <translation>Alles a&amp;uswählen</translation>
     </message>
 </context>
 <context>
@@ -10597,12 +10628,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Purge all dead letters of this queue or group</source>
         <translation>Die DLQ dieser Queue oder Gruppe leeren</translation>
-    </message>
-    <message>
-        <source>%1
-Unavailable: %2</source>
-        <translation>%1
-Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>&amp;Redrive…</source>
@@ -12979,6 +13004,10 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>By FIFO group</source>
         <translation>Nach FIFO-Gruppe</translation>
     </message>
+    <message>
+        <source>By field…</source>
+        <translation>Nach Feld…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::GroupDelegate</name>
@@ -13459,14 +13488,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Offset %1, Byte %2</translation>
     </message>
     <message>
-        <source>&amp;Undo</source>
-        <translation>&amp;Rückgängig</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>Wieder&amp;herstellen</translation>
-    </message>
-    <message>
         <source>Copy as &amp;hex</source>
         <translation>Als He&amp;x kopieren</translation>
     </message>
@@ -13475,24 +13496,8 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Als &amp;Text kopieren</translation>
     </message>
     <message>
-        <source>&amp;Paste</source>
-        <translation>&amp;Einfügen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message>
-        <source>Select &amp;all</source>
-        <translation>Alles a&amp;uswählen</translation>
-    </message>
-    <message>
         <source>Offset %1, end of payload</source>
         <translation>Offset %1, Ende der Payload</translation>
-    </message>
-    <message>
-        <source>The selection is too large to copy. Select 8 MiB or less.</source>
-        <translation>Die Auswahl ist zu groß zum Kopieren. Wählen Sie höchstens 8 MiB aus.</translation>
     </message>
     <message>
         <source>Not copied: the selection is not valid UTF-8. Copy it as hex.</source>
@@ -13934,14 +13939,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>Offset %1: %2</translation>
     </message>
     <message>
-        <source>&amp;Undo</source>
-        <translation>&amp;Rückgängig</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>Wieder&amp;herstellen</translation>
-    </message>
-    <message>
         <source>Cu&amp;t</source>
         <translation>&amp;Ausschneiden</translation>
     </message>
@@ -13950,24 +13947,8 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>&amp;Kopieren</translation>
     </message>
     <message>
-        <source>&amp;Paste</source>
-        <translation>&amp;Einfügen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message>
-        <source>Select &amp;all</source>
-        <translation>Alles a&amp;uswählen</translation>
-    </message>
-    <message>
         <source>Not inserted: the text contains an unpaired surrogate, which cannot be encoded in UTF-8.</source>
         <translation>Nicht eingefügt: Der Text enthält ein unvollständiges Surrogatpaar, das sich nicht in UTF-8 kodieren lässt.</translation>
-    </message>
-    <message>
-        <source>The selection is too large to copy. Select 8 MiB or less.</source>
-        <translation>Die Auswahl ist zu groß zum Kopieren. Wählen Sie höchstens 8 MiB aus.</translation>
     </message>
     <message>
         <source>Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes.</source>
@@ -14226,6 +14207,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Remove column</source>
         <translation>Spalte &amp;entfernen</translation>
+    </message>
+    <message>
+        <source>Add &amp;payload column…</source>
+        <translation>&amp;Payload-Spalte hinzufügen…</translation>
     </message>
 </context>
 <context>
@@ -15576,6 +15561,14 @@ Nicht verfügbar: %2</translation>
         <source>Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME.</source>
         <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer, einen JSONPath oder header:NAME ein.</translation>
     </message>
+    <message>
+        <source>/customer/id or $.items[0].sku</source>
+        <translation>/customer/id oder $.items[0].sku</translation>
+    </message>
+    <message>
+        <source>Invalid path. Enter a JSON Pointer or a JSONPath.</source>
+        <translation>Ungültiger Pfad. Geben Sie einen JSON Pointer oder einen JSONPath ein.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PayloadEditor</name>
@@ -16142,6 +16135,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Sendet %Ln Nachricht doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
             <numerusform>Sendet %Ln Nachrichten doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>“%1” has no redrive policy. A message that fails again stays there until it expires.</source>
+        <translation>„%1“ hat keine Redrive-Richtlinie. Eine Nachricht, die erneut fehlschlägt, bleibt dort, bis sie abläuft.</translation>
     </message>
 </context>
 <context>
@@ -19619,6 +19616,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>deduplication ID (FIFO)</source>
         <translation>Deduplizierungs-ID (FIFO)</translation>
+    </message>
+</context>
+<context>
+    <name>payloadtext</name>
+    <message>
+        <source>[Not shown: further changes, up to byte %1]</source>
+        <translation>[Nicht angezeigt: weitere Änderungen, bis Byte %1]</translation>
     </message>
 </context>
 <context>

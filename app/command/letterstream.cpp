@@ -30,7 +30,8 @@ LetterQuery queryForBroker(const Broker &broker, LetterQuery query)
 } // namespace
 
 LetterStream::LetterStream(CommandContext &context, Broker &broker, const LetterQuery &query, ReadAhead ahead)
-    : m_broker(broker)
+    : m_out(context.out())
+    , m_broker(broker)
     , m_query(withCanonicalName(broker, query))
     , m_pages(queryForBroker(broker, m_query))
     , m_reader(broker.read(queryForBroker(broker, m_query), ahead))
@@ -75,8 +76,11 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             co_await m_check->take(&page->letters);
             const ReadRange range = queryForBroker(m_broker, m_query).range;
             const bool isWhole = !m_query.group && !range.since && !range.until && range.states != StateFilter::Handled;
-            if (m_reader->atEnd() && isWhole && unreadable() == 0)
-                co_await m_check->finish(m_query.queue.value_or(QString()), m_unseen);
+            if (m_reader->atEnd() && isWhole && unreadable() == 0) {
+                const QStringList reasons = co_await m_check->finish(m_query.queue.value_or(QString()), m_unseen);
+                if (!reasons.isEmpty())
+                    m_out.note(u"This read cannot rule out repeat failures. "_s + reasons.join(u' '));
+            }
         }
         if (m_observer)
             std::ranges::for_each(page->letters, m_observer);

@@ -40,6 +40,7 @@ public:
     [[nodiscard]] qint64 unseen() const { return m_unseen; } //!< LetterPage::unseen, at the end
 
 private:
+    CommandOutput &m_out;
     Broker &m_broker;
     LetterQuery m_query;
     LetterPages m_pages;

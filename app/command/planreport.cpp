@@ -165,7 +165,7 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
     auto code = counts.of(RowState::Done) == counts.matched() && counts.possibleDuplicates == 0 ? ExitCode::Done
                                                                                                 : ExitCode::Incomplete;
     if (halt != HaltReason::None) {
-        const QString why = error ? u' ' + sentences::ofError(*error).what : QString();
+        const QString why = error && halt != HaltReason::LeaseLost ? u' ' + sentences::ofError(*error).what : QString();
         const bool isElsewhere = error && isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error);
         code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + why,
                           error.value_or(Error{.code = codeName(halt)}));

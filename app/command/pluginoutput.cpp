@@ -51,7 +51,7 @@ GapText gapTextOf(const SurveyedDepth &depth)
 {
     switch (depth.gap) {
     case SurveyedDepth::Gap::None:
-        break;
+        return depth.isFull ? GapText{u"dlq-full"_s, u" at its length limit, so messages may be lost"_s} : GapText();
     case SurveyedDepth::Gap::NotReported:
         return {u"not-reported"_s, depth.error ? sentences::ofError(*depth.error).what : u"depth not reported"_s};
     case SurveyedDepth::Gap::NoSuchQueue:
@@ -80,7 +80,8 @@ QString summaryOf(const DepthCheck &check, std::vector<SurveyedDepth> depths)
     QStringList parts;
     for (const SurveyedDepth &each : std::span(depths).first(std::min(depths.size(), mostNamedInSummary))) {
         const CheckStatus status = check.statusOf(each);
-        QString part = subjectOf(each) + u": "_s + (each.depth ? QString::number(*each.depth) : gapTextOf(each).text);
+        QString part = subjectOf(each) + u": "_s + (each.depth ? QString::number(*each.depth) : QString())
+            + gapTextOf(each).text;
         if (status == CheckStatus::Warning || status == CheckStatus::Critical)
             part += u" (%1)"_s.arg(statusName(status));
         parts += part;

@@ -15,28 +15,32 @@ namespace dlo {
 
 namespace {
 
-QString repeatFailuresOf(const RunRecord &run, std::optional<EpochMs> checkedAt)
+QString repeatFailuresOf(const RunRecord &run, const RedriveSummary &summary)
 {
-    if (checkedAt)
-        return u", %1 failed again as of %2"_s.arg(QString::number(run.diedAgain), sentences::utcTime(*checkedAt));
+    if (summary.checkedAt)
+        return u", %1 failed again as of %2 (unconsumed messages may still fail)"_s.arg(
+            QString::number(run.diedAgain), sentences::utcTime(*summary.checkedAt));
     if (run.diedAgain > 0)
         return u", %1 failed again so far"_s.arg(run.diedAgain);
-    return run.action == RedriveAction::Remove || run.counts.of(RowState::Done) == 0
-        ? QString()
-        : u", repeat failures not checked"_s;
+    if (run.action == RedriveAction::Remove || run.counts.of(RowState::Done) == 0)
+        return {};
+    return summary.isInDoubt ? u", repeat failures may have gone unseen"_s : u", repeat failures not checked"_s;
 }
 
-QStringList runRow(const RunRecord &run, std::optional<EpochMs> checkedAt)
+QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
 {
     const auto &counts = run.counts;
-    const auto unknown = counts.of(RowState::Unknown);
-    const auto others = counts.matched() - counts.of(RowState::Done) - counts.of(RowState::NotStarted) - unknown;
+    QString others;
+    for (int index = 0; index < int(RowState::Repeated); ++index) {
+        if (const auto state = RowState(index);
+            counts.of(state) > 0 && state != RowState::Done && state != RowState::NotStarted)
+            others += u", %1 %2"_s.arg(counts.of(state)).arg(redriverecord::nameOf(state).replace(u'-', u' '));
+    }
     const QString progress = u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                                     QString::number(counts.matched()),
                                                                     QString::number(counts.of(RowState::NotStarted)))
-        + (unknown > 0 ? u", %1 unknown"_s.arg(unknown) : QString())
-        + (others > 0 ? u", %1 other"_s.arg(others) : QString())
-        + (run.state == RunRecord::State::Open ? u" at last update"_s : QString()) + repeatFailuresOf(run, checkedAt);
+        + others + (run.state == RunRecord::State::Open ? u" at last update"_s : QString())
+        + repeatFailuresOf(run, summary);
     return {QString::number(run.id),
             sentences::utcTime(run.at),
             redriverecord::nameOf(run),
@@ -73,15 +77,15 @@ QCoro::Task<ExitCode> runRuns(CommandContext *context)
     const auto summaries = co_await redrivesummary::runs(&journal);
     if (!summaries)
         co_return context->out().fail(summaries.error(), context->journalFile());
-    QHash<qint64, std::optional<EpochMs>> checkedAt;
+    QHash<qint64, RedriveSummary> byId;
     for (const RedriveSummary &summary : *summaries)
-        checkedAt.insert(summary.run.id, summary.checkedAt);
+        byId.insert(summary.run.id, summary);
     QList<QStringList> rows{u"RUN,BEGUN (UTC),STATE,ACTION,PROGRESS,CONNECTION,NAME"_s.split(u',')};
     for (const RunRecord &run : *runs) {
         if (context->out().isJson())
-            context->out().record(redriverecord::ofRun(run, checkedAt.value(run.id)));
+            context->out().record(redriverecord::ofRun(run, byId.value(run.id).checkedAt));
         else
-            rows.append(runRow(run, checkedAt.value(run.id)));
+            rows.append(runRow(run, byId.value(run.id)));
     }
     if (rows.size() > 1)
         printTable(context->out(), rows);

@@ -57,6 +57,9 @@ public:
     //! Counts a dead letter that the action takes from \a queue, even if it puts it back.
     virtual void addRemoval(const QString &queue) = 0;
     virtual QCoro::Task<std::vector<ActionNote>> notes(Pace pace) = 0;
+    //! After notes(): a message that fails again in \a queue reaches no DLQ. \a needsPolicy: the broker dead-lettered
+    //! the originals, so their consumer does not move failures itself.
+    [[nodiscard]] virtual bool losesFailures(const QString & /*queue*/, bool /*needsPolicy*/) const { return false; }
     //! After notes(): the groups that consume the queues of addRemoval(), with their committed offsets.
     [[nodiscard]] virtual std::vector<ConsumerGroup> dlqConsumers() const { return {}; }
     //! What the messages of addPush() showed. These replace the general rules of Capabilities::pushed.

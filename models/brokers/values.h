@@ -73,6 +73,7 @@ struct Queue
     //! Not known to be a DLQ, but discovery could not rule that out.
     bool isRoleUncertain = false;
     qint64 notPending = 0; //!< messages in flight or delayed, where \c pending leaves them out
+    bool isFull = false; //!< at a length limit, so that further dead letters are lost
 
     [[nodiscard]] bool isDeadLetterQueue() const { return marked || errorQueue || !sources.isEmpty(); }
 };

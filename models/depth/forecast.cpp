@@ -219,8 +219,7 @@ Forecast forecast(std::span<const ForecastPoint> run, EpochMs now, EpochMs gapLi
     if (isEmptied(run) && found.rate.most < 0)
         found.rate = {.likely = 0, .least = 0, .most = 0};
     const Forecast result = told(found, depth);
-    const bool hasJustJumped
-        = usable.size() < evened.size() && duration(usable) < hour / 4 && depth > evened.front().value;
+    const bool hasJustJumped = usable.size() < evened.size() && duration(usable) < hour / 4;
     return hasJustJumped && result.kind == Forecast::Kind::Steady ? Forecast() : result;
 }
 

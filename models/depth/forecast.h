@@ -29,7 +29,7 @@ namespace dlo {
    4. Where the depth has doubled and the logarithm is a line, with less than half of the straight line's error, the
       growth is called exponential. The interval is then that of its logarithm.
    Growing or Shrinking needs an interval without zero. Steady needs one so narrow that over the same time a tenth of
-   the letters, or three, could have come or gone, and no jump upwards for 15 minutes. All else is Unknown. A time is
+   the letters, or three, could have come or gone, and no jump for 15 minutes. All else is Unknown. A time is
    told only when the interval of the rate is narrower than one to four, and the time is not longer than three days. */
 struct Forecast
 {

@@ -4,7 +4,7 @@
 #include "journal/instancelock.h"
 
 #include "core/platform.h"
-#include "core/errorcode.h"
+#include "journal/journalsql.h"
 
 #include <QDir>
 #include <QFile>
@@ -17,16 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-Error lockError(const QString &text)
-{
-    return {.kind = ErrorKind::Unavailable,
-            .code = codeName(ErrorCode::Journal),
-            .serverText = text,
-            .component = Component::Journal};
-}
-} // namespace
-
 Result<void> InstanceLock::acquire()
 {
     constexpr int attempts = 10;
@@ -34,14 +24,14 @@ Result<void> InstanceLock::acquire()
         const QString id = QUuid::createUuid().toString(QUuid::WithoutBraces);
         auto locked = platform::createLocked(path(id));
         if (!locked)
-            return fail(lockError(locked.error()));
+            return fail(journalError(locked.error()));
         if (*locked) {
             m_handle = std::move(*locked);
             m_id = id;
             return {};
         }
     }
-    return fail(lockError(u"cannot acquire a lock file"_s));
+    return fail(journalError(u"cannot acquire a lock file"_s));
 }
 
 bool InstanceLock::isAlive(const QString &id) const

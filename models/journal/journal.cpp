@@ -17,16 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-QCoro::Task<Result<void>> writeStep(Journal *journal, const EntryUpdate &change)
-{
-    auto write = [change](JournalFile &file) { return entrywriter::update(file, change); };
-    return JournalWorker::ask(journal, JournalAccess::Write, std::move(write), {change.id});
-}
-
-} // namespace
-
 Journal::Journal(const QString &file, QObject *parent)
     : QObject(parent)
     , m_file(file)
@@ -61,11 +51,6 @@ QCoro::Task<Result<QString>> Journal::keepAside()
     return callJournal<JournalAccess::Recover>(this, &JournalFile::keepAside);
 }
 
-QCoro::Task<Result<qint64>> Journal::claim(JournalEntry entry, DeadLetter letter)
-{
-    return callJournal<JournalAccess::Write>(this, entrywriter::claim, std::move(entry), std::move(letter));
-}
-
 QCoro::Task<Journal::BatchResult> Journal::claimAll(std::vector<EntryClaim> claims)
 {
     return callJournal<JournalAccess::Write>(this, entrywriter::claimAll, std::move(claims));
@@ -94,17 +79,6 @@ QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAl
     return callJournal<JournalAccess::Write>(this, pendingremovals::prepare, id, std::move(takenAlong), isDeferred);
 }
 
-QCoro::Task<Result<void>> Journal::advance(qint64 id, Step step, QString note)
-{
-    return writeStep(this, {.id = id, .step = step, .note = std::move(note)});
-}
-
-QCoro::Task<Result<void>> Journal::release(qint64 id, Step step, QString note, SentAs sent)
-{
-    return writeStep(this,
-                     {.id = id, .step = step, .note = std::move(note), .releases = true, .sent = std::move(sent)});
-}
-
 QCoro::Task<Result<JournalEntry>> Journal::entry(qint64 id)
 {
     return callJournal(this, entryreader::entry, id);
@@ -118,11 +92,6 @@ QCoro::Task<Result<std::vector<JournalEntry>>> Journal::followed(QString broker,
 QCoro::Task<Result<bool>> Journal::noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt, MatchedBy by)
 {
     return callJournal<JournalAccess::Write>(this, repeatfailures::note, id, std::move(letter), failedAt, by);
-}
-
-QCoro::Task<Result<std::optional<JournalEntry>>> Journal::cameOf(QString broker, LetterKey letter)
-{
-    return callJournal(this, repeatfailures::cameOf, std::move(broker), std::move(letter));
 }
 
 QCoro::Task<Result<QHash<LetterKey, LetterKey>>> Journal::diedOfRun(qint64 id)

@@ -57,7 +57,7 @@ struct JournalEntry
     Destination to = {};
     QString newTransactionId = {}; //!< under which it was sent; of a replay as the broker told it afterwards
     QString newMessageId = {}; //!< as the broker told it
-    QString who = {}; //!< name of the user of the operating system; filled in by claim()
+    QString who = {}; //!< name of the user of the operating system; filled in by a claim
     qint64 run = 0; //!< the run it is a part of (RunRecord::id); 0: none
     //! The server's words or a code; of a Remove always the person's reason, of a Purge that is done how many went,
     //! followed by "; reason: " and the user's reason if one was given
@@ -71,25 +71,27 @@ struct JournalEntry
     //! Filled in by followed() alone: by which the same bytes as those sent are found, see journalrow::hashOf(). Empty:
     //! not known.
     QByteArray contentHash = {};
-    //! For claim(), not kept: what this action removes takes the dead letters of other groups for the same message
+    //! For a claim, not kept: what this action removes takes the dead letters of other groups for the same message
     //! along (RemovalReach beyond RowOnly).
     bool removesSiblings = false;
-    //! For claim(), not kept: the person was told that this letter may have been sent before and wants it all the same.
+    //! For a claim, not kept: the person was told that this letter may have been sent before and wants it all the same.
     bool knowsSentBefore = false;
-    //! For claim(), not kept: PreparedMessage::otherTransactionIds, which count as sent before too.
+    //! For a claim: Broker::losesFailures(). No later read of the DLQ counts as a check.
+    bool isUnverifiable = false;
+    //! For a claim, not kept: PreparedMessage::otherTransactionIds, which count as sent before too.
     QStringList otherTransactionIds = {};
-    //! For claim(), not kept: Broker::Twins::content. An unresolved action on an identical message blocks the claim,
+    //! For a claim, not kept: Broker::Twins::content. An unresolved action on an identical message blocks the claim,
     //! unless both belong to one run.
     QString twinPrefix = {};
-    //! For claim() only: how the new transaction IDs of all dead letters with the same origin begin. If another run has
+    //! For a claim only: how the new transaction IDs of all dead letters with the same origin begin. If another run has
     //! sent one of them to the same queue, this one counts as sent.
     QString originPrefix = {};
-    bool isPayloadSecret = false; //!< for claim(): \c payload may hold decrypted text, unlike the dead letter
+    bool isPayloadSecret = false; //!< for a claim: \c payload may hold decrypted text, unlike the dead letter
     QByteArray sentHash = {}; //!< journalrow::hashOf() of what was pushed; empty: not known
-    //! For claim() of a Republish or Push: the bytes that will be pushed. Written only when the letter's own bytes may
+    //! For a claim of a Republish or Push: the bytes that will be pushed. Written only when the letter's own bytes may
     //! be written (see Journal); not filled in by entries() and unfinished(), see Journal::sentPayload().
     std::optional<QByteArray> payload = std::nullopt;
-    //! For claim() of a Republish or Push: the headers that will be pushed along, where the broker takes any. Those
+    //! For a claim of a Republish or Push: the headers that will be pushed along, where the broker takes any. Those
     //! that are not the letter's own are written as its bytes are: not of a letter that has been decrypted. See
     //! Journal::sentHeaders().
     std::optional<std::vector<Header>> headers = std::nullopt;
@@ -125,13 +127,13 @@ struct EntryClaim
     const DeadLetter *letter = nullptr;
 };
 
-//! The arguments of Journal::advance() or, with \c releases, of Journal::release().
+//! The next step of an entry.
 struct EntryUpdate
 {
     qint64 id = 0;
     Step step = Step::Unknown;
     QString note = {};
-    bool releases = false;
+    bool releases = false; //!< gives the entry up; Unknown and Sent stay open, to be resolved
     SentAs sent = {};
 };
 
@@ -189,20 +191,20 @@ public:
         "journal-in-use" (another window or process works on it). Nothing of this process may be under way. */
     QCoro::Task<Result<QString>> keepAside();
 
-    //! Writes the intent with the whole \a letter: step Planned, or JournalEntry::step when the request goes out as
+    //! The ID of each entry, or why it was refused. If the file fails, nothing is written.
+    using BatchResult = Result<std::vector<Result<qint64>>>;
+    //! For different messages of one broker and run.
+    //! Writes each intent with its whole letter: step Planned, or JournalEntry::step when the request goes out as
     //! soon as this is on disk (Sending, Removing). Errors: Conflict "claimed" (code), Conflict "unresolved" (an
     //! earlier action on it has an unknown outcome); both also for the same message's letter in another group when
     //! JournalEntry::removesSiblings, and for a Purge when any letter of its queue (and group) is. Conflict
     //! "sent-before" (an ended entry may have sent the same, or a copy with the letter kept; for a Push: anything of
     //! it; or its message for another group, in another run; see JournalEntry::knowsSentBefore); a Remove sends nothing
     //! and is not asked that. Unavailable "journal" (cannot write: then nothing may be sent).
-    QCoro::Task<Result<qint64>> claim(JournalEntry entry, DeadLetter letter);
-    //! The ID of each entry, or why it was refused. If the file fails, nothing is written.
-    using BatchResult = Result<std::vector<Result<qint64>>>;
-    //! claim() for different messages of one broker and run.
     QCoro::Task<BatchResult> claimAll(std::vector<EntryClaim> claims);
+    //! Writes steps; one without an error is on disk. Conflict "claimed": the entry is not (any more) this instance's.
     QCoro::Task<BatchResult> updateAll(std::vector<EntryUpdate> updates);
-    //! What claim() would say of each now, without writing anything: empty (it may begin), "claimed", "unresolved" or
+    //! What a claim would say of each now, without writing anything: empty (it may begin), "claimed", "unresolved" or
     //! "sent-before".
     QCoro::Task<Result<QStringList>> claimRefusals(std::vector<JournalEntry> entries);
     //! How many of \a letters were sent, or may have been, themselves or through another consumer group. Writes wait
@@ -212,12 +214,6 @@ public:
     //! entries of the trash (wasTakenAlong()) in the transaction that closes it as removed. A deferred
     //! removal clears JournalEntry::removesOriginal.
     QCoro::Task<Result<void>> prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong, bool isDeferred);
-    //! Writes a step; when it returns without error it is on disk.
-    //! Conflict "claimed": the entry is not (any more) this instance's.
-    QCoro::Task<Result<void>> advance(qint64 id, Step step, QString note = {});
-    //! The same, and gives the entry up: an action that has come to its end, happy or not. Unknown and Sent stay open,
-    //! to be resolved.
-    QCoro::Task<Result<void>> release(qint64 id, Step step, QString note = {}, SentAs sent = {});
     //! Takes an open entry that nobody works on, in order to resolve it, and gives it as it stands. Conflict "claimed"
     //! or "settled".
     QCoro::Task<Result<JournalEntry>> takeOver(qint64 id);
@@ -247,9 +243,6 @@ public:
     //! process, and stays as it was.
     QCoro::Task<Result<bool>> noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt,
                                             MatchedBy by = MatchedBy::TransactionId);
-    //! What that letter came of: the newest entry of \a broker whose sending is known to have become it, or to have
-    //! died in another group of the same message.
-    QCoro::Task<Result<std::optional<JournalEntry>>> cameOf(QString broker, LetterKey letter);
     //! Letters of a run of which what was sent died again, and as what.
     QCoro::Task<Result<QHash<LetterKey, LetterKey>>> diedOfRun(qint64 id);
 

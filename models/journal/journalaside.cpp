@@ -49,8 +49,7 @@ Result<QString> move(const QString &file)
     if (const auto locked = lock.acquire(); !locked)
         return fail(locked.error());
     if (lock.hasOthers() || InstanceLock(file).hasOthers())
-        return fail(
-            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::JournalInUse), .component = Component::Journal});
+        return fail(journalConflict(ErrorCode::JournalInUse));
     QString name = targetName(file);
     QSaveFile marker(markerFile(file));
     const QByteArray bytes = name.toUtf8();

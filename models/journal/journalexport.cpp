@@ -7,7 +7,6 @@
 #include "exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
-#include "core/errorcode.h"
 
 #include <QFileInfo>
 
@@ -21,21 +20,12 @@ JournalExportFile::JournalExportFile(JournalExport what)
 
 Result<void> JournalExportFile::begin()
 {
-    const QFileInfo there(m_what.file);
-    if (there.isDir())
-        return fail(
-            {.kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::FileIsFolder), .component = Component::File});
-    if (!m_what.replace && (there.exists() || there.isSymLink()))
-        return fail(
-            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::FileExists), .component = Component::File});
+    if (const auto error = whyNotWritable(m_what.file, m_what.replace))
+        return fail(*error);
     m_file = std::make_unique<QSaveFile>(m_what.file);
-    if (!m_file->open(QIODevice::WriteOnly)) {
-        return fail({.kind = ErrorKind::Unavailable,
-                     .code = codeName(ErrorCode::FileNotWritten),
-                     .serverText = m_file->errorString().left(Error::maxServerText),
-                     .component = Component::File});
-    }
-    if (!there.exists())
+    if (!m_file->open(QIODevice::WriteOnly))
+        return fail(notWritten(m_file->errorString()));
+    if (!QFileInfo::exists(m_what.file))
         m_file->setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     return put(m_what.format == JournalFormat::Csv ? journalline::csvHeader()
                                                    : journalline::writeHead(m_what.program, m_what.at) + '\n');
@@ -77,12 +67,8 @@ Result<void> JournalExportFile::end()
         if (auto written = put(journalline::writeEnd(m_outcome.entries, m_outcome.alerts, sum) + '\n'); !written)
             return written;
     }
-    if (!m_file->commit()) {
-        return fail({.kind = ErrorKind::Unavailable,
-                     .code = codeName(ErrorCode::FileNotWritten),
-                     .serverText = writeTrouble(*m_file),
-                     .component = Component::File});
-    }
+    if (!m_file->commit())
+        return fail(notWritten(writeTrouble(*m_file)));
     return {};
 }
 

@@ -82,8 +82,7 @@ Result<QString> JournalFile::keepAside()
 {
     const auto opened = open();
     if (opened)
-        return fail(
-            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::JournalWorks), .component = Component::Journal});
+        return fail(journalConflict(ErrorCode::JournalWorks));
     if (opened.error().code == ErrorCode::Journal) // the file may be whole: this passes, or the user must fix it
         return fail(opened.error());
     close();

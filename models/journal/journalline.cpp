@@ -26,6 +26,14 @@ QByteArrayView nameOf(TrashKept kept)
     return "none";
 }
 
+void appendBytesOrNull(QByteArray &out, QByteArrayView name, const std::optional<QByteArray> &bytes)
+{
+    if (bytes)
+        return jsonmember::appendBytes(out, name, *bytes);
+    jsonmember::appendName(out, name);
+    out += "null";
+}
+
 void appendHeaders(QByteArray &out, QByteArrayView name, const std::optional<std::vector<Header>> &headers)
 {
     jsonmember::appendName(out, name);
@@ -40,12 +48,7 @@ void appendHeaders(QByteArray &out, QByteArrayView name, const std::optional<std
         out += '{';
         jsonmember::appendText(out, "name", header.name);
         jsonmember::appendText(out, "type", header.type);
-        if (header.value) {
-            jsonmember::appendBytes(out, "value", *header.value);
-        } else {
-            jsonmember::appendName(out, "value");
-            out += "null";
-        }
+        appendBytesOrNull(out, "value", header.value);
         out += '}';
     }
     out += ']';
@@ -118,12 +121,7 @@ QByteArray write(const ExportedEntry &row)
     jsonmember::appendName(out, "letter");
     out += letterline::write(row.letter);
     appendWord(out, "sentKept", nameOf(row.sentKept));
-    if (row.sentPayload) {
-        jsonmember::appendBytes(out, "sentPayload", *row.sentPayload);
-    } else {
-        jsonmember::appendName(out, "sentPayload");
-        out += "null";
-    }
+    appendBytesOrNull(out, "sentPayload", row.sentPayload);
     appendHeaders(out, "sentHeaders", row.sentHeaders);
     appendDeath(out, entry);
     return out + '}';

@@ -19,6 +19,11 @@ Error journalError(const QSqlError &error)
     return journalschema::format().error(error);
 }
 
+Error journalConflict(ErrorCode code)
+{
+    return {.kind = ErrorKind::Conflict, .code = codeName(code), .component = Component::Journal};
+}
+
 JournalQuery::JournalQuery(Database &database, const QString &sql, const QVariantList &values)
     : m_query(database.statements().use(sql))
 {

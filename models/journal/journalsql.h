@@ -4,6 +4,7 @@
 #pragma once
 
 #include "storage/database.h"
+#include "core/errorcode.h"
 
 #include <QVariantList>
 
@@ -15,6 +16,7 @@ namespace dlo {
 //! Unavailable "journal", or another code of Journal::ready().
 [[nodiscard]] Error journalError(const QString &text, StorageFault fault = StorageFault::Io);
 [[nodiscard]] Error journalError(const QSqlError &error);
+[[nodiscard]] Error journalConflict(ErrorCode code);
 
 /*! One execution of a cached prepared statement. After an error it has no rows, and each function that returns a Result
     reports the error. Null strings and byte arrays are bound as empty ones; QVariant() is NULL. The same statement must

@@ -142,12 +142,15 @@ QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const
     });
 }
 
+Result<void> noteDoubt(JournalFile &file, qint64 run, qint64 entry)
+{
+    // -1 is RepeatCheck::inDoubt.
+    return file.query(u"INSERT OR REPLACE INTO repeat_checks VALUES (?,?,-1)"_s, {run, run == 0 ? entry : 0}).result();
+}
+
 QCoro::Task<Result<void>> noteDoubt(Journal *journal, qint64 run)
 {
-    return callJournal(journal, [run](JournalFile &file) {
-        return file.query(u"INSERT OR REPLACE INTO repeat_checks VALUES (?,0,-1)"_s, {run})
-            .result(); // RepeatCheck::inDoubt
-    });
+    return callJournal(journal, [run](JournalFile &file) { return noteDoubt(file, run, 0); });
 }
 
 } // namespace dlo::repeatfailures

@@ -34,5 +34,7 @@ QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> jou
 QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker);
 //! A copy of \a run may have failed unseen, so no later read counts as a check.
 QCoro::Task<Result<void>> noteDoubt(Journal *journal, qint64 run);
+//! \a entry counts only outside a run.
+[[nodiscard]] Result<void> noteDoubt(JournalFile &file, qint64 run, qint64 entry);
 
 } // namespace dlo::repeatfailures

@@ -187,8 +187,7 @@ Result<void> note(JournalFile &file, qint64 id, RunRecord::State state, const Re
                       state == RunRecord::State::Open, id, file.owner()})
               .changedRows();
     if (!changed.value_or(false))
-        return fail(changed.error_or(
-            Error{.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Claimed), .component = Component::Journal}));
+        return fail(changed.error_or(journalConflict(ErrorCode::Claimed)));
     return {};
 }
 
@@ -204,12 +203,12 @@ Result<RunRecord> takeOver(JournalFile &file, qint64 id)
     if (!found)
         return fail(found.error());
     if (found->empty() || found->front().state != RunRecord::State::Open)
-        return fail(
-            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Settled), .component = Component::Journal});
+        return fail(journalConflict(ErrorCode::Settled));
     if (std::exchange(found->front().isWorkedOn, true))
-        return fail(
-            {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Claimed), .component = Component::Journal});
-    return file.query(u"UPDATE runs SET owner=? WHERE id=?"_s, {file.owner(), id}).result(found->front());
+        return fail(journalConflict(ErrorCode::Claimed));
+    return file
+        .query(u"UPDATE runs SET owner=?, counts=? WHERE id=?"_s, {file.owner(), textOf(found->front().counts), id})
+        .result(found->front());
 }
 
 Result<std::vector<RunRecord>> newest(JournalFile &file, int limit)

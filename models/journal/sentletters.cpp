@@ -56,11 +56,7 @@ void SentLetters::add(const Sent &sent)
 
 void SentLetters::noteEarliest(const Sent &sent)
 {
-    const auto earliest = m_earliest.find(sent.queue);
-    if (earliest == m_earliest.end())
-        m_earliest.insert(sent.queue, sent.at);
-    else
-        *earliest = std::min(*earliest, sent.at);
+    m_earliest.insert(sent.queue, std::min(m_earliest.value(sent.queue, sent.at), sent.at));
 }
 
 void SentLetters::remove(qint64 id)
@@ -82,16 +78,13 @@ void SentLetters::remove(qint64 id)
 
 void SentLetters::removeBefore(EpochMs at)
 {
-    std::vector<qint64> old;
-    for (const Sent &sent : std::as_const(m_sent)) {
-        if (sent.at < at)
-            old.push_back(sent.id);
-    }
-    for (const qint64 id : old)
-        remove(id);
     m_earliest.clear();
-    for (const Sent &sent : std::as_const(m_sent))
-        noteEarliest(sent);
+    for (const qint64 id : m_sent.keys()) {
+        if (const Sent &sent = *m_sent.constFind(id); sent.at < at)
+            remove(id);
+        else
+            noteEarliest(sent);
+    }
 }
 
 std::optional<EpochMs> SentLetters::earliest(const QString &queue) const

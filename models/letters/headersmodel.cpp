@@ -38,9 +38,6 @@ HeadersModel::Row HeadersModel::rowOf(const Header &header, int origin)
 {
     Row row{.header = header, .origin = origin};
     describe(row);
-    row.asBytes = !row.isText;
-    if (row.asBytes)
-        describe(row);
     return row;
 }
 
@@ -55,12 +52,11 @@ void HeadersModel::describe(Row &row)
     row.shown = row.asBytes ? hexOf(bytes.first(std::min(bytes.size(), maxShown / 3))) : text->left(maxShown);
 }
 
-std::vector<HeadersModel::Row> HeadersModel::ownRows() const
+std::vector<HeadersModel::Row> HeadersModel::rowsOf(const std::vector<Header> &shown) const
 {
-    std::vector<Row> rows;
-    rows.reserve(m_own.size());
-    for (int origin = 0; const auto &header : m_own)
-        rows.push_back(rowOf(header, origin++));
+    const auto origins = headers::origins(m_own, shown);
+    std::vector<Row> rows(shown.size());
+    std::ranges::transform(shown, origins, rows.begin(), rowOf);
     return rows;
 }
 
@@ -69,14 +65,9 @@ void HeadersModel::setHeaders(const std::vector<Header> &own, const std::optiona
     const bool before = isEdited();
     beginResetModel();
     m_own = own;
-    m_rows.clear();
     m_steps.clear();
     m_done = 0;
-    const auto &shown = edited.value_or(own);
-    const auto origins = headers::origins(own, shown);
-    m_rows.reserve(shown.size());
-    for (size_t row = 0; row < shown.size(); ++row)
-        m_rows.push_back(rowOf(shown[row], origins[row]));
+    m_rows = rowsOf(edited.value_or(own));
     endResetModel();
     if (before || isEdited())
         Q_EMIT changed();
@@ -190,8 +181,6 @@ QVariant HeadersModel::valueData(const Row &row, int role) const
         return row.header.value ? QVariant(editText(row)) : QVariant();
     case NullRole:
         return !row.header.value;
-    case BytesRole:
-        return row.asBytes;
     default:
         return {};
     }
@@ -219,16 +208,7 @@ QVariant HeadersModel::headerData(int section, Qt::Orientation orientation, int 
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    switch (section) {
-    case Name:
-        return tr("Name");
-    case Type:
-        return tr("Type");
-    case Value:
-        return tr("Value");
-    default:
-        return {};
-    }
+    return QVariantList{tr("Name"), tr("Type"), tr("Value")}.value(section);
 }
 
 Qt::ItemFlags HeadersModel::flags(const QModelIndex &index) const

@@ -31,7 +31,6 @@ public:
     enum Role : std::uint16_t
     {
         NullRole = Qt::UserRole, //!< bool, of a value
-        BytesRole, //!< bool, of a value: DisplayRole and EditRole are hex
         TouchedRole, //!< bool: not as it came with the letter
         ReservedRole //!< bool: the letter's own, of a reserved name (HeaderRules): not editable, as it is not sent
     };
@@ -111,35 +110,32 @@ private:
     {
         enum class Kind : std::uint8_t
         {
-            Insert, //!< after stands at row
-            Remove, //!< before stood at row
+            Insert,
+            Remove,
             Move, //!< from row to
-            Change, //!< before and after at row
-            All //!< allBefore and allAfter
+            Change,
+            All
         };
         Kind kind = Kind::Change;
         int row = 0;
         int to = 0;
-        Row before = {};
-        Row after = {};
-        std::vector<Row> allBefore = {};
-        std::vector<Row> allAfter = {};
+        std::vector<Row> rows = {}; //!< to put in: one, unless the kind is All
     };
+
     [[nodiscard]] static Row rowOf(const Header &header, int origin);
     static void describe(Row &row);
-    [[nodiscard]] std::vector<Row> ownRows() const;
+    [[nodiscard]] std::vector<Row> rowsOf(const std::vector<Header> &shown) const;
     [[nodiscard]] bool mayChange(int row) const;
     [[nodiscard]] std::optional<QByteArray> valueOf(int row, const QString &typed) const;
     [[nodiscard]] QString editText(const Row &row) const;
     [[nodiscard]] QVariant valueData(const Row &row, int role) const;
-    bool take(Step step);
+    bool take(const Step &step, const Step &inverse);
     int apply(const Step &step);
-    [[nodiscard]] static Step inverse(const Step &step);
 
     HeaderRules m_rules;
     std::vector<Header> m_own;
     std::vector<Row> m_rows;
-    std::vector<Step> m_steps;
+    std::vector<std::pair<Step, Step>> m_steps; //!< each with its inverse
     size_t m_done = 0;
     bool m_editable = false;
 };

@@ -19,7 +19,8 @@ bool HeadersModel::insertHeader(int row, const Header &header)
 {
     if (!m_editable || row < 0 || row > rowCount())
         return false;
-    return take({.kind = Step::Kind::Insert, .row = row, .after = rowOf(header, -1)});
+    return take({.kind = Step::Kind::Insert, .row = row, .rows = {rowOf(header, -1)}},
+                {.kind = Step::Kind::Remove, .row = row});
 }
 
 bool HeadersModel::duplicateHeader(int row)
@@ -28,33 +29,35 @@ bool HeadersModel::duplicateHeader(int row)
         return false;
     auto copy = m_rows[size_t(row)];
     copy.origin = -1;
-    return take({.kind = Step::Kind::Insert, .row = row + 1, .after = std::move(copy)});
+    return take({.kind = Step::Kind::Insert, .row = row + 1, .rows = {copy}},
+                {.kind = Step::Kind::Remove, .row = row + 1});
 }
 
 bool HeadersModel::removeHeader(int row)
 {
     if (!mayChange(row))
         return false;
-    return take({.kind = Step::Kind::Remove, .row = row, .before = m_rows[size_t(row)]});
+    return take({.kind = Step::Kind::Remove, .row = row},
+                {.kind = Step::Kind::Insert, .row = row, .rows = {m_rows[size_t(row)]}});
 }
 
 bool HeadersModel::moveHeader(int row, int to)
 {
     if (!m_editable || row < 0 || row >= rowCount() || to < 0 || to >= rowCount() || row == to)
         return false;
-    return take({.kind = Step::Kind::Move, .row = row, .to = to});
+    return take({.kind = Step::Kind::Move, .row = row, .to = to}, {.kind = Step::Kind::Move, .row = to, .to = row});
 }
 
 bool HeadersModel::setHeader(int row, const Header &header)
 {
     if (!mayChange(row) || m_rows[size_t(row)].header == header)
         return false;
-    const auto &before = m_rows[size_t(row)];
-    auto after = before;
+    auto after = m_rows[size_t(row)];
     after.header = header;
     // What became text stays in hex until the person wants it otherwise.
     describe(after);
-    return take({.kind = Step::Kind::Change, .row = row, .before = before, .after = std::move(after)});
+    return take({.kind = Step::Kind::Change, .row = row, .rows = {after}},
+                {.kind = Step::Kind::Change, .row = row, .rows = {m_rows[size_t(row)]}});
 }
 
 bool HeadersModel::revertHeader(int row)
@@ -67,15 +70,15 @@ bool HeadersModel::revertAll()
 {
     if (!m_editable || !isEdited())
         return false;
-    return take({.kind = Step::Kind::All, .allBefore = m_rows, .allAfter = ownRows()});
+    return take({.kind = Step::Kind::All, .rows = rowsOf(m_own)}, {.kind = Step::Kind::All, .rows = m_rows});
 }
 
-bool HeadersModel::take(Step step)
+bool HeadersModel::take(const Step &step, const Step &inverse)
 {
     m_steps.resize(m_done);
-    m_steps.push_back(std::move(step));
+    m_steps.emplace_back(step, inverse);
     ++m_done;
-    apply(m_steps.back());
+    apply(step);
     return true;
 }
 
@@ -84,7 +87,7 @@ int HeadersModel::undo()
     if (!m_editable || !canUndo())
         return -1;
     --m_done;
-    return apply(inverse(m_steps[m_done]));
+    return apply(m_steps[m_done].second);
 }
 
 int HeadersModel::redo()
@@ -92,29 +95,7 @@ int HeadersModel::redo()
     if (!m_editable || !canRedo())
         return -1;
     ++m_done;
-    return apply(m_steps[m_done - 1]);
-}
-
-HeadersModel::Step HeadersModel::inverse(const Step &step)
-{
-    auto back = step;
-    std::swap(back.before, back.after);
-    std::swap(back.allBefore, back.allAfter);
-    switch (step.kind) {
-    case Step::Kind::Insert:
-        back.kind = Step::Kind::Remove;
-        break;
-    case Step::Kind::Remove:
-        back.kind = Step::Kind::Insert;
-        break;
-    case Step::Kind::Move:
-        std::swap(back.row, back.to);
-        break;
-    case Step::Kind::Change:
-    case Step::Kind::All:
-        break;
-    }
-    return back;
+    return apply(m_steps[m_done - 1].first);
 }
 
 int HeadersModel::apply(const Step &step)
@@ -123,7 +104,7 @@ int HeadersModel::apply(const Step &step)
     switch (step.kind) {
     case Step::Kind::Insert:
         beginInsertRows({}, row, row);
-        m_rows.insert(m_rows.begin() + row, step.after);
+        m_rows.insert(m_rows.begin() + row, step.rows.front());
         endInsertRows();
         break;
     case Step::Kind::Remove:
@@ -146,12 +127,12 @@ int HeadersModel::apply(const Step &step)
         break;
     }
     case Step::Kind::Change:
-        m_rows[size_t(row)] = step.after;
+        m_rows[size_t(row)] = step.rows.front();
         Q_EMIT dataChanged(index(row, 0), index(row, ColumnCount - 1));
         break;
     case Step::Kind::All:
         beginResetModel();
-        m_rows = step.allAfter;
+        m_rows = step.rows;
         endResetModel();
         row = -1;
         break;

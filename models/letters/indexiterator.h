@@ -6,6 +6,7 @@
 #include <compare>
 #include <iterator>
 #include <type_traits>
+#include <utility>
 
 namespace dlo {
 
@@ -38,18 +39,8 @@ public:
     IndexIterator &operator-=(difference_type steps) { return *this += -steps; }
     IndexIterator &operator++() { return *this += 1; }
     IndexIterator &operator--() { return *this += -1; }
-    IndexIterator operator++(int)
-    {
-        auto before = *this;
-        ++*this;
-        return before;
-    }
-    IndexIterator operator--(int)
-    {
-        auto before = *this;
-        --*this;
-        return before;
-    }
+    IndexIterator operator++(int) { return std::exchange(*this, *this + 1); }
+    IndexIterator operator--(int) { return std::exchange(*this, *this - 1); }
     friend IndexIterator operator+(IndexIterator from, difference_type steps) { return from += steps; }
     friend IndexIterator operator+(difference_type steps, IndexIterator from) { return from += steps; }
     friend IndexIterator operator-(IndexIterator from, difference_type steps) { return from -= steps; }

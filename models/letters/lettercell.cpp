@@ -22,15 +22,6 @@ namespace {
 constexpr qsizetype longestCell = 300;
 constexpr qsizetype longestToolTip = 2000;
 
-QString firstLine(const QString &text)
-{
-    const auto begin = QStringView(text).trimmed();
-    const auto end = std::ranges::find_if(begin, [](QChar c) {
-        return c == u'\n' || c == u'\r' || c == QChar::LineSeparator || c == QChar::ParagraphSeparator;
-    });
-    return begin.first(std::min<qsizetype>(end - begin.begin(), longestCell)).toString();
-}
-
 QString timeCell(std::optional<EpochMs> time)
 {
     return time ? DisplayTime::dateTime(*time) : QString();
@@ -61,6 +52,15 @@ QString handlingTip(const Handling &handling)
 }
 
 } // namespace
+
+QString firstLine(const QString &text)
+{
+    const auto begin = QStringView(text).trimmed();
+    const auto end = std::ranges::find_if(begin, [](QChar c) {
+        return c == u'\n' || c == u'\r' || c == QChar::LineSeparator || c == QChar::ParagraphSeparator;
+    });
+    return begin.first(std::min<qsizetype>(end - begin.begin(), longestCell)).toString();
+}
 
 QString stateText(HandledState state)
 {

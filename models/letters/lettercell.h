@@ -12,6 +12,7 @@ namespace dlo::lettercell {
 //! One cell of LetterTableModel, by its columns. Unknown values are empty here: the model has the words for them.
 
 //! At most one line and 300 characters.
+[[nodiscard]] QString firstLine(const QString &text);
 [[nodiscard]] QString text(const DeadLetter &letter, int column);
 //! Raw value: number, text, or invalid when unknown.
 [[nodiscard]] QVariant value(const DeadLetter &letter, int column);

@@ -17,12 +17,6 @@ namespace dlo {
 
 namespace {
 
-template <typename T>
-int sign(const T &a, const T &b)
-{
-    return a < b ? -1 : b < a ? 1 : 0;
-}
-
 bool isNumber(const QString &text)
 {
     return !text.isEmpty() && std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
@@ -89,17 +83,11 @@ bool repeats(int column)
 }
 
 //! Partitions are mostly numbers: 9 before 10.
-int compareNames(const QString &a, const QString &b)
+std::strong_ordering compareTexts(const QString &a, const QString &b, int column)
 {
-    if (isNumber(a) && isNumber(b) && a.size() != b.size()) {
-        return sign(a.size(), b.size());
-    }
-    return TextOrder::compare(a, b);
-}
-
-int compareTexts(const QString &a, const QString &b, int column)
-{
-    return column == LetterTableModel::Partition ? compareNames(a, b) : TextOrder::compare(a, b);
+    if (column == LetterTableModel::Partition && isNumber(a) && isNumber(b) && a.size() != b.size())
+        return a.size() <=> b.size();
+    return TextOrder::compare(a, b) <=> 0;
 }
 
 //! What is missing comes last, whichever way the others go.
@@ -134,22 +122,15 @@ Observed LetterSorter::test(const LetterEntry &letter) const
     return m_search.test(letter).value();
 }
 
-int LetterSorter::compare(const LetterEntry &a, const LetterEntry &b) const
-{
-    const int column = m_column.column;
-    if (isNumberColumn(column)) {
-        return sign(numberOf(a, column), numberOf(b, column));
-    }
-    return compareTexts(textOf(a, column), textOf(b, column), column);
-}
-
 bool LetterSorter::isBefore(const LetterEntry &a, const LetterEntry &b) const
 {
     if (m_column.path) {
         return isValueBefore(m_column.path->in(viewOf(a), a.headers()), m_column.path->in(viewOf(b), b.headers()),
                              m_column.order);
     }
-    const int result = compare(a, b);
+    const int column = m_column.column;
+    const auto result = isNumberColumn(column) ? numberOf(a, column) <=> numberOf(b, column)
+                                               : compareTexts(textOf(a, column), textOf(b, column), column);
     return m_column.order == Qt::AscendingOrder ? result < 0 : result > 0;
 }
 

@@ -47,7 +47,6 @@ public:
     void sort(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const;
 
 private:
-    [[nodiscard]] int compare(const LetterEntry &a, const LetterEntry &b) const;
     template <typename Key, typename KeyOf, typename Before>
     void sortBy(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled, const KeyOf &keyOf,
                 const Before &before) const;

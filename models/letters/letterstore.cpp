@@ -57,16 +57,6 @@ void LetterStore::numberAnew()
     }
 }
 
-bool LetterStore::remove(const LetterKey &key)
-{
-    const auto row = find(key);
-    if (row < 0) {
-        return false;
-    }
-    removeRows({row});
-    return true;
-}
-
 void LetterStore::removeRows(const std::vector<qsizetype> &gone)
 {
     constexpr auto none = std::numeric_limits<quint64>::max();

@@ -33,7 +33,6 @@ public:
     //! Appends those not yet here; returns how many. One without a list position gets the next.
     qsizetype append(const std::vector<Entry> &letters);
     qsizetype append(std::vector<DeadLetter> letters) { return append(Entry::ofAll(std::move(letters))); }
-    bool remove(const LetterKey &key);
     void removeRows(const std::vector<qsizetype> &gone); //!< ascending, each once
     bool replace(const DeadLetter &letter); //!< same key
     void replaceAt(qsizetype row, const Entry &letter); //!< same key; the list position stays

@@ -97,13 +97,8 @@ bool LetterTableModel::isSmall(qsizetype firstRow, bool readsPayloads) const
     return bytes <= inlineBytes;
 }
 
-void LetterTableModel::reorder()
-{
-    reorderFor(false);
-}
-
 //! \a search: for another filter. One that is under way stays one, whatever else is asked for meanwhile.
-void LetterTableModel::reorderFor(bool search)
+void LetterTableModel::reorder(bool search)
 {
     const auto sorting = sorter();
     if (m_store.size() > inlineRows || !isSmall(0, sorting.readsPayloads())) {
@@ -257,15 +252,9 @@ std::vector<quint32> LetterTableModel::rowsNow(std::vector<quint32> rows, const 
     if (serials.empty() || (current.size() >= serials.size() && current[serials.size() - 1] == serials.back())) {
         return rows; // serial numbers only grow: if the last is where it was, so are all before it
     }
-    constexpr auto none = quint32(-1);
-    std::vector<quint32> rowNow(serials.size(), none);
-    for (size_t then = 0, now = 0; then < rowNow.size() && now < current.size(); ++then) {
-        if (current[now] == serials[then]) {
-            rowNow[then] = quint32(now++);
-        }
-    }
-    std::ranges::transform(rows, rows.begin(), [&](quint32 row) { return rowNow[row]; });
-    std::erase(rows, none);
+    const auto rowNow = m_store.rowsOf(serials);
+    std::ranges::transform(rows, rows.begin(), [&](quint32 row) { return quint32(rowNow[row]); });
+    std::erase(rows, quint32(-1));
     return rows;
 }
 

@@ -75,10 +75,8 @@ QCoro::Task<void> LetterTableModel::update(std::vector<LetterEntry> letters)
     }
     // Letters that were replaced are let go of by the worker: there may be many.
     auto *const pool = m_pool;
-    const auto replaced = std::make_shared<LetterDifference>();
     apply(difference);
-    *replaced = std::move(difference);
-    pool->start([replaced] { *replaced = {}; });
+    pool->start([replaced = std::move(difference)] { });
 }
 
 void LetterTableModel::apply(LetterDifference &difference)
@@ -190,7 +188,7 @@ void LetterTableModel::setFilter(const QString &line)
     if (search) {
         m_search = *search;
         m_search.setDecoding(m_decoding);
-        reorderFor(true);
+        reorder(true);
     }
 }
 
@@ -212,7 +210,7 @@ void LetterTableModel::setFailedBetween(const FailedBetween &range)
         return;
     }
     m_failedBetween = range;
-    reorderFor(true);
+    reorder(true);
 }
 
 void LetterTableModel::sort(int column, Qt::SortOrder order)

@@ -170,8 +170,7 @@ private:
     void noteExpiry(bool known);
     [[nodiscard]] bool isSmall(qsizetype firstRow, bool readsPayloads) const;
     //! Sorts and filters anew: on the spot, or on the worker.
-    void reorder();
-    void reorderFor(bool search);
+    void reorder(bool search = false);
     void startJob(qsizetype from = 0);
     void watchJob(quint64 number);
     void showEarly();

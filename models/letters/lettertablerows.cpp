@@ -19,11 +19,11 @@ namespace {
 
 //! For each row of the store whether it is one of \a rows. Not vector<bool>: this is all that the GUI thread does for a
 //! filter.
-std::vector<char> marked(const std::vector<quint32> &rows, qsizetype size)
+std::vector<char> marked(const auto &rows, qsizetype size)
 {
     std::vector<char> result(static_cast<size_t>(size));
     for (const auto row : rows) {
-        result[row] = 1;
+        result[size_t(row)] = 1;
     }
     return result;
 }
@@ -201,10 +201,7 @@ std::vector<qsizetype> LetterTableModel::takeOver(LetterDifference &difference)
 
 void LetterTableModel::emitRowsChanged(const std::vector<qsizetype> &storeRows)
 {
-    std::vector<char> isChanged(size_t(m_store.size()));
-    for (const auto row : storeRows) {
-        isChanged[size_t(row)] = 1;
-    }
+    const auto isChanged = marked(storeRows, m_store.size());
     std::vector<int> shown;
     for (size_t i = 0; i < m_order.size() && shown.size() < storeRows.size(); ++i) {
         if (isChanged[m_order[i]] != 0) {

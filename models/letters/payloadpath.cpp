@@ -6,6 +6,7 @@
 #include "change/exactstring.h"
 #include "change/jsondecimal.h"
 #include "change/jsonpath/parser.h"
+#include "letters/lettercell.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,13 +14,6 @@
 namespace dlo {
 
 namespace {
-
-constexpr qsizetype longestCell = 300;
-
-bool endsLine(QChar c)
-{
-    return c == u'\n' || c == u'\r' || c == QChar::LineSeparator || c == QChar::ParagraphSeparator;
-}
 
 std::strong_ordering compareText(const QByteArray &a, const QByteArray &b)
 {
@@ -62,22 +56,13 @@ QString PayloadValue::text() const
 
 QString PayloadValue::shown() const
 {
-    const QString whole = text();
-    const auto begin = QStringView(whole).trimmed();
-    const auto end = std::ranges::find_if(begin, endsLine);
-    return begin.first(std::min<qsizetype>(end - begin.begin(), longestCell)).toString();
+    return lettercell::firstLine(text());
 }
 
 PayloadPath::PayloadPath(QString text, JsonPlace place)
     : m_text(std::move(text))
-{
-    const auto names = jsonplace::namesOf(place);
-    std::vector<Needle> needed;
-    needed.reserve(names.size());
-    for (const QByteArray &name : names)
-        needed.emplace_back(exactstring::quoted(name), Needle::Case::Exact);
-    m_place = std::make_shared<const Place>(std::move(place), std::move(needed));
-}
+    , m_test(std::make_shared<const JsonTest>(std::move(place), SearchSign::None, QByteArrayList(), std::nullopt))
+{ }
 
 std::optional<PayloadPath> PayloadPath::read(const QString &text)
 {
@@ -96,18 +81,10 @@ std::optional<PayloadPath> PayloadPath::read(const QString &text)
     return query ? std::optional(PayloadPath(trimmed, *std::move(query))) : std::nullopt;
 }
 
-bool PayloadPath::mayBeIn(QByteArrayView payload) const
-{
-    if (payload.isEmpty() || payload.size() > JsonIndex::maxText)
-        return false;
-    return std::ranges::all_of(m_place->needed, [payload](const Needle &needed) { return needed.isIn(payload); })
-        || payload.contains('\\');
-}
-
 PayloadValue PayloadPath::in(const JsonIndex &document) const
 {
     PayloadValue value;
-    jsonplace::anyAt(document, m_place->place, [&](JsonIndex::Token at) {
+    jsonplace::anyAt(document, m_test->place(), [&](JsonIndex::Token at) {
         value = valueAt(document, at);
         return true;
     });
@@ -123,13 +100,13 @@ QByteArray PayloadPath::preview(QByteArrayView payload)
 
 PayloadValue PayloadPath::in(QByteArrayView payload, const std::vector<Header> &headers) const
 {
-    if (!m_place) {
+    if (!m_test) {
         const QString name = headerNameIn(m_text);
         const auto value = name.isEmpty() ? std::optional(preview(payload)) : headerValue(headers, name);
         return value ? PayloadValue{PayloadValue::Kind::Text, value->isValidUtf8() ? cut(*value) : preview(*value)}
                      : PayloadValue();
     }
-    if (!mayBeIn(payload))
+    if (!m_test->mayHold(payload))
         return {};
     const auto document = JsonIndex::of(QByteArray::fromRawData(payload.data(), payload.size()));
     return document ? in(*document) : PayloadValue();
@@ -139,11 +116,11 @@ std::vector<PayloadValue> PayloadPath::allIn(QByteArrayView payload, const std::
                                              const std::vector<Header> &headers)
 {
     const bool needsIndex = std::ranges::any_of(
-        paths, [payload](const PayloadPath &path) { return path.m_place && path.mayBeIn(payload); });
+        paths, [payload](const PayloadPath &path) { return path.m_test && path.m_test->mayHold(payload); });
     const auto document = JsonIndex::ofView(needsIndex ? payload : QByteArrayView());
     std::vector<PayloadValue> values(paths.size());
     std::ranges::transform(paths, values.begin(), [&](const PayloadPath &path) {
-        return !path.m_place ? path.in(payload, headers) : document ? path.in(*document) : PayloadValue();
+        return !path.m_test ? path.in(payload, headers) : document ? path.in(*document) : PayloadValue();
     });
     return values;
 }

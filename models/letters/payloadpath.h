@@ -3,8 +3,7 @@
 
 #pragma once
 
-#include "letters/search/jsonplace.h"
-#include "core/needle.h"
+#include "letters/search/jsontest.h"
 #include "letters/headerfield.h"
 
 #include <QByteArray>
@@ -68,20 +67,14 @@ public:
     bool operator==(const PayloadPath &other) const { return m_text == other.m_text; }
 
 private:
-    struct Place
-    {
-        JsonPlace place;
-        std::vector<Needle> needed; //!< a payload without escapes and without one of these has nothing there
-    };
     explicit PayloadPath(QString text)
         : m_text(std::move(text))
     { }
     PayloadPath(QString text, JsonPlace place);
-    [[nodiscard]] bool mayBeIn(QByteArrayView payload) const;
     [[nodiscard]] PayloadValue in(const JsonIndex &document) const;
 
     QString m_text;
-    std::shared_ptr<const Place> m_place; //!< null for a header or the preview
+    std::shared_ptr<const JsonTest> m_test; //!< null for a header or the preview
 };
 
 } // namespace dlo

@@ -37,11 +37,6 @@ void SelectionTally::setLetters(LetterTableModel *letters)
 void SelectionTally::count(const QItemSelection &selection)
 {
     m_selection = selection;
-    begin();
-}
-
-void SelectionTally::begin()
-{
     m_turn.stop();
     m_rows.clear();
     m_next = 0;
@@ -93,7 +88,7 @@ void SelectionTally::lookAgain()
     const auto &serials = m_letters->store().serials();
     const size_t last = *std::ranges::max_element(m_rows);
     if (last >= serials.size() || serials[last] != m_lastSerial)
-        begin();
+        count(m_selection);
 }
 
 } // namespace dlo

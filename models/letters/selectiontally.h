@@ -47,7 +47,6 @@ Q_SIGNALS:
     void completed(); //!< not when count() itself came to the end
 
 private:
-    void begin();
     void goOn();
     void add(size_t upTo);
     void lookAgain();

@@ -87,6 +87,17 @@ std::optional<EpochMs> CopyMatcher::statedTime(const DeadLetter &letter) const
     return letter.failureTime() || !isStampedOnArrival ? letter.failureTime() : letter.enqueuedAt;
 }
 
+//! A topic that is created again reuses its offsets.
+bool CopyMatcher::mayBeFromFormerTopic(const DeadLetter &letter, const SentLetters::Sent &copy) const
+{
+    if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at)
+        return false;
+    const auto wrapped = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue).wrapped;
+    const auto isSent
+        = [&](QByteArrayView payload) { return journalrow::hashOf(payload, m_rules.key) == copy.content; };
+    return !isSent(letter.payload.view()) && !(wrapped && isSent(wrapped->payload));
+}
+
 CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
 {
     const auto matchOf = [](const std::optional<SentLetters::Found> &found) {
@@ -109,6 +120,9 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     auto found = m_sent.find(ids);
     if (!found && !std::exchange(ids.sourceQueue, {}).isEmpty()) // it may have failed further downstream
         found = m_sent.find(ids);
+    if (found && hasPosition && found->by == MatchedBy::MessageId
+        && mayBeFromFormerTopic(letter, m_sent.sent(found->id)))
+        return m_originals.contains(letter.key()) ? Match() : Match{Observation<Doubt>::unknown(Doubt::Rewritten)};
     if (found) // a copy that is listed in its destination has not failed
         return m_sent.sent(found->id).queue == letter.address.queue ? Match() : matchOf(found);
 

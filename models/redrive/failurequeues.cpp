@@ -46,12 +46,17 @@ bool isCandidate(const Queue &queue)
             || (queue.isRoleUncertain && queue.pending) || queue.name.contains(failureWords()));
 }
 
-bool Listing::lacksPolicyFor(const DeadLetter &original, const QString &destination) const
+bool wasMovedByPolicy(const DeadLetter &letter)
 {
     const auto isFailure = [](const DeadLettering &death) { return death.reason != DeadLettering::Reason::Expired; };
-    const bool isByPolicy = std::ranges::any_of(failures::deathHistory(original.headers), isFailure)
-        || (!original.sourceQueue.isEmpty() && original.error.isEmpty() && !original.isLogRecord());
-    return isByPolicy && !queues.empty() && std::ranges::none_of(queues, [&destination](const Queue &queue) {
+    return std::ranges::any_of(failures::deathHistory(letter.headers), isFailure)
+        || (!letter.sourceQueue.isEmpty() && letter.error.isEmpty() && !letter.isLogRecord());
+}
+
+bool Listing::lacksPolicyFor(const DeadLetter &original, const QString &destination) const
+{
+    return wasMovedByPolicy(original) && !queues.empty()
+        && std::ranges::none_of(queues, [&destination](const Queue &queue) {
                return queue.name == destination ? queue.policy || !queue.deadLetterRoute.isEmpty()
                                                 : queue.sources.contains(destination);
            });

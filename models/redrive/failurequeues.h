@@ -18,6 +18,8 @@ using Route = std::pair<QString, QString>; //!< from a DLQ to a destination
 [[nodiscard]] bool isForRetries(const Queue &queue);
 //! Ready, delayed and unacknowledged.
 [[nodiscard]] qint64 messagesIn(const Queue &queue);
+//! The broker dead-lettered it, not its consumer.
+[[nodiscard]] bool wasMovedByPolicy(const DeadLetter &letter);
 
 struct Listing
 {

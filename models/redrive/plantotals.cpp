@@ -97,21 +97,19 @@ private:
 
 std::vector<Kind> kindsOf(const PlannedLetters &letters, qsizetype most)
 {
-    Numbers errors;
     Numbers signatures;
     Numbers groups;
     Numbers partitions;
-    QHash<qsizetype, qsizetype> signatureOf; // of an error text: folding it takes long
+    QHash<QString, qsizetype> signatureOf; // of an error text: folding it takes long
     std::map<std::array<qsizetype, 3>, qsizetype> places;
     std::vector<Kind> kinds;
     constexpr qsizetype enough = 10'000; // to meet every kind that is frequent
     const qsizetype step = 1 + (std::ssize(letters) - 1) / enough;
     for (qsizetype i = 0; i < std::ssize(letters); i += step) {
         const auto &letter = letters[std::size_t(i)];
-        const auto error = errors.of(letter.error);
-        auto signature = signatureOf.constFind(error);
+        auto signature = signatureOf.constFind(letter.error);
         if (signature == signatureOf.cend())
-            signature = signatureOf.insert(error, signatures.of(errorSignature(letter.error)));
+            signature = signatureOf.insert(letter.error, signatures.of(errorSignature(letter.error)));
         const std::array values{
             *signature, groups.of(letter.address.group),
             partitions.of(letter.address.queue + QChar(u'\0') + letter.address.partition.value_or(QString()))};

@@ -264,15 +264,14 @@ QCoro::Task<> Recovery::resolvePush()
         if (!*listed) // whoever removed it may have replayed it: pushing now could make a second copy
             co_return m_action.conclude(Outcome::Unknown, VerdictCode::RowGone);
     }
-    const bool removes = m_entry.action == RedriveAction::Republish && m_entry.removesOriginal;
     const bool remembered = co_await isRemembered();
     if (const auto message = remembered ? co_await pushedMessage() : std::nullopt)
-        co_return co_await pushAgain(*message, removes);
+        co_return co_await pushAgain(*message);
     // It cannot be pushed again, but it may be found.
     const bool sentElsewhere = m_entry.to != m_letter.home(); // GCC 14 crashes on its temporary beside co_await
     if (sentElsewhere || !co_await isMessageThere(m_entry.newTransactionId))
         m_action.conclude(Outcome::Unknown, remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate);
-    else if (removes)
+    else if (m_action.request.removes())
         co_await finishRemoval();
     else
         m_action.conclude(Outcome::Done, VerdictCode::AlreadyThere);
@@ -301,11 +300,10 @@ QCoro::Task<> Recovery::resolveByScan()
         push.endedBy = m_pass.begun - std::max<std::chrono::milliseconds>(idle - Redriver::repeatWindow, {});
     }
     const auto found = co_await m_context.redriver->copySearch()->find(m_context.broker(), std::move(push));
-    const bool removes = m_entry.action == RedriveAction::Republish && m_entry.removesOriginal;
     if (found.code == VerdictCode::AlreadyThere) {
         m_verdict.code = found.code;
         m_verdict.newMessageId = found.messageId;
-        if (removes)
+        if (m_action.request.removes())
             co_await finishRemoval();
         else
             m_action.conclude(Outcome::Done);
@@ -321,14 +319,14 @@ QCoro::Task<> Recovery::resolveByScan()
         if (!*open) // handled by somebody else or expired; in that case the trash has the only copy
             co_return m_action.conclude(Outcome::Gone, VerdictCode::SavedCopy);
     }
-    co_await pushAgain(*message, removes);
+    co_await pushAgain(*message);
 }
 
-QCoro::Task<> Recovery::pushAgain(const PushItem &message, bool removes)
+QCoro::Task<> Recovery::pushAgain(const PushItem &message)
 {
     if (const auto code = m_context.stopReason(); code != VerdictCode::None)
         co_return m_action.conclude(Outcome::Unknown, code);
-    if (removes && m_context.can.removal != RemovalReach::RowOnly) {
+    if (m_action.request.removes() && m_context.can.removal != RemovalReach::RowOnly) {
         // The removal follows the push at once, so what it would take along is checked now.
         const auto decision = co_await m_context.decideRemoval(RedriveRequest::remove(m_letter, {}));
         if (!decision)

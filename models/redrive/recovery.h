@@ -34,7 +34,7 @@ private:
     QCoro::Task<> resolveReplay();
     QCoro::Task<> resolvePush();
     QCoro::Task<> resolveByScan();
-    QCoro::Task<> pushAgain(const PushItem &message, bool removes);
+    QCoro::Task<> pushAgain(const PushItem &message);
     QCoro::Task<Result<bool>> isLetterThere();
     QCoro::Task<bool> isMessageThere(const QString &transactionId);
     QCoro::Task<bool> isRemembered();

@@ -97,7 +97,7 @@ public:
     /*! Carries out \a request.
 
         Refused without a request for what preconditions::refusal() names, what the broker's payload and header rules
-        forbid, and SentBefore (Journal::claim). A republish looks for its letter first, and removes it only after the
+        forbid, and SentBefore (see Journal). A republish looks for its letter first, and removes it only after the
         broker has stored the copy. Where a removal reaches other dead letters, the whole queue is read first:
         RemovalGuard decides, and all that goes along is written to the journal. Gone TakenAlong, of one of many: it
         went with an earlier letter. */

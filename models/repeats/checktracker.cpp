@@ -98,6 +98,22 @@ std::vector<RepeatCheck> CheckTracker::withdraw(const QString &dlq, const Capabi
     return checks;
 }
 
+std::vector<RepeatCheck> CheckTracker::withdraw(const CheckObstacles &obstacles) const
+{
+    constexpr EpochMs longestLag = 60'000;
+    std::vector<RepeatCheck> checks;
+    for (const auto &[id, redrive] : m_redrives) {
+        for (const auto &[destination, queue] : redrive.queues.asKeyValueRange()) {
+            if (!obstacles.contains(destination))
+                continue;
+            const bool isFinal = obstacles[destination].kind == CheckObstacle::Kind::LosesFailures;
+            checks.push_back(
+                {id, isFinal ? RepeatCheck::inDoubt : RepeatCheck::withdrawn, queue.lastSentAt + longestLag});
+        }
+    }
+    return checks;
+}
+
 std::vector<RepeatCheck> CheckTracker::takeChanged()
 {
     std::vector<RepeatCheck> checks;

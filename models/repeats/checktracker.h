@@ -39,6 +39,8 @@ public:
     [[nodiscard]] std::vector<RepeatCheck> withdraw(const QString &dlq, const Capabilities &can,
                                                     const std::vector<dlo::Queue> &queues);
 
+    //! Withdraws the checks that came so soon after sending that lagging counts may have hidden \a obstacles.
+    [[nodiscard]] std::vector<RepeatCheck> withdraw(const CheckObstacles &obstacles) const;
     //! The other DLQs that must be empty for a list of \a dlq to be a check.
     [[nodiscard]] QStringList otherPlaces(const QString &dlq, const Capabilities &can,
                                           const std::vector<dlo::Queue> &queues) const;

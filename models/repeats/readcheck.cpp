@@ -16,16 +16,17 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <QCoreApplication>
 
 namespace dlo {
 
 namespace {
 
 //! Without its payload.
-Result<DeadLetter> readOriginal(JournalFile &file, qint64 entry)
+Result<std::optional<DeadLetter>> readOriginal(JournalFile &file, qint64 entry)
 {
     auto row = file.query(QStringLiteral("SELECT letter FROM entries WHERE id=?"), {entry});
-    return row.result(row.next() ? readLetterRecord(row.value(0).toByteArray()).value_or(DeadLetter()) : DeadLetter());
+    return row.result(row.next() ? readLetterRecord(row.value(0).toByteArray()) : std::nullopt);
 }
 
 QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
@@ -49,8 +50,8 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
 QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString destination, ReadCheck::Copies copies,
                                 Secret idKey)
 {
-    if (queue.name == destination)
-        co_return queue.notPending > 0;
+    if (queue.name == destination) // a consumer may hold them, or requeue them again and again
+        co_return queue.notPending > 0 || (queue.consumers > 0 && queue.inFlight > 0);
     if (queue.retriesTo.contains(destination))
         co_return !co_await isKnownToBeDrained(broker, queue);
     if (!broker || !broker->info().capabilities.readsRanges)
@@ -71,6 +72,15 @@ QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString de
 }
 
 } // namespace
+
+QString CheckObstacle::text() const
+{
+    return (kind == Kind::HoldsCopies
+                ? QCoreApplication::translate("CheckObstacle", "Redriven messages may still be in “%1”.")
+                : QCoreApplication::translate(
+                      "CheckObstacle", "A message that fails in “%1” may not reach a DLQ, or may not stay there."))
+        .arg(queue);
+}
 
 void ReadCheck::add(Routes &routes, const SentLetters::Sent &sent)
 {
@@ -97,16 +107,24 @@ QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker
         const auto &[origin, destination] = route;
         const QStringList dlqs = repeatFailureQueuesOf(broker->info().capabilities, found.queues, origin, destination)
             << origin;
-        bool isInDoubt = (co_await broker->mayDropFailures(destination)).value_or(true)
-            || listing->lacksPolicyFor(*original, destination);
+        const bool lacksPolicy = *original && listing->lacksPolicyFor(**original, destination);
+        const auto hasNoRoute = [&](const Queue &queue) {
+            return queue.name == destination && queue.pending
+                && (lacksPolicy || queue.deadLetterFault != DeadLetterFault::None);
+        };
+        const bool mayDrop = (co_await broker->mayDropFailures(destination)).value_or(true);
+        if (std::ranges::any_of(found.queues, hasNoRoute))
+            found.obstacles.insert(destination, {CheckObstacle::Kind::LosesFailures, destination});
+        else if (mayDrop || lacksPolicy || !*original)
+            found.obstacles.insert(destination, {CheckObstacle::Kind::MayDropFailures, destination});
         for (const Queue &queue : found.queues) {
             const bool isOnTheWay = queue.retriesTo.contains(destination)
                 || (!dlqs.contains(queue.name) && (queue.name == destination || listing->mayServe(queue, destination)));
-            if (!isInDoubt && isOnTheWay)
-                isInDoubt = co_await mayHoldCopies(broker, queue, destination, routes.value(route), idKey);
+            if (!isOnTheWay || found.obstacles.contains(destination))
+                continue;
+            if (co_await mayHoldCopies(broker, queue, destination, routes.value(route), idKey))
+                found.obstacles.insert(destination, {CheckObstacle::Kind::HoldsCopies, queue.name});
         }
-        if (isInDoubt)
-            found.unverifiable.insert(destination);
     }
     co_return found;
 }
@@ -174,29 +192,36 @@ QCoro::Task<> ReadCheck::take(const std::vector<DeadLetter> *page)
         m_isRecorded = false;
 }
 
-QCoro::Task<> ReadCheck::finish(QString dlq, qint64 hidden)
+QCoro::Task<QStringList> ReadCheck::finish(QString dlq, qint64 hidden)
 {
     if (m_routes.isEmpty())
-        co_return;
+        co_return {};
     const auto handled
         = co_await handledSince(&m_broker, dlq, std::ranges::min(m_routes, {}, &Copies::firstSentAt).firstSentAt);
     if (handled)
         co_await take(&*handled);
     if (!handled || !m_isRecorded)
-        co_return;
+        co_return {};
     const Capabilities can = m_broker.info().capabilities;
     const auto found = co_await survey(&m_broker, m_routes, &m_journal);
     if (!found)
-        co_return;
+        co_return {};
     const std::vector<Queue> &queues = found->queues;
     const auto covers = [&](const QString &origin, const QString &destination) {
-        return !found->unverifiable.contains(destination)
+        return !found->obstacles.contains(destination)
             && showsRepeatFailures(dlq, queues, repeatFailureQueuesOf(can, queues, origin, destination));
     };
     const QStringList dlqs = m_checks.otherPlaces(dlq, can, queues) << dlq;
-    const auto checks
+    auto checks
         = hidden > 0 ? m_checks.withdraw(dlq, can, queues) : m_checks.finishList(m_beganAt, covers, m_unattributedAt);
+    std::ranges::copy(m_checks.withdraw(found->obstacles), std::back_inserter(checks));
     m_isRecorded = (co_await redrivesummary::storeChecks(m_journal, checks, dlqs, queues)).has_value();
+    QStringList reasons;
+    for (const auto &[destination, obstacle] : found->obstacles.asKeyValueRange()) {
+        if (m_routes.contains({dlq, destination}))
+            reasons += obstacle.text();
+    }
+    co_return reasons;
 }
 
 } // namespace dlo

@@ -24,8 +24,9 @@ public:
 
     QCoro::Task<> begin(); //!< before the first page
     QCoro::Task<> take(const std::vector<DeadLetter> *page);
-    //! Only if the pages had every open dead letter of \a dlq, except for \a hidden ones.
-    QCoro::Task<> finish(QString dlq, qint64 hidden);
+    //! Only if the pages had every open dead letter of \a dlq, except for \a hidden ones. Returns why redrives
+    //! from there stay unchecked, where a queue is the reason.
+    QCoro::Task<QStringList> finish(QString dlq, qint64 hidden);
 
     struct Copies
     {
@@ -40,8 +41,7 @@ public:
     struct Survey
     {
         std::vector<Queue> queues = {};
-        //! Destinations whose DLQs prove nothing: a failed message may be in another queue, or may have been dropped.
-        QSet<QString> unverifiable = {};
+        CheckObstacles obstacles = {};
     };
     static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes, QPointer<Journal> journal);
     //! What failed into \a dlq after \a sentAt and is marked as handled, perhaps by a colleague. Lists leave it out.

@@ -85,6 +85,12 @@ std::optional<EpochMs> readCheck(Sql &sql, RedriveId id)
     return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=? AND at>0"_s, {id.run, id.entry});
 }
 
+bool isInDoubt(Sql &sql, RedriveId id)
+{
+    return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=?"_s, {id.run, id.entry})
+        == RepeatCheck::inDoubt;
+}
+
 //! By broker, the entry of the latest purge or server-side redrive of any of \a dlqs.
 QHash<QString, qint64> lastEmptied(Sql &sql, const QStringList &dlqs)
 {
@@ -118,7 +124,10 @@ bool mayHaveLostFailures(Sql &sql, const RepeatCheck &check, const QHash<QString
 //! \a sentUntil limits the search for messages that were sent after the check.
 RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
 {
-    RedriveSummary summary{.run = run, .note = readNote(sql, run), .checkedAt = readCheck(sql, {.run = run.id})};
+    RedriveSummary summary{.run = run,
+                           .note = readNote(sql, run),
+                           .checkedAt = readCheck(sql, {.run = run.id}),
+                           .isInDoubt = isInDoubt(sql, {.run = run.id})};
     summary.run.diedAgain
         = sql.number(u"SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=? AND died_at IS NOT NULL"_s,
                      {run.id})
@@ -201,7 +210,8 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, cons
                            .entry = entry.id,
                            .note = {.queues = {kinship::queueOf(entry)}},
                            .unresolved = isOpen(entry.step) ? 1 : 0,
-                           .checkedAt = readCheck(sql, {.entry = entry.id})};
+                           .checkedAt = readCheck(sql, {.entry = entry.id}),
+                           .isInDoubt = isInDoubt(sql, {.entry = entry.id})};
     summary.run.counts.set(state, 1);
     if (summary.checkedAt < entry.changedAt)
         summary.checkedAt.reset();
@@ -293,6 +303,8 @@ QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck>
         QStringList rows; // one statement, so that the disk is synchronised once
         const auto emptied = lastEmptied(sql, dlqs);
         for (RepeatCheck check : checks) {
+            if (check.unlessCheckedSince && readCheck(sql, check.redrive) >= check.unlessCheckedSince)
+                continue;
             if (mayHaveLostFailures(sql, check, emptied, retentionSeconds))
                 check.at = std::min(check.at, RepeatCheck::withdrawn);
             rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));

@@ -27,6 +27,7 @@ struct RedriveSummary
     qsizetype unresolved = 0; //!< entries that are still open
     //! When the last completed check for repeat failures began, if that was after the last message was sent.
     std::optional<EpochMs> checkedAt = std::nullopt;
+    bool isInDoubt = false; //!< RepeatCheck::inDoubt
 
     [[nodiscard]] RedriveId id() const { return {run.id, entry}; }
 };

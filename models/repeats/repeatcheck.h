@@ -8,6 +8,7 @@
 #include <compare>
 #include <cstdint>
 #include <optional>
+#include <QHash>
 
 namespace dlo {
 
@@ -32,6 +33,22 @@ enum class CheckState : std::uint8_t
     Untraceable, //!< the broker reported no ID for a message that was sent
 };
 
+//! Why the DLQs of a destination prove nothing about the copies that were sent there.
+struct CheckObstacle
+{
+    enum class Kind : std::uint8_t
+    {
+        HoldsCopies, //!< they may be in \c queue
+        MayDropFailures,
+        LosesFailures, //!< for certain, so repairing the route later proves nothing
+    };
+    Kind kind = Kind::HoldsCopies;
+    QString queue = {};
+
+    [[nodiscard]] QString text() const; //!< a translated sentence
+};
+using CheckObstacles = QHash<QString, CheckObstacle>; //!< by destination
+
 //! One reading of a DLQ, from the newest dead letter backwards.
 struct DlqReading
 {
@@ -46,10 +63,11 @@ struct DlqReading
 struct RepeatCheck
 {
     static constexpr EpochMs withdrawn = 0; //!< the DLQ has hidden messages; a later check replaces this
-    static constexpr EpochMs inDoubt = -1; //!< a dead letter may have been a copy; no later check replaces this
+    static constexpr EpochMs inDoubt = -1; //!< a copy may have failed unseen; no later check replaces this
 
     RedriveId redrive = {};
     EpochMs at = withdrawn;
+    std::optional<EpochMs> unlessCheckedSince = std::nullopt; //!< a stored check of this time or later stays
 
     bool operator==(const RepeatCheck &) const = default;
 };

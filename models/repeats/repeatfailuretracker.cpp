@@ -79,6 +79,16 @@ CheckState RepeatFailureTracker::checkState(RedriveId redrive) const
     return ofBroker == CheckState::Possible ? ofRedrive : ofBroker;
 }
 
+QString RepeatFailureTracker::obstacleOf(RedriveId redrive) const
+{
+    for (const auto queues = m_checks.queuesOf(redrive);
+         const auto &[destination, obstacle] : m_obstacles.asKeyValueRange()) {
+        if (queues.contains(destination))
+            return obstacle.text();
+    }
+    return {};
+}
+
 bool RepeatFailureTracker::canCheckNow(RedriveId redrive) const
 {
     return m_scanner.canScanNow() && !m_checks.queuesOf(redrive).isEmpty();
@@ -142,7 +152,7 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
         const auto ofList = m_checks.finishList(
             list.beganAt,
             [&](const QString &origin, const QString &queue) {
-                if (!survey || survey->unverifiable.contains(queue) || !covers(list, origin, queue))
+                if (!survey || survey->obstacles.contains(queue) || !covers(list, origin, queue))
                     return false;
                 dlqs += repeatFailureQueuesOf(m_session.info().capabilities, m_session.queues(), origin, queue);
                 return true;
@@ -151,6 +161,8 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
         if (!ofList.empty())
             m_scanner.forgetFailure();
         checks.insert(checks.end(), ofList.cbegin(), ofList.cend());
+        m_obstacles = survey ? survey->obstacles : CheckObstacles();
+        std::ranges::copy(m_checks.withdraw(m_obstacles), std::back_inserter(checks));
     }
     if (checks.empty() || !m_journal)
         co_return;

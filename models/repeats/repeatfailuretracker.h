@@ -44,6 +44,8 @@ public:
     [[nodiscard]] bool isIdle() const;
 
     [[nodiscard]] CheckState checkState(RedriveId redrive) const;
+    //! Why the latest complete list was no check of \a redrive. Empty if no queue was the reason.
+    [[nodiscard]] QString obstacleOf(RedriveId redrive) const;
     [[nodiscard]] bool canCheckNow(RedriveId redrive) const;
     //! Reads the DLQs of \a redrive back to its first message. Only if canCheckNow().
     void checkNow(RedriveId redrive);
@@ -108,6 +110,7 @@ private:
     std::vector<LetterList> m_waiting; //!< to be matched when the journal has been read
     std::deque<LetterMatcher::Match> m_found; //!< to be journalled
     quint64 m_taken = 0; //!< letters of the list with smaller serials were matched
+    CheckObstacles m_obstacles;
     int m_scans = 0; //!< complete lists that are on a worker
     bool m_listing = false; //!< the session's list is loading
     bool m_refreshing = false;

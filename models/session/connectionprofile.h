@@ -56,4 +56,9 @@ struct ConnectionProfile
     bool operator==(const ConnectionProfile &) const = default;
 };
 
+[[nodiscard]] inline bool isProtected(const ConnectionProfile &profile)
+{
+    return profile.readOnly || profile.environment == Environment::Production;
+}
+
 } // namespace dlo

@@ -47,7 +47,9 @@ CheckStatus DepthCheck::statusOf(const SurveyedDepth &depth) const
         return CheckStatus::Unknown;
     if (critical && critical->alerts(*depth.depth))
         return CheckStatus::Critical;
-    return warning && warning->alerts(*depth.depth) ? CheckStatus::Warning : CheckStatus::Ok;
+    if (warning && warning->alerts(*depth.depth))
+        return CheckStatus::Warning;
+    return depth.isFull ? CheckStatus::Unknown : CheckStatus::Ok;
 }
 
 void DepthCheck::dropHarmless(std::vector<SurveyedDepth> &depths) const

@@ -182,6 +182,7 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         if (each.gap == Gap::NoSuchGroup)
             continue;
         each.gap = each.depth ? Gap::None : Gap::NotReported;
+        each.isFull = queue.isFull;
         depths.push_back(std::move(each));
     }
     addUnmatchedTerms(depths, selection, group);

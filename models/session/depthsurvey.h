@@ -28,6 +28,7 @@ struct SurveyedDepth
     Gap gap = Gap::None;
     std::optional<Error> error = std::nullopt; //!< why it was not reported
     std::optional<qint64> depthIfDlq = std::nullopt; //!< with Gap::RoleUncertain
+    bool isFull = false; //!< Queue::isFull: the depth is only a lower bound of what has failed
 };
 
 //! The DLQs of \a selection, and a gap for each term that names none. With \a group, only that group's dead letters.

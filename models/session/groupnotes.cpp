@@ -25,7 +25,7 @@ void GroupNotes::load()
 {
     WorkerResult(m_worker.run([file = m_file] {
         return file.read();
-    })).then(this, [this](const Result<GroupNotesFile::Outcome> &outcome) {
+    })).then(this, [this](const Result<GroupNotesFile::Notes> &outcome) {
         if (outcome)
             takeOver(*outcome);
         else
@@ -68,7 +68,7 @@ void GroupNotes::write(const GroupNoteId &id, const QString &note)
 {
     WorkerResult(m_worker.run([file = m_file, id, note] {
         return file.put(id, note);
-    })).then(this, [this, id, note](const Result<GroupNotesFile::Outcome> &outcome) {
+    })).then(this, [this, id, note](const Result<GroupNotesFile::Notes> &outcome) {
         if (!outcome) {
             Q_EMIT failed(outcome.error());
             return;
@@ -79,9 +79,9 @@ void GroupNotes::write(const GroupNoteId &id, const QString &note)
     });
 }
 
-void GroupNotes::takeOver(const GroupNotesFile::Outcome &outcome)
+void GroupNotes::takeOver(const GroupNotesFile::Notes &stored)
 {
-    if (std::exchange(m_notes, outcome.notes) != outcome.notes)
+    if (std::exchange(m_notes, stored) != stored)
         Q_EMIT changed();
 }
 

@@ -39,7 +39,7 @@ Q_SIGNALS:
 
 private:
     void write(const GroupNoteId &id, const QString &note);
-    void takeOver(const GroupNotesFile::Outcome &outcome);
+    void takeOver(const GroupNotesFile::Notes &stored);
 
     GroupNotesFile m_file;
     GroupNotesFile::Notes m_notes; //!< in the file, as far as is known

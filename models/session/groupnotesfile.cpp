@@ -35,10 +35,22 @@ GroupNoteId idOf(const QJsonObject &entry)
             .key = QByteArray::fromPercentEncoding(entry["key"_L1].toString().toLatin1())};
 }
 
-GroupNotesFile::Notes notesOf(const QJsonArray &entries)
+Result<QJsonObject> readNotesDocument(const LockedFile &file)
+{
+    const auto stored = file.readObject();
+    if (!stored)
+        return fail(stored.error());
+    if (!*stored)
+        return QJsonObject();
+    if (const auto entries = (*stored)->list(notesName); !entries)
+        return file.unreadable(entries.error());
+    return (*stored)->object();
+}
+
+GroupNotesFile::Notes notesOf(const QJsonObject &document)
 {
     GroupNotesFile::Notes notes;
-    for (const auto &value : entries) {
+    for (const auto &value : document[notesName].toArray()) {
         const QJsonObject entry = value.toObject();
         const QString note = entry["note"_L1].toString();
         if (!note.isEmpty())
@@ -71,53 +83,30 @@ size_t qHash(const GroupNoteId &id, size_t seed) noexcept
     return qHashMulti(seed, id.connection, id.by, id.key);
 }
 
-struct GroupNotesFile::Content
-{
-    QJsonObject document = {};
-    QJsonArray entries = {};
-};
-
 GroupNotesFile::GroupNotesFile(QString file)
     : m_file(std::move(file))
 { }
 
-Result<GroupNotesFile::Content> GroupNotesFile::content() const
+Result<GroupNotesFile::Notes> GroupNotesFile::read() const
 {
-    const LockedFile file(m_file, notesName);
-    const auto stored = file.readObject();
-    if (!stored)
-        return fail(stored.error());
-    if (!*stored)
-        return Content{};
-    const auto entries = (*stored)->list(notesName);
-    if (!entries)
-        return file.unreadable(entries.error());
-    return Content{.document = (*stored)->object(), .entries = *entries};
+    return readNotesDocument(LockedFile(m_file, notesName)).transform(notesOf);
 }
 
-Result<GroupNotesFile::Outcome> GroupNotesFile::read() const
-{
-    const auto content = this->content();
-    if (!content)
-        return std::unexpected(content.error());
-    return Outcome{.notes = notesOf(content->entries)};
-}
-
-Result<GroupNotesFile::Outcome> GroupNotesFile::put(const GroupNoteId &id, const QString &note) const
+Result<GroupNotesFile::Notes> GroupNotesFile::put(const GroupNoteId &id, const QString &note) const
 {
     LockedFile file(m_file, notesName);
     if (const auto locked = file.lock(notesLockWait); !locked)
         return fail(locked.error());
-    auto content = this->content();
-    if (!content)
-        return std::unexpected(content.error());
-    change(content->entries, id, note);
-    if (!content->document.contains("version"_L1))
-        content->document["version"_L1] = notesVersion;
-    content->document["notes"_L1] = content->entries;
-    if (const auto saved = file.write(QJsonDocument(content->document).toJson()); !saved)
-        return fail(saved.error());
-    return Outcome{.notes = notesOf(content->entries)};
+    auto document = readNotesDocument(file);
+    if (!document)
+        return fail(document.error());
+
+    QJsonArray entries = document->value(notesName).toArray();
+    change(entries, id, note);
+    if (!document->contains("version"_L1))
+        document->insert("version"_L1, notesVersion);
+    document->insert(notesName, entries);
+    return file.write(QJsonDocument(*document).toJson()).transform([&] { return notesOf(*document); });
 }
 
 } // namespace dlo

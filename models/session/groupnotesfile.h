@@ -33,22 +33,14 @@ public:
     static constexpr qsizetype longestNote = 2000; //!< characters; the rest is cut
     using Notes = QHash<GroupNoteId, QString>;
 
-    struct Outcome
-    {
-        Notes notes = {}; //!< all that are in the file now
-    };
-
     explicit GroupNotesFile(QString file);
 
     //! No file is no notes. "notes-unreadable": see LockedFile.
-    [[nodiscard]] Result<Outcome> read() const;
+    [[nodiscard]] Result<Notes> read() const;
     //! An empty \a note removes it. "notes-unreadable" as above, "notes-not-saved" with the system's words.
-    [[nodiscard]] Result<Outcome> put(const GroupNoteId &id, const QString &note) const;
+    [[nodiscard]] Result<Notes> put(const GroupNoteId &id, const QString &note) const;
 
 private:
-    struct Content;
-    [[nodiscard]] Result<Content> content() const;
-
     QString m_file;
 };
 

@@ -16,11 +16,6 @@
 
 namespace dlo {
 
-[[nodiscard]] inline bool isProtected(const ConnectionProfile &profile)
-{
-    return profile.readOnly || profile.environment == Environment::Production;
-}
-
 /*! The saved connections: one JSON file, written whole and renamed (QSaveFile), without secrets. A file that cannot be
    read is reported and never changed. Several windows and processes may have it open: put() and remove() read it
    again under a lock file and change only their own connection. GUI thread. */

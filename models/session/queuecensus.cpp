@@ -89,10 +89,9 @@ QSet<LetterKey> QueueCensus::siblings(const LetterKey &letter) const
     const auto count = m_counted.constFind(letter.queue);
     if (count == m_counted.cend())
         return found;
-    const auto [first, last] = count->ofMessage.equal_range(messageHash(letter));
-    for (auto other = first; other != last; ++other) {
-        if (shareAddress(*other, letter) && other->group != letter.group && count->letters.contains(*other))
-            found.insert(*other);
+    for (const LetterKey &other : count->ofMessage.values(messageHash(letter))) {
+        if (shareAddress(other, letter) && other.group != letter.group && count->letters.contains(other))
+            found.insert(other);
     }
     return found;
 }

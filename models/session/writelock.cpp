@@ -16,11 +16,6 @@ WriteLock::WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds
     connect(&m_timer, &QTimer::timeout, this, &WriteLock::lock);
 }
 
-bool WriteLock::isLockable() const
-{
-    return m_profile.readOnly || m_profile.environment == Environment::Production;
-}
-
 std::chrono::milliseconds WriteLock::unlockedFor() const
 {
     using std::chrono::milliseconds;
@@ -32,7 +27,7 @@ std::chrono::milliseconds WriteLock::unlockedFor() const
 
 bool WriteLock::unlock(const QString &typedName)
 {
-    if (!isLockable())
+    if (!isProtected(m_profile))
         return true;
     if (typedName != m_profile.name || typedName.isEmpty())
         return false;

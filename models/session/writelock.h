@@ -26,7 +26,7 @@ public:
     //! \a profile must outlive this.
     WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds unlockFor);
 
-    [[nodiscard]] bool isLocked() const { return isLockable() && unlockedFor().count() == 0; }
+    [[nodiscard]] bool isLocked() const { return isProtected(m_profile) && unlockedFor().count() == 0; }
     [[nodiscard]] std::chrono::milliseconds unlockedFor() const; //!< the time left; 0 when locked
     //! False, and nothing changes, unless \a typedName is exactly the connection's name.
     bool unlock(const QString &typedName);
@@ -38,8 +38,6 @@ Q_SIGNALS:
     void changed();
 
 private:
-    [[nodiscard]] bool isLockable() const;
-
     const ConnectionProfile &m_profile;
     std::chrono::milliseconds m_unlockFor;
     std::function<EpochMs()> m_clock = &QDateTime::currentMSecsSinceEpoch;

@@ -8,7 +8,7 @@
 #include <QSqlQuery>
 #include <QString>
 
-#include <memory>
+#include <unordered_map>
 
 namespace dlo {
 
@@ -42,12 +42,10 @@ public:
     //! Not the same one twice at a time.
     [[nodiscard]] Use use(const QString &sql)
     {
-        auto &kept = m_kept[sql];
-        if (!kept)
-            kept = std::make_shared<Kept>(m_db);
-        if (!kept->prepared) // what was in the way may have passed
-            kept->prepared = kept->query.prepare(sql);
-        return Use(kept->query);
+        Kept &kept = m_kept.try_emplace(sql, m_db).first->second;
+        if (!kept.prepared) // what was in the way may have passed
+            kept.prepared = kept.query.prepare(sql);
+        return Use(kept.query);
     }
 
 private:
@@ -62,7 +60,7 @@ private:
         bool prepared = false;
     };
     QSqlDatabase m_db;
-    QHash<QString, std::shared_ptr<Kept>> m_kept;
+    std::unordered_map<QString, Kept> m_kept;
 };
 
 } // namespace dlo

@@ -183,8 +183,8 @@ private Q_SLOTS:
     {
         const auto read = GroupNotesFile(data(u"group-notes.json"_s)).read();
         QVERIFY(read);
-        QCOMPARE(read->notes.size(), 1);
-        QCOMPARE(read->notes.value({.connection = shop, .by = u"signature"_s, .key = "tunknown payload version <n>"}),
+        QCOMPARE(read->size(), 1);
+        QCOMPARE(read->value({.connection = shop, .by = u"signature"_s, .key = "tunknown payload version <n>"}),
                  u"fixture-note"_s);
     }
 

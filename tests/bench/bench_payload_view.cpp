@@ -9,6 +9,7 @@
 #include "views/editor/largetextview.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
+#include "views/payload/payloadviews.h"
 
 #include <QAbstractScrollArea>
 #include <QApplication>
@@ -115,7 +116,7 @@ public:
         do {
             QThreadPool::globalInstance()->waitForDone();
             turn(50);
-        } while (m_panel.isLoading() || !m_panel.isComposedCurrent());
+        } while (m_panel.isLoading() || !m_panel.views()->isComposedCurrent());
         turn(400);
         QThreadPool::globalInstance()->waitForDone();
         turn(20);

@@ -161,6 +161,10 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.assertIn("No DLQ of", result.stderr)
         self.dlo("list", "lossy")
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+        options = dict.fromkeys(options, True)
+        self.call("configure", {"queue": "lossy", "options": options})
+        self.dlo("list", "lossy")
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_canary_needs_a_consumer(self):
         result = self.republish("--canary", "1", "--canary-wait", "2", codes=(6,))

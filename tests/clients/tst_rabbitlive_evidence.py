@@ -213,6 +213,42 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
+    def test_route_that_was_missing_during_the_run_is_no_evidence(self):
+        self.connection += ("--option", f"deadLetterQueues={self.dlq}")
+        self.rabbit.channel.exchange_delete("orders.dlx")
+        self.republish()
+        self.rabbit.take("orders")
+        self.rabbit.declare_dlq("orders", self.dlq)
+        self.rabbit.await_statistics(self.dlq)
+        self.dlo("list", self.dlq)
+        self.assertIn("gone unseen", self.program.run("runs").stdout)
+
+    def test_unacknowledged_copies_withdraw_an_early_check(self):
+        self.republish()
+        self.rabbit.await_statistics(self.dlq)
+        self.dlo("list", self.dlq)
+        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
+        self.rabbit.start_consumer("orders")
+        wait_for(
+            lambda: "in “orders”" in self.dlo("list", self.dlq).stderr, "statistics"
+        )
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
+    def test_dlq_at_its_length_limit_is_not_ok(self):
+        for limit, value in (("x-max-length", 5), ("x-max-length-bytes", 55)):
+            name = f"{limit}.dlq"
+            check = ("check", name, "--critical", "10", "--json")
+            self.rabbit.declare_queue(name, arguments={limit: value})
+            self.rabbit.publish(name, [message("0123456789")])
+            self.rabbit.await_statistics(name)
+            self.dlo(*check)
+            self.rabbit.publish(name, [message("0123456789")] * 20)
+            wait_for(
+                lambda check=check: "dlq-full" in self.dlo(*check, codes=(0, 3)).stdout,
+                "statistics",
+            )
+            self.dlo(*check, codes=(3,))
+
     def test_deleted_destination_is_no_evidence(self):
         self.connection += ("--option", f"deadLetterQueues={self.dlq}")
         self.dlo("plan", self.dlq, "p", "--action", "republish")

@@ -199,6 +199,14 @@ class Evidence(EvidenceChecks, SqsCase):
         self.assertIn("not-attributed", run.communicate()[0])
         self.assertEqual(self.depth(self.dead), 1)
 
+    def test_policy_that_was_missing_during_the_run_is_no_evidence(self):
+        other = self.create(f"{self.source}-next")
+        self.selection = ("--to-queue", f"{self.source}-next")
+        self.assertIn("no-dead-letter-queue", self.republish().stderr)
+        other.set_attributes(Attributes={"RedrivePolicy": redrive_policy(self.dead)})
+        self.dlo("list", self.dlq)
+        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
     def test_former_dlq_is_no_evidence(self):
         self.republish()
         self.dead = self.create(f"{self.source}-new")

@@ -10,6 +10,7 @@
 #include "redrive/transactionid.h"
 #include "support/carryout.h"
 #include "support/fakebroker.h"
+#include "support/journalsteps.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>
@@ -41,17 +42,17 @@ QCoro::Task<void> stopAt(Journal *journal, Step last)
     entry.to = {u"orders"_s, u"1"_s};
     entry.newTransactionId = derivedTransactionId(sampleLetter(1), payload, journal->idKey());
     entry.payload = payload;
-    const auto id = co_await journal->claim(entry, sampleLetter(1));
+    const auto id = co_await test::claimEntry(journal, entry, sampleLetter(1));
     for (const Step step : {Step::Sending, Step::Sent}) {
         if (id && step <= last)
-            co_await journal->advance(*id, step);
+            co_await test::advanceEntry(journal, *id, step);
     }
     say("stopped");
 }
 
 QCoro::Task<void> claim(Journal *journal, int number)
 {
-    const auto id = co_await journal->claim({.broker = u"broker"_s}, sampleLetter(number));
+    const auto id = co_await test::claimEntry(journal, {.broker = u"broker"_s}, sampleLetter(number));
     say(id ? "won" : id.error().code.toStdString());
 }
 

@@ -2,8 +2,6 @@ dlo_add_library(NAME views_alerts ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         acknowledgedialog.cpp
         acknowledgedialog.h
-        alertcontext.h
-        alertfaults.cpp
         alertruleform.cpp
         alertruleform.h
         alertrulesdialog.cpp

@@ -5,6 +5,7 @@
 
 #include "views/alerts/alerttexts.h"
 #include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -27,15 +28,12 @@ AcknowledgeDialog::AcknowledgeDialog(const AlertRecord &alert, int others, QWidg
     auto *title
         = new PlainLabel(others > 0 ? tr("%1 and %Ln other alert(s)", nullptr, others).arg(message.what) : message.what,
                          PlainLabel::Fit::Wrap, this);
-    auto bold = title->font();
-    bold.setBold(true);
-    title->setFont(bold);
+    setFontWeight(title, QFont::Bold);
     auto *what = new PlainLabel(message.next, PlainLabel::Fit::Wrap, this);
     m_note->setObjectName("acknowledgeNote"_L1);
     m_note->setMaxLength(longestNote);
     m_note->setPlaceholderText(tr("What is known and who is handling it"));
-    auto *label = new QLabel(tr("&Note (optional)"), this);
-    label->setBuddy(m_note);
+    auto *label = labelFor(m_note, tr("&Note (optional)"));
     auto *hint = new PlainLabel(tr("The note is saved with the alert under your name. This alert will not notify you "
                                    "again while it is firing."),
                                 PlainLabel::Fit::Wrap, this);
@@ -47,9 +45,7 @@ AcknowledgeDialog::AcknowledgeDialog(const AlertRecord &alert, int others, QWidg
         Q_EMIT acknowledged(m_note->text().trimmed());
         accept();
     });
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(title);
     column->addWidget(what);
     column->addSpacing(4);

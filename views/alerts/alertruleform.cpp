@@ -13,6 +13,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
+#include "views/common/dialogparts.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -101,7 +102,7 @@ bool waitsForAReader(const AlertRule &rule, Workspace &workspace)
 AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
-    , m_sentence(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_sentence(wrappedLabel("alertSentence", this))
     , m_name(new QLineEdit(this))
     , m_connection(new QComboBox(this))
     , m_queue(nameBox("alertQueue", tr("Queue"), tr("Any queue"), this))
@@ -109,34 +110,35 @@ AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     , m_kind(new QComboBox(this))
     , m_limit(figure("alertLimit", tr("Threshold"), this))
     , m_age(new DurationField(u"alertAge"_s, tr("Age"), this))
-    , m_ownClear(new QCheckBox(tr("Recover&y threshold"), this))
+    , m_ownClear(checkBox("alertOwnClear", tr("Recover&y threshold"), this))
     , m_clear(figure("alertClear", tr("Recovery threshold"), this))
     , m_clearAge(new DurationField(u"alertClearAge"_s, tr("Recovery threshold"), this))
     , m_hold(new DurationField(u"alertHold"_s, tr("For at least"), this))
     , m_quiet(new DurationField(u"alertQuiet"_s, tr("Cooldown"), this))
-    , m_hasHours(new QCheckBox(tr("&Quiet hours (local time)"), this))
+    , m_hasHours(checkBox("alertHasHours", tr("&Quiet hours (local time)"), this))
     , m_from(new QTimeEdit(this))
     , m_to(new QTimeEdit(this))
-    , m_notify(new QCheckBox(tr("Des&ktop notification"), this))
-    , m_runs(new QCheckBox(tr("&Run a program"), this))
+    , m_notify(checkBox("alertNotify", tr("Des&ktop notification"), this))
+    , m_runs(checkBox("alertRuns", tr("&Run a program"), this))
     , m_program(new QLineEdit(this))
     , m_arguments(new QPlainTextEdit(this))
     , m_form(new QFormLayout)
 {
     setObjectName("alertRuleForm"_L1);
-    m_sentence->setObjectName("alertSentence"_L1);
-    auto bold = m_sentence->font();
-    bold.setBold(true);
-    m_sentence->setFont(bold);
+    setFontWeight(m_sentence, QFont::Bold);
     m_form->setContentsMargins(0, 0, 0, 0);
     m_form->setHorizontalSpacing(12);
     m_form->setVerticalSpacing(6);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
-    buildWhat(m_form);
-    buildWhere(m_form);
-    buildTimes(m_form);
-    buildTold(m_form);
+    buildWhat();
+    buildWhere();
+    buildTimes();
+    buildTold();
+    for (const auto *box : {m_ownClear, m_hasHours, m_notify, m_runs})
+        connect(box, &QCheckBox::toggled, this, &AlertRuleForm::note);
+    for (const auto *field : {m_age, m_clearAge, m_hold, m_quiet})
+        connect(field, &DurationField::changed, this, &AlertRuleForm::note);
     setTabOrder({m_clearAge->findChild<QComboBox *>(), m_connection, m_queue, m_group});
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 8, 0);
@@ -147,12 +149,12 @@ AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
     setRule({});
 }
 
-void AlertRuleForm::buildWhat(QFormLayout *form)
+void AlertRuleForm::buildWhat()
 {
     m_name->setObjectName("alertName"_L1);
     m_name->setMaxLength(int(alertrules::longestName) + 1);
-    form->addRow(tr("Na&me"), m_name);
-    addProblem(form, Fault::Name);
+    m_form->addRow(tr("Na&me"), m_name);
+    addProblem(Fault::Name);
     m_kind->setObjectName("alertKind"_L1);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_kind->setMinimumContentsLength(leastShown);
@@ -161,38 +163,33 @@ void AlertRuleForm::buildWhat(QFormLayout *form)
     m_kind->addItem(tr("New failure cause appears"), int(AlertKind::NewSignature));
     m_kind->addItem(tr("Age of oldest message exceeds threshold"), int(AlertKind::Oldest));
     m_kind->addItem(tr("Message redriven from here fails again"), int(AlertKind::DiedAgain));
-    form->addRow(tr("Con&dition"), m_kind);
-    form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
-    qobject_cast<QLabel *>(form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
-    addProblem(form, Fault::Limit);
-    m_ownClear->setObjectName("alertOwnClear"_L1);
+    m_form->addRow(tr("Con&dition"), m_kind);
+    m_form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
+    qobject_cast<QLabel *>(m_form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
+    addProblem(Fault::Limit);
     m_ownClear->setToolTip(tr("By default, an alert recovers at 80% of the threshold, so a value that fluctuates "
                               "around the threshold raises only one alert"));
-    form->addRow(QString(), inARow({m_ownClear, m_clear, m_clearAge}, this));
-    addProblem(form, Fault::ClearBelow);
+    m_form->addRow(QString(), inARow({m_ownClear, m_clear, m_clearAge}, this));
+    addProblem(Fault::ClearBelow);
     connect(m_name, &QLineEdit::textEdited, this, &AlertRuleForm::note);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &AlertRuleForm::note);
     connect(m_limit, &QSpinBox::valueChanged, this, &AlertRuleForm::note);
-    connect(m_age, &DurationField::changed, this, &AlertRuleForm::note);
-    connect(m_ownClear, &QCheckBox::toggled, this, &AlertRuleForm::note);
     connect(m_clear, &QSpinBox::valueChanged, this, &AlertRuleForm::note);
-    connect(m_clearAge, &DurationField::changed, this, &AlertRuleForm::note);
 }
 
-void AlertRuleForm::buildWhere(QFormLayout *form)
+void AlertRuleForm::buildWhere()
 {
     m_connection->setObjectName("alertConnection"_L1);
     m_connection->setItemDelegate(new VisibleDelegate(m_connection));
     m_connection->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_connection->setMinimumContentsLength(leastShown);
-    form->addRow(tr("&Connection"), m_connection);
-    form->addRow(tr("Qu&eue"), m_queue);
-    form->addRow(tr("Consumer &group"), m_group);
-    addProblem(form, Fault::Place);
-    m_cannotFire = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    m_cannotFire->setObjectName("alertCannotFire"_L1);
+    m_form->addRow(tr("&Connection"), m_connection);
+    m_form->addRow(tr("Qu&eue"), m_queue);
+    m_form->addRow(tr("Consumer &group"), m_group);
+    addProblem(Fault::Place);
+    m_cannotFire = wrappedLabel("alertCannotFire", this);
     m_cannotFire->setMinimumHeight(m_cannotFire->fontMetrics().height());
-    form->addRow(QString(), m_cannotFire);
+    m_form->addRow(QString(), m_cannotFire);
     for (const Session *session : m_workspace.sessions())
         connect(session, &Session::dataChanged, this, &AlertRuleForm::reflect);
     connect(m_connection, &QComboBox::currentIndexChanged, this, [this] {
@@ -204,14 +201,13 @@ void AlertRuleForm::buildWhere(QFormLayout *form)
     connect(m_group, &QComboBox::editTextChanged, this, &AlertRuleForm::note);
 }
 
-void AlertRuleForm::buildTimes(QFormLayout *form)
+void AlertRuleForm::buildTimes()
 {
     m_hold->setToolTip(tr("How long the condition must hold before the alert fires. Unmonitored time does not count."));
-    form->addRow(tr("&For at least"), m_hold);
+    m_form->addRow(tr("&For at least"), m_hold);
     m_quiet->setToolTip(tr("How long after recovery this rule stays silent for the same queue"));
-    form->addRow(tr("Coo&ldown"), m_quiet);
-    addProblem(form, Fault::Times);
-    m_hasHours->setObjectName("alertHasHours"_L1);
+    m_form->addRow(tr("Coo&ldown"), m_quiet);
+    addProblem(Fault::Times);
     m_hasHours->setToolTip(
         tr("During quiet hours, alerts are only listed. Those still firing afterwards notify you then."));
     for (auto *time : {m_from, m_to})
@@ -220,35 +216,30 @@ void AlertRuleForm::buildTimes(QFormLayout *form)
     m_from->setAccessibleName(tr("Start of quiet hours"));
     m_to->setObjectName("alertTo"_L1);
     m_to->setAccessibleName(tr("End of quiet hours"));
-    form->addRow(QString(),
-                 inARow({m_hasHours, m_from, new QLabel(tr("to", "from one time to another"), this), m_to}, this));
-    addProblem(form, Fault::QuietHours);
-    connect(m_hold, &DurationField::changed, this, &AlertRuleForm::note);
-    connect(m_quiet, &DurationField::changed, this, &AlertRuleForm::note);
-    connect(m_hasHours, &QCheckBox::toggled, this, &AlertRuleForm::note);
+    m_form->addRow(QString(),
+                   inARow({m_hasHours, m_from, new QLabel(tr("to", "from one time to another"), this), m_to}, this));
+    addProblem(Fault::QuietHours);
     connect(m_from, &QTimeEdit::timeChanged, this, &AlertRuleForm::note);
     connect(m_to, &QTimeEdit::timeChanged, this, &AlertRuleForm::note);
 }
 
-void AlertRuleForm::buildTold(QFormLayout *form)
+void AlertRuleForm::buildTold()
 {
-    m_notify->setObjectName("alertNotify"_L1);
-    form->addRow(tr("Actions"), m_notify);
-    m_runs->setObjectName("alertRuns"_L1);
-    form->addRow(QString(), m_runs);
+    m_form->addRow(tr("Actions"), m_notify);
+    m_form->addRow(QString(), m_runs);
     m_program->setObjectName("alertProgram"_L1);
     m_program->setMaxLength(int(alertrules::longestPlace));
-    form->addRow(tr("&Program"), m_program);
+    m_form->addRow(tr("&Program"), m_program);
     m_arguments->setObjectName("alertArguments"_L1);
     m_arguments->setTabChangesFocus(true);
     m_arguments->setPlaceholderText(tr("One argument per line, for example queue={queue}"));
     m_arguments->setToolTip(tr("Placeholders: {queue}, {group}, {connection}, {rule}, {value} and {limit}. No shell is "
                                "used: each line is passed literally as one argument."));
     m_arguments->setFixedHeight(m_arguments->fontMetrics().lineSpacing() * 3 + 16);
-    form->addRow(tr("&Arguments"), m_arguments);
-    addProblem(form, Fault::Command);
-    m_webhook = new WebhookFields(form, this);
-    addProblem(form, Fault::Webhook);
+    m_form->addRow(tr("&Arguments"), m_arguments);
+    addProblem(Fault::Command);
+    m_webhook = new WebhookFields(m_form, this);
+    addProblem(Fault::Webhook);
     m_onOutage = new QComboBox(this);
     m_onOutage->setObjectName("alertOnOutage"_L1);
     m_onOutage->addItem(tr("Run all of these actions"), int(OutageActions::All));
@@ -256,9 +247,7 @@ void AlertRuleForm::buildTold(QFormLayout *form)
     m_onOutage->addItem(tr("No alert"), int(OutageActions::None));
     m_onOutage->setToolTip(tr("What happens when the broker cannot be reached or signed in to for %1")
                                .arg(alerttexts::duration(OutageTracker::delay.count())));
-    form->addRow(tr("&Broker unreachable"), m_onOutage);
-    connect(m_notify, &QCheckBox::toggled, this, &AlertRuleForm::note);
-    connect(m_runs, &QCheckBox::toggled, this, &AlertRuleForm::note);
+    m_form->addRow(tr("&Broker unreachable"), m_onOutage);
     connect(m_program, &QLineEdit::textEdited, this, &AlertRuleForm::note);
     connect(m_arguments, &QPlainTextEdit::textChanged, this, &AlertRuleForm::note);
     connect(m_webhook, &WebhookFields::edited, this, &AlertRuleForm::note);
@@ -266,12 +255,12 @@ void AlertRuleForm::buildTold(QFormLayout *form)
     connect(m_onOutage, &QComboBox::currentIndexChanged, this, &AlertRuleForm::note);
 }
 
-void AlertRuleForm::addProblem(QFormLayout *form, Fault fault)
+void AlertRuleForm::addProblem(Fault fault)
 {
     auto *label = new PlainLabel(PlainLabel::Fit::Wrap, this);
     label->setObjectName(u"alertProblem%1"_s.arg(int(fault)));
     label->setMinimumHeight(label->fontMetrics().height()); // else as high as if there were no room beside it
-    form->addRow(QString(), label);
+    m_form->addRow(QString(), label);
     m_problems[int(fault)] = label;
 }
 

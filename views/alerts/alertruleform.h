@@ -40,11 +40,11 @@ Q_SIGNALS:
     void webhookTestRequested();
 
 private:
-    void buildWhat(QFormLayout *form);
-    void buildWhere(QFormLayout *form);
-    void buildTimes(QFormLayout *form);
-    void buildTold(QFormLayout *form);
-    void addProblem(QFormLayout *form, alertrules::Fault fault);
+    void buildWhat();
+    void buildWhere();
+    void buildTimes();
+    void buildTold();
+    void addProblem(alertrules::Fault fault);
     void note();
     void reflect();
     void offerNames();

@@ -12,6 +12,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/visibletext.h"
 #include "watch/alertwatch.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QDialogButtonBox>
@@ -31,22 +32,20 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace { } // namespace
-
 AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     : QDialog(parent)
     , m_watch(watch)
     , m_saved(watch.rules().rules())
     , m_rules(m_saved)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("alertRulesBanner", this))
     , m_list(new QListWidget(this))
-    , m_add(new QPushButton(tr("&New rule"), this))
-    , m_remove(new QPushButton(tr("Remo&ve"), this))
-    , m_suggest(new QPushButton(tr("Add &suggested rules"), this))
+    , m_add(plainButton("alertAdd", tr("&New rule"), this))
+    , m_remove(plainButton("alertRemove", tr("Remo&ve"), this))
+    , m_suggest(plainButton("alertSuggest", tr("Add &suggested rules"), this))
     , m_area(new QScrollArea(this))
     , m_form(new AlertRuleForm(watch.workspace(), this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_try(new QPushButton(tr("&Test rule"), this))
+    , m_empty(wrappedLabel("alertRulesEmpty", this))
+    , m_try(plainButton("alertTry", tr("&Test rule"), this))
 {
     setObjectName("alertRulesDialog"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -61,7 +60,10 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     connect(m_add, &QPushButton::clicked, this, [this] { addRuleFor({}, {}, {}); });
     connect(m_remove, &QPushButton::clicked, this, &AlertRulesDialog::removeRule);
     connect(m_suggest, &QPushButton::clicked, this, &AlertRulesDialog::addSuggested);
-    connect(m_try, &QPushButton::clicked, this, &AlertRulesDialog::tryOut);
+    connect(m_try, &QPushButton::clicked, this, [this] {
+        if (const int row = m_list->currentRow(); row >= 0)
+            tryOut(m_rules[std::size_t(row)]);
+    });
     connect(&watch, &AlertWatch::told, this, &AlertRulesDialog::noteTried);
     connect(m_form, &AlertRuleForm::webhookTestRequested, this, &AlertRulesDialog::testWebhook);
     if (const auto &problem = watch.webhookSecrets().problem())
@@ -82,19 +84,12 @@ QWidget *AlertRulesDialog::buildList()
     remove->setShortcutContext(Qt::WidgetShortcut);
     connect(remove, &QAction::triggered, this, &AlertRulesDialog::removeRule);
     m_list->addAction(remove);
-    m_add->setObjectName("alertAdd"_L1);
-    m_remove->setObjectName("alertRemove"_L1);
-    m_suggest->setObjectName("alertSuggest"_L1);
-    for (auto *button : {m_add, m_remove, m_suggest, m_try})
-        button->setAutoDefault(false);
     auto *side = new QWidget(this);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(4);
     ways->addWidget(m_add);
     ways->addWidget(m_remove);
-    auto *column = new QVBoxLayout(side);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(side, 4);
     column->addWidget(m_list, 1);
     column->addLayout(ways);
     column->addWidget(m_suggest);
@@ -104,15 +99,12 @@ QWidget *AlertRulesDialog::buildList()
 
 void AlertRulesDialog::buildLayout()
 {
-    m_banner->setObjectName("alertRulesBanner"_L1);
-    m_empty->setObjectName("alertRulesEmpty"_L1);
     m_empty->setText(
         tr("No rules yet, so no alerts will fire. Create a rule or add the suggested ones: more than 100 dead letters "
            "in a queue for two minutes, a new failure cause, and a redriven message that fails again."));
     m_area->setWidget(m_form);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
-    m_try->setObjectName("alertTry"_L1);
     m_try->setToolTip(tr("Trigger the rule's notification, program and webhook, marked as a test"));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     m_save = buttons->button(QDialogButtonBox::Save);
@@ -130,9 +122,7 @@ void AlertRulesDialog::buildLayout()
     middle->setSpacing(16);
     middle->addWidget(side, 1);
     middle->addLayout(right, 2);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(m_banner);
     column->addLayout(middle, 1);
     column->addWidget(buttons);
@@ -240,12 +230,8 @@ void AlertRulesDialog::removeRule()
     fillList(row);
 }
 
-void AlertRulesDialog::tryOut()
+void AlertRulesDialog::tryOut(const AlertRule &rule)
 {
-    const int row = m_list->currentRow();
-    if (row < 0)
-        return;
-    const auto &rule = m_rules[std::size_t(row)];
     m_tried = rule.id;
     m_testFailed = false;
     const bool silent = !rule.notify && !rule.command.enabled && !rule.webhook.enabled;
@@ -259,10 +245,7 @@ void AlertRulesDialog::testWebhook()
 {
     AlertRule rule = m_form->rule();
     rule.notify = rule.command.enabled = false;
-    m_tried = rule.id;
-    m_testFailed = false;
-    m_banner->show(Banner::Kind::Info, {tr("Test alert triggered."), {}});
-    m_watch.tryOut(rule);
+    tryOut(rule);
 }
 
 void AlertRulesDialog::noteTried(const AlertRecord &alert, const QString &code, const QString &detail)

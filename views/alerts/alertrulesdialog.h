@@ -42,7 +42,7 @@ private:
     void addRule(AlertRule rule);
     void addSuggested();
     void removeRule();
-    void tryOut();
+    void tryOut(const AlertRule &rule);
     void testWebhook();
     void noteTried(const AlertRecord &alert, const QString &code, const QString &detail);
     QCoro::Task<void> save();

@@ -62,7 +62,7 @@ void AlertsController::reflect()
                           m_tree.currentQueue().isEmpty() ? tr("Select a queue or consumer group first.") : QString());
 }
 
-AlertRulesDialog *AlertsController::dialog()
+AlertRulesDialog *AlertsController::openRules()
 {
     if (!m_dialog) {
         m_dialog = new AlertRulesDialog(m_watch, m_window); // deletes itself
@@ -73,15 +73,10 @@ AlertRulesDialog *AlertsController::dialog()
     return m_dialog;
 }
 
-void AlertsController::openRules()
-{
-    dialog();
-}
-
 void AlertsController::openRuleForSelection()
 {
     if (!m_tree.currentQueue().isEmpty())
-        dialog()->addRuleFor(m_tree.currentProfileId(), m_tree.currentQueue(), m_tree.currentGroup());
+        openRules()->addRuleFor(m_tree.currentProfileId(), m_tree.currentQueue(), m_tree.currentGroup());
 }
 
 void AlertsController::showLetters(const QString &connection, const QString &queue, const QString &group)

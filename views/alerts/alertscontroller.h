@@ -27,7 +27,7 @@ public:
     AlertsController(AlertWatch &watch, WindowActions &actions, ConnectionTreePane &tree, AlertsPane &pane,
                      QMainWindow *window);
 
-    void openRules();
+    AlertRulesDialog *openRules();
     void openRuleForSelection();
     //! The queue, or one group of it, is selected, and its letters listed.
     void showLetters(const QString &connection, const QString &queue, const QString &group);
@@ -45,7 +45,6 @@ private:
         QString queue = {};
         QString group = {};
     };
-    AlertRulesDialog *dialog();
     void reflect();
     void reflectFiring();
     void follow(Session *session);

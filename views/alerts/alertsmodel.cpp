@@ -17,15 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-bool isUrgent(const AlertRecord &alert)
-{
-    return !alert.endedAt && !alert.acknowledgedAt;
-}
-
-} // namespace
-
 AlertsModel::AlertsModel(QObject *parent)
     : QAbstractTableModel(parent)
 {
@@ -122,14 +113,12 @@ QVariant AlertsModel::data(const QModelIndex &index, int role) const
                                               ? alerttexts::what(alert) + u'\n' + alerttexts::shownDetail(alert)
                                               : text(alert, index.column()));
     case Qt::FontRole:
-        if (isUrgent(alert)) {
+        if (!alert.endedAt && !alert.acknowledgedAt) {
             QFont bold;
             bold.setBold(true);
             return bold;
         }
         return {};
-    case UrgentRole:
-        return isUrgent(alert);
     default:
         return {};
     }
@@ -139,22 +128,13 @@ QVariant AlertsModel::headerData(int section, Qt::Orientation orientation, int r
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    switch (section) {
-    case When:
-        return tr("Time (%1)").arg(DisplayTime::zoneName());
-    case Connection:
-        return tr("Connection");
-    case Queue:
-        return tr("Queue");
-    case What:
-        return tr("Details");
-    case Rule:
-        return tr("Rule");
-    case State:
-        return tr("State");
-    default:
-        return {};
-    }
+    const QVariantList titles{tr("Time (%1)").arg(DisplayTime::zoneName()),
+                              tr("Connection"),
+                              tr("Queue"),
+                              tr("Details"),
+                              tr("Rule"),
+                              tr("State")};
+    return titles.value(section);
 }
 
 } // namespace dlo

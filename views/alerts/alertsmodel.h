@@ -27,10 +27,6 @@ public:
         State,
         ColumnCount
     };
-    enum Role
-    {
-        UrgentRole = Qt::UserRole //!< bool: it lasts and nobody has acknowledged it
-    };
 
     explicit AlertsModel(QObject *parent = nullptr);
 

@@ -10,6 +10,7 @@
 #include "views/common/plainlabel.h"
 #include "watch/alertwatch.h"
 #include "views/common/rowtable.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -42,7 +43,7 @@ QToolButton *buttonOf(QAction *action, QWidget *parent)
 AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     : QWidget(parent)
     , m_watch(watch)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("alertsBanner", this))
     , m_table(new QTableView(this))
     , m_stack(new QStackedLayout)
     , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)")))
@@ -51,7 +52,6 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     , m_rules(add("alertsRules", tr("Alert r&ules…"), tr("Configure alert conditions and actions")))
 {
     setObjectName("alertsPane"_L1);
-    m_banner->setObjectName("alertsBanner"_L1);
     buildTable();
     auto *row = new QHBoxLayout;
     row->setSpacing(4);
@@ -98,8 +98,6 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
             [this](const Error &error) { m_banner->show(Banner::Kind::Warning, alerttexts::ofError(error)); });
     refill();
 }
-
-AlertsPane::~AlertsPane() = default;
 
 QAction *AlertsPane::add(const char *name, const QString &text, const QString &tip)
 {
@@ -167,52 +165,37 @@ const AlertRecord *AlertsPane::current() const
     return index.isValid() ? &m_model.at(index.row()) : nullptr;
 }
 
-QList<const AlertRecord *> AlertsPane::selected() const
+QList<const AlertRecord *> AlertsPane::toAcknowledge() const
 {
     QList<const AlertRecord *> found;
-    for (const auto &index : m_table->selectionModel()->selectedRows())
-        found.append(&m_model.at(index.row()));
+    for (const auto &index : m_table->selectionModel()->selectedRows()) {
+        if (const auto &alert = m_model.at(index.row()); !alert.acknowledgedAt)
+            found.append(&alert);
+    }
     return found;
 }
 
 void AlertsPane::reflect()
 {
-    const auto chosen = selected();
-    m_acknowledge->setEnabled(
-        std::ranges::any_of(chosen, [](const AlertRecord *alert) { return !alert->acknowledgedAt; }));
+    m_acknowledge->setEnabled(!toAcknowledge().isEmpty());
     m_letters->setEnabled(current() != nullptr);
     m_chart->setEnabled(current() != nullptr);
 }
 
 void AlertsPane::askToAcknowledge()
 {
-    QList<qint64> ids;
-    const AlertRecord *first = nullptr;
-    for (const auto *alert : selected()) {
-        if (alert->acknowledgedAt)
-            continue;
-        first = first ? first : alert;
-        ids.append(alert->id);
-    }
-    if (!first || m_dialog)
+    const auto alerts = toAcknowledge();
+    if (alerts.isEmpty() || m_dialog)
         return;
-    m_asked = ids;
-    m_dialog = new AcknowledgeDialog(*first, int(ids.size()) - 1, this);
+    m_asked.clear();
+    for (const auto *alert : alerts)
+        m_asked.append(alert->id);
+    m_dialog = new AcknowledgeDialog(*alerts.first(), int(alerts.size()) - 1, this);
     connect(m_dialog, &AcknowledgeDialog::acknowledged, this, [this](const QString &note) {
         for (const auto id : std::exchange(m_asked, {}))
             m_watch.acknowledge(id, note);
     });
     m_dialog->open();
-}
-
-void AlertsPane::select(const AlertRecord &alert)
-{
-    for (int row = 0; row < m_model.rowCount(); ++row) {
-        const auto &each = m_model.at(row);
-        if (each.rule == alert.rule && each.broker == alert.broker && each.queue == alert.queue
-            && each.group == alert.group)
-            return m_table->setCurrentIndex(m_model.index(row, 0));
-    }
 }
 
 bool AlertsPane::eventFilter(QObject *watched, QEvent *event)

@@ -25,10 +25,6 @@ class AlertsPane final : public QWidget
     Q_OBJECT
 public:
     explicit AlertsPane(AlertWatch &watch, QWidget *parent = nullptr);
-    ~AlertsPane() override;
-
-    //! Selects the newest of that place that lasts, if there is one.
-    void select(const AlertRecord &alert);
 
 Q_SIGNALS:
     void lettersRequested(const QString &connection, const QString &queue, const QString &group);
@@ -46,7 +42,7 @@ private:
     void reflect();
     void askToAcknowledge();
     [[nodiscard]] const AlertRecord *current() const;
-    [[nodiscard]] QList<const AlertRecord *> selected() const;
+    [[nodiscard]] QList<const AlertRecord *> toAcknowledge() const; //!< of those that are selected
 
     AlertWatch &m_watch;
     AlertsModel m_model;

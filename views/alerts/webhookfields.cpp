@@ -6,6 +6,7 @@
 #include "alerts/alertwebhook.h"
 #include "core/typedvalue.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -22,22 +23,19 @@ namespace dlo {
 WebhookFields::WebhookFields(QFormLayout *form, QWidget *parent)
     : QObject(parent)
     , m_form(form)
-    , m_enabled(new QCheckBox(tr("Call a &webhook"), parent))
+    , m_enabled(checkBox("alertPosts", tr("Call a &webhook"), parent))
     , m_format(new QComboBox(parent))
-    , m_test(new QPushButton(tr("Send test"), parent))
+    , m_test(plainButton("alertSendTest", tr("Send test"), parent))
     , m_url(new QLineEdit(parent))
     , m_keyLabel(new QLabel(parent))
     , m_key(new QLineEdit(parent))
 {
-    m_enabled->setObjectName("alertPosts"_L1);
     m_format->setObjectName("alertFormat"_L1);
     m_format->setAccessibleName(tr("Webhook format"));
     m_format->addItem(u"JSON"_s, int(WebhookFormat::Json));
     m_format->addItem(u"Slack"_s, int(WebhookFormat::Slack));
     m_format->addItem(u"Microsoft Teams"_s, int(WebhookFormat::Teams));
     m_format->addItem(u"PagerDuty"_s, int(WebhookFormat::PagerDuty));
-    m_test->setObjectName("alertSendTest"_L1);
-    m_test->setAutoDefault(false);
     m_test->setToolTip(tr("Send a test alert to this webhook and show the response"));
     auto *row = new QHBoxLayout;
     row->addWidget(m_enabled);

@@ -3,18 +3,18 @@
 
 #include "views/causes/causespane.h"
 
+#include "core/errorcode.h"
 #include "letters/groups/searchline.h"
 #include "masking/displaymask.h"
-#include "views/common/banner.h"
-#include "views/common/plainlabel.h"
-#include "views/text/visibletext.h"
+#include "session/session.h"
 #include "views/causes/commondialog.h"
 #include "views/causes/groupbychoice.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/groupstable.h"
 #include "views/causes/grouptexts.h"
-#include "session/session.h"
-#include "core/errorcode.h"
+#include "views/common/banner.h"
+#include "views/common/dialogparts.h"
+#include "views/text/visibletext.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -43,10 +43,10 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     , m_settings(settings)
     , m_rows(new GroupRows(nullptr, this))
     , m_choice(new GroupByChoice(this))
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("groupsBanner"_L1, this))
     , m_table(new GroupsTable(*m_rows, settings, this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_amount(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("groupsEmpty"_L1, this))
+    , m_amount(wrappedLabel("groupsAmount"_L1, this))
     , m_menu(new QMenu(this))
     , m_filter(add("groupsFilter", tr("&Filter to these messages"), tr("Show only these messages in the list (Enter)")))
     , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
@@ -79,8 +79,6 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     reflect();
 }
 
-CausesPane::~CausesPane() = default;
-
 QAction *CausesPane::add(const char *name, const QString &text, const QString &tip)
 {
     auto *action = new QAction(text, this);
@@ -100,7 +98,7 @@ void CausesPane::addRedrive(RedriveAction kind, const char *name, const QString 
 
 void CausesPane::setBroker(const Session &session)
 {
-    m_choice->offerFor(session.policy());
+    m_choice->offerFor(session.policy(), session.info().capabilities.headers.carried);
     m_redrives.front().kind = session.policy().preferredRedrive();
     const bool marks = session.policy().marksHandled();
     Redrive &remove = *std::ranges::find(m_redrives, RedriveAction::Remove, &Redrive::kind);
@@ -139,13 +137,9 @@ void CausesPane::buildMenu()
 
 void CausesPane::build()
 {
-    m_banner->setObjectName(u"groupsBanner"_s);
-    m_banner->hide();
-    m_empty->setObjectName(u"groupsEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
-    m_amount->setObjectName(u"groupsAmount"_s);
     m_amount->setAccessibleDescription(tr("Summary of failure causes"));
     m_amount->setContentsMargins(8, 2, 8, 2);
     auto *actions = new QToolButton(this);
@@ -162,9 +156,7 @@ void CausesPane::build()
     above->setSpacing(4);
     above->addWidget(m_choice, 1);
     above->addWidget(actions, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     column->addLayout(above);
     column->addWidget(m_banner);
     column->addWidget(m_table, 1);
@@ -273,7 +265,7 @@ void CausesPane::dropEmptiedCause()
 void CausesPane::reflectActions()
 {
     const bool has = m_choice->groupBy() && m_rows->group(m_table->currentIndex().row());
-    for (QAction *action : {m_filter, m_select, m_common, m_note})
+    for (QAction *action : {m_filter, m_select, m_common})
         action->setEnabled(has);
     m_note->setEnabled(
         has && m_table->currentIndex().siblingAtColumn(GroupRows::Note).flags().testFlag(Qt::ItemIsEditable));

@@ -50,7 +50,6 @@ public:
     Q_ENUM(Then)
 
     CausesPane(QSettings &settings, QWidget *parent = nullptr);
-    ~CausesPane() override;
 
     void setLetters(LetterTableModel *letters); //!< null: none
     [[nodiscard]] GroupRows *rows() { return m_rows; }

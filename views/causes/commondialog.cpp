@@ -4,8 +4,8 @@
 #include "views/causes/commondialog.h"
 
 #include "letters/groups/searchline.h"
-#include "views/common/plainlabel.h"
 #include "views/causes/commonrows.h"
+#include "views/common/dialogparts.h"
 #include "views/common/rowtable.h"
 
 #include <QDialogButtonBox>
@@ -32,8 +32,8 @@ QString number(qint64 value)
 CommonDialog::CommonDialog(const QString &of, QWidget *parent)
     : QDialog(parent)
     , m_rows(new CommonRows(this))
-    , m_answer(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_answer(wrappedLabel("commonAnswer"_L1, this))
+    , m_whyNot(wrappedLabel("commonWhyNot"_L1, this))
     , m_table(new QTableView(this))
     , m_filter(new QPushButton(tr("&Apply as filter"), this))
 {
@@ -47,17 +47,10 @@ CommonDialog::CommonDialog(const QString &of, QWidget *parent)
     reflectRow();
 }
 
-CommonDialog::~CommonDialog() = default;
-
 void CommonDialog::build(const QString &of)
 {
-    auto *title = new PlainLabel(of, PlainLabel::Fit::Elide, this);
-    title->setObjectName(u"commonTitle"_s);
-    QFont bold = title->font();
-    bold.setBold(true);
-    title->setFont(bold);
-    m_answer->setObjectName(u"commonAnswer"_s);
-    m_whyNot->setObjectName(u"commonWhyNot"_s);
+    auto *title = elidedLabel("commonTitle"_L1, this, of);
+    setFontWeight(title, QFont::Bold);
     m_table->setObjectName(u"commonTable"_s);
     m_table->setAccessibleName(tr("Common fields"));
     m_table->setModel(m_rows);
@@ -67,7 +60,6 @@ void CommonDialog::build(const QString &of)
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
     QHeaderView *header = m_table->horizontalHeader();
-    header->setHighlightSections(false);
     const int wide = m_table->fontMetrics().averageCharWidth();
     for (const auto &[column, characters] :
          {std::pair(CommonRows::Field, 32), std::pair(CommonRows::InGroup, 14), std::pair(CommonRows::InRest, 16)})

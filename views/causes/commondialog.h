@@ -23,7 +23,6 @@ class CommonDialog final : public QDialog
 public:
     //! \a of: which letters, in words, as it is to be shown.
     explicit CommonDialog(const QString &of, QWidget *parent = nullptr);
-    ~CommonDialog() override;
 
     void ask(CommonQuestion question);
 

@@ -3,6 +3,7 @@
 
 #include "views/causes/failurebars.h"
 
+#include "views/common/dialogparts.h"
 #include "views/text/timerange.h"
 
 #include <QDateTime>
@@ -36,9 +37,7 @@ FailureBars::FailureBars(QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_tellLater.setSingleShot(true);
-    m_tellLater.setInterval(200ms);
-    connect(&m_tellLater, &QTimer::timeout, this, &FailureBars::tell);
+    setUpDelay(m_tellLater, 200ms, this, &FailureBars::tell);
 }
 
 QSize FailureBars::sizeHint() const
@@ -63,8 +62,7 @@ void FailureBars::setRange(const Range &range)
         return; // what is being brushed comes later
     m_range = range;
     m_anchor = std::nullopt;
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::layOut()
@@ -75,8 +73,7 @@ void FailureBars::layOut()
     m_pointed = std::nullopt;
     if (m_anchor && *m_anchor > last)
         m_anchor = std::nullopt;
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::resizeEvent(QResizeEvent *event)
@@ -107,17 +104,17 @@ QString FailureBars::reading() const
     return words(0, m_bars.count() - 1);
 }
 
-void FailureBars::read()
+void FailureBars::reflect()
 {
     setAccessibleName((tr("Failures over time") + u' ' + reading()).trimmed());
     Q_EMIT readingChanged();
+    update();
 }
 
 void FailureBars::brush(size_t from, size_t to, bool now)
 {
     m_range = m_bars.range(std::min(from, to), std::max(from, to));
-    read();
-    update();
+    reflect();
     if (now)
         tell();
     else
@@ -135,8 +132,7 @@ void FailureBars::clear()
     m_anchor = std::nullopt;
     m_dragging = false;
     m_range = std::nullopt;
-    read();
-    update();
+    reflect();
     tell();
 }
 
@@ -148,8 +144,7 @@ void FailureBars::mousePressEvent(QMouseEvent *event)
     m_anchor = m_cursor;
     m_dragging = true;
     m_range = m_bars.range(m_cursor, m_cursor);
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::mouseMoveEvent(QMouseEvent *event)
@@ -161,8 +156,7 @@ void FailureBars::mouseMoveEvent(QMouseEvent *event)
         m_cursor = *m_pointed;
         m_range = m_bars.range(std::min(*m_anchor, m_cursor), std::max(*m_anchor, m_cursor));
     }
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::mouseReleaseEvent(QMouseEvent *event)
@@ -176,8 +170,7 @@ void FailureBars::leaveEvent(QEvent *event)
 {
     QWidget::leaveEvent(event);
     m_pointed = std::nullopt;
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::moveCursor(size_t to, bool extend)
@@ -190,8 +183,7 @@ void FailureBars::moveCursor(size_t to, bool extend)
         return;
     }
     m_anchor = std::nullopt;
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::keyPressEvent(QKeyEvent *event)
@@ -226,8 +218,7 @@ void FailureBars::keyPressEvent(QKeyEvent *event)
 void FailureBars::focusInEvent(QFocusEvent *event)
 {
     QWidget::focusInEvent(event);
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::focusOutEvent(QFocusEvent *event)
@@ -235,8 +226,7 @@ void FailureBars::focusOutEvent(QFocusEvent *event)
     QWidget::focusOutEvent(event);
     if (m_tellLater.isActive())
         tell();
-    read();
-    update();
+    reflect();
 }
 
 void FailureBars::paintEvent(QPaintEvent * /*event*/)

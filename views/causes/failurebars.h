@@ -51,7 +51,7 @@ private:
     void tell();
     void clear();
     void moveCursor(size_t to, bool extend);
-    void read();
+    void reflect();
     [[nodiscard]] QString words(size_t first, size_t last) const;
 
     FailureCounts m_counts;

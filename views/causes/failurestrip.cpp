@@ -6,7 +6,7 @@
 #include "core/displaytime.h"
 #include "letters/groups/failurehistogram.h"
 #include "letters/lettertablemodel.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QSettings>
@@ -28,7 +28,7 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
     , m_settings(settings)
     , m_histogram(new FailureHistogram(nullptr, this))
     , m_toggle(new QToolButton(this))
-    , m_reading(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_reading(elidedLabel("failureReading"_L1, this))
     , m_bars(new FailureBars(this))
 {
     setObjectName(u"failureStrip"_s);
@@ -38,7 +38,6 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
     m_toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_toggle->setAutoRaise(true);
     m_toggle->setFocusPolicy(Qt::TabFocus);
-    m_reading->setObjectName(u"failureReading"_s);
     m_reading->setAccessibleDescription(tr("Failures at the cursor"));
     m_reading->setAlignment(Qt::AlignVCenter | Qt::AlignRight);
     auto *above = new QHBoxLayout;
@@ -46,9 +45,7 @@ FailureStrip::FailureStrip(QSettings &settings, QWidget *parent)
     above->setSpacing(8);
     above->addWidget(m_toggle, 0, Qt::AlignLeading);
     above->addWidget(m_reading, 1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     column->addLayout(above);
     column->addWidget(m_bars);
     connect(m_toggle, &QToolButton::clicked, this, [this] {

@@ -5,6 +5,7 @@
 
 #include "views/causes/groupdelegate.h"
 #include "views/causes/grouprows.h"
+#include "views/common/rowtable.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -54,19 +55,15 @@ GroupsTable::GroupsTable(GroupRows &rows, QSettings &settings, QWidget *parent)
     setAccessibleName(tr("Failure causes"));
     setModel(&rows);
     setItemDelegate(new GroupDelegate(this));
-    setSelectionBehavior(SelectRows);
+    setUpRowTable(this);
+    setWordWrap(true);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
-    setAlternatingRowColors(true);
-    setShowGrid(false);
-    setTabKeyNavigation(false);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollMode(ScrollPerPixel);
-    verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSortIndicator(GroupRows::Count, Qt::DescendingOrder);
     setSortingEnabled(true);
     buildColumnMenu();

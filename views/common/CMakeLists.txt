@@ -6,6 +6,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         banner.h
         colours.cpp
         colours.h
+        dialogparts.cpp
+        dialogparts.h
         fieldlimit.cpp
         fieldlimit.h
         growtofit.h

@@ -33,8 +33,6 @@ BusyQuestion::BusyQuestion(Workspace &workspace, const QString &profileId, QWidg
     ask(window, also);
 }
 
-BusyQuestion::~BusyQuestion() = default;
-
 void BusyQuestion::watch(Session *session)
 {
     connect(&session->redriver(), &Redriver::finished, this, &BusyQuestion::noteVerdict);

@@ -25,7 +25,6 @@ class BusyQuestion final : public QObject
 public:
     //! Of one connection; empty \a profileId: of all. \a also: what else is lost by closing, a sentence each.
     BusyQuestion(Workspace &workspace, const QString &profileId, QWidget *window, const QStringList &also = {});
-    ~BusyQuestion() override;
 
     [[nodiscard]] const QString &profileId() const { return m_profileId; }
     //! The person wants to wait and the answer has not come yet.

@@ -8,6 +8,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -55,7 +56,7 @@ void paintIn(QWidget *widget, const colours::Pair &pair)
 ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
     : QWidget(parent)
     , m_environment(new QLabel(this))
-    , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_text(elidedLabel("bandText", this))
     , m_status(new QLabel(this))
     , m_alerts(new QToolButton(this))
     , m_readAt(new QLabel(this))
@@ -65,7 +66,6 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
     setObjectName(u"connectionBand"_s);
     setAutoFillBackground(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_text->setObjectName(u"bandText"_s);
     m_text->setAccessibleDescription(tr("Connection"));
     m_readAt->setTextFormat(Qt::PlainText);
     m_readAt->setObjectName(u"bandReadAt"_s);

@@ -13,6 +13,7 @@
 #include "views/connections/proxyform.h"
 #include "views/common/icons.h"
 #include "views/common/theme.h"
+#include "views/common/dialogparts.h"
 
 #include <QCoroTask>
 #include <QDialogButtonBox>
@@ -101,19 +102,15 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     : QDialog(parent)
     , m_workspace(workspace)
     , m_form(new ConnectionForm(this))
-    , m_banner(new Banner(this))
-    , m_result(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_banner(hiddenBanner("connectionBanner", this))
+    , m_result(wrappedLabel("connectionTestResult", this))
+    , m_problem(wrappedLabel("connectionProblem", this))
 {
     setObjectName(u"connectionDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(profile.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
-    m_result->setObjectName(u"connectionTestResult"_s);
     m_result->setAccessibleDescription(tr("Test result"));
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may contain a command
-    m_problem->setObjectName(u"connectionProblem"_s);
-    m_banner->setObjectName(u"connectionBanner"_s);
-    m_banner->hide();
     m_result->hide();
     build();
     m_form->setProfile(profile);
@@ -178,8 +175,7 @@ void ConnectionDialog::build()
 void ConnectionDialog::reflect()
 {
     const QString problem = m_form->problem();
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
+    showLine(m_problem, problem);
     // The keychain gives a saved secret only to a connection that is opened.
     const bool secretMissing = needsSecret(m_form->profile().credentialKind) && !m_form->secretTyped();
     m_test->setEnabled(problem.isEmpty() && !secretMissing && !m_testing);
@@ -191,7 +187,6 @@ void ConnectionDialog::reflect()
 void ConnectionDialog::test()
 {
     m_testing = true;
-    const quint64 run = ++m_testRun;
     m_result->setText(tr("Connecting…"));
     m_result->show();
     m_save->setFocus(); // disabling Test would pass the focus, and with it Enter, to Cancel
@@ -201,10 +196,8 @@ void ConnectionDialog::test()
     const Secret typed = m_form->proxy().password();
     credential.proxyPassword = typed.isEmpty() && !profile.id.isEmpty() ? m_workspace.proxyPasswords().of(profile)
                                                                         : fixedProxyPassword(typed);
-    QCoro::connect(m_workspace.test(profile, credential), this, [this, run](const Result<BrokerInfo> &result) {
-        if (run == m_testRun)
-            showResult(result);
-    });
+    QCoro::connect(m_workspace.test(profile, credential), this,
+                   [this](const Result<BrokerInfo> &result) { showResult(result); });
 }
 
 void ConnectionDialog::showResult(const Result<BrokerInfo> &result)

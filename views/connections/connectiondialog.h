@@ -51,7 +51,6 @@ private:
     PlainLabel *m_problem;
     QPushButton *m_test = nullptr;
     QPushButton *m_save = nullptr;
-    quint64 m_testRun = 0;
     bool m_testing = false;
 };
 

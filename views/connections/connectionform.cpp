@@ -16,6 +16,7 @@
 #include "views/connections/failureoptionsform.h"
 #include "views/common/filefield.h"
 #include "views/connections/proxyform.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -56,8 +57,7 @@ QComboBox *comboBox(const QString &name, const QString &accessibleName, QWidget 
 
 PlainLabel *note(const QString &name, QWidget *parent)
 {
-    auto *label = new PlainLabel(PlainLabel::Fit::Wrap, parent);
-    label->setObjectName(name);
+    auto *label = wrappedLabel(name, parent);
     label->setAlignment(Qt::AlignTop | Qt::AlignLeading);
     return label;
 }
@@ -82,7 +82,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_credential(comboBox(u"connectionCredential"_s, tr("Authentication"), this))
     , m_user(lineEdit(u"connectionUser"_s, tr("Username"), this))
     , m_secret(lineEdit(u"connectionSecret"_s, tr("Password or token"), this))
-    , m_remember(new QCheckBox(tr("Save in the s&ystem keychain"), this))
+    , m_remember(checkBox("connectionRemember", tr("Save in the s&ystem keychain"), this))
     , m_ca(new FileField(u"connectionCa"_s, tr("CA certificate"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"),
                          this))
     , m_clientCertificate(new FileField(u"connectionClientCertificate"_s, tr("Client certificate"),
@@ -91,16 +91,13 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
           new FileField(u"connectionClientKey"_s, tr("Client key"), tr("Keys (*.pem *.key);;All files (*)"), this))
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
     , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
-    , m_readOnly(new QCheckBox(tr("Read-&only (unlock to send or delete)"), this))
+    , m_readOnly(checkBox("connectionReadOnly", tr("Read-&only (unlock to send or delete)"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
     , m_pace(new QSpinBox(this))
-    , m_paceCost(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_paceCost(elidedLabel("connectionPaceCost", this))
     , m_proxy(new ProxyForm(this))
     , m_failures(new FailureOptionsForm(this))
 {
-    m_remember->setObjectName(u"connectionRemember"_s);
-    m_readOnly->setObjectName(u"connectionReadOnly"_s);
-    m_paceCost->setObjectName(u"connectionPaceCost"_s);
     m_pace->setObjectName(u"connectionPace"_s);
     m_pace->setAccessibleName(tr("Polling interval in seconds"));
     m_pace->setToolTip(tr("How often the DLQ depth is polled while connected. Polling slows down if the broker "
@@ -142,9 +139,7 @@ QWidget *ConnectionForm::generalPage()
 {
     auto *page = new QWidget(this);
     m_form = new QFormLayout(page);
-    m_import = new QPushButton(page);
-    m_import->setObjectName(u"connectionImport"_s);
-    m_import->setAutoDefault(false);
+    m_import = plainButton("connectionImport", {}, page);
     auto *brokerRow = new QHBoxLayout;
     brokerRow->addWidget(m_broker, 1);
     brokerRow->addWidget(m_import);
@@ -451,11 +446,6 @@ QString ConnectionForm::problem() const
     return profilecheck::problem(profile(), broker()).sentence;
 }
 
-QString ConnectionForm::tlsProblem() const
-{
-    return profilecheck::certificateProblem(profile(), broker()).sentence;
-}
-
 void ConnectionForm::reflect()
 {
     const UrlInput input = address();
@@ -486,8 +476,7 @@ void ConnectionForm::reflect()
     m_paceCost->setText(broker().pollsEachQueue()
                             ? tr("Up to %1 requests per day for each DLQ").arg(QLocale().toString(pollsPerDay))
                             : QString());
-    m_tlsNote->setText(tlsProblem());
-    m_tlsNote->setVisible(!tlsProblem().isEmpty());
+    showLine(m_tlsNote, profilecheck::certificateProblem(profile(), broker()).sentence);
     m_form->setRowVisible(m_safetyNote, m_environment->currentData().toInt() == int(Environment::Production));
     Q_EMIT changed();
 }

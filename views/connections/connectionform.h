@@ -68,7 +68,6 @@ private:
     [[nodiscard]] UrlInput address() const;
     void reflect();
     [[nodiscard]] QString urlProblem() const;
-    [[nodiscard]] QString tlsProblem() const;
     [[nodiscard]] CredentialKind kind() const;
 
     BrokerDescriptors m_brokers;

@@ -7,6 +7,7 @@
 #include "session/workspace.h"
 #include "views/common/fieldlimit.h"
 #include "views/connections/treerowdelegate.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHeaderView>
@@ -89,10 +90,9 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     buildUnlistedHint();
     column->addWidget(m_unlisted);
 
-    connect(&workspace, &Workspace::sessionOpened, this, [this](Session *session) {
-        watch(session);
-        selectConnection(session->profile().id);
-    });
+    workspace.forEachSession(this, &ConnectionTreePane::watch);
+    connect(&workspace, &Workspace::sessionOpened, this,
+            [this](const Session *session) { selectConnection(session->profile().id); });
     connect(&workspace, &Workspace::currentChanged, this, [this](const Session *session) {
         if (session && session->profile().id != currentProfileId())
             selectConnection(session->profile().id);
@@ -100,17 +100,11 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ConnectionTreePane::reflectEmptiness);
     connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &ConnectionTreePane::reflectEmptiness);
     connect(&m_model, &QAbstractItemModel::modelReset, this, &ConnectionTreePane::reflectEmptiness);
-    m_sizing.setSingleShot(true);
-    m_sizing.setInterval(0ms); // many rows change together
-    connect(&m_sizing, &QTimer::timeout, this, &ConnectionTreePane::sizeColumns);
+    setUpDelay(m_sizing, 0ms, this, &ConnectionTreePane::sizeColumns); // many rows change together
     for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
         connect(&m_model, changed, &m_sizing, qOverload<>(&QTimer::start));
     connect(&m_model, &QAbstractItemModel::dataChanged, &m_sizing, qOverload<>(&QTimer::start));
     connect(&m_model, &QAbstractItemModel::modelReset, &m_sizing, qOverload<>(&QTimer::start));
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *session = workspace.session(profile.id))
-            watch(session);
-    }
     expandReady();
     sizeColumns();
 }
@@ -398,17 +392,14 @@ void ConnectionTreePane::focusFind()
 
 void ConnectionTreePane::showCurrent()
 {
-    const QModelIndex index = m_tree->currentIndex();
-    if (!index.isValid())
-        return;
     Session *session = m_workspace.session(currentProfileId());
     if (!session)
         return;
     m_workspace.setCurrent(session);
     LetterQuery query;
-    if (const QString queue = index.data(QueueTreeModel::QueueRole).toString(); !queue.isEmpty())
+    if (const QString queue = currentQueue(); !queue.isEmpty())
         query.queue = session->catalogue().listedFor(queue);
-    if (const QString group = index.data(QueueTreeModel::GroupRole).toString(); !group.isEmpty())
+    if (const QString group = currentGroup(); !group.isEmpty())
         query.group = group;
     LetterLoader &loader = session->loader();
     query.range = loader.query().range;

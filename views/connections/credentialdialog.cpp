@@ -9,6 +9,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/componentsentences.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -27,23 +28,20 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     , m_profile(profile)
     , m_user(new QLineEdit(profile.user, this))
     , m_secret(new QLineEdit(this))
-    , m_remember(new QCheckBox(tr("Save in the s&ystem keychain"), this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_remember(checkBox("credentialRemember", tr("Save in the s&ystem keychain"), this))
+    , m_problem(wrappedLabel("credentialProblem", this))
     , m_confirm(nullptr)
 {
     setObjectName(u"credentialDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Sign in"));
-    auto *explanation = new PlainLabel(why(reason), PlainLabel::Fit::Wrap, this);
-    explanation->setObjectName(u"credentialWhy"_s);
+    auto *explanation = wrappedLabel("credentialWhy", this, why(reason));
     explanation->setMinimumWidth(360);
     m_user->setObjectName(u"credentialUser"_s);
     m_user->setAccessibleName(tr("Username"));
     m_secret->setObjectName(u"credentialSecret"_s);
     m_secret->setAccessibleName(tr("Password or token"));
     m_secret->setEchoMode(QLineEdit::Password);
-    m_remember->setObjectName(u"credentialRemember"_s);
-    m_problem->setObjectName(u"credentialProblem"_s);
     m_problem->hide();
     const bool keychain = !reason || !isNoKeychain(*reason);
     m_remember->setEnabled(keychain);

@@ -6,6 +6,7 @@
 #include "brokers/failures/failurerules.h"
 #include "views/common/plainlabel.h"
 #include "brokers/failures/failuremapping.h"
+#include "views/common/dialogparts.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>
@@ -19,7 +20,7 @@ namespace dlo {
 FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     : QWidget(parent)
     , m_mapping(new QPlainTextEdit(this))
-    , m_keep(new QCheckBox(tr("&Keep failure headers and wrappers when redriving"), this))
+    , m_keep(checkBox("connectionKeepFailureData", tr("&Keep failure headers and wrappers when redriving"), this))
 {
     m_mapping->setObjectName(u"connectionFailureMapping"_s);
     m_mapping->setAccessibleName(tr("Custom failure mapping"));
@@ -27,7 +28,6 @@ FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     m_mapping->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_mapping->setTabChangesFocus(true);
     m_mapping->setFixedHeight(m_mapping->fontMetrics().lineSpacing() * 9);
-    m_keep->setObjectName(u"connectionKeepFailureData"_s);
     m_keep->setToolTip(tr("By default, a redrive strips failure headers and unwraps the original message."));
     auto *label = new QLabel(tr("Custom &mapping:"), this);
     label->setTextFormat(Qt::PlainText);

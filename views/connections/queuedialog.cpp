@@ -13,6 +13,7 @@
 #include "views/text/sentences.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QComboBox>
 #include <QCompleter>
@@ -45,11 +46,10 @@ QueueDialog::QueueDialog(Session &session, ProfileStore &profiles, const QString
     , m_session(&session)
     , m_profiles(profiles)
     , m_form(new QFormLayout)
-    , m_status(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_status(wrappedLabel("queueStatus", this))
     , m_confirm(new QPushButton(confirm, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    m_status->setObjectName(u"queueStatus"_s);
     m_status->hide();
     m_confirm->setObjectName(u"queueConfirm"_s);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -92,8 +92,7 @@ void QueueDialog::watch(QLineEdit *field)
 
 void QueueDialog::report(const QString &text)
 {
-    m_status->setText(text);
-    m_status->setVisible(!text.isEmpty());
+    showLine(m_status, text);
     growToFit(*this);
 }
 
@@ -193,8 +192,7 @@ void MarkDialog::addWarning(queuemarking::Risk risk)
     const QString what = risk == HasPolicy ? tr("This queue has its own DLQ, so it is probably live.")
         : risk == HasConsumer              ? tr("This queue has messages in flight, so it may have a consumer.")
                                            : tr("Mark this queue only if it holds nothing but dead letters.");
-    auto *warning = new Banner(this);
-    warning->setObjectName(u"markWarning"_s);
+    auto *warning = hiddenBanner("markWarning", this);
     warning->setClosable(false);
     form()->addRow(warning);
     warning->show(risk == MayBeLive ? Banner::Kind::Warning : Banner::Kind::Error,

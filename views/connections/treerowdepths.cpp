@@ -38,13 +38,9 @@ TreeRowDepths::TreeRowDepths(Workspace &workspace, QObject *parent)
     : QObject(parent)
     , m_workspace(workspace)
 {
-    connect(&workspace, &Workspace::sessionOpened, this, &TreeRowDepths::watch);
+    workspace.forEachSession(this, &TreeRowDepths::watch);
     connect(&workspace, &Workspace::sessionClosing, this,
             [this](const Session *session) { m_kept.remove(session->profile().id); });
-    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
-        if (Session *session = workspace.session(profile.id))
-            watch(session);
-    }
 }
 
 void TreeRowDepths::watch(Session *session)

@@ -4,11 +4,11 @@
 #include "views/consumers/consumergroupspane.h"
 
 #include "session/session.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
-#include "views/consumers/consumergroupdelegate.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/common/rowtable.h"
+#include "views/consumers/consumergroupdelegate.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QAction>
 #include <QKeyEvent>
@@ -27,20 +27,18 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     : QWidget(parent)
     , m_actions(u"consumerGroup"_s, this)
     , m_table(new QTableView(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("consumerGroupsEmpty"_L1, this))
     , m_stack(new QStackedLayout)
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("consumerGroupsNote"_L1, this))
     , m_cancel(new QToolButton(this))
 {
     setObjectName(u"consumerGroupsPane"_s);
     buildTable();
     setFocusProxy(m_table);
-    m_empty->setObjectName(u"consumerGroupsEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(16);
     m_stack->addWidget(m_table);
     m_stack->addWidget(m_empty);
-    m_note->setObjectName(u"consumerGroupsNote"_s);
     m_cancel->setObjectName(u"consumerGroupsCancel"_s);
     m_cancel->setText(tr("Cancel"));
     m_cancel->setAccessibleName(tr("Cancel"));
@@ -92,7 +90,6 @@ void ConsumerGroupsPane::buildTable()
     m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     QHeaderView *header = m_table->horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
-    header->setHighlightSections(false);
     header->setSortIndicator(ConsumerGroupModel::DeadLetters, Qt::DescendingOrder);
     m_table->setSortingEnabled(true);
     m_table->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -182,8 +179,7 @@ void ConsumerGroupsPane::reflectNote()
     QStringList notes = m_model.rowCount() > 0 && m_model.countsDeadLetters() ? m_actions.reasons() : QStringList();
     if (const QString filter = selectedRow().data(ConsumerGroupModel::FilterRole).toString(); !filter.isEmpty())
         notes.prepend(tr("This group receives only messages where %1.").arg(visible(filter.left(longestFilter))));
-    m_note->setText(m_progress.isEmpty() ? notes.join(u' ') : m_progress);
-    m_note->setVisible(!m_note->fullText().isEmpty());
+    showLine(m_note, m_progress.isEmpty() ? notes.join(u' ') : m_progress);
     m_cancel->setVisible(!m_progress.isEmpty());
 }
 

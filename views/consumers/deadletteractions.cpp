@@ -4,6 +4,7 @@
 #include "views/consumers/deadletteractions.h"
 
 #include "views/common/icons.h"
+#include "views/common/windowactions.h"
 
 #include <QAction>
 #include <QMap>
@@ -34,9 +35,7 @@ void DeadLetterActions::permit(const std::function<QString(Kind)> &whyNot)
     for (qsizetype at = 0; at < m_actions.size(); ++at) {
         QAction *action = m_actions[at];
         const QString reason = whyNot(Kind(at));
-        action->setEnabled(reason.isEmpty());
-        action->setToolTip(reason.isEmpty() ? action->statusTip()
-                                            : tr("%1\nUnavailable: %2").arg(action->statusTip(), reason));
+        WindowActions::permit(action, reason);
         if (action->isVisible() && !reason.isEmpty())
             actionsByReason[reason] += action->iconText().remove(u'…');
     }

@@ -3,7 +3,7 @@
 
 #include "views/depth/brushbar.h"
 
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QToolButton>
@@ -14,10 +14,9 @@ using namespace Qt::StringLiterals;
 
 BrushBar::BrushBar(QWidget *parent)
     : QFrame(parent)
-    , m_range(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_range(elidedLabel("depthBrushRange"_L1, this))
 {
     setObjectName(u"depthBrush"_s);
-    m_range->setObjectName(u"depthBrushRange"_s);
     m_range->setAccessibleDescription(tr("Selected time range"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 2, 8, 2);

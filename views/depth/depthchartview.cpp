@@ -50,8 +50,6 @@ DepthChartView::DepthChartView(QWidget *parent)
     applyLook();
 }
 
-DepthChartView::~DepthChartView() = default;
-
 void DepthChartView::show(const Scale &scale)
 {
     m_scale = scale;

@@ -28,7 +28,6 @@ class DepthChartView final : public QChartView
     Q_OBJECT
 public:
     explicit DepthChartView(QWidget *parent = nullptr);
-    ~DepthChartView() override;
 
     //! What the axes show.
     struct Scale

@@ -10,6 +10,35 @@
 
 namespace dlo {
 
+namespace {
+
+//! So that a queue has the same colour after a restart and for a colleague.
+int slotByName(const DepthKey &key)
+{
+    return qChecksum(QString(key.first + key.second).toUtf8()) % DepthChoice::mostSeries;
+}
+
+} // namespace
+
+QStringList DepthChoice::substitutes() const
+{
+    QStringList fields;
+    for (const auto &[key, slot] : m_colours.asKeyValueRange()) {
+        if (slot != slotByName(key))
+            fields << key.first << key.second << QString::number(slot);
+    }
+    return fields;
+}
+
+void DepthChoice::restore(const QStringList &substitutes)
+{
+    for (qsizetype at = 0; at + 2 < substitutes.size(); at += 3) {
+        bool isNumber = false;
+        if (const int slot = substitutes[at + 2].toInt(&isNumber); isNumber && slot >= 0 && slot < mostSeries)
+            m_colours.insert({substitutes[at], substitutes[at + 1]}, slot);
+    }
+}
+
 std::vector<DepthSeriesShown> DepthChoice::choose(std::vector<DepthCurve> curves, const DepthSpan &span, EpochMs bucket)
 {
     std::ranges::sort(curves, {}, &DepthCurve::key);
@@ -34,8 +63,7 @@ std::vector<DepthSeriesShown> DepthChoice::choose(std::vector<DepthCurve> curves
     }
     for (const size_t i : chosen) {
         if (!slots.contains(curves[i].key)) {
-            // By its name, so that it has the same colour after a restart and for a colleague.
-            int slot = qChecksum(QString(curves[i].key.first + curves[i].key.second).toUtf8()) % mostSeries;
+            int slot = slotByName(curves[i].key);
             while (taken[slot])
                 slot = (slot + 1) % mostSeries;
             slots.insert(curves[i].key, slot);

@@ -10,6 +10,7 @@
 #include <QList>
 
 #include <vector>
+#include <QStringList>
 
 namespace dlo {
 
@@ -33,6 +34,9 @@ public:
     [[nodiscard]] std::vector<DepthSeriesShown> choose(std::vector<DepthCurve> curves, const DepthSpan &span,
                                                        EpochMs bucket);
     void forget() { m_slots.clear(); }
+    //! The colours that were substituted after a collision, for the settings: queue, group and slot of each.
+    [[nodiscard]] QStringList substitutes() const;
+    void restore(const QStringList &substitutes); //!< skips what is not valid
 
 private:
     QHash<DepthKey, int> m_slots; //!< of the curves that are drawn

@@ -14,6 +14,7 @@ namespace dlo {
 
 namespace {
 
+constexpr QLatin1StringView coloursKey("depth/colours");
 constexpr int spansRead = 3; //!< what is looked at, and as much to each side
 
 QList<DepthKey> chosen(const std::vector<DepthKey> &known, const QList<DepthKey> &wanted)
@@ -46,6 +47,13 @@ DepthLoader::DepthLoader(QObject *parent)
 DepthLoader::~DepthLoader()
 {
     m_stop.request_stop();
+}
+
+void DepthLoader::setSettings(QSettings *settings)
+{
+    m_settings = settings;
+    if (settings)
+        m_choice.restore(settings->value(coloursKey).toStringList());
 }
 
 void DepthLoader::setSource(std::unique_ptr<DepthSource> source)
@@ -91,7 +99,7 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     if (!self || isLate(wish))
         co_return;
     if (!known || !curves)
-        co_return finish(wish, known ? curves.error() : known.error());
+        co_return finish(known ? curves.error() : known.error());
 
     Loaded loaded{.span = read,
                   .wanted = wish.span,
@@ -107,11 +115,13 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     auto chosenOnes = co_await qCoro(choosing).takeResult();
     if (!self || isLate(wish))
         co_return;
+    if (const QStringList colours = chosenOnes.first.substitutes(); m_settings && colours != m_choice.substitutes())
+        m_settings->setValue(coloursKey, colours);
     m_choice = std::move(chosenOnes.first);
     loaded.series = std::move(chosenOnes.second);
     m_loaded = std::move(loaded);
     if (most >= fine)
-        co_return finish(wish, std::nullopt);
+        co_return finish(std::nullopt);
     Q_EMIT changed();
 
     QList<DepthKey> single;
@@ -123,19 +133,17 @@ QCoro::Task<void> DepthLoader::run(Wish wish)
     if (!self || isLate(wish))
         co_return;
     if (!finer)
-        co_return finish(wish, finer.error());
+        co_return finish(finer.error());
     for (auto &shown : m_loaded.series) {
         const auto found = std::ranges::find(*finer, shown.curve.key, &DepthCurve::key);
         if (shown.others == 0 && found != finer->end())
             shown.curve = std::move(*found);
     }
-    finish(wish, std::nullopt);
+    finish(std::nullopt);
 }
 
-void DepthLoader::finish(const Wish &wish, std::optional<Error> error)
+void DepthLoader::finish(std::optional<Error> error)
 {
-    if (isLate(wish))
-        return;
     m_reading = false;
     m_error = std::move(error);
     Q_EMIT changed();

@@ -11,6 +11,8 @@
 #include <memory>
 #include <optional>
 #include <stop_token>
+#include <QPointer>
+#include <QSettings>
 
 namespace dlo {
 
@@ -39,6 +41,7 @@ public:
     explicit DepthLoader(QObject *parent = nullptr);
     ~DepthLoader() override;
 
+    void setSettings(QSettings *settings); //!< where substituted colours are kept; null: nowhere
     //! Null: none. Forgets what was read.
     void setSource(std::unique_ptr<DepthSource> source);
     [[nodiscard]] bool hasSource() const { return m_source != nullptr; }
@@ -63,13 +66,14 @@ private:
         std::stop_token stop;
     };
     QCoro::Task<void> run(Wish wish);
-    void finish(const Wish &wish, std::optional<Error> error);
+    void finish(std::optional<Error> error);
     [[nodiscard]] bool isLate(const Wish &wish) const { return wish.stop.stop_requested(); }
 
     std::unique_ptr<DepthSource> m_source;
     QList<DepthKey> m_keys;
     std::stop_source m_stop;
     DepthChoice m_choice;
+    QPointer<QSettings> m_settings;
     Loaded m_loaded;
     std::optional<Error> m_error;
     bool m_reading = false;

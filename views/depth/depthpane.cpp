@@ -7,10 +7,7 @@
 #include "depth/depthkeeper.h"
 #include "session/session.h"
 #include "views/common/banner.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
-#include "views/text/timerange.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/depth/brushbar.h"
 #include "views/depth/depthchartview.h"
 #include "views/depth/depthcontent.h"
@@ -21,6 +18,9 @@
 #include "views/depth/depthtools.h"
 #include "views/depth/keepersource.h"
 #include "views/depth/samplersource.h"
+#include "views/text/sentences.h"
+#include "views/text/timerange.h"
+#include "views/text/visibletext.h"
 
 #include <QDateTime>
 #include <QEvent>
@@ -50,11 +50,11 @@ DepthPane::DepthPane(QWidget *parent)
     , m_tools(new DepthTools(this))
     , m_view(new DepthChartView(this))
     , m_legend(new DepthLegend(this))
-    , m_readout(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_polling(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_banner(new Banner(this))
-    , m_notice(new Banner(this))
+    , m_readout(elidedLabel("depthReadout"_L1, this))
+    , m_polling(elidedLabel("depthPolling"_L1, this))
+    , m_empty(wrappedLabel("depthEmpty"_L1, this))
+    , m_banner(hiddenBanner("depthBanner"_L1, this))
+    , m_notice(hiddenBanner("depthNotice"_L1, this))
     , m_brush(new BrushBar(this))
     , m_saver(new DepthSaver(
           [this] {
@@ -70,8 +70,7 @@ DepthPane::DepthPane(QWidget *parent)
     connectParts();
     m_span = DepthSpan::last(m_tools->window(), m_clock());
     m_tick.setInterval(1s);
-    m_settle.setSingleShot(true);
-    m_settle.setInterval(60ms);
+    setUpDelay(m_settle, 60ms, this, &DepthPane::settle);
     onLoaded();
 }
 
@@ -84,18 +83,11 @@ void DepthPane::build()
     m_view->setAccessibleDescription(tr("Left and Right read values. Hold Shift to select a time range, or Ctrl to "
                                         "pan. Plus and Minus zoom. End returns to the current time."));
     m_view->setMinimumHeight(100);
-    m_readout->setObjectName(u"depthReadout"_s);
     m_readout->setAccessibleDescription(tr("DLQ depth at the cursor"));
     m_readout->setContentsMargins(8, 0, 8, 2);
-    m_polling->setObjectName(u"depthPolling"_s);
     m_polling->setContentsMargins(8, 0, 8, 2);
     m_polling->hide();
-    m_empty->setObjectName(u"depthEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_banner->setObjectName(u"depthBanner"_s);
-    m_banner->hide();
-    m_notice->setObjectName(u"depthNotice"_s);
-    m_notice->hide();
     m_brush->hide();
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_view->viewport()))->addWidget(m_empty);
@@ -104,9 +96,7 @@ void DepthPane::build()
     row->setSpacing(0);
     row->addWidget(m_view, 1);
     row->addWidget(m_legend);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     auto *top = new QHBoxLayout;
     top->addWidget(m_tools);
     top->addWidget(m_readout, 1);
@@ -126,7 +116,6 @@ void DepthPane::connectParts()
         if (m_samplesWait)
             onSamples();
     });
-    connect(&m_settle, &QTimer::timeout, this, &DepthPane::settle);
     connect(m_loader, &DepthLoader::changed, this, &DepthPane::onLoaded);
     connect(m_tools, &DepthTools::windowChosen, this, [this](EpochMs length) {
         m_following = true;
@@ -190,6 +179,7 @@ void DepthPane::connectParts()
 
 void DepthPane::setSettings(QSettings *settings)
 {
+    m_loader->setSettings(settings);
     m_tools->setSettings(settings);
 }
 
@@ -548,9 +538,7 @@ void DepthPane::reflectEmptiness()
 
 void DepthPane::reflectPolling()
 {
-    const QString text = m_session ? depthtexts::polling(m_session->depth()) : QString();
-    m_polling->setText(text);
-    m_polling->setVisible(!text.isEmpty());
+    showLine(m_polling, m_session ? depthtexts::polling(m_session->depth()) : QString());
 }
 
 void DepthPane::reflectTrouble()

@@ -5,7 +5,6 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/depth/seriesstyle.h"
 
 #include <QKeyEvent>
 #include <QLocale>
@@ -166,7 +165,7 @@ void DepthStrip::paintSparkline(QPainter &painter) const
     QColor faint = palette().color(QPalette::WindowText);
     faint.setAlphaF(0.2F);
     painter.fillRect(area.left(), area.bottom() + 1, area.width(), 1, faint);
-    const QColor colour = seriesPen(0, palette()).color();
+    const QColor colour = colours::muted(palette());
     QColor fill = colour;
     fill.setAlphaF(0.2F);
     painter.setRenderHint(QPainter::Antialiasing);

@@ -22,8 +22,6 @@ KeeperSource::KeeperSource(DepthKeeper &keeper, const QString &broker)
     , m_broker(broker)
 { }
 
-KeeperSource::~KeeperSource() = default;
-
 QCoro::Task<Result<std::vector<DepthKey>>> KeeperSource::keys()
 {
     return m_keeper ? m_keeper->keys(m_broker) : gone<std::vector<DepthKey>>();

@@ -16,7 +16,6 @@ class KeeperSource final : public DepthSource
 {
 public:
     KeeperSource(DepthKeeper &keeper, const QString &broker);
-    ~KeeperSource() override;
 
     QCoro::Task<Result<std::vector<DepthKey>>> keys() override;
     QCoro::Task<Result<std::vector<DepthCurve>>> curves(QList<DepthKey> keys, EpochMs from, EpochMs to, int mostPoints,

@@ -3,9 +3,10 @@
 
 #include "views/depth/overviewmodel.h"
 
+#include "brokers/queueroles.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
-#include "brokers/queueroles.h"
+#include "views/common/dialogparts.h"
 
 #include <QDateTime>
 
@@ -145,9 +146,7 @@ OverviewModel::OverviewModel(Workspace &workspace, QObject *parent)
     , m_workspace(workspace)
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(50ms);
-    connect(&m_soon, &QTimer::timeout, this, &OverviewModel::update);
+    setUpDelay(m_soon, 50ms, this, &OverviewModel::update);
     m_minutes.setInterval(15s); // "3 min ago" is no longer true, and a reading that does not come tells nothing itself
     connect(&m_minutes, &QTimer::timeout, this, &OverviewModel::update);
     connect(&workspace.profiles(), &ProfileStore::changed, &m_soon, qOverload<>(&QTimer::start));

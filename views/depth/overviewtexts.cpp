@@ -96,7 +96,8 @@ QStringList movement(const OverviewEntry &entry)
         const QString time = forecasttexts::duration({*left, *left, *left});
         return {Tr::tr("first message expires in about %1").arg(time), Tr::tr("expires in %1").arg(time)};
     }
-    if (entry.forecast.kind != Kind::Unknown) {
+    const bool hasJustDropped = entry.forecast.kind == Kind::Steady && entry.growth.value_or(0) < 0;
+    if (entry.forecast.kind != Kind::Unknown && !hasJustDropped) {
         // The arrow says the direction already.
         QStringList result{forecasttexts::sentence(entry.forecast), forecasttexts::ahead(entry.forecast),
                            forecasttexts::rate(entry.forecast), forecasttexts::word(entry.forecast.kind)};

@@ -6,8 +6,9 @@
 #include "journal/journal.h"
 #include "redrive/preflight/journalqueries.h"
 #include "session/session.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/depth/depthpane.h"
+#include "views/text/visibletext.h"
 
 #include <QEvent>
 
@@ -20,9 +21,7 @@ RunMarks::RunMarks(Journal &journal, DepthPane &pane, QObject *parent)
     , m_journal(journal)
     , m_pane(pane)
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(1s); // a run writes with every letter
-    connect(&m_soon, &QTimer::timeout, this, &RunMarks::refresh);
+    setUpDelay(m_soon, 1s, this, &RunMarks::refresh); // a run writes with every letter
     pane.installEventFilter(this);
     connect(&journal, &Journal::changed, this, [this] {
         if (!m_soon.isActive())

@@ -36,8 +36,6 @@ SamplerSource::SamplerSource(DepthSampler &sampler)
     : m_sampler(&sampler)
 { }
 
-SamplerSource::~SamplerSource() = default;
-
 QCoro::Task<Result<std::vector<DepthKey>>> SamplerSource::keys()
 {
     const auto keys = m_sampler ? m_sampler->keys() : QList<DepthKey>();

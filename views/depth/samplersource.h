@@ -17,7 +17,6 @@ class SamplerSource final : public DepthSource
 {
 public:
     explicit SamplerSource(DepthSampler &sampler);
-    ~SamplerSource() override;
 
     QCoro::Task<Result<std::vector<DepthKey>>> keys() override;
     QCoro::Task<Result<std::vector<DepthCurve>>> curves(QList<DepthKey> keys, EpochMs from, EpochMs to, int mostPoints,

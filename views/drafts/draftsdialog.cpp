@@ -4,20 +4,20 @@
 #include "views/drafts/draftsdialog.h"
 
 #include "core/displaytime.h"
+#include "core/errorcode.h"
 #include "drafts/draftstore.h"
 #include "masking/displaymask.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
-#include "views/text/masktexts.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
+#include "views/common/plaintextdelegate.h"
 #include "views/letter/draftrecords.h"
 #include "views/letter/letterpane.h"
-#include "views/common/plaintextdelegate.h"
-#include "core/errorcode.h"
 #include "views/text/entrytexts.h"
+#include "views/text/masktexts.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QClipboard>
 #include <QCoroFuture>
@@ -44,13 +44,13 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     , m_workspace(workspace)
     , m_store(&store)
     , m_letter(&letter)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("draftsBanner"_L1, this))
     , m_list(new QTreeWidget(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_open(new QPushButton(tr("&Open"), this))
-    , m_copy(new QPushButton(tr("Copy &payload"), this))
-    , m_save(new QPushButton(tr("&Save to file…"), this))
-    , m_delete(new QPushButton(tr("&Delete…"), this))
+    , m_empty(wrappedLabel("draftsEmpty"_L1, this))
+    , m_open(plainButton("draftsOpen"_L1, tr("&Open"), this))
+    , m_copy(plainButton("draftsCopy"_L1, tr("Copy &payload"), this))
+    , m_save(plainButton("draftsSave"_L1, tr("&Save to file…"), this))
+    , m_delete(plainButton("draftsDelete"_L1, tr("&Delete…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("draftsDialog"_L1);
@@ -88,7 +88,6 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
 
 void DraftsDialog::buildLayout()
 {
-    m_banner->setObjectName("draftsBanner"_L1);
     m_list->setObjectName("draftsList"_L1);
     m_list->setAccessibleName(tr("Drafts"));
     m_list->setHeaderLabels({QString(), tr("Connection"), tr("Queue"), tr("Message"), tr("Still in DLQ")});
@@ -98,34 +97,21 @@ void DraftsDialog::buildLayout()
     m_list->setAllColumnsShowFocus(true);
     m_list->setItemDelegate(new PlainTextDelegate(m_list));
     m_list->header()->setStretchLastSection(true);
-    m_empty->setObjectName("draftsEmpty"_L1);
-    m_open->setObjectName("draftsOpen"_L1);
-    m_copy->setObjectName("draftsCopy"_L1);
-    m_save->setObjectName("draftsSave"_L1);
-    m_delete->setObjectName("draftsDelete"_L1);
     auto *what = new PlainLabel(tr("Drafts are unsent edits. They are kept until you send, revert or delete them."),
                                 PlainLabel::Fit::Wrap, this);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    for (auto *button : {m_open, m_copy, m_save}) {
-        button->setAutoDefault(false);
+    for (auto *button : {m_open, m_copy, m_save})
         ways->addWidget(button);
-    }
     ways->addStretch(1);
-    m_delete->setAutoDefault(false);
     ways->addWidget(m_delete);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    buttons->button(QDialogButtonBox::Close)->setObjectName("draftsClose"_L1);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(what);
     column->addWidget(m_banner);
     column->addWidget(m_list, 1);
     column->addWidget(m_empty);
     column->addLayout(ways);
-    column->addWidget(buttons);
+    column->addWidget(closeButtonRow("draftsClose"_L1, this));
 }
 
 std::vector<DraftsDialog::Row> DraftsDialog::rows() const
@@ -211,8 +197,7 @@ void DraftsDialog::fill()
         for (int column = 0; first && column < m_list->columnCount() - 1; ++column)
             resizeColumn(column);
     }
-    m_empty->setText(m_rows.isEmpty() ? tr("No drafts. Edit a payload to create one.") : QString());
-    m_empty->setVisible(m_rows.isEmpty());
+    showLine(m_empty, m_rows.isEmpty() ? tr("No drafts. Edit a payload to create one.") : QString());
     updateButtons();
 }
 
@@ -291,10 +276,7 @@ void DraftsDialog::chooseFile()
     const auto row = current();
     if (!row)
         return;
-    auto *dialog = new QFileDialog(this, tr("Save draft payload"));
-    dialog->setObjectName("draftsFileDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    auto *dialog = saveFileDialog("draftsFileDialog"_L1, tr("Save draft payload"), this);
     connect(dialog, &QFileDialog::fileSelected, this, [this, row = *row](const QString &name) { save(row, name); });
     dialog->open();
 }

@@ -39,8 +39,6 @@ DraftsNotice::DraftsNotice(Workspace &workspace, LettersPane &letters, LetterPan
     letter.setDraftStore(m_store);
 }
 
-DraftsNotice::~DraftsNotice() = default;
-
 void DraftsNotice::connectStore()
 {
     connect(m_store, &DraftStore::changed, this, &DraftsNotice::mark);

@@ -27,7 +27,6 @@ class DraftsNotice final : public Banner
     Q_OBJECT
 public:
     DraftsNotice(Workspace &workspace, LettersPane &letters, LetterPane &letter, const QString &file, QWidget *window);
-    ~DraftsNotice() override;
 
     [[nodiscard]] DraftStore &store() { return *m_store; }
     void openDialog();

@@ -1,5 +1,7 @@
 dlo_add_library(NAME views_editor ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        byteview.cpp
+        byteview.h
         cursorplace.cpp
         cursorplace.h
         editoractions.cpp

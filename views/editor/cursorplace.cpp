@@ -7,6 +7,7 @@
 #include "json/jsonpointer.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"
+#include "views/common/dialogparts.h"
 
 #include <QTextBlock>
 
@@ -20,9 +21,7 @@ CursorPlace::CursorPlace(TextEditor *editor)
     : QObject(editor)
     , m_editor(editor)
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(0ms);
-    connect(&m_soon, &QTimer::timeout, this, &CursorPlace::look);
+    setUpDelay(m_soon, 0ms, this, &CursorPlace::look);
     connect(editor, &QPlainTextEdit::cursorPositionChanged, this, &CursorPlace::onMoved);
     connect(editor->document(), &QTextDocument::contentsChanged, this, &CursorPlace::onMoved);
     connect(editor, &TextEditor::snapshotChanged, this, &CursorPlace::onMoved);
@@ -85,7 +84,7 @@ void CursorPlace::take(const Found &found, quint64 generation)
     mark();
     Q_EMIT changed();
     if (m_jump)
-        jump();
+        jumpToBracket();
 }
 
 void CursorPlace::mark()
@@ -110,17 +109,9 @@ void CursorPlace::mark()
 
 void CursorPlace::jumpToBracket()
 {
-    if (m_current) {
-        jump();
-    } else {
-        m_jump = true;
-        m_soon.start();
-    }
-}
-
-void CursorPlace::jump()
-{
-    m_jump = false;
+    m_jump = !m_current;
+    if (m_jump)
+        return m_soon.start();
     if (!m_found.brackets)
         return;
     const auto [opening, closing] = *m_found.brackets;

@@ -53,7 +53,6 @@ private:
     void look();
     void take(const Found &found, quint64 generation);
     void mark();
-    void jump();
 
     TextEditor *m_editor;
     QTimer m_soon;

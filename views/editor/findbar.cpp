@@ -6,6 +6,7 @@
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/finder.h"
+#include "views/common/dialogparts.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -26,24 +27,26 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     , m_replacer(qobject_cast<Finder *>(finder))
     , m_find(new QLineEdit(this))
     , m_replace(new QLineEdit(this))
-    , m_case(addSwitch(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
-    , m_word(addSwitch(u"W"_s, u"findWord"_s, tr("Whole words only")))
-    , m_expression(addSwitch(u".*"_s, u"findExpression"_s,
+    , m_case(addButton(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
+    , m_word(addButton(u"W"_s, u"findWord"_s, tr("Whole words only")))
+    , m_expression(addButton(u".*"_s, u"findExpression"_s,
                              tr("Regular expression (use \\1 to \\9 for capture groups in the replacement)")))
-    , m_count(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_count(elidedLabel("findCount", this))
     , m_previous(addButton(u"↑"_s, u"findPrevious"_s, tr("Previous match (Shift+F3)")))
     , m_next(addButton(u"↓"_s, u"findNext"_s, tr("Next match (F3)")))
     , m_close(addButton(u"✕"_s, u"findClose"_s, tr("Close (Esc)")))
     , m_replaceRow(new QWidget(this))
     , m_replaceOne(new QPushButton(tr("Replace"), m_replaceRow))
     , m_replaceAll(new QPushButton(tr("Replace all"), m_replaceRow))
-    , m_message(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_message(wrappedLabel("findMessage", this))
 {
     setObjectName("findBar"_L1);
     build();
     connect(m_find, &QLineEdit::textChanged, this, &FindBar::search);
-    for (auto *button : {m_case, m_word, m_expression})
+    for (auto *button : {m_case, m_word, m_expression}) {
+        button->setCheckable(true);
         connect(button, &QToolButton::toggled, this, &FindBar::search);
+    }
     connect(m_previous, &QToolButton::clicked, finder, &MatchFinder::findPrevious);
     connect(m_next, &QToolButton::clicked, finder, &MatchFinder::findNext);
     connect(m_close, &QToolButton::clicked, this, &FindBar::closeRequested);
@@ -55,13 +58,6 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     for (auto *button : {m_word, m_expression})
         button->setVisible(m_replacer);
     showState();
-}
-
-QToolButton *FindBar::addSwitch(const QString &text, const QString &name, const QString &says)
-{
-    auto *button = addButton(text, name, says);
-    button->setCheckable(true);
-    return button;
 }
 
 QToolButton *FindBar::addButton(const QString &text, const QString &name, const QString &says)
@@ -84,10 +80,8 @@ void FindBar::build()
     m_replace->setObjectName("replaceText"_L1);
     m_replace->setAccessibleName(tr("Replace with"));
     m_replace->setPlaceholderText(tr("Replace with"));
-    m_count->setObjectName("findCount"_L1);
     m_count->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"888,888 of 888,888+"_s));
-    m_message->setObjectName("findMessage"_L1);
     m_replaceOne->setObjectName("replaceOne"_L1);
     m_replaceAll->setObjectName("replaceAll"_L1);
 
@@ -105,9 +99,7 @@ void FindBar::build()
     replaceRow->addWidget(m_replace, 1);
     replaceRow->addWidget(m_replaceOne);
     replaceRow->addWidget(m_replaceAll);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addLayout(findRow);
     column->addWidget(m_replaceRow);
     column->addWidget(m_message);
@@ -184,9 +176,7 @@ void FindBar::showState()
     else
         count = tr("%1 found", "a number of matches").arg(total);
     m_count->setText(count);
-    const auto message = trouble();
-    m_message->setText(message);
-    m_message->setVisible(!message.isEmpty());
+    showLine(m_message, trouble());
     const bool any = m_finder->isSearching() || !found.matches.empty();
     m_previous->setEnabled(any);
     m_next->setEnabled(any);

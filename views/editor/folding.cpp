@@ -5,6 +5,7 @@
 
 #include "json/jsonpieces.h"
 #include "views/editor/texteditor.h"
+#include "views/common/dialogparts.h"
 
 #include <QPlainTextDocumentLayout>
 #include <QTextBlock>
@@ -87,9 +88,7 @@ Folding::Folding(TextEditor *editor)
     : QObject(editor)
     , m_editor(editor)
 {
-    m_check.setSingleShot(true);
-    m_check.setInterval(0ms);
-    connect(&m_check, &QTimer::timeout, this, &Folding::checkHeads);
+    setUpDelay(m_check, 0ms, this, &Folding::checkHeads);
     connect(editor->document(), &QTextDocument::contentsChange, this, &Folding::onContentsChange);
 }
 

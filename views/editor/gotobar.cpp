@@ -7,6 +7,7 @@
 #include "views/common/plainlabel.h"
 #include "views/editor/texteditor.h"
 #include "views/editor/largetextview.h"
+#include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -27,7 +28,7 @@ GoToBar::GoToBar(QWidget *view, QWidget *parent)
     , m_large(qobject_cast<LargeTextView *>(view))
     , m_where(new QLineEdit(this))
     , m_close(new QToolButton(this))
-    , m_message(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_message(wrappedLabel("goToMessage", this))
 {
     setObjectName("goToBar"_L1);
     m_where->setObjectName("goToText"_L1);
@@ -38,27 +39,24 @@ GoToBar::GoToBar(QWidget *view, QWidget *parent)
     m_close->setAutoRaise(true);
     m_close->setToolTip(tr("Close (Esc)"));
     m_close->setAccessibleName(m_close->toolTip());
-    m_message->setObjectName("goToMessage"_L1);
     auto *row = new QHBoxLayout;
     row->setSpacing(4);
     row->addWidget(m_where, 1);
     row->addWidget(m_close);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addLayout(row);
     column->addWidget(m_message);
-    say({});
+    showLine(m_message, {});
     connect(m_where, &QLineEdit::textEdited, this, [this] {
         ++m_generation;
-        say({});
+        showLine(m_message, {});
     });
     connect(m_close, &QToolButton::clicked, this, &GoToBar::closeRequested);
 }
 
 void GoToBar::open()
 {
-    say({});
+    showLine(m_message, {});
     show();
     m_where->setFocus(Qt::ShortcutFocusReason);
     m_where->selectAll();
@@ -83,7 +81,7 @@ void GoToBar::go()
     else if (goToLine(text.trimmed()))
         Q_EMIT closeRequested();
     else
-        say(tr("Enter a line (12), a line and column (12:5) or a JSON Pointer starting with /."));
+        showLine(m_message, tr("Enter a line (12), a line and column (12:5) or a JSON Pointer starting with /."));
 }
 
 void GoToBar::goInLarge()
@@ -93,20 +91,20 @@ void GoToBar::goInLarge()
     bool ok = false;
     const auto number = qsizetype((isByte ? text.sliced(1) : text).toLongLong(&ok));
     if (!ok || number < (isByte ? 0 : 1))
-        return say(tr("Enter a line (12) or a byte offset (@4096)."));
+        return showLine(m_message, tr("Enter a line (12) or a byte offset (@4096)."));
     if (isByte) {
         m_large->goTo(number);
         Q_EMIT closeRequested();
         return;
     }
-    say(tr("Searching…"));
+    showLine(m_message, tr("Searching…"));
     onWorker([buffer = m_large->buffer().withoutHistory(), number] {
         return bytesearch::startOfLine(buffer, number);
     }).then(this, [this, generation = ++m_generation](std::optional<qsizetype> start) {
         if (generation != m_generation || !isVisible())
             return;
         if (!start)
-            return say(tr("The line number is out of range."));
+            return showLine(m_message, tr("The line number is out of range."));
         m_large->goTo(*start);
         Q_EMIT closeRequested();
     });
@@ -130,19 +128,19 @@ bool GoToBar::goToLine(const QString &text)
 void GoToBar::goToPointer(const QString &pointer)
 {
     if (!jsonpointer::parse(pointer)) {
-        say(tr("Invalid JSON Pointer: ~ must be followed by 0 (for ~) or 1 (for /)."));
+        showLine(m_message, tr("Invalid JSON Pointer: ~ must be followed by 0 (for ~) or 1 (for /)."));
         return;
     }
     const auto text = m_editor->snapshot();
     if (!text) {
-        say(tr("The text is still loading. Try again in a moment."));
+        showLine(m_message, tr("The text is still loading. Try again in a moment."));
         return;
     }
     if (text->size() <= TextEditor::syncLimit) {
         take(jsonpointer::find(*text, pointer));
         return;
     }
-    say(tr("Searching…"));
+    showLine(m_message, tr("Searching…"));
     const auto generation = ++m_generation;
     onWorker([text = *text, pointer] {
         return jsonpointer::find(text, pointer);
@@ -155,7 +153,7 @@ void GoToBar::goToPointer(const QString &pointer)
 void GoToBar::take(const std::vector<JsonRange> &places)
 {
     if (places.empty()) {
-        say(tr("No value at this pointer."));
+        showLine(m_message, tr("No value at this pointer."));
         return;
     }
     if (places.size() == 1) {
@@ -169,15 +167,10 @@ void GoToBar::take(const std::vector<JsonRange> &places)
     if (next == places.end())
         next = places.begin();
     m_editor->select(next->from, 0);
-    say(tr("Value %1 of %2 at this pointer (duplicate key). Press Enter for the next one.")
-            .arg(next - places.begin() + 1)
-            .arg(places.size()));
-}
-
-void GoToBar::say(const QString &message)
-{
-    m_message->setText(message);
-    m_message->setVisible(!message.isEmpty());
+    showLine(m_message,
+             tr("Value %1 of %2 at this pointer (duplicate key). Press Enter for the next one.")
+                 .arg(next - places.begin() + 1)
+                 .arg(places.size()));
 }
 
 } // namespace dlo

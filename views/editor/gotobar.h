@@ -37,7 +37,6 @@ private:
     void goToPointer(const QString &pointer);
     void take(const std::vector<JsonRange> &places);
     [[nodiscard]] bool goToLine(const QString &text);
-    void say(const QString &message);
 
     TextEditor *m_editor;
     LargeTextView *m_large;

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -43,16 +44,9 @@ qreal roomEnd(const QTextLine &line, QStringView text, qsizetype at)
 //! First line of \a layout that ends below \a y.
 int lineAt(const QTextLayout &layout, qreal y)
 {
-    int from = 0;
-    int to = layout.lineCount();
-    while (from < to) {
-        const auto middle = (from + to) / 2;
-        if (layout.lineAt(middle).rect().bottom() < y)
-            from = middle + 1;
-        else
-            to = middle;
-    }
-    return from;
+    const auto lines = std::views::iota(0, layout.lineCount());
+    const auto isAbove = [&](int line) { return layout.lineAt(line).rect().bottom() < y; };
+    return int(std::ranges::partition_point(lines, isAbove) - lines.begin());
 }
 } // namespace
 

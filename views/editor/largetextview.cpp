@@ -5,7 +5,6 @@
 #include "json/utf8.h"
 #include "views/common/colours.h"
 
-#include <QFontDatabase>
 #include <QGuiApplication>
 #include <QLocale>
 #include <QMouseEvent>
@@ -14,7 +13,6 @@
 #include <QWheelEvent>
 #include <QClipboard>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QInputMethodEvent>
 #include <QPainter>
 #include <QPaintEvent>
@@ -64,19 +62,13 @@ Kind kindOf(char c)
 } // namespace
 
 LargeTextView::LargeTextView(QWidget *parent)
-    : QAbstractScrollArea(parent)
-    , m_standIns(QFontDatabase::systemFont(QFontDatabase::FixedFont))
+    : ByteView(parent)
+    , m_standIns(font())
 {
     setAccessibleName(tr("Payload"));
-    setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    setLayoutDirection(Qt::LeftToRight); // as payloads are written, in every language
-    setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setAttribute(Qt::WA_InputMethodEnabled);
     setAttribute(Qt::WA_KeyCompression);
-    viewport()->setCursor(Qt::IBeamCursor);
-    viewport()->setBackgroundRole(QPalette::Base);
-    viewport()->setAutoFillBackground(true);
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, &LargeTextView::onBarAction);
     m_plainFont = font();
     measure();
@@ -105,11 +97,6 @@ void LargeTextView::setEditable(bool editable)
     viewport()->update();
 }
 
-bytesearch::Match LargeTextView::selection() const
-{
-    return {.from = std::min(m_cursor, m_anchor), .size = std::abs(m_cursor - m_anchor)};
-}
-
 QByteArray LargeTextView::selectedBytes() const
 {
     const auto selected = selection();
@@ -120,12 +107,6 @@ void LargeTextView::goTo(qsizetype offset)
 {
     moveTo(rows().characterAt(std::clamp<qsizetype>(offset, 0, m_buffer.size())), false);
     setFocus(Qt::OtherFocusReason);
-}
-
-void LargeTextView::select(qsizetype from, qsizetype size)
-{
-    m_anchor = std::clamp<qsizetype>(from, 0, m_buffer.size());
-    moveTo(from + size, true);
 }
 
 void LargeTextView::setMatches(std::shared_ptr<const std::vector<bytesearch::Match>> matches)
@@ -315,7 +296,7 @@ void LargeTextView::timerEvent(QTimerEvent *event)
     } else if (event->timerId() == m_dragScroll.timerId()) {
         dragTo(viewport()->mapFromGlobal(QCursor::pos()));
     } else {
-        QAbstractScrollArea::timerEvent(event);
+        ByteView::timerEvent(event);
     }
 }
 
@@ -375,15 +356,9 @@ void LargeTextView::wheelEvent(QWheelEvent *event)
     event->accept();
 }
 
-void LargeTextView::resizeEvent(QResizeEvent *event)
-{
-    QAbstractScrollArea::resizeEvent(event);
-    layOut();
-}
-
 void LargeTextView::changeEvent(QEvent *event)
 {
-    QAbstractScrollArea::changeEvent(event);
+    ByteView::changeEvent(event);
     if (event->type() != QEvent::FontChange)
         return;
     if (!m_zooming) {
@@ -395,78 +370,26 @@ void LargeTextView::changeEvent(QEvent *event)
 
 void LargeTextView::focusInEvent(QFocusEvent *event)
 {
-    QAbstractScrollArea::focusInEvent(event);
+    ByteView::focusInEvent(event);
     showCursor();
-    viewport()->update();
 }
 
 void LargeTextView::focusOutEvent(QFocusEvent *event)
 {
-    QAbstractScrollArea::focusOutEvent(event);
+    ByteView::focusOutEvent(event);
     showCursor();
-    viewport()->update();
-}
-
-bool LargeTextView::event(QEvent *event)
-{
-    // Undo, copy and the like are this view's while it has the keyboard.
-    if (event->type() == QEvent::ShortcutOverride) {
-        const auto *key = static_cast<QKeyEvent *>(event);
-        for (const auto shortcut : {QKeySequence::Undo, QKeySequence::Redo, QKeySequence::Copy, QKeySequence::Cut,
-                                    QKeySequence::Paste, QKeySequence::SelectAll, QKeySequence::Delete}) {
-            if (key->matches(shortcut))
-                event->accept();
-        }
-        const auto modifiers = key->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier);
-        if (modifiers == Qt::NoModifier && !key->text().isEmpty() && key->text().at(0).isPrint())
-            event->accept(); // single letters are shortcuts of the list
-        return event->isAccepted() || QAbstractScrollArea::event(event);
-    }
-    return QAbstractScrollArea::event(event);
 }
 
 bool LargeTextView::focusNextPrevChild(bool next)
 {
-    return next && m_editable ? false : QAbstractScrollArea::focusNextPrevChild(next); // Tab is typed
+    return next && m_editable ? false : ByteView::focusNextPrevChild(next); // Tab is typed
 }
 
-void LargeTextView::keyPressEvent(QKeyEvent *event)
+void LargeTextView::selectAll()
 {
-    if (event->key() == Qt::Key_Escape) {
-        Q_EMIT leaveRequested();
-        return;
-    }
-    if (event->key() == Qt::Key_Tab && event->modifiers() == Qt::ControlModifier) {
-        QAbstractScrollArea::focusNextPrevChild(true);
-        return;
-    }
-    if (doByShortcut(*event) || moveByKey(*event) || editByKey(*event))
-        return;
-    QAbstractScrollArea::keyPressEvent(event);
-}
-
-bool LargeTextView::doByShortcut(const QKeyEvent &event)
-{
-    if (event.matches(QKeySequence::Undo)) {
-        if (m_editable)
-            step(m_buffer.undo());
-    } else if (event.matches(QKeySequence::Redo)) {
-        if (m_editable)
-            step(m_buffer.redo());
-    } else if (event.matches(QKeySequence::Copy)) {
-        copy();
-    } else if (event.matches(QKeySequence::Cut)) {
-        cut();
-    } else if (event.matches(QKeySequence::Paste)) {
-        paste();
-    } else if (event.matches(QKeySequence::SelectAll)) {
-        const auto top = m_top;
-        select(0, m_buffer.size());
-        scrollTo(top); // what is looked at stays
-    } else {
-        return false;
-    }
-    return true;
+    const auto top = m_top;
+    ByteView::selectAll();
+    scrollTo(top); // what is looked at stays
 }
 
 bool LargeTextView::editByKey(const QKeyEvent &event)
@@ -487,6 +410,10 @@ bool LargeTextView::editByKey(const QKeyEvent &event)
         newLine();
         return true;
     case Qt::Key_Tab:
+        if (event.modifiers() == Qt::ControlModifier) {
+            ByteView::focusNextPrevChild(true);
+            return true;
+        }
         if (!m_editable || modifiers != Qt::NoModifier)
             return false;
         typeText(u"  "_s);
@@ -505,7 +432,9 @@ bool LargeTextView::editByKey(const QKeyEvent &event)
 //! As the line above ends.
 void LargeTextView::newLine()
 {
-    const auto feed = m_buffer.lastIndexOf('\n', std::max<qsizetype>(0, m_cursor - TextRows::reach), m_cursor);
+    auto feed = m_buffer.lastIndexOf('\n', std::max<qsizetype>(0, m_cursor - TextRows::reach), m_cursor);
+    if (feed < 0)
+        feed = m_buffer.indexOf('\n', m_cursor, std::min(m_buffer.size(), m_cursor + TextRows::reach));
     typeText(feed > 0 && m_buffer.read(feed - 1, 1) == "\r" ? u"\r\n"_s : u"\n"_s);
 }
 
@@ -561,33 +490,16 @@ void LargeTextView::typeText(const QString &text, Change change)
     put(selection(), text.toUtf8(), change);
 }
 
-void LargeTextView::step(const std::optional<ByteBuffer::Stepped> &stepped)
+void LargeTextView::showStep(const ByteBuffer::Stepped &stepped)
 {
-    if (!stepped)
-        return;
     m_matches.reset();
     m_problem.reset();
-    layOut();
-    moveTo(stepped->offset + stepped->added, false);
-    Q_EMIT edited(stepped->offset, stepped->removed, stepped->added);
-}
-
-void LargeTextView::revert()
-{
-    if (!m_editable || m_buffer.isOriginal())
-        return;
-    const auto before = m_buffer.size();
-    m_buffer.revert();
-    step(ByteBuffer::Stepped{.offset = 0, .removed = before, .added = m_buffer.size()});
-    moveTo(0, false);
+    moveTo(stepped.offset + stepped.added, false);
 }
 
 bool LargeTextView::copy()
 {
-    const auto selected = selection();
-    if (selected.size > maxCopied)
-        Q_EMIT refused(tr("The selection is too large to copy. Select 8 MiB or less."));
-    if (selected.size == 0 || selected.size > maxCopied)
+    if (!mayCopy())
         return false;
     const auto bytes = selectedBytes();
     QGuiApplication::clipboard()->setText(textOf(bytes));
@@ -599,7 +511,7 @@ bool LargeTextView::copy()
 void LargeTextView::cut()
 {
     if (m_editable && copy())
-        put(selection(), {});
+        removeSelection();
 }
 
 void LargeTextView::paste()
@@ -607,24 +519,11 @@ void LargeTextView::paste()
     typeText(QGuiApplication::clipboard()->text());
 }
 
-void LargeTextView::fillMenu(QMenu *menu)
+void LargeTextView::addCopyItems(QMenu *menu)
 {
     const bool any = selection().size > 0;
-    const auto add = [&](const QString &text, QKeySequence::StandardKey key, bool enabled, auto &&what) {
-        auto *action = menu->addAction(text, this, what);
-        action->setShortcut(key);
-        action->setShortcutContext(Qt::WidgetShortcut); // shown only: keyPressEvent() does it
-        action->setEnabled(enabled);
-    };
-    add(tr("&Undo"), QKeySequence::Undo, m_editable && m_buffer.canUndo(), [this] { step(m_buffer.undo()); });
-    add(tr("&Redo"), QKeySequence::Redo, m_editable && m_buffer.canRedo(), [this] { step(m_buffer.redo()); });
-    menu->addSeparator();
-    add(tr("Cu&t"), QKeySequence::Cut, m_editable && any, [this] { cut(); });
-    add(tr("&Copy"), QKeySequence::Copy, any, [this] { copy(); });
-    add(tr("&Paste"), QKeySequence::Paste, m_editable, [this] { paste(); });
-    add(tr("&Delete"), QKeySequence::Delete, m_editable && any, [this] { removeForward(false); });
-    menu->addSeparator();
-    add(tr("Select &all"), QKeySequence::SelectAll, m_buffer.size() > 0, [this] { select(0, m_buffer.size()); });
+    addItem(menu, tr("Cu&t"), QKeySequence::Cut, m_editable && any, [this] { cut(); });
+    addItem(menu, tr("&Copy"), QKeySequence::Copy, any, [this] { copy(); });
 }
 
 bool LargeTextView::moveByKey(const QKeyEvent &event)
@@ -695,7 +594,7 @@ void LargeTextView::goToEnd(bool selecting)
         const auto feed = m_buffer.indexOf('\n', m_cursor, m_buffer.size());
         end = feed < 0 ? m_buffer.size() : feed;
     }
-    moveTo(end, selecting);
+    moveTo(end > 0 && m_buffer.read(end - 1, 2) == "\r\n" ? end - 1 : end, selecting);
 }
 
 qsizetype LargeTextView::nextCharacter(qsizetype offset) const
@@ -917,7 +816,7 @@ QVariant LargeTextView::inputMethodQuery(Qt::InputMethodQuery query) const
     case Qt::ImCurrentSelection:
         return QString::fromUtf8(selection().size <= row.to - row.from ? selectedBytes() : QByteArray());
     default:
-        return QAbstractScrollArea::inputMethodQuery(query);
+        return ByteView::inputMethodQuery(query);
     }
 }
 

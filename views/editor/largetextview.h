@@ -3,18 +3,15 @@
 
 #pragma once
 
-#include "payload/bytebuffer.h"
 #include "payload/bytesearch.h"
 #include "payload/textrows.h"
+#include "views/editor/byteview.h"
 #include "views/editor/shownrow.h"
 
-#include <QAbstractScrollArea>
 #include <QBasicTimer>
 
 #include <memory>
 #include <optional>
-
-class QMenu;
 
 namespace dlo {
 
@@ -23,49 +20,32 @@ namespace dlo {
    the window ends (TextRows). No colours of a language, no folding: for those there is TextEditor.
 
     Positions are bytes. */
-class LargeTextView : public QAbstractScrollArea
+class LargeTextView final : public ByteView
 {
     Q_OBJECT
 public:
-    static constexpr qsizetype maxCopied = qsizetype(8) * 1024 * 1024; //!< bytes that fit on a clipboard
-
     explicit LargeTextView(QWidget *parent = nullptr);
 
-    void setBuffer(const ByteBuffer &buffer, bool editable); //!< forgets the one before
-    void setEditable(bool editable); //!< the text stays
-    [[nodiscard]] const ByteBuffer &buffer() const { return m_buffer; }
-    [[nodiscard]] bool isEditable() const { return m_editable; }
-    [[nodiscard]] qsizetype cursor() const { return m_cursor; }
-    [[nodiscard]] bytesearch::Match selection() const;
+    void setBuffer(const ByteBuffer &buffer, bool editable) override;
+    void setEditable(bool editable) override;
     [[nodiscard]] QByteArray selectedBytes() const; //!< none of more than maxCopied
-    void goTo(qsizetype offset);
-    void select(qsizetype from, qsizetype size); //!< without taking the focus
-    void revert(); //!< can be undone
+    void goTo(qsizetype offset) override;
 
     //! Marks all of them that can be seen; null: none.
     void setMatches(std::shared_ptr<const std::vector<bytesearch::Match>> matches);
     //! Underlines what is wrong there.
     void setProblem(std::optional<qsizetype> offset);
-    //! Cut, copy and the like, for a menu that is shown once.
-    void fillMenu(QMenu *menu);
     void zoomBy(int steps);
     void resetZoom();
 
     [[nodiscard]] QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
 
 Q_SIGNALS:
-    void edited(qsizetype offset, qsizetype removed, qsizetype added);
     void replaced(); //!< by setBuffer()
-    void moved(); //!< the cursor
-    void refused(const QString &why);
-    void leaveRequested(); //!< Escape: the keyboard wants out
 
 protected:
-    bool event(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void keyPressEvent(QKeyEvent *event) override;
     void inputMethodEvent(QInputMethodEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
@@ -93,13 +73,13 @@ private:
     [[nodiscard]] int rowsShown() const;
     [[nodiscard]] qsizetype lastTop() const;
     void measure();
-    void layOut();
+    void layOut() override;
     void readRows();
     void scrollTo(qsizetype top);
     void scrollRows(qsizetype count);
     void onBarAction(int action);
     void ensureVisible();
-    void moveTo(qsizetype offset, bool selecting);
+    void moveTo(qsizetype offset, bool selecting) override;
     void tellPosition();
     void showCursor();
     // Painting and places
@@ -115,9 +95,8 @@ private:
     [[nodiscard]] QRect cursorRect() const;
     void dragTo(const QPoint &place);
     // Keys
-    bool doByShortcut(const QKeyEvent &event);
-    bool moveByKey(const QKeyEvent &event);
-    bool editByKey(const QKeyEvent &event);
+    bool moveByKey(const QKeyEvent &event) override;
+    bool editByKey(const QKeyEvent &event) override;
     [[nodiscard]] qsizetype nextCharacter(qsizetype offset) const;
     [[nodiscard]] qsizetype previousCharacter(qsizetype offset) const;
     [[nodiscard]] qsizetype nextWord(qsizetype offset) const;
@@ -130,12 +109,14 @@ private:
     void newLine();
     void removeBack(bool word);
     void removeForward(bool word);
-    void step(const std::optional<ByteBuffer::Stepped> &stepped);
-    bool copy();
-    void cut();
-    void paste();
+    void showStep(const ByteBuffer::Stepped &stepped) override;
+    void addCopyItems(QMenu *menu) override;
+    void selectAll() override;
+    void removeSelection() override { put(selection(), {}); }
+    bool copy() override;
+    void cut() override;
+    void paste() override;
 
-    ByteBuffer m_buffer;
     std::vector<TextRow> m_rows; //!< on the screen, from m_top
     StandIns m_standIns;
     QFont m_plainFont; //!< without the zoom
@@ -154,10 +135,7 @@ private:
     qsizetype m_width = 80; //!< bytes in a row
     qsizetype m_top = 0; //!< start of the first row on the screen
     qsizetype m_bytesPerStep = 1; //!< of the scroll bar, which counts in int
-    qsizetype m_cursor = 0;
-    qsizetype m_anchor = 0;
     Change m_change = Change::None;
-    bool m_editable = false;
     bool m_cursorShown = true; //!< it blinks
     bool m_scrolling = false;
     bool m_zooming = false;

@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "json/utf8.h"
 #include "views/editor/largetextview.h"
+#include "views/common/dialogparts.h"
 
 #include <chrono>
 #include <cstdlib>
@@ -22,28 +23,10 @@ LinePlace::LinePlace(LargeTextView *view)
     : QObject(view)
     , m_view(view)
 {
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(100ms);
-    connect(&m_timer, &QTimer::timeout, this, &LinePlace::count);
+    setUpDelay(m_timer, 100ms, this, &LinePlace::count);
     connect(view, &LargeTextView::edited, this, &LinePlace::onEdited);
-    connect(view, &LargeTextView::replaced, this, [this] {
-        ++m_generation;
-        m_known = 0;
-        m_line = 1;
-    });
+    connect(view, &LargeTextView::replaced, this, [this] { onEdited(0); });
     connect(view, &LargeTextView::moved, this, &LinePlace::onMoved);
-}
-
-bool LinePlace::isNear(qsizetype offset) const
-{
-    return std::abs(offset - m_known) <= nearby;
-}
-
-qsizetype LinePlace::lineFrom(qsizetype offset) const
-{
-    const auto &buffer = m_view->buffer();
-    return offset >= m_known ? m_line + bytesearch::lineFeeds(buffer, m_known, offset - m_known)
-                             : m_line - bytesearch::lineFeeds(buffer, offset, m_known - offset);
 }
 
 //! What is before the change stays; what is known of a place behind it does not.
@@ -60,12 +43,13 @@ void LinePlace::onMoved()
 {
     const auto cursor = m_view->cursor();
     ++m_generation;
-    if (!isNear(cursor)) {
+    if (std::abs(cursor - m_known) > nearby) {
         m_timer.start();
         return;
     }
     m_timer.stop();
-    m_line = lineFrom(cursor);
+    const auto feeds = bytesearch::lineFeeds(m_view->buffer(), std::min(cursor, m_known), std::abs(cursor - m_known));
+    m_line += cursor < m_known ? -feeds : feeds;
     m_known = cursor;
 }
 

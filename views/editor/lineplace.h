@@ -31,8 +31,6 @@ private:
     void onEdited(qsizetype offset);
     void onMoved();
     void count();
-    [[nodiscard]] bool isNear(qsizetype offset) const;
-    [[nodiscard]] qsizetype lineFrom(qsizetype offset) const;
 
     LargeTextView *m_view;
     QTimer m_timer;

@@ -8,6 +8,7 @@
 #include "views/text/visibletext.h"
 #include "views/editor/cursorplace.h"
 #include "views/editor/texteditor.h"
+#include "views/common/dialogparts.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -21,10 +22,9 @@ namespace dlo {
 PointerLine::PointerLine(TextEditor *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
-    , m_pointer(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_pointer(elidedLabel("payloadPointer", this))
     , m_copy(new QToolButton(this))
 {
-    m_pointer->setObjectName("payloadPointer"_L1);
     m_copy->setObjectName("payloadCopyPointer"_L1);
     m_copy->setText(tr("Copy pointer"));
     m_copy->setAccessibleName(m_copy->text());

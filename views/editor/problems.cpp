@@ -89,32 +89,19 @@ bool Problems::isAt(const QTextBlock &block) const
     return std::ranges::any_of(m_syntax, in) || std::ranges::any_of(m_violations, in);
 }
 
-void Problems::goToNext()
+void Problems::step(bool back)
 {
-    const auto all = sorted();
+    auto all = sorted();
     if (all.empty())
         return;
+    if (back)
+        std::ranges::reverse(all);
     const auto from = m_editor->textCursor().selectionStart();
-    const auto found
-        = std::ranges::find_if(all, [&](const Problem *problem) { return problem->place.selectionStart() > from; });
-    select(found != all.end() ? **found : *all.front());
-}
-
-void Problems::goToPrevious()
-{
-    const auto all = sorted();
-    if (all.empty())
-        return;
-    const auto from = m_editor->textCursor().selectionStart();
-    const auto found = std::ranges::find_if(
-        all.rbegin(), all.rend(), [&](const Problem *problem) { return problem->place.selectionStart() < from; });
-    select(found != all.rend() ? **found : *all.back());
-}
-
-void Problems::select(const Problem &problem)
-{
-    const auto from = problem.place.selectionStart();
-    m_editor->select(from, problem.place.selectionEnd() - from);
+    const auto found = std::ranges::find_if(all, [&](const Problem *problem) {
+        return back ? problem->place.selectionStart() < from : problem->place.selectionStart() > from;
+    });
+    const QTextCursor &place = (found != all.end() ? *found : all.front())->place;
+    m_editor->select(place.selectionStart(), place.selectionEnd() - place.selectionStart());
 }
 
 void Problems::update()

@@ -42,8 +42,8 @@ public:
     [[nodiscard]] QString messageAt(int position) const;
     [[nodiscard]] bool isAt(const QTextBlock &block) const;
     //! Selects the next problem after the cursor, or the one before; from the other end when there is none.
-    void goToNext();
-    void goToPrevious();
+    void goToNext() { step(false); }
+    void goToPrevious() { step(true); }
 
 Q_SIGNALS:
     void changed();
@@ -56,7 +56,7 @@ private:
     };
     [[nodiscard]] Problem placed(const Violation &violation) const;
     [[nodiscard]] std::vector<const Problem *> sorted() const;
-    void select(const Problem &problem);
+    void step(bool back);
     void update();
     void mark();
 

@@ -7,6 +7,7 @@
 #include "views/editor/findbar.h"
 #include "views/editor/gotobar.h"
 #include "views/editor/matchfinder.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QKeyEvent>
@@ -22,9 +23,7 @@ SearchablePane::SearchablePane(MatchFinder *finder, QWidget *parent)
     , m_findBar(new FindBar(finder, this))
     , m_goToBar(new GoToBar(m_text, this))
 {
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addWidget(m_text, 1);
     column->addWidget(m_findBar);
     column->addWidget(m_goToBar);

@@ -90,12 +90,12 @@ ShownRow::ShownRow(QByteArrayView bytes, const StandIns &standIns)
 
 int ShownRow::indexOf(qsizetype byte) const
 {
-    return m_bytes.empty() ? 0 : int(std::ranges::lower_bound(m_bytes, byte) - m_bytes.begin());
+    return int(std::ranges::lower_bound(m_bytes, byte) - m_bytes.begin());
 }
 
 qsizetype ShownRow::byteOf(qsizetype index) const
 {
-    return m_bytes.empty() ? 0 : m_bytes[std::min(size_t(index), m_bytes.size() - 1)];
+    return m_bytes[std::min(size_t(index), m_bytes.size() - 1)];
 }
 
 QList<QTextLayout::FormatRange> ShownRow::formats(const QPalette &palette) const

@@ -35,7 +35,6 @@ private:
 class ShownRow
 {
 public:
-    ShownRow() = default;
     ShownRow(QByteArrayView bytes, const StandIns &standIns);
 
     [[nodiscard]] const QString &text() const { return m_text; }

@@ -10,6 +10,7 @@
 #include "views/editor/linenumberarea.h"
 #include "views/editor/problems.h"
 #include "views/common/colours.h"
+#include "views/common/dialogparts.h"
 
 #include <QFontDatabase>
 #include <QHelpEvent>
@@ -49,12 +50,8 @@ TextEditor::TextEditor(QWidget *parent)
     document()->setDefaultTextOption(option);
     document()->setDocumentMargin(6);
 
-    m_moved.setSingleShot(true);
-    m_moved.setInterval(0ms);
-    connect(&m_moved, &QTimer::timeout, this, &TextEditor::viewMoved);
-    m_settle.setSingleShot(true);
-    m_settle.setInterval(0ms);
-    connect(&m_settle, &QTimer::timeout, this, &TextEditor::settle);
+    setUpDelay(m_moved, 0ms, this, &TextEditor::viewMoved);
+    setUpDelay(m_settle, 0ms, this, &TextEditor::settle);
     const auto moved = [this] { m_moved.start(); };
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, moved);
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, moved);
@@ -217,17 +214,6 @@ void TextEditor::setHiddenShown(bool shown)
 void TextEditor::zoomBy(int steps)
 {
     m_zoom = std::clamp(m_zoom + steps, -5, 20);
-    applyZoom();
-}
-
-void TextEditor::resetZoom()
-{
-    m_zoom = 0;
-    applyZoom();
-}
-
-void TextEditor::applyZoom()
-{
     auto zoomed = m_plainFont;
     const auto factor = (10 + m_zoom) / 10.0;
     if (zoomed.pointSizeF() > 0)
@@ -237,6 +223,11 @@ void TextEditor::applyZoom()
     m_zooming = true;
     setFont(zoomed);
     m_zooming = false;
+}
+
+void TextEditor::resetZoom()
+{
+    zoomBy(-m_zoom);
 }
 
 void TextEditor::changeEvent(QEvent *event)
@@ -332,14 +323,8 @@ void TextEditor::paintLineNumbers(QWidget *area, QPaintEvent *event)
     QPainter painter(area);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(event->rect(), palette().color(QPalette::AlternateBase));
-    auto block = firstVisibleBlock();
-    auto top = blockBoundingGeometry(block).translated(contentOffset()).top();
-    for (; block.isValid() && top <= event->rect().bottom(); block = block.next()) {
-        const auto height = blockBoundingRect(block).height();
-        if (block.isVisible() && top + height >= event->rect().top())
-            paintNumber(painter, block, QRectF(0, top, area->width(), fontMetrics().height()));
-        top += height;
-    }
+    for (const auto &[block, origin] : blocksIn(event->rect()))
+        paintNumber(painter, block, QRectF(0, origin.y(), area->width(), fontMetrics().height()));
 }
 
 void TextEditor::paintNumber(QPainter &painter, const QTextBlock &block, const QRectF &row) const
@@ -381,9 +366,18 @@ void TextEditor::paintEvent(QPaintEvent *event)
     QPlainTextEdit::paintEvent(event);
     QPainter painter(viewport());
     painter.setRenderHint(QPainter::Antialiasing);
-    paintFolds(painter, event->rect());
-    if (m_hiddenShown)
-        paintHidden(painter, event->rect());
+    for (const auto &[block, origin] : blocksIn(event->rect())) {
+        if (Folding::isFolded(block)) {
+            const auto rect = foldMarkerRect(block);
+            painter.setFont(font());
+            painter.setPen(colours::muted(palette()));
+            painter.setBrush(palette().color(QPalette::AlternateBase));
+            painter.drawRoundedRect(rect, 3, 3);
+            painter.drawText(rect, Qt::AlignCenter, m_folding->marker(block));
+        }
+        if (m_hiddenShown)
+            m_hidden->paint(painter, block, origin, event->rect(), palette());
+    }
 }
 
 QRectF TextEditor::foldMarkerRect(const QTextBlock &block) const
@@ -398,31 +392,18 @@ QRectF TextEditor::foldMarkerRect(const QTextBlock &block) const
                   line.height() - 2);
 }
 
-void TextEditor::paintFolds(QPainter &painter, const QRect &clip) const
+QList<std::pair<QTextBlock, QPointF>> TextEditor::blocksIn(const QRect &clip) const
 {
-    auto block = firstVisibleBlock();
-    auto top = blockBoundingGeometry(block).translated(contentOffset()).top();
-    for (; block.isValid() && top <= clip.bottom(); block = block.next()) {
-        top += blockBoundingRect(block).height();
-        if (!block.isVisible() || !Folding::isFolded(block))
-            continue;
-        const auto rect = foldMarkerRect(block);
-        painter.setPen(colours::muted(palette()));
-        painter.setBrush(palette().color(QPalette::AlternateBase));
-        painter.drawRoundedRect(rect, 3, 3);
-        painter.drawText(rect, Qt::AlignCenter, m_folding->marker(block));
-    }
-}
-
-void TextEditor::paintHidden(QPainter &painter, const QRect &clip) const
-{
+    QList<std::pair<QTextBlock, QPointF>> blocks;
     auto block = firstVisibleBlock();
     auto origin = blockBoundingGeometry(block).translated(contentOffset()).topLeft();
     for (; block.isValid() && origin.y() <= clip.bottom(); block = block.next()) {
-        if (block.isVisible())
-            m_hidden->paint(painter, block, origin, clip, palette());
-        origin.ry() += blockBoundingRect(block).height();
+        const auto height = blockBoundingRect(block).height();
+        if (block.isVisible() && origin.y() + height >= clip.top())
+            blocks.emplaceBack(block, origin);
+        origin.ry() += height;
     }
+    return blocks;
 }
 
 } // namespace dlo

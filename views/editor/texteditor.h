@@ -106,9 +106,8 @@ private:
     void onCursorMoved();
     void settle();
     void placeLineNumbers();
-    void applyZoom();
-    void paintFolds(QPainter &painter, const QRect &clip) const;
-    void paintHidden(QPainter &painter, const QRect &clip) const;
+    //! The blocks that reach into \a clip and are not folded away, each with its top left corner.
+    [[nodiscard]] QList<std::pair<QTextBlock, QPointF>> blocksIn(const QRect &clip) const;
     [[nodiscard]] QRectF foldMarkerRect(const QTextBlock &block) const;
     void paintNumber(QPainter &painter, const QTextBlock &block, const QRectF &row) const;
 

@@ -15,6 +15,7 @@
 #include "views/export/exporttexts.h"
 #include "core/errorcode.h"
 #include "views/common/theme.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -76,30 +77,29 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_form(new QWidget(this))
     , m_takeSelected(new QRadioButton(this))
     , m_takeShown(new QRadioButton(this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("exportNote", this))
     , m_asLetters(new QRadioButton(tr("Complete messages (&JSONL)"), this))
     , m_asCsv(new QRadioButton(tr("&Table (CSV)"), this))
-    , m_ofFormat(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_ofPayloads(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_decrypted(new QCheckBox(tr("&Include decrypted payloads"), this))
-    , m_ofDecrypted(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_ofFormat(wrappedLabel("exportOfFormat", this))
+    , m_ofPayloads(wrappedLabel("exportOfPayloads", this))
+    , m_decrypted(checkBox("exportDecrypted", tr("&Include decrypted payloads"), this))
+    , m_ofDecrypted(wrappedLabel("exportOfDecrypted", this))
     , m_file(new QLineEdit(this))
-    , m_replace(new QCheckBox(tr("&Replace the existing file"), this))
-    , m_banner(new Banner(this))
+    , m_replace(checkBox("exportReplace", tr("&Replace the existing file"), this))
+    , m_banner(hiddenBanner("exportBanner", this))
     , m_progress(new QProgressBar(this))
-    , m_ofProgress(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_ofProgress(wrappedLabel("exportOfProgress", this))
+    , m_whyNot(wrappedLabel("exportWhyNot", this))
     , m_export(new QPushButton(tr("E&xport"), this))
-    , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_cancel(plainButton("exportCancel", tr("Cancel"), this))
 {
     setObjectName(u"exportDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Export messages"));
     build();
     m_progressTimer.setInterval(100ms);
-    m_growTimer.setSingleShot(true);
-    m_growTimer.setInterval(0ms); // when the layouts know what was shown and hidden
-    connect(&m_growTimer, &QTimer::timeout, this, &ExportDialog::grow);
+    // when the layouts know what was shown and hidden
+    setUpDelay(m_growTimer, 0ms, this, &ExportDialog::grow);
     connect(&m_progressTimer, &QTimer::timeout, this, &ExportDialog::showProgress);
     for (auto *button : {m_takeSelected, m_takeShown})
         connect(button, &QRadioButton::toggled, this, &ExportDialog::reflect);
@@ -131,19 +131,12 @@ ExportDialog::~ExportDialog()
 
 void ExportDialog::build()
 {
-    auto *connection = new PlainLabel(sentences::connection(m_offer.connection), PlainLabel::Fit::Elide, this);
-    connection->setObjectName(u"exportConnection"_s);
-    auto bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *connection = connectionLabel("exportConnection", m_offer.connection, this);
+    auto *column = dialogColumn(this);
     column->addWidget(connection);
     if (!DisplayMask::instance().rules(m_offer.connection.id).isEmpty()) {
-        auto *unmasked = new PlainLabel(tr("Masking rules do not apply: the file will contain the real values."),
-                                        PlainLabel::Fit::Wrap, this);
-        unmasked->setObjectName(u"exportUnmasked"_s);
+        auto *unmasked = wrappedLabel("exportUnmasked", this,
+                                      tr("Masking rules do not apply: the file will contain the real values."));
         column->addWidget(unmasked);
     }
     // A small screen at 200 % has less height than the form wants.
@@ -153,9 +146,7 @@ void ExportDialog::build()
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidget(m_form);
     column->addWidget(m_scroll, 1);
-    auto *form = new QVBoxLayout(m_form);
-    form->setContentsMargins(0, 0, 0, 0);
-    form->setSpacing(8);
+    auto *form = innerColumn(m_form, 8);
     addChoices(form);
     addFile(form);
     form->addStretch(1);
@@ -167,8 +158,6 @@ void ExportDialog::build()
     auto *buttons = new QDialogButtonBox(this);
     m_export->setObjectName(u"exportStart"_s);
     m_export->setDefault(true);
-    m_cancel->setObjectName(u"exportCancel"_s);
-    m_cancel->setAutoDefault(false);
     buttons->addButton(m_export, QDialogButtonBox::ActionRole);
     m_export->setProperty(theme::primary, true);
     buttons->addButton(m_cancel, QDialogButtonBox::RejectRole);
@@ -189,13 +178,8 @@ void ExportDialog::addChoices(QVBoxLayout *column)
     m_takeShown->setText(m_offer.place.isEmpty()
                              ? all.arg(countText(shown))
                              : tr("&All dead letters of %1 (%2)").arg(actionText(m_offer.place), countText(shown)));
-    m_note->setObjectName(u"exportNote"_s);
     m_asLetters->setObjectName(u"exportAsLetters"_s);
     m_asCsv->setObjectName(u"exportAsCsv"_s);
-    m_ofFormat->setObjectName(u"exportOfFormat"_s);
-    m_ofPayloads->setObjectName(u"exportOfPayloads"_s);
-    m_decrypted->setObjectName(u"exportDecrypted"_s);
-    m_ofDecrypted->setObjectName(u"exportOfDecrypted"_s);
     m_decrypted->setAccessibleDescription(
         tr("These payloads are stored encrypted and would be exported as plain text"));
 
@@ -216,7 +200,6 @@ void ExportDialog::addFile(QVBoxLayout *column)
 {
     m_file->setObjectName(u"exportFile"_s);
     fieldlimit::guard(m_file);
-    m_replace->setObjectName(u"exportReplace"_s);
     m_replace->hide();
     auto *label = new QLabel(tr("&File:"), m_form);
     label->setBuddy(m_file);
@@ -236,15 +219,11 @@ void ExportDialog::addFile(QVBoxLayout *column)
 
 void ExportDialog::buildProgress()
 {
-    m_banner->setObjectName(u"exportBanner"_s);
-    m_banner->hide();
     m_progress->setObjectName(u"exportProgress"_s);
     m_progress->setAccessibleName(tr("Export progress"));
     m_progress->setRange(0, 1000); // per mille, so that no count is too large for an int
     m_progress->hide();
-    m_ofProgress->setObjectName(u"exportOfProgress"_s);
     m_ofProgress->hide();
-    m_whyNot->setObjectName(u"exportWhyNot"_s);
 }
 
 //! More is shown than before: texts that wrap must not be cut.
@@ -339,21 +318,17 @@ QString ExportDialog::whyNot() const
 
 void ExportDialog::reflect()
 {
-    const auto show = [](PlainLabel *label, const QString &text) {
-        label->setText(text);
-        label->setVisible(!text.isEmpty());
-    };
     const qint64 decrypted = survey() && format() == ExportFormat::Letters ? survey()->decrypted : 0;
-    show(m_note, note());
-    show(m_ofFormat, exporttexts::ofFormat(format(), m_offer.columns != nullptr));
+    showLine(m_note, note());
+    showLine(m_ofFormat, exporttexts::ofFormat(format(), m_offer.columns != nullptr));
     const bool emptyCells = format() == ExportFormat::Csv && m_offer.columns && survey() && survey()->decrypted > 0;
-    show(m_ofPayloads,
-         emptyCells     ? exporttexts::ofColumns(survey()->decrypted)
-             : survey() ? exporttexts::ofPayloads(*survey(), format())
-                        : QString());
-    show(m_ofDecrypted, decrypted > 0 ? u"⚠ "_s + exporttexts::ofDecrypted(decrypted) : QString());
+    showLine(m_ofPayloads,
+             emptyCells     ? exporttexts::ofColumns(survey()->decrypted)
+                 : survey() ? exporttexts::ofPayloads(*survey(), format())
+                            : QString());
+    showLine(m_ofDecrypted, decrypted > 0 ? u"⚠ "_s + exporttexts::ofDecrypted(decrypted) : QString());
     m_decrypted->setVisible(decrypted > 0 || (format() == ExportFormat::Letters && m_offer.decoding.hasDecrypted()));
-    show(m_whyNot, whyNot());
+    showLine(m_whyNot, whyNot());
     m_export->setEnabled(!m_running && survey() && whyNot().isEmpty());
     m_export->setDefault(true);
     m_banner->dismiss(); // it was about what stood here before
@@ -362,10 +337,7 @@ void ExportDialog::reflect()
 
 void ExportDialog::browse()
 {
-    auto *dialog = new QFileDialog(this, tr("Export messages"));
-    dialog->setObjectName(u"exportFileDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
+    auto *dialog = saveFileDialog("exportFileDialog", tr("Export messages"), this);
     dialog->setDefaultSuffix(exportSuffix(format()));
     dialog->selectFile(file());
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &name) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/export/lettercsvcolumns.h"
+#include "exchange/letterline.h"
 
 using namespace Qt::StringLiterals;
 
@@ -27,8 +28,7 @@ void LetterCsvColumns::add(CsvRow &row, const DeadLetter &letter) const
 {
     if (m_expiry)
         row.time(letter.expiresAt);
-    const bool decrypted
-        = letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
+    const bool decrypted = isDecrypted(letter.protection);
     const auto decoded = m_paths.empty() ? std::nullopt : m_decoding.forExport(letter, false);
     const auto payload = decrypted ? QByteArrayView() : decoded ? QByteArrayView(*decoded) : letter.payload.view();
     for (const PayloadValue &value : PayloadPath::allIn(payload, m_paths, letter.headers)) {

@@ -10,6 +10,7 @@
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
+#include "exchange/letterline.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -135,7 +136,7 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
 
 bool Ticket::hasDecryptedSample() const
 {
-    return sample.protection == Protection::DecryptedByBroker || sample.protection == Protection::DecryptedHere;
+    return isDecrypted(sample.protection);
 }
 
 QString ticketText(const Ticket &ticket)

@@ -4,14 +4,15 @@
 #include "views/fixes/fixcontroller.h"
 
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/common/icons.h"
-#include "views/text/sentences.h"
+#include "views/common/windowactions.h"
+#include "views/fixes/fixofferbar.h"
+#include "views/fixes/savedfixesdialog.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/plandialog.h"
-#include "views/fixes/fixofferbar.h"
-#include "views/fixes/savedfixesdialog.h"
-#include "views/common/windowactions.h"
+#include "views/text/sentences.h"
 
 #include <QAction>
 
@@ -65,9 +66,7 @@ FixController::FixController(Workspace &workspace, LetterPane &pane, BulkRedrive
 {
     buildActions();
     pane.setOffer(m_bar);
-    m_searchSoon.setSingleShot(true);
-    m_searchSoon.setInterval(250);
-    connect(&m_searchSoon, &QTimer::timeout, this, &FixController::search);
+    setUpDelay(m_searchSoon, std::chrono::milliseconds(250), this, &FixController::search);
     connect(m_bar, &FixOfferBar::accepted, m_apply, &QAction::trigger);
     connect(m_bar, &FixOfferBar::dismissed, this, [this] {
         if (m_offer)

@@ -3,11 +3,11 @@
 
 #include "views/fixes/fixofferbar.h"
 
-#include "views/text/changesentences.h"
+#include "views/common/dialogparts.h"
 #include "views/common/icons.h"
-#include "views/common/plainlabel.h"
-#include "views/text/visibletext.h"
 #include "views/fixes/fixoffer.h"
+#include "views/text/changesentences.h"
+#include "views/text/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -20,7 +20,7 @@ namespace dlo {
 FixOfferBar::FixOfferBar(QWidget *parent)
     : QWidget(parent)
     , m_apply(new QPushButton(this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("fixOfferNote"_L1, this))
 {
     setObjectName("fixOffer"_L1);
     m_apply->setObjectName("fixOfferApply"_L1);
@@ -28,7 +28,6 @@ FixOfferBar::FixOfferBar(QWidget *parent)
     m_apply->setToolTip(
         tr("Review the fix before anything is sent (%1)")
             .arg(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Return).toString(QKeySequence::NativeText)));
-    m_note->setObjectName("fixOfferNote"_L1);
     m_note->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     auto *dismiss = new QToolButton(this);
     dismiss->setObjectName("fixOfferDismiss"_L1);

@@ -6,9 +6,9 @@
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
-#include "views/text/changesentences.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
+#include "views/text/changesentences.h"
 #include "views/text/fixtexts.h"
 
 #include <QDialogButtonBox>
@@ -27,11 +27,11 @@ SavedFixesDialog::SavedFixesDialog(SavedFixes &store, QWidget *parent)
     : QDialog(parent)
     , m_store(&store)
     , m_list(new QTreeWidget(this))
-    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_status(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_rename(new QPushButton(tr("Re&name"), this))
-    , m_remove(new QPushButton(tr("&Remove"), this))
-    , m_undo(new QPushButton(tr("&Undo remove"), this))
+    , m_summary(wrappedLabel("savedFixesSummary"_L1, this))
+    , m_status(wrappedLabel("savedFixesStatus"_L1, this))
+    , m_rename(plainButton("savedFixesRename"_L1, tr("Re&name"), this))
+    , m_remove(plainButton("savedFixesRemove"_L1, tr("&Remove"), this))
+    , m_undo(plainButton("savedFixesUndo"_L1, tr("&Undo remove"), this))
 {
     setObjectName("savedFixesDialog"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -63,17 +63,11 @@ void SavedFixesDialog::buildLayout()
     m_list->setAllColumnsShowFocus(true);
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers); // only the name is edited
     m_list->setItemDelegate(new VisibleDelegate(m_list));
-    m_summary->setObjectName("savedFixesSummary"_L1);
-    m_status->setObjectName("savedFixesStatus"_L1);
     m_status->hide();
-    m_rename->setObjectName("savedFixesRename"_L1);
-    m_remove->setObjectName("savedFixesRemove"_L1);
-    m_undo->setObjectName("savedFixesUndo"_L1);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     for (auto *button : {m_rename, m_remove, m_undo})
         buttons->addButton(button, QDialogButtonBox::ResetRole);
-    for (auto *button : {m_rename, m_remove, m_undo, buttons->button(QDialogButtonBox::Close)})
-        button->setAutoDefault(false);
+    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
     column->addWidget(m_list, 1);

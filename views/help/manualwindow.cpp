@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
+#include "views/common/dialogparts.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QAction>
@@ -29,7 +30,7 @@ ManualWindow::ManualWindow(QWidget *parent)
     , m_search(new QLineEdit(this))
     , m_list(new QListWidget(this))
     , m_text(new QTextBrowser(this))
-    , m_notice(new Banner(this))
+    , m_notice(hiddenBanner("manualNotice", this))
     , m_back(new QAction(tr("&Back"), this))
 {
     setObjectName(u"manualWindow"_s);
@@ -47,7 +48,6 @@ ManualWindow::ManualWindow(QWidget *parent)
     m_text->setObjectName(u"manualText"_s);
     m_text->setAccessibleName(tr("Manual page"));
     m_text->setOpenLinks(false);
-    m_notice->setObjectName(u"manualNotice"_s);
     m_notice->dismiss();
     m_back->setObjectName(u"manualBack"_s);
     m_back->setShortcut(QKeySequence::Back);

@@ -6,6 +6,8 @@
 #include "core/workerresult.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"
+#include "exchange/letterline.h"
+#include "views/common/dialogparts.h"
 
 #include <chrono>
 
@@ -14,11 +16,6 @@ using namespace std::chrono_literals;
 namespace dlo {
 
 namespace {
-bool isDecrypted(Protection protection)
-{
-    return protection == Protection::DecryptedByBroker || protection == Protection::DecryptedHere;
-}
-
 //! The row with what only a single read tells. Error and retries stay the row's: the single read may answer with
 //! another group's (pitfalls Q11).
 DeadLetter merged(DeadLetter row, const DeadLetter &details)
@@ -48,9 +45,8 @@ DeadLetter merged(DeadLetter row, const DeadLetter &details)
 CurrentLetter::CurrentLetter(std::function<bool()> isPayloadEdited)
     : m_isPayloadEdited(std::move(isPayloadEdited))
 {
-    m_detailsTimer.setSingleShot(true);
-    m_detailsTimer.setInterval(80ms); // moving through the list with the keyboard reads only the last message
-    connect(&m_detailsTimer, &QTimer::timeout, this, &CurrentLetter::readDetails);
+    // moving through the list with the keyboard reads only the last message
+    setUpDelay(m_detailsTimer, 80ms, this, &CurrentLetter::readDetails);
 }
 
 Session *CurrentLetter::session() const

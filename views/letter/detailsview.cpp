@@ -83,19 +83,16 @@ DetailsView::DetailsView(QWidget *parent)
 void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &title)
 {
     const int row = int(m_rows.size());
-    auto *name = new QLabel(title);
+    auto *name = new QLabel;
     name->setTextFormat(Qt::PlainText);
     name->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     auto *value = new PlainLabel(PlainLabel::Fit::Wrap);
     value->setObjectName("details_"_L1 + id);
-    value->setAccessibleDescription(title);
     value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     auto *copy = new QToolButton;
     copy->setObjectName("detailsCopy_"_L1 + id);
     copy->setIcon(lineIcon(u"copy"_s));
     copy->setAutoRaise(true);
-    copy->setAccessibleName(tr("Copy: %1").arg(title));
-    copy->setToolTip(copy->accessibleName());
     connect(copy, &QToolButton::clicked, this,
             [this, row] { QGuiApplication::clipboard()->setText(m_rows[size_t(row)].copied); });
     name->setBuddy(value);
@@ -103,6 +100,7 @@ void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &ti
     grid->addWidget(value, row, 1);
     grid->addWidget(copy, row, 2);
     m_rows.push_back({id, name, value, copy, {}});
+    setTitle(id, title);
 }
 
 void DetailsView::showPlace(const DeadLetter &letter)
@@ -132,18 +130,20 @@ void DetailsView::showPlace(const DeadLetter &letter)
     setRowVisible(u"siblings"_s, !address.group.isEmpty());
 }
 
+void DetailsView::setTitle(const QString &id, const QString &title)
+{
+    const auto row = std::ranges::find(m_rows, id, &Row::id);
+    qobject_cast<QLabel *>(row->name)->setText(title);
+    row->value->setAccessibleDescription(title);
+    row->copy->setAccessibleName(tr("Copy: %1").arg(title));
+    row->copy->setToolTip(row->copy->accessibleName());
+}
+
 void DetailsView::setNumbersPartitions(bool numbers)
 {
-    const auto retitle = [this](const QString &id, const QString &title) {
-        const auto row = std::ranges::find(m_rows, id, &Row::id);
-        qobject_cast<QLabel *>(row->name)->setText(title);
-        row->value->setAccessibleDescription(title);
-        row->copy->setAccessibleName(tr("Copy: %1").arg(title));
-        row->copy->setToolTip(row->copy->accessibleName());
-    };
-    retitle(u"sequence"_s, numbers ? tr("Source offset") : tr("Sequence number"));
-    retitle(u"partition"_s, numbers ? tr("Source partition") : tr("Partition"));
-    retitle(u"partitionId"_s, numbers ? tr("DLQ partition") : tr("Partition ID"));
+    setTitle(u"sequence"_s, numbers ? tr("Source offset") : tr("Sequence number"));
+    setTitle(u"partition"_s, numbers ? tr("Source partition") : tr("Partition"));
+    setTitle(u"partitionId"_s, numbers ? tr("DLQ partition") : tr("Partition ID"));
 }
 
 void DetailsView::showSiblings(const SiblingGroups &siblings)
@@ -161,10 +161,10 @@ void DetailsView::showSiblings(const SiblingGroups &siblings)
 
 void DetailsView::showTimes()
 {
-    setTime(u"failedAt"_s, m_failedAt);
-    setTime(u"enqueuedAt"_s, m_enqueuedAt);
-    setTime(u"expiresAt"_s, m_expiresAt);
-    setTime(u"handledAt"_s, m_handledAt);
+    setTime(u"failedAt"_s, m_letter.failureTime());
+    setTime(u"enqueuedAt"_s, m_letter.enqueuedAt);
+    setTime(u"expiresAt"_s, m_letter.expiresAt);
+    setTime(u"handledAt"_s, m_letter.handling.at > 0 ? std::optional(m_letter.handling.at) : std::nullopt);
 }
 
 void DetailsView::showHandling(const Handling &handling)
@@ -172,7 +172,6 @@ void DetailsView::showHandling(const Handling &handling)
     setOrNotTold(u"handled"_s, lettercell::stateText(handling.state));
     setOrNotTold(u"handledBy"_s, handling.who);
     setOrNotTold(u"handledReason"_s, handling.reason);
-    m_handledAt = handling.at > 0 ? std::optional(handling.at) : std::nullopt;
     for (const QString &id : {u"handled"_s, u"handledBy"_s, u"handledAt"_s})
         setRowVisible(id, !handling.isOpen());
     setRowVisible(u"handledReason"_s, !handling.reason.isEmpty());
@@ -198,6 +197,7 @@ void DetailsView::setRowVisible(const QString &id, bool shown)
 
 void DetailsView::showLetter(const DeadLetter &letter)
 {
+    m_letter = letter;
     showPlace(letter);
     showState(letter.state);
     showHandling(letter.handling);
@@ -205,9 +205,6 @@ void DetailsView::showLetter(const DeadLetter &letter)
     setRowVisible(u"transactionId"_s, !letter.address.group.isEmpty());
     setOrNotTold(u"messageId"_s, letter.messageId);
     setOrNotTold(u"rowId"_s, letter.rowId);
-    m_failedAt = letter.failureTime();
-    m_enqueuedAt = letter.enqueuedAt;
-    m_expiresAt = letter.expiresAt;
     showTimes();
     setOrNotTold(u"retries"_s, letter.retries ? QString::number(*letter.retries) : QString());
     setOrNotTold(u"producer"_s, letter.producer);
@@ -224,7 +221,6 @@ void DetailsView::showLetter(const DeadLetter &letter)
         setOrNotTold(u"size"_s, {});
     }
     ++m_generation;
-    m_payload = letter.payload;
     m_hashWanted = true;
     set(u"sha256"_s, {}, {});
     if (isVisible())
@@ -244,12 +240,11 @@ void DetailsView::showEvent(QShowEvent *event)
         updateHash();
 }
 
-void DetailsView::set(const QString &id, const QString &shown, const QString &copied, const QString &toolTip)
+void DetailsView::set(const QString &id, const QString &shown, const QString &copied)
 {
     const auto row = std::ranges::find(m_rows, id, &Row::id);
     Q_ASSERT(row != m_rows.end());
     row->value->setText(shown);
-    row->value->setToolTip(toolTip);
     row->copied = copied;
     row->copy->setEnabled(!copied.isEmpty());
 }
@@ -276,18 +271,16 @@ void DetailsView::setTime(const QString &id, const std::optional<EpochMs> &time)
 void DetailsView::updateHash()
 {
     m_hashWanted = false;
-    if (!m_payload.isPresent()) {
+    if (!m_letter.payload.isPresent()) {
         setOrNotTold(u"sha256"_s, {});
         return;
     }
     const auto sha256
         = [](const Slice &payload) { return QCryptographicHash::hash(payload.view(), QCryptographicHash::Sha256); };
-    if (m_payload.size() <= hashedAtOnce)
-        return showHash(sha256(m_payload));
+    if (m_letter.payload.size() <= hashedAtOnce)
+        return showHash(sha256(m_letter.payload));
     set(u"sha256"_s, tr("Calculating…"), {});
-    onWorker([payload = m_payload, sha256] {
-        return sha256(payload);
-    }).then(this, [this, generation = m_generation](const QByteArray &hash) {
+    onWorker(sha256, m_letter.payload).then(this, [this, generation = m_generation](const QByteArray &hash) {
         if (generation == m_generation)
             showHash(hash);
     });

@@ -45,7 +45,8 @@ private:
         QString copied;
     };
     void addRow(QGridLayout *grid, const QString &id, const QString &title);
-    void set(const QString &id, const QString &shown, const QString &copied, const QString &toolTip = {});
+    void set(const QString &id, const QString &shown, const QString &copied);
+    void setTitle(const QString &id, const QString &title);
     void showPlace(const DeadLetter &letter);
     void showState(LetterState state);
     void setRowVisible(const QString &id, bool shown);
@@ -57,11 +58,7 @@ private:
     void showHash(const QByteArray &hash);
 
     std::vector<Row> m_rows;
-    std::optional<EpochMs> m_failedAt;
-    std::optional<EpochMs> m_enqueuedAt;
-    std::optional<EpochMs> m_expiresAt;
-    std::optional<EpochMs> m_handledAt;
-    Slice m_payload;
+    DeadLetter m_letter;
     bool m_hashWanted = false;
     quint64 m_generation = 0; //!< of the letter
 };

@@ -318,7 +318,8 @@ void DraftController::removeIfSent(const LetterId &id, const QByteArray &payload
     if (id == m_current.id()) {
         if (m_headers.isEdited() && m_headers.edited() == headers)
             m_headers.showHeaders(m_current.shown()->headers);
-        if (!m_headers.isEdited() && m_payload.isComposedCurrent() && m_payload.lastComposed().bytes == payload)
+        if (!m_headers.isEdited() && m_payload.views()->isComposedCurrent()
+            && m_payload.views()->lastComposed().bytes == payload)
             remove(id);
         return;
     }

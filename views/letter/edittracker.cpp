@@ -7,6 +7,7 @@
 #include "views/payload/headersview.h"
 #include "views/payload/payloadpanel.h"
 #include "views/payload/payloadviews.h"
+#include "views/common/dialogparts.h"
 
 #include <algorithm>
 #include <chrono>
@@ -20,9 +21,8 @@ EditTracker::EditTracker(const CurrentLetter &current, const PayloadPanel &paylo
     , m_payload(payload)
     , m_headers(headers)
 {
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(50ms); // the editor has already waited for a pause in typing
-    connect(&m_timer, &QTimer::timeout, this, &EditTracker::changed);
+    // the editor has already waited for a pause in typing
+    setUpDelay(m_timer, 50ms, this, &EditTracker::changed);
     connect(&payload, &PayloadPanel::stateChanged, &m_timer, qOverload<>(&QTimer::start));
     connect(&headers, &HeadersView::changed, &m_timer, qOverload<>(&QTimer::start));
     connect(&payload, &PayloadPanel::composedChanged, this, &EditTracker::trackDecoders);
@@ -38,9 +38,7 @@ void EditTracker::reset()
 void EditTracker::trackDecoders()
 {
     const auto &document = m_payload.views()->controller().document();
-    std::vector<DecoderId> active;
-    for (const auto &layer : document.stack().layers())
-        active.push_back(layer.id);
+    auto active = m_payload.views()->controller().decoders();
     const bool onlyRemoved = std::ranges::mismatch(active, m_decoders).in1 == active.end();
     if (!onlyRemoved || !document.isEdited()) {
         m_queueLayers = document.parts().layers;
@@ -58,11 +56,12 @@ std::optional<MessageEdit> EditTracker::edit() const
     const auto &letter = m_current.shown();
     if (!letter || !m_payload.hasPayload() || (!m_payload.isEdited() && !m_headers.isEdited()))
         return std::nullopt;
-    if (m_payload.isLoading() || !m_payload.isComposedCurrent() || !m_payload.whyNotSendable().isEmpty())
+    if (m_payload.isLoading() || !m_payload.views()->isComposedCurrent()
+        || !m_payload.views()->whyNotSendable().isEmpty())
         return std::nullopt;
     return MessageEdit{.letter = *letter,
                        .payload = {.original = m_payload.views()->controller().document().payload(),
-                                   .edited = m_payload.lastComposed().bytes,
+                                   .edited = m_payload.views()->lastComposed().bytes,
                                    .decoders = m_decoders,
                                    .decrypted = letter->protection != Protection::Plain
                                        || m_current.listed()->protection != Protection::Plain,

@@ -10,6 +10,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
+#include "views/common/dialogparts.h"
 
 #include <QClipboard>
 #include <QDateTime>
@@ -53,7 +54,7 @@ FailureView::FailureView(QWidget *parent)
     , m_format(addRow("failureFormat"_L1, tr("Reported by")))
     , m_wrapped(addRow("failureWrapped"_L1, tr("Original message")))
     , m_traceArea(new QWidget)
-    , m_traceTitle(new PlainLabel(PlainLabel::Fit::Wrap, m_traceArea))
+    , m_traceTitle(wrappedLabel("failureTraceTitle", m_traceArea))
     , m_trace(new QPlainTextEdit(m_traceArea))
 {
     setObjectName("failureView"_L1);
@@ -63,7 +64,6 @@ FailureView::FailureView(QWidget *parent)
     m_form->setHorizontalSpacing(8);
     m_form->setVerticalSpacing(4);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    m_traceTitle->setObjectName("failureTraceTitle"_L1);
     m_trace->setObjectName("failureTrace"_L1);
     m_trace->setAccessibleName(tr("Stack trace"));
     m_trace->setReadOnly(true);
@@ -84,9 +84,7 @@ FailureView::FailureView(QWidget *parent)
     auto *title = new QHBoxLayout;
     title->addWidget(m_traceTitle, 1);
     title->addWidget(copy);
-    auto *trace = new QVBoxLayout(m_traceArea);
-    trace->setContentsMargins(0, 0, 0, 0);
-    trace->setSpacing(2);
+    auto *trace = innerColumn(m_traceArea, 2);
     trace->addLayout(title);
     trace->addWidget(m_trace, 1);
     auto *content = new QWidget;

@@ -77,13 +77,10 @@ QString action(const JournalEntry &entry)
     QStringList parts;
     if (isOpen(entry.step)) {
         parts << Tr::tr("Started: %1.", "the name of an action").arg(entrytexts::action(entry));
-        if (entry.action == RedriveAction::Remove && !entry.note.isEmpty()) {
-            auto bare = entry;
+        auto bare = entry;
+        if (entry.action == RedriveAction::Remove)
             bare.note.clear(); // the person's reason, and no code
-            parts << entrytexts::known(bare);
-        } else {
-            parts << entrytexts::known(entry);
-        }
+        parts << entrytexts::known(bare);
     } else if (entry.action == RedriveAction::Remove || entry.note.isEmpty()) {
         parts << said(entry, {});
     } else {

@@ -15,6 +15,7 @@
 #include "masking/maskmarker.h"
 #include "session/session.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -34,15 +35,13 @@ namespace dlo {
 
 HistoryView::HistoryView(QWidget *parent)
     : QScrollArea(parent)
-    , m_empty(nullptr)
 {
     setObjectName("historyView"_L1);
     setAccessibleName(tr("Message history"));
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
-    m_later.setSingleShot(true);
-    m_later.setInterval(150ms); // moving through a list with the keyboard reads the last one only
-    connect(&m_later, &QTimer::timeout, this, &HistoryView::read);
+    // moving through a list with the keyboard reads the last one only
+    setUpDelay(m_later, 150ms, this, &HistoryView::read);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &HistoryView::readSoon);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         if (m_history)
@@ -75,17 +74,12 @@ void HistoryView::setSession(Session *session)
 
 void HistoryView::showLetter(const QString &broker, const DeadLetter &letter)
 {
-    const bool same = m_letter && m_letter->key() == letter.key() && m_broker == broker;
-    m_broker = broker;
-    m_letter = letter;
-    if (!same) {
-        ++m_generation;
-        m_history.reset();
-        m_diedAgain.clear();
-        m_traces = {};
-        m_typedAt.reset();
+    if (!m_letter || m_letter->key() != letter.key() || m_broker != broker) {
+        clear();
         say(tr("Loading history…"));
     }
+    m_broker = broker;
+    m_letter = letter;
     readSoon();
 }
 
@@ -290,13 +284,9 @@ void HistoryView::fill()
 
 void HistoryView::addFact(QVBoxLayout *column, int number, const Fact &fact)
 {
-    auto *heading = new PlainLabel(fact.heading, PlainLabel::Fit::Wrap);
-    heading->setObjectName(u"historyWhen%1"_s.arg(number));
-    auto muted = heading->palette();
-    muted.setColor(QPalette::WindowText, colours::muted(palette()));
-    heading->setPalette(muted);
-    auto *text = new PlainLabel(fact.text, PlainLabel::Fit::Wrap);
-    text->setObjectName(u"historyWhat%1"_s.arg(number));
+    auto *heading = wrappedLabel(u"historyWhen%1"_s.arg(number), nullptr, fact.heading);
+    setTextColour(heading, colours::muted(palette()));
+    auto *text = wrappedLabel(u"historyWhat%1"_s.arg(number), nullptr, fact.text);
     text->setAccessibleDescription(fact.heading);
     column->addWidget(heading);
     column->addWidget(text);

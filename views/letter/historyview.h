@@ -87,7 +87,7 @@ private:
     quint64 m_generation = 0;
     bool m_wanted = false; //!< what is shown is old
     bool m_notesSeen = false;
-    PlainLabel *m_empty;
+    PlainLabel *m_empty = nullptr;
 };
 
 } // namespace dlo

@@ -6,6 +6,7 @@
 #include "views/common/plainlabel.h"
 #include "views/letter/letteractions.h"
 #include "views/common/theme.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -39,16 +40,12 @@ QPushButton *buttonFor(QAction *action, const QString &name, QWidget *parent)
 LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     : QWidget(parent)
     , m_actions(actions)
-    , m_progress(new QProgressBar(this))
-    , m_reason(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_progress(progressBar("letterProgress", tr("Action in progress"), this))
+    , m_reason(wrappedLabel("actionReason", this))
     , m_unlock(new QPushButton(tr("&Unlock…"), this))
 {
-    m_progress->setObjectName("letterProgress"_L1);
-    m_progress->setAccessibleName(tr("Action in progress"));
     m_progress->setRange(0, 0);
-    m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(4);
-    m_reason->setObjectName("actionReason"_L1);
     m_unlock->setObjectName("letterUnlock"_L1);
 
     auto *buttons = new QHBoxLayout;
@@ -64,9 +61,7 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     reasons->setSpacing(8);
     reasons->addWidget(m_reason, 1);
     reasons->addWidget(m_unlock, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addWidget(m_progress);
     column->addLayout(buttons);
     column->addLayout(reasons);
@@ -94,8 +89,7 @@ void LetterActionBar::updateReasons()
             lines.append(isSame ? reason : tr("%1: %2").arg(action->text().remove(u'&').remove(u'…'), reason));
     }
     lines.removeDuplicates();
-    m_reason->setText(lines.join(u'\n'));
-    m_reason->setVisible(!lines.isEmpty());
+    showLine(m_reason, lines.join(u'\n'));
 }
 
 } // namespace dlo

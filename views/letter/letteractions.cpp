@@ -25,7 +25,6 @@ namespace dlo {
 
 namespace {
 constexpr auto reasonProperty = "dloReason";
-constexpr auto tipProperty = "dloTip";
 
 QString firstOf(const QString &a, const QString &b)
 {
@@ -61,17 +60,13 @@ LetterActions::LetterActions(QObject *parent)
     , m_curlMenu(std::make_unique<QMenu>())
 {
     m_republish->setShortcuts({QKeySequence(u"Ctrl+Return"_s), QKeySequence(u"Ctrl+Enter"_s)});
-    const std::pair<CurlOf, QString> forms[] = {{CurlOf::Read, tr("&Read message")},
-                                                {CurlOf::Replay, tr("Re&play message")},
-                                                {CurlOf::Remove, tr("&Delete message")},
-                                                {CurlOf::Push, tr("P&ublish payload")}};
-    const char *const names[]
-        = {"actionCopyCurlRead", "actionCopyCurlReplay", "actionCopyCurlRemove", "actionCopyCurlPush"};
-    for (size_t i = 0; i < std::size(forms); ++i) {
-        auto *action = m_curlMenu->addAction(forms[i].second);
-        action->setObjectName(QLatin1StringView(names[i]));
-        connect(action, &QAction::triggered, this, [this, what = forms[i].first] { copyCurlNow(what); });
-    }
+    const auto addCurl = [this](CurlOf what, const char *name, const QString &text) {
+        m_curlMenu->addAction(text, this, [this, what] { copyCurlNow(what); })->setObjectName(name);
+    };
+    addCurl(CurlOf::Read, "actionCopyCurlRead", tr("&Read message"));
+    addCurl(CurlOf::Replay, "actionCopyCurlReplay", tr("Re&play message"));
+    addCurl(CurlOf::Remove, "actionCopyCurlRemove", tr("&Delete message"));
+    addCurl(CurlOf::Push, "actionCopyCurlPush", tr("P&ublish payload"));
     m_copyCurl->setMenu(m_curlMenu.get());
     const std::pair<QAction *, RedriveAction> many[] = {
         {m_replay, RedriveAction::Replay}, {m_republish, RedriveAction::Republish}, {m_delete, RedriveAction::Remove}};
@@ -100,7 +95,6 @@ QAction *LetterActions::add(const char *name, const char *icon, const QString &t
     action->setShortcut(QKeySequence(keys));
     action->setAutoRepeat(false); // a held key acts once
     action->setStatusTip(tip);
-    action->setProperty(tipProperty, tip);
     return action;
 }
 
@@ -161,7 +155,7 @@ void LetterActions::setReason(QAction *action, const QString &reason)
     action->setEnabled(reason.isEmpty());
     action->setProperty(reasonProperty, reason);
     const auto keys = action->shortcut().toString(QKeySequence::NativeText);
-    auto tip = action->property(tipProperty).toString();
+    auto tip = action->statusTip();
     if (!reason.isEmpty())
         tip = tr("%1\nUnavailable: %2").arg(tip, reason);
     else if (!keys.isEmpty())
@@ -215,17 +209,12 @@ void LetterActions::updateWording()
     for (QAction *action : {m_replay, m_replayElsewhere})
         action->setVisible(!m_session || m_session->policy().exists(Ability::Replay));
     m_copyCurl->setVisible(!m_session || !m_session->client() || m_session->curlExporter());
-    const auto describe = [](QAction *action, const QString &tip) {
-        action->setStatusTip(tip);
-        action->setProperty(tipProperty, tip);
-    };
     m_delete->setText(marks ? tr("&Discard…") : tr("&Delete…"));
-    describe(m_delete,
-             marks ? tr("Mark the message as discarded; it stays on the broker")
-                   : tr("Delete the message from the DLQ and keep a record in the trash"));
-    describe(m_republish,
-             marks ? tr("Publish the editor's content as a new message, then mark the original as redriven")
-                   : tr("Publish the editor's content as a new message, then delete the original"));
+    m_delete->setStatusTip(marks ? tr("Mark the message as discarded; it stays on the broker")
+                                 : tr("Delete the message from the DLQ and keep a record in the trash"));
+    m_republish->setStatusTip(
+        marks ? tr("Publish the editor's content as a new message, then mark the original as redriven")
+              : tr("Publish the editor's content as a new message, then delete the original"));
 }
 
 void LetterActions::updateCopying()

@@ -10,6 +10,7 @@
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
 #include "views/letter/sentbefore.h"
+#include "views/common/dialogparts.h"
 
 #include <QDateTime>
 #include <QEvent>
@@ -45,14 +46,13 @@ QString shortName(const QString &name, qsizetype longest = 40)
 
 LetterHeading::LetterHeading(QWidget *parent)
     : QWidget(parent)
-    , m_error(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_error(wrappedLabel("letterError", this))
     , m_whole(new QPlainTextEdit(this))
     , m_more(new QToolButton(this))
-    , m_facts(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_facts(wrappedLabel("letterFacts", this))
     , m_siblings(new Badge(this))
     , m_sentBefore(new SentBefore(this))
 {
-    m_error->setObjectName("letterError"_L1);
     m_error->setAccessibleDescription(tr("Error message"));
     m_whole->setObjectName("letterErrorWhole"_L1);
     m_whole->setAccessibleName(tr("Full error text"));
@@ -62,7 +62,6 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_more->setObjectName("letterErrorMore"_L1);
     m_more->setCheckable(true);
     m_more->setAutoRaise(true);
-    m_facts->setObjectName("letterFacts"_L1);
     m_facts->setAccessibleDescription(tr("Failure time, retries, queue, partition and consumer group"));
     m_siblings->setObjectName("letterSiblings"_L1);
     m_siblings->setContentsMargins(6, 0, 6, 0);
@@ -75,9 +74,7 @@ LetterHeading::LetterHeading(QWidget *parent)
     facts->setSpacing(4);
     facts->addWidget(m_facts, 1);
     facts->addWidget(m_siblings, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(2);
+    auto *column = innerColumn(this, 2);
     column->addLayout(top);
     column->addWidget(m_whole);
     column->addLayout(facts);
@@ -156,17 +153,11 @@ void LetterHeading::updateFacts()
 
 void LetterHeading::applyStyle()
 {
-    if (m_styling)
-        return;
-    m_styling = true;
     auto big = font();
     big.setPointSizeF(big.pointSizeF() * 1.15);
     big.setWeight(QFont::DemiBold);
     m_error->setFont(big);
-    auto quiet = palette();
-    quiet.setColor(QPalette::WindowText, colours::muted(palette()));
-    m_facts->setPalette(quiet);
-    m_styling = false;
+    setTextColour(m_facts, colours::muted(palette()));
 }
 
 void LetterHeading::changeEvent(QEvent *event)

@@ -48,7 +48,6 @@ private:
     Badge *m_siblings;
     SentBefore *m_sentBefore;
     QTimer m_clock;
-    bool m_styling = false;
 };
 
 } // namespace dlo

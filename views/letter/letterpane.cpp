@@ -28,6 +28,9 @@
 #include "views/payload/schemaview.h"
 #include "views/send/redrivecontroller.h"
 #include "views/send/unlockdialog.h"
+#include "views/payload/payloadbar.h"
+#include "views/payload/payloadviews.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QStackedWidget>
@@ -44,12 +47,12 @@ LetterPane::LetterPane(QWidget *parent)
     , m_flow(new RedriveController(this))
     , m_verdictBanner(new VerdictBanner(this))
     , m_pages(new QStackedWidget(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, m_pages))
+    , m_empty(wrappedLabel("letterEmpty", m_pages))
     , m_page(new QWidget(m_pages))
     , m_heading(new LetterHeading(m_page))
     , m_notice(new LetterNotice(m_page))
-    , m_keysBanner(new Banner(m_page))
-    , m_draftBanner(new Banner(m_page))
+    , m_keysBanner(hiddenBanner("letterKeysNotice", m_page))
+    , m_draftBanner(hiddenBanner("letterDraftNotice", m_page))
     , m_tabs(new QTabWidget(m_page))
     , m_payload(new PayloadPanel(m_tabs))
     , m_schema(new SchemaView(m_payload->editor(), m_payload))
@@ -57,9 +60,9 @@ LetterPane::LetterPane(QWidget *parent)
     , m_details(new DetailsView(m_tabs))
     , m_history(new HistoryView(m_tabs))
     , m_failure(new FailureView(m_tabs))
-    , m_unwrapped(new PlainLabel(PlainLabel::Fit::Wrap, m_payload))
+    , m_unwrapped(wrappedLabel("letterUnwrapped", m_payload))
     , m_masked(new MaskedTabs(*m_tabs, *m_payload, *m_headers))
-    , m_draftWarning(new PlainLabel(PlainLabel::Fit::Wrap, m_page))
+    , m_draftWarning(wrappedLabel("letterDraftStatus", m_page))
     , m_actionBar(new LetterActionBar(m_actions, this))
     , m_current(std::make_unique<CurrentLetter>([this] { return m_payload->isEdited(); }))
     , m_siblings(std::make_unique<SiblingLookup>())
@@ -92,9 +95,8 @@ void LetterPane::buildTabs()
     m_tabs->setObjectName("letterTabs"_L1);
     m_tabs->setDocumentMode(true);
     m_payload->setRevertAction(m_actions->revert());
-    m_payload->addTool(m_schema->menuButton());
+    m_payload->views()->bar()->addTool(m_schema->menuButton());
     m_payload->addBelow(m_schema);
-    m_unwrapped->setObjectName("letterUnwrapped"_L1);
     m_unwrapped->setText(tr("This is the original message inside a failure record. Republish sends only this."));
     m_unwrapped->hide();
     m_payload->addBelow(m_unwrapped);
@@ -108,13 +110,9 @@ void LetterPane::buildTabs()
 
 void LetterPane::buildLayout()
 {
-    m_empty->setObjectName("letterEmpty"_L1);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
     m_notice->setObjectName("letterNotice"_L1);
-    m_keysBanner->setObjectName("letterKeysNotice"_L1);
-    m_draftBanner->setObjectName("letterDraftNotice"_L1);
-    m_draftWarning->setObjectName("letterDraftStatus"_L1);
 
     auto *page = new QVBoxLayout(m_page);
     page->setContentsMargins(8, 4, 8, 0);
@@ -134,9 +132,7 @@ void LetterPane::buildLayout()
     m_footer->setContentsMargins(8, 2, 8, 4);
     m_footer->setSpacing(2);
     m_footer->addWidget(m_actionBar);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     column->addWidget(m_verdictBanner);
     column->addWidget(m_pages, 1);
     column->addLayout(m_footer);
@@ -175,15 +171,13 @@ void LetterPane::connectWidgets()
 {
     addActions(m_actions->all());
     connect(m_actions->edit(), &QAction::triggered, this, &LetterPane::focusEditor);
-    connect(m_actions->revert(), &QAction::triggered, m_payload, &PayloadPanel::revert);
+    connect(m_actions->revert(), &QAction::triggered, m_payload->views(), &PayloadViews::revert);
     connect(m_actionBar, &LetterActionBar::unlockRequested, this, [this] {
         if (auto *session = m_current->session())
             (new UnlockDialog(session, this))->open(); // deletes itself when closed
     });
     connect(m_payload, &PayloadPanel::stateChanged, this, &LetterPane::updateState);
-    connect(m_payload, &PayloadPanel::leaveRequested, this, &LetterPane::leaveEditor);
-    connect(m_schema, &SchemaView::marksChanged, this,
-            [this] { m_payload->editor()->setViolations(m_schema->marks()); });
+    connect(m_payload->views(), &PayloadViews::leaveRequested, this, &LetterPane::leaveEditor);
     connect(m_headers, &HeadersView::changed, this, &LetterPane::updateHeaders);
     connect(m_headers, &HeadersView::leaveRequested, this, &LetterPane::leaveEditor);
     connect(m_history, &HistoryView::letterRequested, this, &LetterPane::letterRequested);
@@ -209,8 +203,7 @@ void LetterPane::setSession(Session *session)
         return;
     showLetter(std::nullopt); // saves the draft under the previous connection and its rules
     if (previous) {
-        previous->disconnect(this);
-        previous->loader().disconnect(this);
+        previous->disconnectFrom(this);
         previous->redriver().disconnect(this);
     }
     m_current->setSession(session);
@@ -458,7 +451,7 @@ void LetterPane::updateState()
     const auto *session = m_current->session();
     const auto &key = m_current->key();
     m_schema->setProtection(m_payload->shownProtection());
-    m_schema->setEditorShown(m_payload->isTextShown());
+    m_schema->setEditorShown(m_payload->views()->view() != PayloadView::Hex);
     m_actionBar->setBusy(m_current->isBusy() || m_sending->isPreparing());
     m_actionBar->setLocked(session && session->writeLock().isLocked());
     m_actions->setState({.letter = m_current->shown(),
@@ -496,9 +489,7 @@ void LetterPane::updateHeaders()
 
 void LetterPane::updateDraftWarning()
 {
-    const auto warning = m_drafts->warning();
-    m_draftWarning->setText(warning);
-    m_draftWarning->setVisible(!warning.isEmpty());
+    showLine(m_draftWarning, m_drafts->warning());
 }
 
 void LetterPane::focusEditor()
@@ -510,7 +501,7 @@ void LetterPane::focusEditor()
     if (m_masked->focusReveal())
         return;
     m_tabs->setCurrentWidget(m_payload);
-    m_payload->focusView();
+    m_payload->views()->focusView();
 }
 
 void LetterPane::leaveEditor()

@@ -52,10 +52,7 @@ void SchemaLoader::openDialog()
     QStringList queues{letter->address.queue};
     if (!letter->sourceQueue.isEmpty())
         queues += letter->sourceQueue;
-    std::vector<DecoderId> shown;
-    std::ranges::transform(m_views.controller().document().stack().layers(), std::back_inserter(shown),
-                           &DecoderStack::Layer::id);
-    auto *dialog = new DecodersDialog(session->client()->decoders(), queues, shown, &m_views);
+    auto *dialog = new DecodersDialog(session->client()->decoders(), queues, m_views.controller().decoders(), &m_views);
     connect(dialog, &QDialog::accepted, session, &Session::reloadDecoders);
     dialog->open();
 }

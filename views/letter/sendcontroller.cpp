@@ -13,6 +13,7 @@
 #include "views/payload/headersview.h"
 #include "views/payload/payloadpanel.h"
 #include "views/send/redrivecontroller.h"
+#include "views/payload/payloadviews.h"
 
 #include <QAction>
 
@@ -25,6 +26,7 @@ SendController::SendController(const CurrentLetter &current, PayloadPanel &paylo
                                RedriveController &flow, LetterNotice &notice)
     : m_current(current)
     , m_payload(payload)
+    , m_views(*payload.views())
     , m_headers(headers)
     , m_drafts(drafts)
     , m_edits(edits)
@@ -79,7 +81,7 @@ void SendController::republish()
     if (!validateHeaders())
         return;
     m_preparing = true;
-    m_payload.composeSoon(); // a short payload is composed at once
+    m_views.composeSoon(); // a short payload is composed at once
     prepare();
 }
 
@@ -104,19 +106,19 @@ void SendController::prepare()
     const auto *session = m_current.session();
     if (!m_preparing || !session || !m_current.key())
         return;
-    if (!m_payload.isComposedCurrent()) {
+    if (!m_views.isComposedCurrent()) {
         Q_EMIT stateChanged();
         return;
     }
-    if (const auto why = m_payload.whyNotSendable(); !why.isEmpty()) {
+    if (const auto why = m_views.whyNotSendable(); !why.isEmpty()) {
         refusePayload(why);
-        m_payload.goToError();
+        m_views.goToError();
         return;
     }
-    const auto payload = m_payload.lastComposed().bytes;
-    const auto before = m_payload.shownBefore();
-    const auto after = m_payload.shownAfter();
-    const auto work = [payload, before, after, ready = m_payload.comparison(), check = session->payloadCheck()] {
+    const auto payload = m_views.lastComposed().bytes;
+    const auto before = m_views.controller().document().before();
+    const auto after = m_views.controller().document().present();
+    const auto work = [payload, before, after, ready = m_views.comparison(), check = session->payloadCheck()] {
         return Prepared{.comparison = ready ? *ready : payloadtext::compare(before, after),
                         .refusal = check(payload),
                         .isEnvelope = envelope::looksLikeOne(payload)};
@@ -142,7 +144,7 @@ void SendController::confirm(const Prepared &prepared)
     m_flow.askToSend({.action = RedriveAction::Republish,
                       .choosesDestination = true,
                       .letter = *m_current.shown(),
-                      .payload = m_payload.lastComposed().bytes,
+                      .payload = m_views.lastComposed().bytes,
                       .base = prepared.comparison.base,
                       .typed = prepared.comparison.after,
                       .edited = m_payload.isEdited(),
@@ -174,10 +176,10 @@ void SendController::revalidatePayload()
     constexpr auto topic = LetterNotice::Topic::InvalidPayload;
     ++m_validation;
     const auto *session = m_current.session();
-    if (!m_notice.isAbout(topic) || !session || !m_payload.whyNotSendable().isEmpty())
+    if (!m_notice.isAbout(topic) || !session || !m_views.whyNotSendable().isEmpty())
         return;
     const auto check = session->payloadCheck();
-    const auto payload = m_payload.lastComposed().bytes;
+    const auto payload = m_views.lastComposed().bytes;
     if (payload.size() <= PayloadController::syncLimit) {
         if (!check(payload))
             m_notice.withdraw(topic);

@@ -19,6 +19,7 @@ class HeadersView;
 class LetterActions;
 class LetterNotice;
 class PayloadPanel;
+class PayloadViews;
 class RedriveController;
 
 /*! Turns the replay, republish, delete and resolve actions into requests to RedriveController. Validates a republish
@@ -65,6 +66,7 @@ private:
 
     const CurrentLetter &m_current;
     PayloadPanel &m_payload;
+    PayloadViews &m_views;
     HeadersView &m_headers;
     DraftController &m_drafts;
     const EditTracker &m_edits;

@@ -7,6 +7,7 @@
 #include "core/displaytime.h"
 #include "views/text/sentences.h"
 #include "views/letter/historytexts.h"
+#include "views/common/dialogparts.h"
 
 #include <QDateTime>
 
@@ -21,10 +22,8 @@ SentBefore::SentBefore(QWidget *parent)
     : PlainLabel(PlainLabel::Fit::Wrap, parent)
 {
     setObjectName("letterSentBefore"_L1);
-    m_later.setSingleShot(true);
-    m_later.setInterval(250ms);
+    setUpDelay(m_later, 250ms, this, &SentBefore::read);
     m_clock.setInterval(30s);
-    connect(&m_later, &QTimer::timeout, this, &SentBefore::read);
     connect(&m_clock, &QTimer::timeout, this, &SentBefore::updateText);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &SentBefore::updateText);
     hide();

@@ -5,6 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QEvent>
@@ -19,14 +20,13 @@ namespace dlo {
 VerdictBanner::VerdictBanner(QWidget *parent)
     : QWidget(parent)
     , m_line(new QWidget(this))
-    , m_summary(new PlainLabel(PlainLabel::Fit::Wrap, m_line))
+    , m_summary(wrappedLabel("verdictSummary", m_line))
     , m_action(new QToolButton(m_line))
     , m_details(new QToolButton(m_line))
     , m_full(new Banner(this))
 {
     setObjectName("verdictBanner"_L1);
     m_line->setAutoFillBackground(true);
-    m_summary->setObjectName("verdictSummary"_L1);
     m_action->setObjectName("verdictAction"_L1);
     m_action->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_details->setObjectName("verdictDetails"_L1);
@@ -47,9 +47,7 @@ VerdictBanner::VerdictBanner(QWidget *parent)
         button->setAutoRaise(true);
         row->addWidget(button);
     }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     column->addWidget(m_line);
     column->addWidget(m_full);
 

@@ -40,8 +40,6 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     follow(workspace);
 }
 
-CausesController::~CausesController() = default;
-
 void CausesController::sessionChanged()
 {
     m_commonClause.clear();

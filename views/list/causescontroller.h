@@ -26,7 +26,6 @@ public:
     //! All outlive this.
     CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, const QString &notesFile,
                      QObject *parent);
-    ~CausesController() override;
 
 Q_SIGNALS:
     //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().

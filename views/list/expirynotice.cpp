@@ -17,7 +17,6 @@ ExpiryNotice::ExpiryNotice(QWidget *parent)
     , m_watch(new ExpiryWatch(this))
 {
     setObjectName(u"lettersExpiry"_s);
-    hide();
     connect(m_watch, &ExpiryWatch::changed, this, &ExpiryNotice::reflect);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &ExpiryNotice::reflect);
 }

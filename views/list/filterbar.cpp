@@ -5,6 +5,7 @@
 
 #include "letters/search/searchmemory.h"
 #include "letters/search/searchphrase.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/list/failedchip.h"
 #include "views/list/filtermenu.h"
@@ -31,17 +32,11 @@ FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
     , m_hint(new SearchHint(this))
 {
     setObjectName(u"filterBar"_s);
-    m_delay.setSingleShot(true);
-    m_delay.setInterval(120ms);
-    m_problemDelay.setSingleShot(true);
-    m_problemDelay.setInterval(800ms);
-    m_useDelay.setSingleShot(true);
-    m_useDelay.setInterval(2s);
+    setUpDelay(m_delay, 120ms, this, &FilterBar::apply);
+    setUpDelay(m_problemDelay, 800ms, this, &FilterBar::showProblem);
+    setUpDelay(m_useDelay, 2s, this, &FilterBar::use);
     buildLine();
     build(heading);
-    connect(&m_delay, &QTimer::timeout, this, &FilterBar::apply);
-    connect(&m_problemDelay, &QTimer::timeout, this, &FilterBar::showProblem);
-    connect(&m_useDelay, &QTimer::timeout, this, &FilterBar::use);
     connect(m_line, &QLineEdit::textChanged, this, [this] {
         m_useDelay.stop();
         m_delay.start();
@@ -93,9 +88,7 @@ void FilterBar::build(QWidget *heading)
     row->addWidget(m_failed);
     row->addWidget(m_line, 2);
     row->addWidget(m_menu);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     column->addLayout(row);
     column->addWidget(m_hint);
 }
@@ -122,11 +115,6 @@ void FilterBar::focusLine()
 void FilterBar::setFailedBetween(const LetterTableModel::FailedBetween &range)
 {
     m_failed->setRange(range);
-}
-
-bool FilterBar::isFilteringByTime() const
-{
-    return m_failed->isFiltering();
 }
 
 bool FilterBar::isTooLong() const

@@ -37,7 +37,6 @@ public:
     void setLine(const QString &line); //!< as if it was chosen in the menu: applied at once, and remembered
     void setText(const QString &line); //!< applied at once; the focus stays, and it is remembered only if it lasts
     [[nodiscard]] QString text() const;
-    [[nodiscard]] bool isFilteringByTime() const;
     [[nodiscard]] bool isTooLong() const; //!< what is typed may have been cut, so it is not used
     void apply(); //!< what is typed, at once
 

@@ -4,7 +4,7 @@
 #include "views/list/filternamedialog.h"
 
 #include "letters/search/searchmemory.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 
 #include <QDialogButtonBox>
@@ -22,7 +22,7 @@ FilterNameDialog::FilterNameDialog(const SearchMemory &memory, const QString &pr
     , m_memory(memory)
     , m_present(present)
     , m_name(new QLineEdit(present, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("filterNameNote"_L1, this))
 {
     setObjectName(u"filterNameDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -35,11 +35,8 @@ FilterNameDialog::FilterNameDialog(const SearchMemory &memory, const QString &pr
 
 void FilterNameDialog::build()
 {
-    auto *label = new QLabel(tr("&Name:"), this);
-    label->setBuddy(m_name);
     m_name->setObjectName(u"filterName"_s);
     m_name->setMaxLength(int(SearchMemory::longestName));
-    m_note->setObjectName(u"filterNameNote"_s);
     auto *buttons = new QDialogButtonBox(this);
     m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(u"filterNameSave"_s);
@@ -47,7 +44,7 @@ void FilterNameDialog::build()
     connect(buttons, &QDialogButtonBox::accepted, this, &FilterNameDialog::choose);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(label);
+    column->addWidget(labelFor(m_name, tr("&Name:")));
     column->addWidget(m_name);
     column->addWidget(m_note);
     column->addWidget(buttons);

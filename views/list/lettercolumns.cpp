@@ -476,7 +476,7 @@ void LetterColumns::addColumnAction(int column)
 
 void LetterColumns::addPathActions()
 {
-    QAction *add = m_menu->addAction(tr("Add &payload or header column…"));
+    QAction *add = m_menu->addAction(m_hasHeaders ? tr("Add &payload or header column…") : tr("Add &payload column…"));
     add->setObjectName(u"addPayloadColumn"_s);
     add->setEnabled(qsizetype(m_paths.size()) < mostPaths);
     connect(add, &QAction::triggered, this, &LetterColumns::askForPath);
@@ -495,7 +495,7 @@ void LetterColumns::askForPath()
 {
     if (!m_letters)
         return;
-    auto *dialog = new PayloadColumnDialog(m_letters->store(), m_letters->decoding(), m_view);
+    auto *dialog = new PayloadColumnDialog(m_letters->store(), m_letters->decoding(), m_hasHeaders, m_view);
     connect(dialog, &PayloadColumnDialog::chosen, this, &LetterColumns::addPath);
     dialog->open();
 }

@@ -55,6 +55,7 @@ public:
     [[nodiscard]] static int mainColumn(const QTableView &view);
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
+    void setHasHeaders(bool has) { m_hasHeaders = has; } //!< of the broker
     void setAbsent(QList<int> columns) { m_absent = std::move(columns); } //!< that the broker never fills
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
     [[nodiscard]] bool showsExpiry() const;
@@ -91,6 +92,7 @@ private:
     QByteArray m_header; //!< to be restored with the next letters; empty: the defaults
     bool m_expiryTaken = false; //!< away by the person
     bool m_ofQueues = false;
+    bool m_hasHeaders = true;
     QList<int> m_otherWidths; //!< by column, for the other kind of broker; 0 or none: the default
     using Choices = QMap<int, bool>; //!< the columns that the user switched on or off
     Choices m_choices;

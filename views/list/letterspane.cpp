@@ -3,24 +3,24 @@
 
 #include "views/list/letterspane.h"
 
+#include "brokers/descriptor.h"
 #include "core/displaytime.h"
 #include "letters/selectiontally.h"
 #include "session/session.h"
+#include "views/causes/failurestrip.h"
 #include "views/common/banner.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
+#include "views/common/icons.h"
+#include "views/list/expirynotice.h"
+#include "views/list/filterbar.h"
+#include "views/list/lettercolumns.h"
+#include "views/list/lettertableview.h"
+#include "views/list/rangebutton.h"
+#include "views/list/readnotice.h"
 #include "views/text/sentences.h"
 #include "views/text/timerange.h"
 #include "views/text/visibletext.h"
-#include "views/causes/failurestrip.h"
-#include "views/list/expirynotice.h"
-#include "views/list/rangebutton.h"
-#include "views/list/readnotice.h"
-#include "views/list/filterbar.h"
-#include "views/common/icons.h"
-#include "views/list/lettertableview.h"
-#include "views/list/lettercolumns.h"
-#include "brokers/descriptor.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -81,19 +81,19 @@ QStringList selectionSummary(qint64 selected, const SelectionTally &tally, Epoch
 LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_settings(settings)
-    , m_scope(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_scope(elidedLabel("lettersScope"_L1, this))
     , m_filter(new FilterBar(m_scope, settings, this))
     , m_range(new RangeButton(this))
-    , m_banner(new Banner(this))
-    , m_news(new Banner(this))
+    , m_banner(hiddenBanner("lettersBanner"_L1, this))
+    , m_news(hiddenBanner("lettersNews"_L1, this))
     , m_expiry(new ExpiryNotice(this))
     , m_reading(new ReadNotice(this))
     , m_tally(new SelectionTally(this))
     , m_failures(new FailureStrip(settings, this))
     , m_table(new LetterTableView(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("lettersEmpty"_L1, this))
     , m_clear(new QPushButton(tr("Clear fil&ter"), this))
-    , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_summary(elidedLabel("lettersSummary"_L1, this))
     , m_progress(new QProgressBar(this))
     , m_stop(new QToolButton(this))
     , m_goOn(new QToolButton(this))
@@ -143,29 +143,20 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         if (m_session)
             m_session->loader().stop();
     });
-    m_table->restoreColumns(settings.value(columnsKey).toByteArray());
+    m_table->columns().restore(settings.value(columnsKey).toByteArray());
     setSession(nullptr);
 }
 
 void LettersPane::build()
 {
-    m_scope->setObjectName(u"lettersScope"_s);
     m_scope->setAccessibleDescription(tr("Message list scope"));
-    QFont bold = m_scope->font();
-    bold.setBold(true);
-    m_scope->setFont(bold);
+    setFontWeight(m_scope, QFont::Bold);
     m_filter->addAfterHeading(m_range);
-    m_banner->setObjectName(u"lettersBanner"_s);
-    m_banner->hide();
-    m_news->setObjectName(u"lettersNews"_s);
-    m_news->hide();
     m_refresh->setObjectName(u"lettersRefresh"_s);
-    m_empty->setObjectName(u"lettersEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
     m_clear->setObjectName(u"lettersClearFilter"_s);
     m_clear->setAccessibleName(tr("Clear filter"));
     m_clear->hide();
-    m_summary->setObjectName(u"lettersSummary"_s);
     m_summary->setAccessibleDescription(tr("Message list summary"));
     m_progress->setObjectName(u"lettersProgress"_s);
     m_progress->setAccessibleName(tr("Loading messages"));
@@ -204,9 +195,7 @@ void LettersPane::build()
     below->addWidget(m_progress);
     below->addWidget(m_stop);
     below->addWidget(m_goOn);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = innerColumn(this, 0);
     column->addWidget(m_filter);
     column->addWidget(m_banner);
     column->addWidget(m_news);
@@ -234,14 +223,15 @@ void LettersPane::setSession(Session *session)
     m_selected = 0;
     m_failedOffline = false;
     m_banner->dismiss();
-    m_table->setLetters(session ? &session->letters() : nullptr);
-    m_filter->setLetters(session ? &session->letters() : nullptr);
-    m_tally->setLetters(session ? &session->letters() : nullptr);
+    LetterTableModel *letters = session ? &session->letters() : nullptr;
+    m_table->setLetters(letters);
+    m_filter->setLetters(letters);
+    m_tally->setLetters(letters);
     m_expiry->setNote(session ? descriptorFor(session->profile().kind).vocabulary().expiryNote : QString());
-    m_expiry->setLetters(session ? &session->letters() : nullptr);
+    m_expiry->setLetters(letters);
     m_reading->setSession(session);
     m_range->setSession(session);
-    m_failures->setLetters(session ? &session->letters() : nullptr);
+    m_failures->setLetters(letters);
     if (session) {
         m_table->columns().setBroker(descriptorFor(session->profile().kind));
         connect(session, &Session::stateChanged, this, &LettersPane::reflectScope);
@@ -349,6 +339,7 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::TransactionId;
     m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
+    m_table->columns().setHasHeaders(m_session->info().capabilities.headers.carried);
     m_session->letters().setPartitionTitle(descriptorFor(m_session->profile().kind).vocabulary().partition);
     // These brokers remove expired messages only from time to time.
     m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !ofQueues);
@@ -481,7 +472,9 @@ void LettersPane::reflectSummary()
         parts << tr("cannot write the temporary file (%1): messages stay in memory").arg(visible(why));
     if (loader.keptBeyondLimit())
         parts << tr("cache limit exceeded: payloads that may have been encrypted are not written to disk");
-    if (m_filter->isFilteringByTime() && !m_session->letters().rangeUsesSendTime())
+    // With a filter text, the unknown value may be another one.
+    if (const LetterTableModel &letters = m_session->letters();
+        letters.untested() > 0 && letters.failedBetween() && letters.filter().isEmpty() && !letters.rangeUsesSendTime())
         parts << tr("messages with no failure time are hidden");
     if (m_filter->isTooLong())
         parts.prepend(tr("Filter: %1").arg(fieldlimit::sentence()));
@@ -496,7 +489,7 @@ QString LettersPane::emptyText() const
         return tr("Connecting to %1…").arg(visible(m_session->profile().name));
     if (m_session->state() == Session::State::Failed)
         return tr("Could not connect to %1.").arg(visible(m_session->profile().name));
-    if (m_session->letters().total() > 0 && m_filter->isFilteringByTime())
+    if (m_session->letters().total() > 0 && m_session->letters().failedBetween())
         return tr("No matches in this time range.");
     if (m_session->letters().total() > 0)
         return tr("No matches.");
@@ -571,7 +564,7 @@ void LettersPane::chooseLetter()
 
 void LettersPane::saveColumns()
 {
-    m_settings.setValue(columnsKey, m_table->columnState());
+    m_settings.setValue(columnsKey, m_table->columns().state());
 }
 
 } // namespace dlo

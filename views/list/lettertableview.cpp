@@ -11,6 +11,7 @@
 #include "views/common/plaintextdelegate.h"
 #include "views/list/wideselection.h"
 #include "views/common/colours.h"
+#include "views/common/rowtable.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -100,19 +101,14 @@ LetterTableView::LetterTableView(QWidget *parent)
     setObjectName(u"letterTable"_s);
     setAccessibleName(tr("Dead letters"));
     setItemDelegate(new LetterCellDelegate(this, PlainTextDelegate::ToolTips::EscapedByModel));
-    setSelectionBehavior(QAbstractItemView::SelectRows);
+    setUpRowTable(this);
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     setEditTriggers(QAbstractItemView::NoEditTriggers);
     setContextMenuPolicy(Qt::ActionsContextMenu);
-    setWordWrap(false);
-    setShowGrid(false);
-    setAlternatingRowColors(true);
-    setTabKeyNavigation(false);
     setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     setFrameShape(QFrame::NoFrame);
     setCornerButtonEnabled(false);
-    verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setMinimumSectionSize(1);
     verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
@@ -185,16 +181,6 @@ void LetterTableView::keepTop()
         updateGeometries(); // the range of the bar
         verticalScrollBar()->setValue(top.row());
     }
-}
-
-QByteArray LetterTableView::columnState() const
-{
-    return m_columns->state();
-}
-
-void LetterTableView::restoreColumns(const QByteArray &state)
-{
-    m_columns->restore(state);
 }
 
 int LetterTableView::selectedCount() const

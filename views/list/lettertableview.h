@@ -32,8 +32,6 @@ public:
     [[nodiscard]] LetterList selectedLetters() const;
     [[nodiscard]] LetterList shownLetters() const;
     //! Order, widths and visibility of the columns; kept while no letters are set.
-    [[nodiscard]] QByteArray columnState() const;
-    void restoreColumns(const QByteArray &state);
     [[nodiscard]] LetterColumns &columns() const { return *m_columns; }
 
     //! The letter that was selected vanished from the broker's list, and nothing was selected since.

@@ -5,7 +5,7 @@
 
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
 
 #include <QDialogButtonBox>
@@ -22,12 +22,14 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, QWidget *parent)
+PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, bool hasHeaders,
+                                         QWidget *parent)
     : QDialog(parent)
+    , m_hasHeaders(hasHeaders)
     , m_path(new QLineEdit(this))
     , m_list(new QListView(this))
     , m_offered(new QStringListModel(this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("payloadColumnNote"_L1, this))
 {
     setObjectName(u"payloadColumnDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -54,10 +56,9 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Paylo
 
 void PayloadColumnDialog::build()
 {
-    auto *label = new QLabel(tr("&Path:"), this);
-    label->setBuddy(m_path);
     m_path->setObjectName(u"payloadColumnPath"_s);
-    m_path->setPlaceholderText(tr("/customer/id, $.items[0].sku or header:tenant"));
+    m_path->setPlaceholderText(m_hasHeaders ? tr("/customer/id, $.items[0].sku or header:tenant")
+                                            : tr("/customer/id or $.items[0].sku"));
     m_path->setMaxLength(int(PayloadPath::longest));
     m_path->setClearButtonEnabled(true);
     m_path->installEventFilter(this);
@@ -67,7 +68,6 @@ void PayloadColumnDialog::build()
     m_list->setItemDelegate(new VisibleDelegate(m_list));
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_list->setUniformItemSizes(true);
-    m_note->setObjectName(u"payloadColumnNote"_s);
     auto *buttons = new QDialogButtonBox(this);
     m_add = buttons->addButton(tr("&Add column"), QDialogButtonBox::AcceptRole);
     m_add->setObjectName(u"payloadColumnAdd"_s);
@@ -76,7 +76,7 @@ void PayloadColumnDialog::build()
     connect(buttons, &QDialogButtonBox::accepted, this, &PayloadColumnDialog::choose);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(label);
+    column->addWidget(labelFor(m_path, tr("&Path:")));
     column->addWidget(m_path);
     column->addWidget(m_list, 1);
     column->addWidget(m_note);
@@ -101,8 +101,10 @@ void PayloadColumnDialog::reflect()
     if (m_offered->stringList() != fitting)
         m_offered->setStringList(fitting);
     m_add->setEnabled(fine);
+    const QString invalid = m_hasHeaders ? tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME.")
+                                         : tr("Invalid path. Enter a JSON Pointer or a JSONPath.");
     m_note->setText(fine || typed.isEmpty() ? tr("Numbers sort before text. Messages without this field come last.")
-                                            : tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME."));
+                                            : invalid);
 }
 
 void PayloadColumnDialog::choose()

@@ -23,7 +23,7 @@ class PayloadColumnDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, QWidget *parent);
+    PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, bool hasHeaders, QWidget *parent);
 
 Q_SIGNALS:
     void chosen(const dlo::PayloadPath &path);
@@ -37,6 +37,7 @@ private:
     void reflect();
     void choose();
 
+    bool m_hasHeaders;
     QLineEdit *m_path;
     QListView *m_list;
     QStringListModel *m_offered;

@@ -21,7 +21,6 @@ ReadNotice::ReadNotice(QWidget *parent)
 {
     setObjectName(u"lettersReading"_s);
     m_read->setObjectName(u"lettersReadAllTheSame"_s);
-    hide();
     connect(m_read, &QAction::triggered, this, [this] {
         if (m_session)
             m_session->loader().readAllTheSame();

@@ -6,7 +6,7 @@
 #include "core/displaytime.h"
 #include "letters/search/lettersearch.h"
 #include "letters/search/searchphrase.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/text/searchsentences.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
@@ -20,14 +20,12 @@ using namespace Qt::StringLiterals;
 
 SearchHint::SearchHint(QWidget *parent)
     : QWidget(parent)
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_reading(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_problem(wrappedLabel("filterProblem"_L1, this))
+    , m_reading(elidedLabel("filterReading"_L1, this))
     , m_correct(new QPushButton(tr("Use suggestion"), this))
     , m_phrase(new QPushButton(tr("Search as phrase"), this))
 {
     setObjectName(u"filterHint"_s);
-    m_problem->setObjectName(u"filterProblem"_s);
-    m_reading->setObjectName(u"filterReading"_s);
     m_correct->setObjectName(u"filterCorrect"_s);
     m_phrase->setObjectName(u"filterPhrase"_s);
     m_phrase->setToolTip(tr("Search for the text exactly as typed (Shift+Enter in the filter field)"));

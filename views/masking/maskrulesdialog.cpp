@@ -6,6 +6,7 @@
 #include "views/text/masktexts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visiblelines.h"
+#include "views/common/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QFontDatabase>
@@ -27,7 +28,7 @@ MaskRulesDialog::MaskRulesDialog(const QString &connectionName, const MaskRules 
     , m_sample(std::move(sample))
     , m_paths(new QPlainTextEdit(rules.paths().join(u'\n'), this))
     , m_headers(new QPlainTextEdit(rules.headers().join(u'\n'), this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("maskProblem", this))
     , m_preview(new QPlainTextEdit(this))
 {
     setObjectName("maskRulesDialog"_L1);
@@ -50,7 +51,6 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
     m_headers->setObjectName("maskHeaders"_L1);
     m_headers->setAccessibleName(tr("Header names"));
     m_headers->setPlaceholderText(tr("For example Authorization"));
-    m_problem->setObjectName("maskProblem"_L1);
     m_preview->setObjectName("maskPreview"_L1);
     m_preview->setAccessibleName(tr("Preview"));
     m_preview->setPlaceholderText(m_sample ? QString() : tr("Select a message to preview the rules."));
@@ -59,11 +59,6 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
         field->setTabChangesFocus(true);
         field->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     }
-    const auto labelFor = [this](QWidget *field, const QString &text) {
-        auto *label = new QLabel(text, this);
-        label->setBuddy(field);
-        return label;
-    };
     auto *scope = new PlainLabel(tr("These rules hide data of “%1” on screen and in tickets. Sent messages, exports "
                                     "and the command line are not masked.")
                                      .arg(visible(connectionName)),

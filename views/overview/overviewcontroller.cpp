@@ -31,7 +31,8 @@ OverviewController::OverviewController(QAction *open, Workspace &workspace, Conn
 
 OverviewController::~OverviewController()
 {
-    keepPlace();
+    if (m_overview)
+        m_settings.setValue(placeKey, m_overview->saveGeometry());
 }
 
 void OverviewController::show()
@@ -71,12 +72,6 @@ void OverviewController::choose(const QString &profileId, const QString &queue, 
     m_main->show();
     m_main->raise();
     m_main->activateWindow();
-}
-
-void OverviewController::keepPlace()
-{
-    if (m_overview)
-        m_settings.setValue(placeKey, m_overview->saveGeometry());
 }
 
 } // namespace dlo

@@ -44,7 +44,6 @@ public:
 private:
     void make();
     void choose(const QString &profileId, const QString &queue, const QString &group);
-    void keepPlace();
 
     Workspace &m_workspace;
     ConnectionTreePane &m_tree;

@@ -6,12 +6,13 @@
 #include "core/displaytime.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
+#include "views/common/dialogparts.h"
+#include "views/depth/overviewtexts.h"
+#include "views/depth/picturefile.h"
 #include "views/overview/overviewband.h"
 #include "views/overview/overviewcell.h"
 #include "views/overview/overviewlayout.h"
-#include "views/depth/overviewtexts.h"
 #include "views/overview/overviewtile.h"
-#include "views/depth/picturefile.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -28,7 +29,7 @@ namespace dlo {
 OverviewWindow::OverviewWindow(Workspace &workspace, QWidget *parent)
     : QWidget(parent, Qt::Window)
     , m_model(workspace)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("overviewBanner"_L1, this))
 {
     setObjectName(u"overviewWindow"_s);
     setWindowTitle(tr("Overview – Dead Letter Office"));
@@ -37,8 +38,6 @@ OverviewWindow::OverviewWindow(Workspace &workspace, QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setMinimumSize(480, 320);
     resize(1280, 720);
-    m_banner->setObjectName(u"overviewBanner"_s);
-    m_banner->hide();
     addActions();
     connect(&m_model, &OverviewModel::changed, this, &OverviewWindow::reflect);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &OverviewWindow::reflect);
@@ -65,10 +64,7 @@ void OverviewWindow::toggleFullScreen()
 
 void OverviewWindow::choosePicture()
 {
-    auto *dialog = new QFileDialog(this, tr("Save overview as image"));
-    dialog->setObjectName(u"overviewPictureDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
+    auto *dialog = saveFileDialog(u"overviewPictureDialog"_s, tr("Save overview as image"), this);
     dialog->setNameFilters(picturefile::nameFilters());
     const auto suffix = [dialog] {
         dialog->setDefaultSuffix(dialog->selectedNameFilter().contains("*.svg"_L1) ? u"svg"_s : u"png"_s);

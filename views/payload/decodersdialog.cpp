@@ -9,6 +9,7 @@
 #include "views/text/decodersentences.h"
 #include "views/text/schemafilesentences.h"
 #include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -28,7 +29,6 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     : QDialog(parent)
     , m_store(std::move(store))
     , m_shown(std::move(shown))
-    , m_form(new QFormLayout)
     , m_queue(new QComboBox)
     , m_steps(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_command(new QLineEdit)
@@ -36,7 +36,7 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     , m_schema(new FileField(u"decodersSchema"_s, tr("Schema file"),
                              tr("Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;All files (*)")))
     , m_type(new QLineEdit)
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("decodersProblem", this))
 {
     setObjectName("decodersDialog"_L1);
     setWindowTitle(tr("Queue decoders"));
@@ -45,7 +45,6 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     m_command->setPlaceholderText(tr("A program and its arguments, without a shell"));
     m_type->setObjectName("decodersType"_L1);
     m_type->setPlaceholderText(tr("Needed if a Protobuf schema has several"));
-    m_problem->setObjectName("decodersProblem"_L1);
     m_steps->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     std::erase_if(m_shown, [](DecoderId id) { return decoder::nameOf(id).isEmpty(); });
     for (const QString &queue : queues)
@@ -58,13 +57,14 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
                       "encoded again."));
     auto *column = new QVBoxLayout(this);
     column->addWidget(about);
-    column->addLayout(m_form);
-    m_form->addRow(tr("&Queue:"), m_queue);
-    m_form->addRow(tr("Decoders:"), buildSteps());
-    m_form->addRow(tr("Codec co&mmand:"), m_command);
-    m_form->addRow(QString(), m_secret);
-    m_form->addRow(tr("Schema &file:"), m_schema);
-    m_form->addRow(tr("Message t&ype:"), m_type);
+    auto *form = new QFormLayout;
+    column->addLayout(form);
+    form->addRow(tr("&Queue:"), m_queue);
+    form->addRow(tr("Decoders:"), buildSteps());
+    form->addRow(tr("Codec co&mmand:"), m_command);
+    form->addRow(QString(), m_secret);
+    form->addRow(tr("Schema &file:"), m_schema);
+    form->addRow(tr("Message t&ype:"), m_type);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     column->addWidget(m_problem, 1);
     column->addWidget(buttons);

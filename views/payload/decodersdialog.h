@@ -9,7 +9,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QFormLayout;
 class QLineEdit;
 
 namespace dlo {
@@ -36,7 +35,6 @@ private:
     std::shared_ptr<QueueDecoders> m_store;
     std::vector<DecoderId> m_shown;
     ChainSettings m_settings;
-    QFormLayout *m_form;
     QComboBox *m_queue;
     PlainLabel *m_steps;
     QPushButton *m_remove = nullptr;

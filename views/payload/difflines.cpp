@@ -50,24 +50,6 @@ DiffDisplayLine lineOf(const DiffCell &cell, Mark changed)
     return {.mark = mark, .number = cell.line, .text = onOneLine(cell.text), .emphasis = cell.emphasis};
 }
 
-const DiffCell &cellOf(const DiffRow &row, DiffSide side)
-{
-    switch (side) {
-    case DiffSide::Before:
-        return row.before;
-    case DiffSide::After:
-        return row.after;
-    case DiffSide::Stored:
-        break;
-    }
-    return row.stored;
-}
-
-Mark changedMark(DiffSide side)
-{
-    return side == DiffSide::Before ? Mark::Removed : side == DiffSide::After ? Mark::Added : Mark::Stored;
-}
-
 bool isStop(const TextDiff &diff, const DiffRow &row)
 {
     return row.startsChange || (row.startsStored && diff.changes + diff.spacingChanges == 0);
@@ -156,7 +138,12 @@ DiffDisplayLines sideLines(const TextDiff &diff, DiffSide side)
             lines.push_back({.mark = Mark::Skipped, .text = skippedText(row.skipped)});
             continue;
         }
-        lines.push_back(lineOf(cellOf(row, side), changedMark(side)));
+        if (side == DiffSide::Before)
+            lines.push_back(lineOf(row.before, Mark::Removed));
+        else if (side == DiffSide::After)
+            lines.push_back(lineOf(row.after, Mark::Added));
+        else
+            lines.push_back(lineOf(row.stored, Mark::Stored));
         lines.back().isStop = isStop(diff, row);
     }
     return lines;

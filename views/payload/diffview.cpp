@@ -13,6 +13,7 @@
 #include "views/payload/diffcolumn.h"
 #include "views/payload/payloadtext.h"
 #include "views/payload/storedsentence.h"
+#include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QLocale>
@@ -35,10 +36,7 @@ namespace {
 
 constexpr qsizetype syncLimit = qsizetype(64) * 1024; // characters
 
-QString inlineKey()
-{
-    return u"diff/inline"_s;
-}
+constexpr auto inlineKey = "diff/inline"_L1;
 
 QToolButton *diffButton(const QString &name, const QString &text, QWidget *parent)
 {
@@ -81,8 +79,8 @@ TextDiff maskedDiff(const DiffView::Input &input, const std::optional<QByteArray
 DiffView::DiffView(QSettings *settings, QWidget *parent)
     : QWidget(parent)
     , m_settings(settings)
-    , m_summary(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_why(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_summary(elidedLabel("diffSummary", this))
+    , m_why(wrappedLabel("diffStoredWhy", this))
     , m_masked(new MaskNotice(tr("Changes to masked values are not shown."), this))
     , m_previous(diffButton(u"diffPrevious"_s, tr("Previous change"), this))
     , m_next(diffButton(u"diffNext"_s, tr("Next change"), this))
@@ -91,19 +89,15 @@ DiffView::DiffView(QSettings *settings, QWidget *parent)
     , m_pages(new QStackedWidget(this))
     , m_columns(new QSplitter(this))
 {
-    m_summary->setObjectName("diffSummary"_L1);
-    m_why->setObjectName("diffStoredWhy"_L1);
     m_why->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     m_masked->hide();
     column->addWidget(m_masked);
     buildBar();
     buildColumns();
     column->addWidget(m_pages, 1);
     column->addWidget(m_why);
-    setInline(m_settings && m_settings->value(inlineKey()).toBool());
+    setInline(m_settings && m_settings->value(inlineKey).toBool());
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         m_diff = {};
         fill();
@@ -145,9 +139,7 @@ void DiffView::buildColumns()
     const std::array spoken{tr("Before"), tr("After (to be sent)"), tr("As stored by the broker")};
     for (size_t i = 0; i < m_sides.size(); ++i) {
         auto *side = new QWidget(m_columns);
-        auto *rows = new QVBoxLayout(side);
-        rows->setContentsMargins(0, 0, 0, 0);
-        rows->setSpacing(2);
+        auto *rows = innerColumn(side, 2);
         m_headings[i] = new PlainLabel(spoken[i], PlainLabel::Fit::Elide, side);
         m_sides[i] = new DiffColumn(side);
         m_sides[i]->setObjectName(names[i]);
@@ -227,7 +219,7 @@ void DiffView::compare(const Input &input)
     }
     m_isComparing = true;
     updateSummary();
-    onWorker([input, masks] { return outcomeOf(input, masks); }).then(this, [this, generation](const Outcome &outcome) {
+    onWorker(outcomeOf, input, masks).then(this, [this, generation](const Outcome &outcome) {
         if (generation == m_generation)
             showOutcome(outcome);
     });
@@ -251,18 +243,17 @@ void DiffView::showOutcome(const Outcome &outcome)
 
 void DiffView::setInline(bool isInline)
 {
-    m_isInline = isInline;
     m_inline->setChecked(isInline);
     m_sideBySide->setChecked(!isInline);
-    if (m_settings && m_settings->value(inlineKey()).toBool() != isInline)
-        m_settings->setValue(inlineKey(), isInline);
+    if (m_settings && m_settings->value(inlineKey).toBool() != isInline)
+        m_settings->setValue(inlineKey, isInline);
     m_pages->setCurrentIndex(isInline ? 1 : 0);
     fill();
 }
 
 void DiffView::fill()
 {
-    if (m_isInline) {
+    if (m_inline->isChecked()) {
         m_text->showLines(inlineLines(m_diff));
     } else {
         constexpr std::array sides{DiffSide::Before, DiffSide::After, DiffSide::Stored};
@@ -280,7 +271,7 @@ void DiffView::fill()
 
 DiffColumn *DiffView::leader() const
 {
-    if (m_isInline)
+    if (m_inline->isChecked())
         return m_text;
     const auto focused = std::ranges::find_if(m_sides, [](const DiffColumn *side) { return side->hasFocus(); });
     return focused != m_sides.end() ? *focused : m_sides[1];
@@ -305,7 +296,7 @@ void DiffView::go(int direction)
     if (direction > 0 ? next == all.end() : next == all.begin())
         return;
     const int line = direction > 0 ? *next : *std::prev(next);
-    if (m_isInline) {
+    if (m_inline->isChecked()) {
         m_text->goTo(line);
     } else {
         for (auto *side : m_sides)

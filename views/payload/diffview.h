@@ -78,7 +78,6 @@ private:
     TextDiff m_diff;
     Input m_input;
     quint64 m_generation = 0;
-    bool m_isInline = false;
     bool m_isComparing = false;
     PlainLabel *m_summary;
     PlainLabel *m_why;

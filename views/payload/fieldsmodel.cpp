@@ -30,10 +30,6 @@ QString nameOf(JsonField::Type type)
 }
 } // namespace
 
-FieldsModel::FieldsModel(QObject *parent)
-    : QAbstractTableModel(parent)
-{ }
-
 void FieldsModel::setFields(std::shared_ptr<const JsonFields> fields)
 {
     beginResetModel();
@@ -76,16 +72,8 @@ QVariant FieldsModel::headerData(int section, Qt::Orientation orientation, int r
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    switch (section) {
-    case Pointer:
-        return tr("JSON Pointer");
-    case Type:
-        return tr("Type");
-    case Value:
-        return tr("Value");
-    default:
-        return {};
-    }
+    const QVariantList titles{tr("JSON Pointer"), tr("Type"), tr("Value")};
+    return titles.value(section);
 }
 
 Qt::ItemFlags FieldsModel::flags(const QModelIndex &index) const

@@ -26,7 +26,7 @@ public:
 
     static constexpr qsizetype maxEdited = qsizetype(16) * 1024; //!< bytes of a value that fit in a line
 
-    explicit FieldsModel(QObject *parent = nullptr);
+    using QAbstractTableModel::QAbstractTableModel;
 
     void setFields(std::shared_ptr<const JsonFields> fields);
     [[nodiscard]] const JsonFields &fields() const { return *m_fields; }

@@ -11,6 +11,7 @@
 #include "views/payload/fieldsmodel.h"
 #include "views/payload/payloadeditor.h"
 #include "views/common/rowtable.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QFontDatabase>
@@ -35,7 +36,7 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     , m_model(new FieldsModel(this))
     , m_filter(new QLineEdit(this))
     , m_table(new QTableView(this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("fieldsNote", this))
     , m_copyPointer(new QAction(tr("Copy &pointer"), this))
     , m_copyValue(new QAction(tr("&Copy value"), this))
     , m_show(new QAction(tr("&Show in JSON"), this))
@@ -45,7 +46,6 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     m_filter->setPlaceholderText(tr("Filter by pointer or value"));
     m_filter->setClearButtonEnabled(true);
     fieldlimit::guard(m_filter);
-    m_note->setObjectName("fieldsNote"_L1);
     m_table->setObjectName("fieldsTable"_L1);
     m_table->setAccessibleName(tr("Payload fields"));
     m_table->setModel(m_model);
@@ -83,14 +83,10 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
         if (index.column() != FieldsModel::Value)
             m_table->edit(index.siblingAtColumn(FieldsModel::Value));
     });
-    m_filterTimer.setSingleShot(true);
-    m_filterTimer.setInterval(150ms);
-    connect(&m_filterTimer, &QTimer::timeout, this, &FieldsView::refresh);
+    setUpDelay(m_filterTimer, 150ms, this, &FieldsView::refresh);
     connect(m_filter, &QLineEdit::textChanged, &m_filterTimer, qOverload<>(&QTimer::start));
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(6);
+    auto *column = innerColumn(this, 6);
     column->addWidget(m_filter);
     column->addWidget(m_table, 1);
     column->addWidget(m_note);
@@ -162,8 +158,7 @@ void FieldsView::updateNote()
                    .arg(locale.toString(shown), locale.toString(fields.matching));
     else if (shown < fields.total)
         note = tr("%1 of %Ln field(s)", nullptr, int(fields.total)).arg(locale.toString(shown));
-    m_note->setText(note);
-    m_note->setVisible(!note.isEmpty());
+    showLine(m_note, note);
 }
 
 void FieldsView::updateActions()

@@ -163,17 +163,19 @@ void HeaderDelegate::setEditorData(QWidget *editor, const QModelIndex &index) co
     }
 }
 
-QString HeaderDelegate::whyNotTaken(const QWidget *editor, const QModelIndex &index) const
+bool HeaderDelegate::validate(const QWidget *editor, const QModelIndex &index) const
 {
     const auto typed = typedIn(editor);
     if (index.column() != HeadersModel::Value && fieldlimit::exceeds(typed))
-        return fieldlimit::sentence();
-    if (!typed.isValidUtf16())
-        return tr("Not changed: the text contains an unpaired Unicode surrogate.");
-    if (index.column() == HeadersModel::Value && m_model->isShownAsBytes(index.row())
-        && !HeadersModel::bytesOfHex(typed))
-        return tr("Not changed: enter bytes as pairs of hex digits, such as 0a ff, or press Esc to cancel.");
-    return {};
+        Q_EMIT refused(fieldlimit::sentence());
+    else if (!typed.isValidUtf16())
+        Q_EMIT refused(tr("Not changed: the text contains an unpaired Unicode surrogate."));
+    else if (index.column() == HeadersModel::Value && m_model->isShownAsBytes(index.row())
+             && !HeadersModel::bytesOfHex(typed))
+        Q_EMIT refused(tr("Not changed: enter bytes as pairs of hex digits, such as 0a ff, or press Esc to cancel."));
+    else
+        return true;
+    return false;
 }
 
 void HeaderDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, const QModelIndex &index) const
@@ -181,11 +183,8 @@ void HeaderDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, co
     const auto *combo = qobject_cast<QComboBox *>(editor);
     if (combo && !combo->isEditable() && combo->currentIndex() < 0)
         return; // nothing was chosen
-    if (const auto why = whyNotTaken(editor, index); !why.isEmpty()) {
-        Q_EMIT refused(why);
-        return;
-    }
-    model->setData(index, typedIn(editor), Qt::EditRole);
+    if (validate(editor, index))
+        model->setData(index, typedIn(editor), Qt::EditRole);
 }
 
 //! One that was closed lives until the event loop turns.
@@ -203,12 +202,8 @@ void HeaderDelegate::close()
 //! What is not taken stays in its editor, to be corrected.
 void HeaderDelegate::commit()
 {
-    if (!isEditing() || !m_index.isValid())
+    if (!isEditing() || !m_index.isValid() || !validate(m_editor, m_index))
         return;
-    if (const auto why = whyNotTaken(m_editor, m_index); !why.isEmpty()) {
-        Q_EMIT refused(why);
-        return;
-    }
     auto *editor = m_editor.data();
     m_editor.clear(); // it is closed before it is deleted
     Q_EMIT commitData(editor);
@@ -226,12 +221,8 @@ bool HeaderDelegate::eventFilter(QObject *editor, QEvent *event)
             return true;
         }
         // The delegate of Qt would close the editor, and what is not taken would be lost.
-        if (key->key() == Qt::Key_Tab || key->key() == Qt::Key_Backtab) {
-            if (const auto why = whyNotTaken(m_editor, m_index); !why.isEmpty()) {
-                Q_EMIT refused(why);
-                return true;
-            }
-        }
+        if ((key->key() == Qt::Key_Tab || key->key() == Qt::Key_Backtab) && !validate(m_editor, m_index))
+            return true;
     }
     return QStyledItemDelegate::eventFilter(editor, event);
 }

@@ -49,8 +49,8 @@ protected:
 private:
     [[nodiscard]] QWidget *createCombo(QWidget *parent, const QStringList &choices, bool editable) const;
     [[nodiscard]] QWidget *createValueEditor(QWidget *parent) const;
-    //! Empty: it can be taken.
-    [[nodiscard]] QString whyNotTaken(const QWidget *editor, const QModelIndex &index) const;
+    //! Emits refused() if what was typed cannot be taken.
+    [[nodiscard]] bool validate(const QWidget *editor, const QModelIndex &index) const;
 
     HeadersModel *m_model;
     QSet<int> m_problemRows;

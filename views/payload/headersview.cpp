@@ -11,6 +11,7 @@
 #include "views/common/visiblelines.h"
 #include "views/payload/headerdelegate.h"
 #include "views/common/rowtable.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QEvent>
@@ -39,11 +40,11 @@ HeadersView::HeadersView(QWidget *parent)
     , m_revertButton(new QToolButton(this))
     , m_pages(new QStackedWidget(this))
     , m_table(new QTableView(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("headersEmpty", this))
     , m_value(new QPlainTextEdit(this))
     , m_edited(new Badge(this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_status(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("headersProblem", this))
+    , m_status(wrappedLabel("headersStatus", this))
 {
     makeActions();
     buildLayout();
@@ -69,8 +70,6 @@ HeadersView::HeadersView(QWidget *parent)
     });
     reflect();
 }
-
-HeadersView::~HeadersView() = default;
 
 void HeadersView::buildBar()
 {
@@ -134,7 +133,6 @@ void HeadersView::buildLayout()
 {
     buildBar();
     buildTable();
-    m_empty->setObjectName("headersEmpty"_L1);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
     m_value->setObjectName("headersValue"_L1);
@@ -145,8 +143,6 @@ void HeadersView::buildLayout()
     m_value->setTabStopDistance(4 * m_value->fontMetrics().horizontalAdvance(u' '));
     m_value->setMaximumHeight(7 * m_value->fontMetrics().lineSpacing());
     m_edited->setObjectName("headersEdited"_L1);
-    m_problem->setObjectName("headersProblem"_L1);
-    m_status->setObjectName("headersStatus"_L1);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_table);
 
@@ -313,11 +309,8 @@ void HeadersView::reflectStatus()
         m_edited->hide();
     m_revertButton->setVisible(isEdited);
     const auto problem = m_refused.isEmpty() ? whyNotSendable() : m_refused;
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
-    auto own = palette();
-    own.setColor(QPalette::WindowText, colours::state(colours::State::Error, palette()).text);
-    m_problem->setPalette(own);
+    showLine(m_problem, problem);
+    setTextColour(m_problem, colours::state(colours::State::Error, palette()).text);
 
     const bool any = m_model->rowCount() > 0;
     QStringList lines;
@@ -337,8 +330,7 @@ void HeadersView::reflectStatus()
                         "would change. Edit it as bytes."));
     if (row >= 0 && m_model->header(row).value && m_model->header(row).value->size() > HeadersModel::maxEdited)
         lines.append(tr("This value is too long to edit."));
-    m_status->setText(lines.join(u'\n'));
-    m_status->setVisible(!lines.isEmpty());
+    showLine(m_status, lines.join(u'\n'));
 }
 
 int HeadersView::currentRow() const
@@ -373,8 +365,9 @@ bool HeadersView::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
+template <typename Slot>
 QAction *HeadersView::add(const char *name, const QString &text, const QString &tip, const QKeySequence &keys,
-                          void (HeadersView::*what)())
+                          Slot what)
 {
     auto *action = new QAction(text, this);
     action->setObjectName(QLatin1StringView(name));
@@ -396,19 +389,21 @@ void HeadersView::makeActions()
     m_duplicate = add("headersDuplicate", tr("Duplicate"), tr("Duplicate the selected header"),
                       QKeySequence(Qt::CTRL | Qt::Key_D), &HeadersView::duplicateHeader);
     m_up = add("headersUp", tr("Up"), tr("Move the selected header up"), QKeySequence(Qt::ALT | Qt::Key_Up),
-               &HeadersView::moveUp);
+               [this] { moveHeader(-1); });
     m_down = add("headersDown", tr("Down"), tr("Move the selected header down"), QKeySequence(Qt::ALT | Qt::Key_Down),
-                 &HeadersView::moveDown);
+                 [this] { moveHeader(1); });
     m_null = add("headersNull", tr("Set to null"), tr("Set the value to null, which is not the same as empty"),
                  QKeySequence(Qt::CTRL | Qt::Key_Backspace), &HeadersView::toggleNull);
     m_bytes = add("headersBytes", tr("Edit as bytes"), tr("Show and edit the value as hex bytes"),
                   QKeySequence(Qt::CTRL | Qt::Key_B), &HeadersView::toggleBytes);
-    m_undo = add("headersUndo", tr("Undo"), tr("Undo the last change"), QKeySequence::Undo, &HeadersView::undo);
-    m_redo = add("headersRedo", tr("Redo"), tr("Redo the last undone change"), QKeySequence::Redo, &HeadersView::redo);
+    m_undo = add("headersUndo", tr("Undo"), tr("Undo the last change"), QKeySequence::Undo,
+                 [this] { goTo(m_model->undo()); });
+    m_redo = add("headersRedo", tr("Redo"), tr("Redo the last undone change"), QKeySequence::Redo,
+                 [this] { goTo(m_model->redo()); });
     m_copy = add("headersCopy", tr("Copy value"), tr("Copy the selected header's value"), QKeySequence::Copy,
                  &HeadersView::copyValue);
     m_revertCurrent = add("headersRevertCurrent", tr("Revert header"), tr("Revert the selected header to the original"),
-                          QKeySequence(Qt::CTRL | Qt::Key_R), &HeadersView::revertCurrent);
+                          QKeySequence(Qt::CTRL | Qt::Key_R), [this] { m_model->revertHeader(currentRow()); });
     m_revert = add("headersRevert", tr("Revert all"), tr("Restore the message's original headers"), QKeySequence(),
                    &HeadersView::revert);
 }
@@ -482,18 +477,11 @@ void HeadersView::duplicateHeader()
         goTo(row + 1);
 }
 
-void HeadersView::moveUp()
+void HeadersView::moveHeader(int by)
 {
     const int row = currentRow();
-    if (m_model->moveHeader(row, row - 1))
-        goTo(row - 1);
-}
-
-void HeadersView::moveDown()
-{
-    const int row = currentRow();
-    if (m_model->moveHeader(row, row + 1))
-        goTo(row + 1);
+    if (m_model->moveHeader(row, row + by))
+        goTo(row + by);
 }
 
 void HeadersView::toggleNull()
@@ -520,21 +508,6 @@ void HeadersView::toggleBytes()
     updateActions();
     if (m_model->flags(value).testFlag(Qt::ItemIsEditable))
         m_table->edit(value);
-}
-
-void HeadersView::undo()
-{
-    goTo(m_model->undo());
-}
-
-void HeadersView::redo()
-{
-    goTo(m_model->redo());
-}
-
-void HeadersView::revertCurrent()
-{
-    m_model->revertHeader(currentRow());
 }
 
 //! As text, which is what can be pasted into a cell again; bytes as hex.

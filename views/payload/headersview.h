@@ -29,7 +29,6 @@ class HeadersView : public QWidget
     Q_OBJECT
 public:
     explicit HeadersView(QWidget *parent = nullptr);
-    ~HeadersView() override;
 
     //! Another letter's. \a own: as they came; \a edited: what a person made of them earlier.
     void showHeaders(const std::vector<Header> &own, const std::optional<std::vector<Header>> &edited = std::nullopt);
@@ -58,21 +57,16 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    //! headersviewactions.cpp
     void makeActions();
-    QAction *add(const char *name, const QString &text, const QString &tip, const QKeySequence &keys,
-                 void (HeadersView::*what)());
+    template <typename Slot>
+    QAction *add(const char *name, const QString &text, const QString &tip, const QKeySequence &keys, Slot what);
     void updateActions();
     void addHeader();
     void removeHeader();
     void duplicateHeader();
-    void moveUp();
-    void moveDown();
+    void moveHeader(int by);
     void toggleNull();
     void toggleBytes();
-    void undo();
-    void redo();
-    void revertCurrent();
     void copyValue();
     void goTo(int row);
 

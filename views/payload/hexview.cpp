@@ -5,7 +5,6 @@
 
 #include "views/common/colours.h"
 
-#include <QFontDatabase>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QScrollBar>
@@ -23,16 +22,10 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 HexView::HexView(QWidget *parent)
-    : QAbstractScrollArea(parent)
+    : ByteView(parent)
 {
     setObjectName("payloadHex"_L1);
     setAccessibleName(tr("Payload in hex"));
-    setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    setLayoutDirection(Qt::LeftToRight); // offsets, bytes and characters, in every language
-    setFocusPolicy(Qt::StrongFocus);
-    viewport()->setCursor(Qt::IBeamCursor);
-    viewport()->setBackgroundRole(QPalette::Base);
-    viewport()->setAutoFillBackground(true);
     layOut();
 }
 
@@ -45,17 +38,6 @@ void HexView::setBuffer(const ByteBuffer &buffer, bool editable)
     verticalScrollBar()->setValue(0);
     layOut();
     tellPosition();
-}
-
-void HexView::setEditable(bool editable)
-{
-    m_editable = editable;
-    viewport()->update();
-}
-
-void HexView::goTo(qsizetype offset)
-{
-    moveTo(offset, false);
 }
 
 void HexView::layOut()
@@ -83,11 +65,6 @@ int HexView::linesShown() const
 qint64 HexView::topLine() const
 {
     return verticalScrollBar()->value() * m_linesPerStep;
-}
-
-HexView::Range HexView::selection() const
-{
-    return {.from = std::min(m_cursor, m_anchor), .count = std::abs(m_cursor - m_anchor)};
 }
 
 void HexView::moveTo(qsizetype offset, bool selecting)
@@ -170,7 +147,7 @@ void HexView::paintByte(QPainter &painter, qsizetype offset, int top, int byte, 
         own.setUnderline(changed);
         painter.setFont(own);
         painter.setPen(palette().color(QPalette::Text));
-        if (offset >= selected.from && offset < selected.from + selected.count) {
+        if (offset >= selected.from && offset < selected.from + selected.size) {
             for (const auto &rect : {hex.adjusted(-m_layout.cell / 2, 0, m_layout.cell / 2, 0), text})
                 painter.fillRect(rect, palette().color(QPalette::Highlight));
             painter.setPen(palette().color(QPalette::HighlightedText));
@@ -218,34 +195,11 @@ void HexView::mouseMoveEvent(QMouseEvent *event)
     moveTo(at >= m_anchor ? at + 1 : at, true);
 }
 
-void HexView::resizeEvent(QResizeEvent *event)
-{
-    QAbstractScrollArea::resizeEvent(event);
-    layOut();
-}
-
 void HexView::changeEvent(QEvent *event)
 {
-    QAbstractScrollArea::changeEvent(event);
+    ByteView::changeEvent(event);
     if (event->type() == QEvent::FontChange)
         layOut();
-}
-
-void HexView::scrollContentsBy(int /*dx*/, int /*dy*/)
-{
-    viewport()->update();
-}
-
-void HexView::focusInEvent(QFocusEvent *event)
-{
-    QAbstractScrollArea::focusInEvent(event);
-    viewport()->update();
-}
-
-void HexView::focusOutEvent(QFocusEvent *event)
-{
-    QAbstractScrollArea::focusOutEvent(event);
-    viewport()->update();
 }
 
 namespace {
@@ -266,23 +220,6 @@ std::optional<QByteArray> bytesOfHex(const QString &text)
 }
 } // namespace
 
-bool HexView::event(QEvent *event)
-{
-    // Undo, copy and the like are this view's while it has the keyboard.
-    if (event->type() == QEvent::ShortcutOverride) {
-        const auto *key = static_cast<QKeyEvent *>(event);
-        for (const auto shortcut : {QKeySequence::Undo, QKeySequence::Redo, QKeySequence::Copy, QKeySequence::Cut,
-                                    QKeySequence::Paste, QKeySequence::SelectAll, QKeySequence::Delete}) {
-            if (key->matches(shortcut))
-                event->accept();
-        }
-        if (key->modifiers() == Qt::NoModifier && !key->text().isEmpty() && key->text().at(0).isPrint())
-            event->accept(); // single letters are shortcuts of the list
-        return event->isAccepted() || QAbstractScrollArea::event(event);
-    }
-    return QAbstractScrollArea::event(event);
-}
-
 bool HexView::focusNextPrevChild(bool next)
 {
     // Tab goes from the digits to the characters, and from there on.
@@ -292,42 +229,13 @@ bool HexView::focusNextPrevChild(bool next)
         viewport()->update();
         return true;
     }
-    return QAbstractScrollArea::focusNextPrevChild(next);
+    return ByteView::focusNextPrevChild(next);
 }
 
-void HexView::keyPressEvent(QKeyEvent *event)
+void HexView::cut()
 {
-    if (event->key() == Qt::Key_Escape) {
-        Q_EMIT leaveRequested();
-        return;
-    }
-    if (doByShortcut(*event) || moveByKey(*event) || editByKey(*event))
-        return;
-    QAbstractScrollArea::keyPressEvent(event);
-}
-
-bool HexView::doByShortcut(const QKeyEvent &event)
-{
-    if (event.matches(QKeySequence::Undo)) {
-        if (m_editable)
-            step(m_buffer.undo());
-    } else if (event.matches(QKeySequence::Redo)) {
-        if (m_editable)
-            step(m_buffer.redo());
-    } else if (event.matches(QKeySequence::Copy)) {
-        copy(m_inText);
-    } else if (event.matches(QKeySequence::Cut)) {
-        if (copy(m_inText))
-            remove(selection());
-    } else if (event.matches(QKeySequence::Paste)) {
-        paste();
-    } else if (event.matches(QKeySequence::SelectAll)) {
-        m_anchor = 0;
-        moveTo(m_buffer.size(), true);
-    } else {
-        return false;
-    }
-    return true;
+    if (copy())
+        removeSelection();
 }
 
 bool HexView::moveByKey(const QKeyEvent &event)
@@ -375,10 +283,10 @@ bool HexView::editByKey(const QKeyEvent &event)
     }
     if (event.key() == Qt::Key_Delete || event.key() == Qt::Key_Backspace) {
         auto where = selection();
-        if (where.count == 0 && event.key() == Qt::Key_Delete)
-            where.count = 1;
-        else if (where.count == 0 && m_cursor > 0)
-            where = {.from = m_cursor - 1, .count = 1};
+        if (where.size == 0 && event.key() == Qt::Key_Delete)
+            where.size = 1;
+        else if (where.size == 0 && m_cursor > 0)
+            where = {.from = m_cursor - 1, .size = 1};
         remove(where);
         return true;
     }
@@ -386,7 +294,7 @@ bool HexView::editByKey(const QKeyEvent &event)
     if (modifiers != Qt::NoModifier || event.text().isEmpty() || !event.text().at(0).isPrint())
         return false;
     if (m_inText) {
-        typeText(event.text());
+        typeBytes(event.text().toUtf8());
     } else if (const auto digit = bytesOfHex(u'0' + event.text()); digit && digit->size() == 1) {
         typeDigit(digit->at(0));
     }
@@ -397,34 +305,17 @@ void HexView::put(Range where, QByteArrayView with, bool joins)
 {
     if (!m_editable)
         return;
-    m_buffer.replace(where.from, where.count, with, joins);
+    m_buffer.replace(where.from, where.size, with, joins);
     layOut();
-    Q_EMIT edited();
+    Q_EMIT edited(where.from, where.size, with.size());
 }
 
 void HexView::remove(Range where)
 {
-    if (!m_editable || where.count == 0)
+    if (!m_editable || where.size == 0)
         return;
     put(where, {});
     moveTo(where.from, false);
-}
-
-void HexView::step(const std::optional<ByteBuffer::Stepped> &stepped)
-{
-    if (!stepped)
-        return;
-    layOut();
-    moveTo(stepped->offset, false);
-    Q_EMIT edited();
-}
-
-void HexView::revert()
-{
-    if (!m_editable || m_buffer.isOriginal())
-        return;
-    m_buffer.revert();
-    step(ByteBuffer::Stepped{});
 }
 
 void HexView::typeDigit(int digit)
@@ -432,7 +323,7 @@ void HexView::typeDigit(int digit)
     if (!m_editable)
         return;
     const auto selected = selection();
-    if (selected.count > 0) {
+    if (selected.size > 0) {
         if (m_inserting)
             remove(selected);
         moveTo(selected.from, false);
@@ -441,39 +332,34 @@ void HexView::typeDigit(int digit)
     const auto at = m_cursor;
     if (m_secondDigit && !here.isEmpty()) {
         const auto byte = char((quint8(here[0]) & 0xf0U) | unsigned(digit));
-        put({.from = at, .count = 1}, QByteArrayView(&byte, 1), true);
+        put({.from = at, .size = 1}, QByteArrayView(&byte, 1), true);
         moveTo(at + 1, false);
         return;
     }
     const bool adds = m_inserting || here.isEmpty();
     const auto byte = char(unsigned(digit) << 4U | (adds ? 0U : quint8(here[0]) & 0x0fU));
-    put({.from = at, .count = adds ? 0 : 1}, QByteArrayView(&byte, 1));
+    put({.from = at, .size = adds ? 0 : 1}, QByteArrayView(&byte, 1));
     moveTo(at, false);
     m_secondDigit = true;
 }
 
-void HexView::typeText(const QString &text)
+void HexView::typeBytes(const QByteArray &bytes)
 {
     if (!m_editable)
         return;
-    const auto bytes = text.toUtf8();
     auto where = selection();
-    if (where.count == 0 && !m_inserting)
-        where.count = bytes.size();
+    if (where.size == 0 && !m_inserting)
+        where.size = bytes.size();
     put(where, bytes);
     moveTo(where.from + bytes.size(), false);
 }
 
-bool HexView::copy(bool asText)
+bool HexView::copySelection(bool asText)
 {
+    if (!mayCopy())
+        return false;
     const auto selected = selection();
-    if (selected.count == 0)
-        return false;
-    if (selected.count > maxCopied) {
-        Q_EMIT refused(tr("The selection is too large to copy. Select 8 MiB or less."));
-        return false;
-    }
-    const auto bytes = m_buffer.read(selected.from, selected.count);
+    const auto bytes = m_buffer.read(selected.from, selected.size);
     if (asText && !bytes.isValidUtf8()) {
         Q_EMIT refused(tr("Not copied: the selection is not valid UTF-8. Copy it as hex."));
         return false;
@@ -487,45 +373,19 @@ void HexView::paste()
     if (!m_editable)
         return;
     const auto text = QGuiApplication::clipboard()->text();
-    if (m_inText)
-        return typeText(text);
-    const auto bytes = bytesOfHex(text);
-    if (!bytes) {
+    if (const auto bytes = m_inText ? text.toUtf8() : bytesOfHex(text))
+        typeBytes(*bytes);
+    else
         Q_EMIT refused(
             tr("The clipboard does not contain hex bytes. To paste text, press Tab to switch to the text column."));
-        return;
-    }
-    auto where = selection();
-    if (where.count == 0 && !m_inserting)
-        where.count = bytes->size();
-    put(where, *bytes);
-    moveTo(where.from + bytes->size(), false);
 }
 
-void HexView::fillMenu(QMenu *menu)
+void HexView::addCopyItems(QMenu *menu)
 {
-    const auto selected = selection();
-    const auto add = [&](const QString &text, QKeySequence::StandardKey key, bool enabled, auto &&what) {
-        auto *action = menu->addAction(text, this, what);
-        if (key != QKeySequence::UnknownKey)
-            action->setShortcut(key);
-        action->setShortcutContext(Qt::WidgetShortcut); // shown only: keyPressEvent() does it
-        action->setEnabled(enabled);
-    };
-    add(tr("&Undo"), QKeySequence::Undo, m_editable && m_buffer.canUndo(), [this] { step(m_buffer.undo()); });
-    add(tr("&Redo"), QKeySequence::Redo, m_editable && m_buffer.canRedo(), [this] { step(m_buffer.redo()); });
-    menu->addSeparator();
-    add(tr("Copy as &hex"), m_inText ? QKeySequence::UnknownKey : QKeySequence::Copy, selected.count > 0,
-        [this] { copy(false); });
-    add(tr("Copy as &text"), m_inText ? QKeySequence::Copy : QKeySequence::UnknownKey, selected.count > 0,
-        [this] { copy(true); });
-    add(tr("&Paste"), QKeySequence::Paste, m_editable, [this] { paste(); });
-    add(tr("&Delete"), QKeySequence::Delete, m_editable && selected.count > 0, [this] { remove(selection()); });
-    menu->addSeparator();
-    add(tr("Select &all"), QKeySequence::SelectAll, m_buffer.size() > 0, [this] {
-        m_anchor = 0;
-        moveTo(m_buffer.size(), true);
-    });
+    const bool any = selection().size > 0;
+    const QKeySequence keys(QKeySequence::Copy);
+    addItem(menu, tr("Copy as &hex"), m_inText ? QKeySequence() : keys, any, [this] { copySelection(false); });
+    addItem(menu, tr("Copy as &text"), m_inText ? keys : QKeySequence(), any, [this] { copySelection(true); });
 }
 
 void HexView::contextMenuEvent(QContextMenuEvent *event)

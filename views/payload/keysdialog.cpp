@@ -12,6 +12,7 @@
 #include "views/text/visibletext.h"
 #include "views/payload/payloadeditor.h"
 #include "core/errorcode.h"
+#include "views/common/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -46,10 +47,8 @@ public:
 
 QPushButton *button(const QString &text, const QString &name, const QString &tip, QWidget *parent)
 {
-    auto *made = new QPushButton(text, parent);
-    made->setObjectName(name);
+    auto *made = plainButton(name, text, parent);
     made->setToolTip(tip);
-    made->setAutoDefault(false);
     return made;
 }
 } // namespace
@@ -57,9 +56,9 @@ QPushButton *button(const QString &text, const QString &name, const QString &tip
 KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     : QDialog(parent)
     , m_keys(keys)
-    , m_result(new Banner(this))
+    , m_result(hiddenBanner("keysResult", this))
     , m_list(new QTreeWidget(this))
-    , m_about(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_about(wrappedLabel("keysSelected", this))
     , m_up(button(tr("Move &up"), u"keysUp"_s, tr("Try the selected key earlier"), this))
     , m_down(button(tr("Move &down"), u"keysDown"_s, tr("Try the selected key later"), this))
     , m_rename(button(tr("Re&name"), u"keysRename"_s, tr("Rename the selected key"), this))
@@ -67,7 +66,7 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     , m_test(button(tr("&Test"), u"keysTest"_s, {}, this))
     , m_name(new QLineEdit(this))
     , m_value(new QLineEdit(this))
-    , m_problem(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_problem(wrappedLabel("keysProblem", this))
     , m_add(button(tr("&Add"), u"keysAdd"_s, {}, this))
 {
     setObjectName("keysDialog"_L1);
@@ -83,27 +82,22 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
 
 void KeysDialog::buildLayout()
 {
-    m_result->setObjectName("keysResult"_L1);
-    m_result->hide();
-    auto *about = new PlainLabel(
+    auto *about = wrappedLabel(
+        "keysAbout", this,
         tr("These keys open AES-GCM envelopes and JWE, as a whole payload or in a field. They are tried in "
            "order.\nKeys are stored "
-           "in the system keychain and in memory, never in a file. Their names and order are stored in the settings."),
-        PlainLabel::Fit::Wrap, this);
-    about->setObjectName("keysAbout"_L1);
+           "in the system keychain and in memory, never in a file. Their names and order are stored in the settings."));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto *close = buttons->button(QDialogButtonBox::Close);
     close->setObjectName("keysClose"_L1);
     close->setAutoDefault(false);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(about);
     column->addWidget(m_result);
     column->addLayout(listRow(), 1);
     column->addWidget(m_about);
-    column->addLayout(addingRow());
+    column->addWidget(addingRow());
     column->addWidget(buttons);
 }
 
@@ -120,7 +114,6 @@ QHBoxLayout *KeysDialog::listRow()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    m_about->setObjectName("keysSelected"_L1);
     auto *side = new QVBoxLayout;
     side->setSpacing(8);
     for (auto *one : {m_up, m_down, m_rename, m_remove, m_test})
@@ -133,7 +126,7 @@ QHBoxLayout *KeysDialog::listRow()
     return row;
 }
 
-QLayout *KeysDialog::addingRow()
+QWidget *KeysDialog::addingRow()
 {
     m_name->setObjectName("keysName"_L1);
     m_name->setAccessibleName(tr("Name of the new key"));
@@ -144,7 +137,6 @@ QLayout *KeysDialog::addingRow()
     m_value->setPlaceholderText(tr("AES key in hex or base64"));
     fieldlimit::guard(m_name, DecryptionKeys::maxName);
     fieldlimit::guard(m_value);
-    m_problem->setObjectName("keysProblem"_L1);
     auto *group = new QGroupBox(tr("Add key"), this);
     auto *form = new QFormLayout(group);
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
@@ -155,9 +147,7 @@ QLayout *KeysDialog::addingRow()
     last->addWidget(m_problem, 1);
     last->addWidget(m_add, 0, Qt::AlignTop);
     form->addRow(last);
-    auto *whole = new QVBoxLayout;
-    whole->addWidget(group);
-    return whole;
+    return group;
 }
 
 void KeysDialog::connectAll()
@@ -166,8 +156,9 @@ void KeysDialog::connectAll()
     connect(&m_keys, &QObject::destroyed, this, &QDialog::reject);
     connect(&m_keys, &DecryptionKeys::notRemoved, this, [this](const QString &name, const Error &error) {
         const auto why = sentences::ofError(error);
-        say(tr("Key “%1” is no longer used, but is still in the keychain. %2").arg(visible(name), why.what),
-            tr("Remove it with the system's keychain manager."), false);
+        m_result->show(Banner::Kind::Warning,
+                       {tr("Key “%1” is no longer used, but is still in the keychain. %2").arg(visible(name), why.what),
+                        tr("Remove it with the system's keychain manager.")});
     });
     connect(m_list, &QTreeWidget::currentItemChanged, this, &KeysDialog::reflect);
     connect(m_list, &QTreeWidget::itemChanged, this, &KeysDialog::renamed);
@@ -228,7 +219,7 @@ void KeysDialog::fill()
 {
     const auto *before = current();
     const auto id = before ? before->id : QString();
-    m_filling = true;
+    const QSignalBlocker quiet(m_list);
     m_list->clear();
     for (const auto &key : m_keys.keys()) {
         auto *item = new QTreeWidgetItem(m_list, {key.name, whereKept(key)});
@@ -237,14 +228,11 @@ void KeysDialog::fill()
         if (key.id == id || (id.isEmpty() && !m_list->currentItem()))
             m_list->setCurrentItem(item);
     }
-    m_filling = false;
     reflect();
 }
 
 void KeysDialog::reflect()
 {
-    if (m_filling)
-        return;
     const auto *key = current();
     const auto row = m_list->indexOfTopLevelItem(m_list->currentItem());
     m_up->setEnabled(key && row > 0);
@@ -263,8 +251,7 @@ void KeysDialog::reflect()
         about = sentences::ofError(*key->trouble).what;
     else if (key && key->place == Place::Lost)
         about = tr("This key is no longer in the keychain. Remove it here, then add it again if you have it.");
-    m_about->setText(about);
-    m_about->setVisible(!about.isEmpty());
+    showLine(m_about, about);
 
     const bool typed = !m_value->text().isEmpty();
     const auto bad = typed ? DecryptionKeys::problemOf(DecryptionKeys::typed(m_value->text()).reveal()) : QString();
@@ -313,12 +300,10 @@ void KeysDialog::add()
 
 void KeysDialog::renamed(QTreeWidgetItem *item)
 {
-    if (m_filling)
-        return;
     const auto id = item->data(0, idRole).toString();
     const auto result = m_keys.rename(id, item->text(0));
     if (!result)
-        say(tr("Could not rename the key. %1").arg(problem(result.error())), {}, false);
+        m_result->show(Banner::Kind::Warning, {tr("Could not rename the key. %1").arg(problem(result.error())), {}});
     // The list is made anew once the cell has been left.
     QMetaObject::invokeMethod(this, &KeysDialog::fill, Qt::QueuedConnection);
 }
@@ -349,17 +334,12 @@ void KeysDialog::test()
     const auto at = key ? std::ranges::find(usable.names, key->name) - usable.names.begin() : 0;
     if (!key || at == std::ssize(usable.names) || m_envelope.isEmpty())
         return;
-    const auto &value = usable.values[size_t(at)];
-    if (m_envelope.size() > PayloadEditor::syncLimit)
-        return testOnLong(key->name, value);
-    sayTest(key->name, envelope::openWithAny(m_envelope, {&value, 1}).has_value());
-}
-
-void KeysDialog::testOnLong(const QString &name, const Secret &value)
-{
-    onWorker([envelope = m_envelope, value] {
+    const auto tryKey = [envelope = m_envelope, value = usable.values[size_t(at)]] {
         return envelope::openWithAny(envelope, {&value, 1}).has_value();
-    }).then(this, [this, name, test = ++m_tests](bool opens) {
+    };
+    if (m_envelope.size() <= PayloadEditor::syncLimit)
+        return sayTest(key->name, tryKey());
+    onWorker(tryKey).then(this, [this, name = key->name, test = ++m_tests](bool opens) {
         if (test == m_tests)
             sayTest(name, opens);
     });
@@ -368,15 +348,11 @@ void KeysDialog::testOnLong(const QString &name, const Secret &value)
 void KeysDialog::sayTest(const QString &name, bool opens)
 {
     if (opens)
-        say(tr("Key “%1” decrypts the current payload.").arg(visible(name)), {}, true);
+        m_result->show(Banner::Kind::Success, {tr("Key “%1” decrypts the current payload.").arg(visible(name)), {}});
     else
-        say(tr("Key “%1” does not decrypt the current payload.").arg(visible(name)),
-            tr("The payload was encrypted with another key or is corrupt."), false);
-}
-
-void KeysDialog::say(const QString &what, const QString &next, bool good)
-{
-    m_result->show(good ? Banner::Kind::Success : Banner::Kind::Warning, {what, next});
+        m_result->show(Banner::Kind::Warning,
+                       {tr("Key “%1” does not decrypt the current payload.").arg(visible(name)),
+                        tr("The payload was encrypted with another key or is corrupt.")});
 }
 
 } // namespace dlo

@@ -32,7 +32,7 @@ public:
 private:
     void buildLayout();
     QHBoxLayout *listRow();
-    QLayout *addingRow();
+    QWidget *addingRow();
     void connectAll();
     void fill();
     void reflect();
@@ -40,9 +40,7 @@ private:
     void renamed(QTreeWidgetItem *item);
     void askRemoval();
     void test();
-    void testOnLong(const QString &name, const Secret &value);
     void sayTest(const QString &name, bool opens);
-    void say(const QString &what, const QString &next, bool good);
     [[nodiscard]] const DecryptionKeys::Key *current() const;
     [[nodiscard]] static QString whereKept(const DecryptionKeys::Key &key);
     [[nodiscard]] static QString problem(const Error &error);
@@ -62,7 +60,6 @@ private:
     PlainLabel *m_problem;
     QPushButton *m_add;
     quint64 m_tests = 0;
-    bool m_filling = false;
 };
 
 } // namespace dlo

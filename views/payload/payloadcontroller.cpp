@@ -16,10 +16,6 @@ constexpr int mostSuggested = 4;
 constexpr qsizetype suggestedSize = qsizetype(16) * 1024 * 1024;
 } // namespace
 
-PayloadController::PayloadController(QObject *parent)
-    : QObject(parent)
-{ }
-
 bool PayloadController::isShort() const
 {
     return !m_document.stack().has(DecoderId::Codec)
@@ -32,15 +28,21 @@ template <typename Work>
 void PayloadController::run(bool atOnce, const Work &work)
 {
     const auto generation = ++m_generation;
+    const auto complete = [work](qsizetype limit) {
+        Done done = work(limit);
+        done.looks = payloadtext::looksOf(done.document.before());
+        done.composed = composedOf(done.document);
+        return done;
+    };
     if (atOnce) {
-        if (const Done done = work(syncLimit); !done.tooLong) {
+        if (const Done done = complete(syncLimit); !done.tooLong) {
             took(done);
             return;
         }
     }
     m_working = true;
     Q_EMIT workingChanged();
-    onWorker([work] { return work(DecoderStack::maxTotal); }).then(this, [this, generation](const Done &done) {
+    onWorker(complete, DecoderStack::maxTotal).then(this, [this, generation](const Done &done) {
         if (generation == m_generation)
             took(done);
     });
@@ -103,10 +105,7 @@ void PayloadController::setDocument(const PayloadDocument &document)
         took({.document = document, .looks = payloadtext::looksAtFirst(document.payload()), .composed = m_composed});
         return lookAtAll();
     }
-    run(isShort(), [document](qsizetype) {
-        return Done{
-            .document = document, .looks = payloadtext::looksOf(document.before()), .composed = composedOf(document)};
-    });
+    run(isShort(), [document](qsizetype) { return Done{.document = document}; });
 }
 
 //! Meanwhile it can be read and edited.
@@ -162,8 +161,6 @@ PayloadController::Done PayloadController::pushed(PayloadDocument document, cons
         }
         done.tooLong |= done.document.stack().layers().back().decoded.cutAtLimit;
     }
-    done.looks = payloadtext::looksOf(done.document.before());
-    done.composed = composedOf(done.document);
     return done;
 }
 
@@ -179,6 +176,12 @@ std::vector<DecoderId> PayloadController::queueDecoders() const
     return m_queueLayers | std::views::transform(&DecoderLayer::id) | std::ranges::to<std::vector>();
 }
 
+std::vector<DecoderId> PayloadController::decoders() const
+{
+    return m_document.stack().layers() | std::views::transform(&DecoderStack::Layer::id)
+        | std::ranges::to<std::vector>();
+}
+
 void PayloadController::decode(const std::vector<DecoderId> &ids, const QByteArray &schema)
 {
     std::vector<DecoderLayer> layers;
@@ -187,11 +190,8 @@ void PayloadController::decode(const std::vector<DecoderId> &ids, const QByteArr
         layers.push_back(isOfQueue ? m_queueLayers[at] : DecoderLayer{id, {.schema = schema}});
         ++at;
     }
-    run(isShort() && !std::ranges::contains(ids, DecoderId::Codec), [document = m_document, layers](qsizetype most) {
-        auto done = pushed(document, layers, most);
-        done.tooLong = most == syncLimit && done.tooLong;
-        return done;
-    });
+    run(isShort() && !std::ranges::contains(ids, DecoderId::Codec),
+        [document = m_document, layers](qsizetype most) { return pushed(document, layers, most); });
 }
 
 void PayloadController::removeDownTo(std::size_t layers)
@@ -207,8 +207,6 @@ void PayloadController::removeDownTo(std::size_t layers)
                 break;
             }
         }
-        done.looks = payloadtext::looksOf(done.document.before());
-        done.composed = composedOf(done.document);
         return done;
     });
 }
@@ -234,8 +232,6 @@ void PayloadController::decodeMore()
         const auto id = document.stack().layers().back().id;
         if (auto decoded = done.document.decodeMore(limit); !decoded)
             done.problem = Problem{.id = id, .what = std::move(decoded.error())};
-        done.looks = payloadtext::looksOf(done.document.before());
-        done.composed = composedOf(done.document);
         return done;
     });
 }
@@ -355,22 +351,21 @@ void PayloadController::suggest()
         return;
     const auto &layers = m_document.stack().layers();
     const bool isXml = !layers.empty() && layers.back().id == DecoderId::Xml;
-    onWorker([bytes = m_document.present(), isXml] {
-        return suggestionsFor(bytes, isXml);
-    }).then(this, [this, generation = m_generation](const Suggestions &suggestions) {
-        if (generation != m_generation)
-            return;
-        m_suggestions = suggestions;
-        const auto ofQueue = queueDecoders();
-        const auto &active = m_document.stack().layers();
-        if (const auto [next, last] = std::ranges::mismatch(ofQueue, active, {}, {}, &DecoderStack::Layer::id);
-            next != ofQueue.end() && last == active.end()) {
-            m_suggestions.chain = {next, ofQueue.end()};
-            std::erase(m_suggestions.others, *next);
-            m_suggestions.others.insert(m_suggestions.others.begin(), *next);
-        }
-        Q_EMIT suggestionsChanged();
-    });
+    onWorker(suggestionsFor, m_document.present(), isXml)
+        .then(this, [this, generation = m_generation](const Suggestions &suggestions) {
+            if (generation != m_generation)
+                return;
+            m_suggestions = suggestions;
+            const auto ofQueue = queueDecoders();
+            const auto &active = m_document.stack().layers();
+            if (const auto [next, last] = std::ranges::mismatch(ofQueue, active, {}, {}, &DecoderStack::Layer::id);
+                next != ofQueue.end() && last == active.end()) {
+                m_suggestions.chain = {next, ofQueue.end()};
+                std::erase(m_suggestions.others, *next);
+                m_suggestions.others.insert(m_suggestions.others.begin(), *next);
+            }
+            Q_EMIT suggestionsChanged();
+        });
 }
 
 } // namespace dlo

@@ -43,7 +43,7 @@ class PayloadController : public QObject
 public:
     static constexpr qsizetype syncLimit = qsizetype(256) * 1024;
 
-    explicit PayloadController(QObject *parent = nullptr);
+    using QObject::QObject;
 
     void setDocument(const PayloadDocument &document); //!< forgets the one before
     [[nodiscard]] const PayloadDocument &document() const { return m_document; }
@@ -73,6 +73,7 @@ public:
     //! The layers of the SchemaPayload, which are then suggested. They outlast setDocument().
     void setQueueLayers(const std::vector<DecoderLayer> &layers);
     [[nodiscard]] std::vector<DecoderId> queueDecoders() const;
+    [[nodiscard]] std::vector<DecoderId> decoders() const; //!< that are on, outermost first
     void decode(const std::vector<DecoderId> &ids, const QByteArray &schema = {});
     //! Takes decoders off until \a layers are left.
     void removeDownTo(std::size_t layers);

@@ -8,6 +8,7 @@
 #include "views/editor/hiddencharacters.h"
 #include "views/payload/jsonhighlighter.h"
 #include "views/payload/payloadtext.h"
+#include "views/common/dialogparts.h"
 
 #include <KSyntaxHighlighting/Definition>
 #include <KSyntaxHighlighting/Repository>
@@ -53,9 +54,7 @@ PayloadEditor::PayloadEditor(QWidget *parent)
     setAccessibleName(tr("Payload"));
     m_loadTimer.setInterval(0ms);
     connect(&m_loadTimer, &QTimer::timeout, this, &PayloadEditor::insertPiece);
-    m_validateTimer.setSingleShot(true);
-    m_validateTimer.setInterval(200ms);
-    connect(&m_validateTimer, &QTimer::timeout, this, &PayloadEditor::validate);
+    setUpDelay(m_validateTimer, 200ms, this, &PayloadEditor::validate);
     connect(document(), &QTextDocument::contentsChanged, this, &PayloadEditor::onContentsChanged);
     connect(this, &TextEditor::hiddenShownChanged, this, &PayloadEditor::showHidden);
     clearContent();
@@ -144,7 +143,6 @@ void PayloadEditor::revert()
     QTextCursor cursor(document());
     cursor.select(QTextCursor::Document);
     cursor.insertText(m_base.shown());
-    m_validateTimer.stop();
     validate();
 }
 
@@ -212,7 +210,6 @@ void PayloadEditor::finishLoading()
         cursor.select(QTextCursor::Document);
         cursor.insertText(*m_draft);
         moveCursor(QTextCursor::Start);
-        m_validateTimer.stop();
         validate();
     }
     m_draft.reset();
@@ -230,15 +227,12 @@ void PayloadEditor::onContentsChanged()
     m_revision = document()->revision();
     if (isOnlyColoured())
         return;
-    const bool small = document()->characterCount() <= syncLimit;
-    const bool edited = document()->isModified() && !(small && typedText() == m_base.shown());
+    const bool edited = document()->isModified() && !(isShort() && typedText() == m_base.shown());
     ++m_generation;
     m_validateTimer.start();
     Q_EMIT typed();
-    if (edited == m_edited)
-        return;
-    m_edited = edited;
-    Q_EMIT editedChanged(edited);
+    if (std::exchange(m_edited, edited) != edited)
+        Q_EMIT editedChanged(edited);
 }
 
 void PayloadEditor::noteSeen(const QString &rawText)
@@ -257,12 +251,12 @@ void PayloadEditor::composeSoon()
 {
     if (isComposedCurrent() || m_composing == m_generation)
         return;
-    m_validateTimer.stop();
     validate();
 }
 
 void PayloadEditor::validate()
 {
+    m_validateTimer.stop();
     const auto generation = ++m_generation;
     const auto rawText = document()->toRawText();
     noteSeen(rawText);
@@ -303,10 +297,8 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
                     Violation{.from = error->offset, .to = error->offset + 1, .message = sentences::jsonError(*error)})
               : std::nullopt);
     const bool edited = composed.bytes != m_base.original();
-    if (edited != m_edited) {
-        m_edited = edited;
+    if (std::exchange(m_edited, edited) != edited)
         Q_EMIT editedChanged(edited);
-    }
     Q_EMIT snapshotChanged();
     Q_EMIT composedChanged();
 }

@@ -14,6 +14,8 @@
 #include "views/payload/drafts.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadviews.h"
+#include "views/payload/payloadbar.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -63,19 +65,16 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     , m_editor(new PayloadEditor(this))
     , m_editorPane(new EditorPane(m_editor, this))
     , m_views(new PayloadViews(m_editor, m_editorPane, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_error(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_note(wrappedLabel("payloadNote", this))
+    , m_error(wrappedLabel("payloadError", this))
     , m_goToError(new QToolButton(this))
     , m_badge(new Badge(this))
     , m_pointerArea(new QWidget(this))
     , m_revert(new QToolButton(this))
-    , m_status(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_status(elidedLabel("payloadStatus", this))
 {
-    m_note->setObjectName("payloadNote"_L1);
-    m_error->setObjectName("payloadError"_L1);
     m_badge->setObjectName("payloadProtection"_L1);
     m_revert->setObjectName("payloadRevert"_L1);
-    m_status->setObjectName("payloadStatus"_L1);
     m_goToError->setObjectName("payloadGoToError"_L1);
     m_goToError->setText(tr("Go to error"));
     m_goToError->setToolTip(tr("Move the cursor to the JSON syntax error"));
@@ -83,7 +82,7 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     m_revert->setIcon(lineIcon(u"revert"_s));
     m_status->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     m_status->setMinimumHeight(m_revert->sizeHint().height()); // the editor keeps its height when a button appears
-    m_views->addBadge(m_badge);
+    m_views->bar()->addBadge(m_badge);
 
     auto *errorRow = new QHBoxLayout;
     errorRow->setSpacing(8);
@@ -129,12 +128,9 @@ PayloadPanel::PayloadPanel(QWidget *parent)
         Q_EMIT stateChanged();
     });
     connect(m_views, &PayloadViews::typed, this, &PayloadPanel::typed);
-    connect(m_views, &PayloadViews::leaveRequested, this, &PayloadPanel::leaveRequested);
     connect(m_views, &PayloadViews::positionChanged, this, &PayloadPanel::updateStatus);
     clear();
 }
-
-PayloadPanel::~PayloadPanel() = default;
 
 void PayloadPanel::setRevertAction(QAction *action)
 {
@@ -193,69 +189,9 @@ void PayloadPanel::clear()
     updateNote();
 }
 
-void PayloadPanel::addTool(QWidget *tool)
-{
-    m_views->addTool(tool);
-}
-
-bool PayloadPanel::isTextShown() const
-{
-    return m_views->view() != PayloadView::Hex;
-}
-
 bool PayloadPanel::isEdited() const
 {
     return m_views->isEdited();
-}
-
-const ComposedPayload &PayloadPanel::lastComposed() const
-{
-    return m_views->lastComposed();
-}
-
-bool PayloadPanel::isComposedCurrent() const
-{
-    return m_views->isComposedCurrent();
-}
-
-void PayloadPanel::composeSoon()
-{
-    m_views->composeSoon();
-}
-
-QString PayloadPanel::whyNotSendable() const
-{
-    return m_views->whyNotSendable();
-}
-
-void PayloadPanel::goToError()
-{
-    m_views->goToError();
-}
-
-void PayloadPanel::focusView()
-{
-    m_views->focusView();
-}
-
-void PayloadPanel::revert()
-{
-    m_views->revert();
-}
-
-QByteArray PayloadPanel::shownBefore() const
-{
-    return m_views->controller().document().before();
-}
-
-QByteArray PayloadPanel::shownAfter() const
-{
-    return m_views->controller().document().present();
-}
-
-std::optional<payloadtext::Comparison> PayloadPanel::comparison() const
-{
-    return m_views->comparison();
 }
 
 std::optional<Draft> PayloadPanel::draft() const
@@ -318,8 +254,7 @@ void PayloadPanel::updateNote()
         notes.append(tr("Syntax highlighting is off: the text exceeds %1 or a line exceeds %2.")
                          .arg(sentences::size(PayloadEditor::maxHighlighted),
                               sentences::size(PayloadEditor::maxHighlightedLine)));
-    m_note->setText(notes.join(u'\n'));
-    m_note->setVisible(!notes.isEmpty());
+    showLine(m_note, notes.join(u'\n'));
 
     updateBadge();
 }
@@ -365,9 +300,7 @@ void PayloadPanel::updateError()
     m_error->setVisible(shown);
     m_goToError->setVisible(shown && (composed.error || composed.unwritable >= 0));
     m_error->setText(shown ? why : QString());
-    auto own = palette();
-    own.setColor(QPalette::WindowText, colours::state(colours::State::Error, palette()).text);
-    m_error->setPalette(own);
+    setTextColour(m_error, colours::state(colours::State::Error, palette()).text);
 }
 
 void PayloadPanel::updateStatus()

@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <cstring>
+#include <QCoreApplication>
+#include <QLocale>
 
 using namespace Qt::StringLiterals;
 
@@ -64,11 +66,17 @@ Comparison compareAround(const QByteArray &before, const QByteArray &present, qs
     };
     auto base = EditableText::asPlainText(excerpt(before, start, end(before)));
     const auto after = EditableText::asPlainText(excerpt(present, start, end(present)));
+    const auto noticeIfCutAt
+        = [last = std::max(before.size(), present.size()) - std::max<qsizetype>(same, 0)](qsizetype cut) {
+              const QString notice
+                  = QCoreApplication::translate("payloadtext", "[Not shown: further changes, up to byte %1]");
+              return last > cut ? QString(u'\n' + notice.arg(QLocale().toString(last))) : QString();
+          };
     if (base.isEditable() && after.isEditable())
-        return {.base = std::move(base), .after = after.shown()};
+        return {.base = std::move(base), .after = after.shown() + noticeIfCutAt(start + mostExcerpt)};
     const auto from = std::max<qsizetype>(first / 16 - 8, 0) * 16;
     return {.base = EditableText::asPlainText(hexDump(before, from, dumpedLines)),
-            .after = QString::fromLatin1(hexDump(present, from, dumpedLines))};
+            .after = QString::fromLatin1(hexDump(present, from, dumpedLines)) + noticeIfCutAt(from + dumpedLines * 16)};
 }
 
 //! In the words of base, if those give exactly the bytes of present.

@@ -14,6 +14,7 @@
 #include "views/payload/payloadbar.h"
 #include "views/payload/payloadeditor.h"
 #include "views/text/sentences.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -37,13 +38,12 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     , m_hex(new HexView(this))
     , m_fields(new FieldsView(editor, this))
     , m_bar(new PayloadBar(this))
-    , m_hint(new Banner(this))
+    , m_hint(hiddenBanner("payloadHint", this))
     , m_stack(new QStackedWidget(this))
     , m_decodeSuggested(new QAction(tr("Decode"), this))
     , m_decodeMore(new QAction(tr("Decode more"), this))
     , m_lookAtPart(new QAction(tr("Show partial result"), this))
 {
-    m_hint->setObjectName("payloadHint"_L1);
     m_decodeSuggested->setObjectName("payloadDecodeSuggested"_L1);
     m_decodeMore->setObjectName("payloadDecodeMore"_L1);
     m_lookAtPart->setObjectName("payloadLookAtPart"_L1);
@@ -51,31 +51,14 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     m_stack->addWidget(m_large);
     m_stack->addWidget(m_hex);
     m_stack->addWidget(m_fields);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(3);
+    auto *column = innerColumn(this, 3);
     column->addWidget(m_bar);
     column->addWidget(m_hint);
     column->addWidget(m_stack, 1);
-    m_bytesTimer.setSingleShot(true);
-    m_bytesTimer.setInterval(200ms);
-    connect(&m_bytesTimer, &QTimer::timeout, this, &PayloadViews::composeBytes);
+    setUpDelay(m_bytesTimer, 200ms, this, &PayloadViews::composeBytes);
     connect(m_stack, &QStackedWidget::currentChanged, this, &PayloadViews::positionChanged);
     connectBar();
     connectViews();
-    connectLarge();
-}
-
-PayloadViews::~PayloadViews() = default;
-
-void PayloadViews::addTool(QWidget *tool)
-{
-    m_bar->addTool(tool);
-}
-
-void PayloadViews::addBadge(QWidget *badge)
-{
-    m_bar->addBadge(badge);
 }
 
 bool PayloadViews::showsEditor() const
@@ -111,15 +94,13 @@ void PayloadViews::connectViews()
         updateEdited();
         Q_EMIT composedChanged();
         goOn();
+        showProblem();
     });
-    connect(&m_controller, &PayloadController::problemChanged, this, [this] {
-        updateBar();
-        updateHint();
-    });
-    connect(&m_controller, &PayloadController::suggestionsChanged, this, [this] {
-        updateBar();
-        updateHint();
-    });
+    connect(&m_controller, &PayloadController::looksChanged, this, &PayloadViews::onLooksChanged);
+    for (const auto changed : {&PayloadController::problemChanged, &PayloadController::suggestionsChanged}) {
+        connect(&m_controller, changed, this, &PayloadViews::updateBar);
+        connect(&m_controller, changed, this, &PayloadViews::updateHint);
+    }
     connect(&m_controller, &PayloadController::workingChanged, this, [this] {
         applyEditable(); // what would be typed meanwhile would be lost
         updateBar();
@@ -131,15 +112,18 @@ void PayloadViews::connectViews()
     connect(m_editor, &PayloadEditor::typed, this, &PayloadViews::typed);
     connect(m_editor, &PayloadEditor::leaveRequested, this, &PayloadViews::leaveRequested);
     connect(m_editor, &QPlainTextEdit::cursorPositionChanged, this, &PayloadViews::positionChanged);
-    connect(m_hex, &HexView::edited, this, [this] {
-        m_bytesPending = true;
-        m_bytesTimer.start();
-        Q_EMIT typed();
-        updateEdited();
-    });
+    for (const ByteView *view : QList<ByteView *>{m_hex, m_large->view()}) {
+        connect(view, &ByteView::edited, this, [this] {
+            m_bytesPending = true;
+            m_bytesTimer.start();
+            Q_EMIT typed();
+            updateEdited();
+        });
+        connect(view, &ByteView::refused, this, &PayloadViews::say);
+        connect(view, &ByteView::leaveRequested, this, &PayloadViews::leaveRequested);
+    }
     connect(m_hex, &HexView::moved, this, &PayloadViews::positionChanged);
-    connect(m_hex, &HexView::refused, this, &PayloadViews::say);
-    connect(m_hex, &HexView::leaveRequested, this, &PayloadViews::leaveRequested);
+    connect(m_large, &LargeTextPane::positionChanged, this, &PayloadViews::positionChanged);
     connect(m_fields, &FieldsView::refused, this, &PayloadViews::say);
     connect(m_fields, &FieldsView::leaveRequested, this, &PayloadViews::leaveRequested);
     connect(m_fields, &FieldsView::showRequested, this, [this](qsizetype position) {
@@ -247,26 +231,22 @@ void PayloadViews::revert()
     if (sameBase && usesEditor() && m_editor->base().original() == document.before() && m_exact
         && (!m_editorIsPlain || m_charset == TextCharset::Utf8))
         return m_editor->revert(); // can be undone
-    if (sameBase && usesLarge())
-        return m_large->view()->revert();
-    if (sameBase && m_view == PayloadView::Hex)
-        return m_hex->revert();
+    if (sameBase && !usesEditor())
+        return byteView()->revert();
     m_controller.revert();
 }
 
 void PayloadViews::goToError()
 {
-    if (const auto &error = lastComposed().error; error && usesEditor()) {
-        if (m_view == PayloadView::Fields)
-            chooseView(PayloadView::Json);
+    const auto &error = lastComposed().error;
+    const bool inEditor = usesEditor();
+    if (error && m_view == PayloadView::Fields)
+        chooseView(PayloadView::Json);
+    if (error && inEditor) {
         m_editor->goTo(error->offset);
-    } else if (error && usesLarge()) {
-        if (m_view == PayloadView::Fields)
-            chooseView(PayloadView::Json);
-        m_large->view()->goTo(error->offset);
     } else if (error) {
-        m_hex->goTo(error->offset);
-        m_hex->setFocus(Qt::OtherFocusReason);
+        byteView()->goTo(error->offset);
+        byteView()->setFocus(Qt::OtherFocusReason);
     } else if (lastComposed().unwritable >= 0) {
         m_editor->goTo(lastComposed().unwritable);
     }
@@ -274,14 +254,12 @@ void PayloadViews::goToError()
 
 void PayloadViews::focusView()
 {
-    if (m_view == PayloadView::Hex)
-        m_hex->setFocus(Qt::ShortcutFocusReason);
-    else if (m_view == PayloadView::Fields)
+    if (m_view == PayloadView::Fields)
         m_fields->setFocus(Qt::ShortcutFocusReason);
-    else if (m_isLarge)
-        m_large->view()->setFocus(Qt::ShortcutFocusReason);
-    else
+    else if (usesEditor())
         m_editor->setFocus(Qt::ShortcutFocusReason);
+    else
+        byteView()->setFocus(Qt::ShortcutFocusReason);
 }
 
 QString PayloadViews::position() const
@@ -336,25 +314,9 @@ QStringList PayloadViews::notes() const
     return notes + largeNotes();
 }
 
-void PayloadViews::connectLarge()
+ByteView *PayloadViews::byteView() const
 {
-    auto *view = m_large->view();
-    connect(view, &LargeTextView::edited, this, [this] {
-        m_bytesPending = true;
-        m_bytesTimer.start();
-        Q_EMIT typed();
-        updateEdited();
-    });
-    connect(m_large, &LargeTextPane::positionChanged, this, &PayloadViews::positionChanged);
-    connect(view, &LargeTextView::refused, this, &PayloadViews::say);
-    connect(view, &LargeTextView::leaveRequested, this, &PayloadViews::leaveRequested);
-    connect(&m_controller, &PayloadController::looksChanged, this, &PayloadViews::onLooksChanged);
-    connect(&m_controller, &PayloadController::composedChanged, this, &PayloadViews::showProblem);
-}
-
-const ByteBuffer &PayloadViews::buffer() const
-{
-    return m_isLarge ? m_large->view()->buffer() : m_hex->buffer();
+    return m_isLarge ? static_cast<ByteView *>(m_large->view()) : m_hex;
 }
 
 bool PayloadViews::isTooLarge() const
@@ -585,10 +547,7 @@ void PayloadViews::loadBytes()
 
 void PayloadViews::setBytes(const ByteBuffer &bytes)
 {
-    const bool editable = mayEdit() && !m_preparing;
-    if (!m_isLarge)
-        return m_hex->setBuffer(bytes, editable);
-    m_large->view()->setBuffer(bytes, editable);
+    byteView()->setBuffer(bytes, mayEdit() && !m_preparing);
     showProblem();
 }
 
@@ -652,7 +611,7 @@ void PayloadViews::restore()
         }
         (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
         setBytes(*draft.bytes);
-        m_isLarge ? m_large->view()->select(draft.cursor, 0) : m_hex->goTo(draft.cursor);
+        byteView()->select(draft.cursor, 0);
         m_bytesPending = true;
         composeBytes();
         return;
@@ -669,12 +628,8 @@ void PayloadViews::restore()
 void PayloadViews::onEditorLoaded()
 {
     m_restoring.reset();
-    if (const auto place = std::exchange(m_goTo, std::nullopt)) {
-        auto cursor = m_editor->textCursor();
-        cursor.setPosition(int(std::clamp<qsizetype>(*place, 0, m_editor->document()->characterCount() - 1)));
-        m_editor->setTextCursor(cursor);
-        m_editor->ensureCursorVisible();
-    }
+    if (const auto place = std::exchange(m_goTo, std::nullopt))
+        m_editor->select(*place, 0);
     applyEditable(); // perhaps a decoder is at work by now
     if (m_view == PayloadView::Fields)
         m_fields->refresh();
@@ -711,7 +666,7 @@ void PayloadViews::composeBytes()
     m_bytesTimer.stop();
     if (!std::exchange(m_bytesPending, false))
         return;
-    m_controller.edit({.bytes = buffer().withoutHistory()});
+    m_controller.edit({.bytes = byteView()->buffer().withoutHistory()});
     (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
 }
 
@@ -722,7 +677,7 @@ void PayloadViews::updateEdited()
     if (usesEditor() && !m_editor->isComposedCurrent())
         edited = m_editor->isEdited() || (edited && m_editor->base().original() != m_controller.document().before());
     else if (!usesEditor() && (m_bytesPending || !m_controller.isComposedCurrent()))
-        edited = !buffer().isOriginal();
+        edited = !byteView()->buffer().isOriginal();
     if (edited == m_edited)
         return;
     m_edited = edited;
@@ -736,10 +691,7 @@ std::optional<PayloadViews::Look> PayloadViews::look() const
     if (m_restoring || m_edited || isLoading() || (!m_chosenByHand && document.options().empty())
         || std::ranges::any_of(document.options(), &DecodeOptions::isOfQueue))
         return std::nullopt;
-    Look look{.view = m_view, .charset = m_charset};
-    for (std::size_t i = 0; i < document.options().size(); ++i)
-        look.layers.push_back({.id = document.stack().layers()[i].id, .options = document.options()[i]});
-    return look;
+    return Look{.layers = document.parts().layers, .view = m_view, .charset = m_charset};
 }
 
 std::optional<Draft> PayloadViews::draft() const
@@ -754,17 +706,15 @@ std::optional<Draft> PayloadViews::draft() const
         draft.text = {.base = m_editor->base(), .typed = current ? m_editor->lastTyped() : m_editor->typedText()};
         draft.cursor = m_editor->textCursor().position();
     } else {
-        draft.bytes = buffer();
-        draft.cursor = m_isLarge ? m_large->view()->cursor() : m_hex->cursor();
+        draft.bytes = byteView()->buffer();
+        draft.cursor = byteView()->cursor();
     }
     return draft;
 }
 
 void PayloadViews::updateBar()
 {
-    std::vector<DecoderId> layers;
-    for (const auto &layer : m_controller.document().stack().layers())
-        layers.push_back(layer.id);
+    auto layers = m_controller.decoders();
     const bool part = m_controller.isLookingAtPart();
     if (part)
         layers.push_back(m_controller.problem()->id);

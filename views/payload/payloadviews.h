@@ -17,6 +17,7 @@ class QStackedWidget;
 namespace dlo {
 
 class Banner;
+class ByteView;
 class FieldsView;
 class HexView;
 class LargeTextPane;
@@ -31,7 +32,6 @@ class PayloadViews : public QWidget
 public:
     //! \a editorPage: the widget that \a editor is in, or \a editor itself.
     PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *parent);
-    ~PayloadViews() override;
 
     //! What the editor for JSON and text takes. More is shown by LargeTextView, as it came. Measured with orders in
     //! JSON: the editor needs 100 bytes of memory for each byte of them and 0.8 s for each MB to be put in; a key in a
@@ -50,8 +50,7 @@ public:
     //! With \a decode, also decodes with it, unless the user has meanwhile edited or chosen a view.
     void setQueueDecoding(const QueueDecoding &decoding, bool decode);
     void clear();
-    void addTool(QWidget *tool); //!< above the payload, at the end
-    void addBadge(QWidget *badge); //!< above the payload, before the tools
+    [[nodiscard]] PayloadBar *bar() const { return m_bar; }
 
     [[nodiscard]] PayloadView view() const { return m_view; }
     [[nodiscard]] bool showsEditor() const; //!< and not the hex, fields or large text view
@@ -75,6 +74,8 @@ public:
 
     [[nodiscard]] const ComposedPayload &lastComposed() const { return m_controller.lastComposed(); }
     [[nodiscard]] bool isComposedCurrent() const;
+    //! Makes lastComposed() current without waiting for the pause after the last key: short payloads at once, long ones
+    //! by composedChanged().
     void composeSoon();
     //! Why this payload cannot be sent whatever the broker says; empty: it can. Of lastComposed().
     [[nodiscard]] QString whyNotSendable() const;
@@ -108,7 +109,6 @@ private:
     void chooseSchema(DecoderId id);
     void whenCurrent(std::function<void()> then);
     void goOn();
-    //! payloadviewsloading.cpp
     void onShownChanged();
     void load();
     void loadBytes();
@@ -116,7 +116,6 @@ private:
     void loadEditor();
     void setEditorText(const payloadtext::EditorText &text);
     void takeDocument(const QByteArray &payload);
-    void connectLarge();
     void onLooksChanged();
     [[nodiscard]] bool isTooLarge() const;
     void showLarge();
@@ -133,7 +132,7 @@ private:
     void say(const QString &sentence);
     [[nodiscard]] bool usesEditor() const { return m_view != PayloadView::Hex && !m_isLarge; }
     [[nodiscard]] bool usesLarge() const { return m_view != PayloadView::Hex && m_isLarge; }
-    [[nodiscard]] const ByteBuffer &buffer() const; //!< of the view that edits bytes
+    [[nodiscard]] ByteView *byteView() const; //!< the one in use, unless usesEditor()
     [[nodiscard]] bool mayEdit() const { return m_editable && m_controller.canEdit(); }
 
     PayloadController m_controller;

@@ -13,6 +13,8 @@
 #include "views/payload/payloadeditor.h"
 #include "views/text/schemafilesentences.h"
 #include "views/text/visibletext.h"
+#include "json/utf8.h"
+#include "views/common/dialogparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -33,49 +35,17 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-//! The UTF-16 position of each byte offset; \a offsets rise.
-class Positions
-{
-public:
-    explicit Positions(QByteArrayView text)
-        : m_text(text)
-    { }
-    qsizetype at(qsizetype byte)
-    {
-        if (byte < m_byte) { // a place inside one before
-            m_byte = 0;
-            m_position = 0;
-        }
-        for (; m_byte < byte; ++m_byte) {
-            const auto c = static_cast<unsigned char>(m_text[m_byte]);
-            m_position += (c & 0xc0U) == 0x80 ? 0 : c >= 0xf0 ? 2 : 1;
-        }
-        return m_position;
-    }
-
-private:
-    QByteArrayView m_text;
-    qsizetype m_byte = 0;
-    qsizetype m_position = 0;
-};
-
-} // namespace
-
 SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
     , m_button(new QToolButton(this))
-    , m_state(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_state(wrappedLabel("schemaState", this))
+    , m_note(wrappedLabel("schemaNote", this))
     , m_showList(new QToolButton(this))
     , m_list(new QListWidget(this))
 {
     setObjectName("schemaView"_L1);
     m_button->setObjectName("schemaMenu"_L1);
-    m_state->setObjectName("schemaState"_L1);
-    m_note->setObjectName("schemaNote"_L1);
     m_showList->setObjectName("schemaShowList"_L1);
     m_showList->setCheckable(true);
     m_showList->setChecked(true);
@@ -89,9 +59,7 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     row->setSpacing(8);
     row->addWidget(m_state, 1);
     row->addWidget(m_showList, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto *column = innerColumn(this, 4);
     column->addLayout(row);
     column->addWidget(m_note);
     column->addWidget(m_list);
@@ -108,8 +76,6 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     note({});
     updateState();
 }
-
-SchemaView::~SchemaView() = default;
 
 QWidget *SchemaView::menuButton() const
 {
@@ -211,11 +177,17 @@ void SchemaView::checkSoon()
         Checked checked{.report = schema.validate(bytes)};
         if (!checked.report)
             return checked;
-        Positions positions(bytes);
-        for (const auto &violation : checked.report->violations) {
-            const auto from = positions.at(violation.offset);
-            checked.places.push_back({.from = from, .to = positions.at(violation.offset + violation.size)});
-        }
+        qsizetype byte = 0;
+        qsizetype position = 0; // of that byte, in UTF-16 units
+        const auto moveTo = [&](qsizetype to) {
+            const auto units = utf8::utf16Units(QByteArrayView(bytes).sliced(std::min(byte, to), std::abs(to - byte)));
+            position += to < byte ? -units : units;
+            byte = to;
+            return position;
+        };
+        for (const auto &violation : checked.report->violations)
+            checked.places.push_back(
+                {.from = moveTo(violation.offset), .to = moveTo(violation.offset + violation.size)});
         return checked;
     }).then(this, [this, place = m_place](const Checked &checked) {
         if (place != m_place)
@@ -238,12 +210,11 @@ void SchemaView::take(const Checked &checked)
     auto marks = checked.places;
     for (size_t i = 0; i < marks.size(); ++i)
         marks[i].message = sentences::schemaViolation(checked.report->violations[i]);
-    m_more = checked.report->more;
     setMarks(std::move(marks));
     const auto count = int(m_marks.size());
     if (count == 0)
         return say(tr("The payload matches the schema."));
-    if (m_more)
+    if (checked.report->more)
         return say(tr("At least %1 schema violations.").arg(QLocale().toString(count)), true);
     say(tr("%Ln schema violation(s).", nullptr, count), true);
 }
@@ -261,6 +232,7 @@ void SchemaView::setMarks(std::vector<Violation> marks)
     m_list->setFixedHeight(2 * m_list->frameWidth()
                            + std::clamp(m_list->count(), 1, shown) * std::max(1, m_list->sizeHintForRow(0)));
     updateState();
+    m_editor->setViolations(m_marks);
     Q_EMIT marksChanged();
 }
 
@@ -276,8 +248,7 @@ void SchemaView::say(const QString &text, bool warns)
 
 void SchemaView::note(const QString &text)
 {
-    m_note->setText(text);
-    m_note->setVisible(!text.isEmpty());
+    showLine(m_note, text);
     updateVisible();
 }
 
@@ -327,19 +298,19 @@ void SchemaView::buildMenu()
     m_button->setToolTip(tr("JSON Schema for this queue's payloads"));
     m_button->setPopupMode(QToolButton::InstantPopup);
     m_button->setMenu(menu);
-    m_attach = addAction("schemaAttach", tr("&Attach from file…"),
-                         tr("Validate this queue's payloads against a JSON Schema"));
-    m_learnFile = addAction("schemaLearnFile", tr("Infer from sample &file…"),
-                            tr("One JSON payload, an array of payloads or one payload per line"));
+    auto *fromFile = addAction("schemaAttach", tr("&Attach from file…"),
+                               tr("Validate this queue's payloads against a JSON Schema"));
+    auto *fromSamples = addAction("schemaLearnFile", tr("Infer from sample &file…"),
+                                  tr("One JSON payload, an array of payloads or one payload per line"));
     m_learnThis = addAction("schemaLearnThis", tr("Infer from &this payload"), {});
     m_learnAccepted = addAction("schemaLearnAccepted", tr("&Infer from accepted payloads"),
                                 tr("Use the payloads in the journal that were republished to this queue"));
     menu->addSeparator();
     m_save = addAction("schemaSave", tr("&Save schema as…"), tr("Save the attached schema to a file"));
     m_detach = addAction("schemaDetach", tr("&Detach"), tr("Remove the schema from this queue"));
-    connect(m_attach, &QAction::triggered, this,
+    connect(fromFile, &QAction::triggered, this,
             [this] { openDialog(false, tr("Attach JSON Schema"), &SchemaView::attachFile); });
-    connect(m_learnFile, &QAction::triggered, this,
+    connect(fromSamples, &QAction::triggered, this,
             [this] { openDialog(false, tr("Infer schema from sample payloads"), &SchemaView::learnFromFile); });
     connect(m_learnThis, &QAction::triggered, this, &SchemaView::learnFromPayload);
     connect(m_learnAccepted, &QAction::triggered, this, &SchemaView::learnFromAccepted);
@@ -411,46 +382,35 @@ void SchemaView::learnFromPayload()
     if (m_protection != Protection::Plain)
         return;
     const auto text = m_editor->isComposedCurrent() ? m_editor->lastTyped() : m_editor->typedText();
-    onWorker([text] {
-        return learnschema::from({text.toUtf8()});
-    }).then(this, [this, place = m_queueShown](const std::expected<QByteArray, learnschema::Problem> &learned) {
-        if (place == m_queueShown)
-            attachLearned(learned ? std::expected<QByteArray, QString>(*learned)
-                                  : std::unexpected(sentences::learningProblem(learned.error())),
-                          1);
-    });
+    learnFrom({text.toUtf8()});
 }
 
-void SchemaView::learnFromAccepted()
+QCoro::Task<void> SchemaView::learnFromAccepted()
 {
-    if (m_session)
-        readAccepted(m_session, m_queue);
-}
-
-QCoro::Task<void> SchemaView::readAccepted(Session *session, QString queue)
-{
+    if (!m_session)
+        co_return;
     const QPointer self(this);
     const auto place = m_queueShown;
-    const auto payloads = co_await session->acceptedPayloads(queue);
+    const auto payloads = co_await m_session->acceptedPayloads(m_queue);
     if (!self || place != m_queueShown)
         co_return;
-    if (!payloads) {
+    if (!payloads)
         note(sentences::ofError(payloads.error()).what);
-        co_return;
-    }
-    if (payloads->empty()) {
+    else if (payloads->empty())
         note(tr("The journal has no payloads that were republished to this queue and accepted. It does not store "
                 "payloads that were encrypted."));
-        co_return;
-    }
-    onWorker([samples = *payloads] { return learnschema::from(samples); })
-        .then(this,
-              [this, place, count = payloads->size()](const std::expected<QByteArray, learnschema::Problem> &learned) {
-                  if (place == m_queueShown)
-                      attachLearned(learned ? std::expected<QByteArray, QString>(*learned)
-                                            : std::unexpected(sentences::learningProblem(learned.error())),
-                                    count);
-              });
+    else
+        learnFrom(*payloads);
+}
+
+void SchemaView::learnFrom(const std::vector<QByteArray> &samples)
+{
+    onWorker([samples] {
+        return learnschema::from(samples);
+    }).then(this, [this, place = m_queueShown, count = samples.size()](const auto &learned) {
+        if (place == m_queueShown)
+            attachLearned(learned.transform_error(sentences::learningProblem), count);
+    });
 }
 
 void SchemaView::attachLearned(const std::expected<QByteArray, QString> &text, std::size_t samples)

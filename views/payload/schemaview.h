@@ -34,7 +34,6 @@ class SchemaView : public QWidget
     Q_OBJECT
 public:
     explicit SchemaView(PayloadEditor *editor, QWidget *parent = nullptr);
-    ~SchemaView() override;
 
     void setStore(SchemaStore *store); //!< not owned; null: no schemas
     //! The queue of the letter on the screen; an empty name: none. \a session: for what the journal knows of it.
@@ -51,7 +50,7 @@ public:
     void attachFile(const QString &path);
     void learnFromFile(const QString &path);
     void learnFromPayload();
-    void learnFromAccepted();
+    QCoro::Task<void> learnFromAccepted();
     void saveTo(const QString &path);
     void detach();
 
@@ -76,7 +75,7 @@ private:
     void askToReplace(const QByteArray &text, const QString &done);
     void attach(const QByteArray &text, const QString &done);
     void attachLearned(const std::expected<QByteArray, QString> &text, std::size_t samples);
-    QCoro::Task<void> readAccepted(Session *session, QString queue);
+    void learnFrom(const std::vector<QByteArray> &samples);
     void say(const QString &text, bool warns = false);
     void note(const QString &text); //!< until the next check has something to say, beside it
     void updateState();
@@ -88,8 +87,6 @@ private:
     PlainLabel *m_note;
     QToolButton *m_showList;
     QListWidget *m_list;
-    QAction *m_attach;
-    QAction *m_learnFile;
     QAction *m_learnThis;
     QAction *m_learnAccepted;
     QAction *m_save;
@@ -103,7 +100,6 @@ private:
     std::optional<Compiled> m_schema;
     QByteArray m_text; //!< of the schema
     std::vector<Violation> m_marks;
-    bool m_more = false;
     quint64 m_queueShown = 0; //!< another for each queue: what was wanted for an older one is not done
     quint64 m_place = 0; //!< another for each schema: answers of an older one are dropped
     bool m_checking = false; //!< on a worker

@@ -4,14 +4,14 @@
 #include "views/redrive/advancedform.h"
 
 #include "core/displaytime.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/text/sentences.h"
 #include "views/redrive/paceform.h"
-#include "views/text/plantexts.h"
 #include "views/redrive/startform.h"
-#include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
 #include "views/send/routeform.h"
+#include "views/text/plantexts.h"
+#include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 
 #include <QHBoxLayout>

@@ -3,10 +3,10 @@
 
 #include "views/redrive/changeform.h"
 
-#include "views/text/decodersentences.h"
-#include "views/send/dialogparts.h"
+#include "views/common/dialogparts.h"
 #include "views/redrive/lookupform.h"
 #include "views/text/changesentences.h"
+#include "views/text/decodersentences.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -3,6 +3,8 @@
 
 #include "views/redrive/columnfitter.h"
 
+#include "views/common/dialogparts.h"
+
 #include <QEvent>
 #include <QHeaderView>
 #include <QScopedValueRollback>
@@ -24,9 +26,7 @@ ColumnFitter::ColumnFitter(QTableView *table, int longColumn)
     header->setResizeContentsPrecision(measuredRows);
     table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     table->viewport()->installEventFilter(this);
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(std::chrono::milliseconds(100));
-    connect(&m_soon, &QTimer::timeout, this, &ColumnFitter::fit);
+    setUpDelay(m_soon, std::chrono::milliseconds(100), this, &ColumnFitter::fit);
     const QAbstractItemModel *model = table->model();
     connect(model, &QAbstractItemModel::modelReset, this, &ColumnFitter::fitSoon);
     connect(model, &QAbstractItemModel::rowsInserted, this, &ColumnFitter::fitSoon);

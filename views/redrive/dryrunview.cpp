@@ -4,12 +4,12 @@
 #include "views/redrive/dryrunview.h"
 
 #include "views/common/colours.h"
-#include "views/text/preflightsentences.h"
+#include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/leftoutmodel.h"
 #include "views/text/plantexts.h"
+#include "views/text/preflightsentences.h"
 #include "views/text/runtexts.h"
-#include "views/send/dialogparts.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -90,9 +90,7 @@ DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
     m_result->setToolTip(tr("Nothing was sent. The broker may still reject messages in the real run."));
     m_result->setAutoFillBackground(true);
     m_result->setMargin(6);
-    auto bold = m_result->font();
-    bold.setBold(true);
-    m_result->setFont(bold);
+    setFontWeight(m_result, QFont::Bold);
     m_destinations->setAutoFillBackground(true);
     m_destinations->setMargin(6);
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);

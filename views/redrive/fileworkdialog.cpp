@@ -3,7 +3,7 @@
 
 #include "views/redrive/fileworkdialog.h"
 
-#include "views/send/dialogparts.h"
+#include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
 #include <QProgressBar>
@@ -20,7 +20,7 @@ namespace dlo {
 FileWorkDialog::FileWorkDialog(const QString &title, QWidget *parent)
     : QDialog(parent)
     , m_form(new QVBoxLayout)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("fileWorkBanner"_L1, this))
     , m_doing(wrappedLabel("fileWorkDoing"_L1, this))
     , m_bar(progressBar("fileWorkBar"_L1, tr("Progress"), this))
     , m_close(plainButton("fileWorkClose"_L1, {}, this))
@@ -29,7 +29,6 @@ FileWorkDialog::FileWorkDialog(const QString &title, QWidget *parent)
     setObjectName("fileWorkDialog"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);
-    m_banner->setObjectName("fileWorkBanner"_L1);
     m_banner->setClosable(false);
     m_bar->setRange(0, 1000);
     m_buttons->addStretch(1);

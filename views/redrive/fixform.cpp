@@ -3,14 +3,14 @@
 
 #include "views/redrive/fixform.h"
 
+#include "core/errorcode.h"
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
-#include "views/text/changesentences.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/text/visibletext.h"
+#include "views/text/changesentences.h"
 #include "views/text/fixtexts.h"
-#include "views/send/dialogparts.h"
-#include "core/errorcode.h"
+#include "views/text/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -70,11 +70,9 @@ void FixForm::buildSaveFields()
     m_name->setObjectName("fixName"_L1);
     fieldlimit::guard(m_name, int(SavedFix::longestName));
     m_replace->hide();
-    auto *label = new QLabel(tr("Name:"), m_fields);
-    label->setBuddy(m_name);
     auto *line = new QHBoxLayout(m_fields);
     line->setContentsMargins(0, 0, 0, 0);
-    line->addWidget(label);
+    line->addWidget(labelFor(m_name, tr("Name:")));
     line->addWidget(m_name, 1);
     line->addWidget(m_decrypted);
     line->addWidget(m_replace);

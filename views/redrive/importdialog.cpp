@@ -7,9 +7,9 @@
 #include "core/workerresult.h"
 #include "exchange/letterline.h"
 #include "session/session.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/text/planfiletexts.h"
-#include "views/send/dialogparts.h"
+#include "views/text/visibletext.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -74,10 +74,10 @@ void ImportDialog::build()
     m_fields->addRow(tr("&Format:"), m_format);
     m_fields->addRow(tr("&Destination:"), m_queue);
     form()->addLayout(m_fields);
-    for (QWidget *widget : QWidgetList{m_queueNote, m_lines, m_acceptChanges, m_dropHeaders})
+    for (QWidget *widget : QWidgetList{m_queueNote, m_lines, m_acceptChanges, m_dropHeaders}) {
         form()->addWidget(widget);
-    for (QWidget *widget : QWidgetList{m_queueNote, m_lines, m_acceptChanges, m_dropHeaders})
         widget->hide();
+    }
     addButton(m_review);
 }
 

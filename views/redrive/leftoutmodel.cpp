@@ -51,19 +51,18 @@ QVariant LeftOutModel::data(const QModelIndex &index, int role) const
 
 QString LeftOutModel::text(std::size_t row, int column) const
 {
-    const auto idOf = [](const DeadLetter &letter) { return letter.name(); };
     if (const std::size_t rest = m_rows.size() + m_leftAlone.size() - row; row + 1 == mostLeftOutRows && rest > 1)
         return column == Message ? SamplesView::tr("and %Ln more message(s)", nullptr, int(rest)) : QString();
     if (row >= m_rows.size()) {
         if (column == Message)
-            return idOf(m_leftAlone[row - m_rows.size()]);
+            return m_leftAlone[row - m_rows.size()].name();
         return column == Outcome ? tr("Left alone") : tr("The fix does not match this payload.");
     }
     if (!m_dryRun)
         return {};
     const RedriveRow &checked = m_dryRun->row(m_rows[row]);
     if (column == Message)
-        return idOf(m_dryRun->plan().letters[m_rows[row]]);
+        return m_dryRun->plan().letters[m_rows[row]].name();
     if (column == Outcome)
         return runtexts::outcome(checked.state, m_dryRun->report().settlement);
     const LetterRefusal why{checked.code, checked.detail};

@@ -7,8 +7,8 @@
 #include "core/userfile.h"
 #include "core/workerresult.h"
 #include "plan/lookuptemplate.h"
+#include "views/common/dialogparts.h"
 #include "views/common/filefield.h"
-#include "views/send/dialogparts.h"
 #include "views/text/changesentences.h"
 
 #include <QFileDialog>
@@ -61,9 +61,7 @@ LookupForm::LookupForm(QWidget *parent)
     form->addRow(tr("CSV file:"), file);
     form->addRow(m_status);
 
-    m_typing.setSingleShot(true);
-    m_typing.setInterval(200);
-    connect(&m_typing, &QTimer::timeout, this, &LookupForm::read);
+    setUpDelay(m_typing, std::chrono::milliseconds(200), this, &LookupForm::read);
     for (auto *edit : {m_match, m_set})
         connect(edit, &QLineEdit::textChanged, this, &LookupForm::invalidate);
     connect(m_file, &FileField::changed, this, &LookupForm::invalidate);

@@ -8,13 +8,13 @@
 #include "session/moverules.h"
 #include "session/session.h"
 #include "views/common/colours.h"
-#include "views/text/sentences.h"
-#include "views/common/visibledelegate.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
+#include "views/common/visibledelegate.h"
 #include "views/redrive/purgedialog.h"
-#include "views/send/dialogparts.h"
 #include "views/text/preflightsentences.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -39,8 +39,8 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_expiry(wrappedLabel("moveExpiry"_L1, this))
     , m_stillFailing(wrappedLabel("moveStillFailing"_L1, this))
     , m_irreversible(
-          new PlainLabel(tr("This cannot be undone. Messages that expire on arrival are not kept in the trash."),
-                         PlainLabel::Fit::Wrap, this))
+          wrappedLabel("moveIrreversible"_L1, this,
+                       tr("This cannot be undone. Messages that expire on arrival are not kept in the trash.")))
     , m_export(plainButton("moveExport"_L1, tr("E&xport first…"), this))
     , m_whyNoExport(wrappedLabel("moveWhyNoExport"_L1, this))
     , m_acceptLoss(checkBox("moveAcceptLoss"_L1, tr("I &accept that expired messages will be lost"), this))
@@ -146,13 +146,9 @@ void MoveDialog::buildLayout()
         tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits());
     m_destination->setObjectName("moveDestination"_L1);
     m_destination->setItemDelegate(new VisibleDelegate(m_destination));
-    auto own = m_expiry->palette();
-    own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
-    m_expiry->setPalette(own);
-    m_stillFailing->setPalette(own);
+    for (auto *label : {m_expiry, m_stillFailing, m_irreversible})
+        setTextColour(label, colours::accent(colours::State::Warning, palette()));
     m_stillFailing->hide();
-    m_irreversible->setObjectName("moveIrreversible"_L1);
-    m_irreversible->setPalette(own);
     auto *form = new QFormLayout;
     form->addRow(tr("&Destination:"), m_destination);
     form->addRow(tr("Messages:"), m_count);

@@ -4,11 +4,11 @@
 #include "views/redrive/movepane.h"
 
 #include "session/session.h"
+#include "views/common/banner.h"
+#include "views/common/dialogparts.h"
+#include "views/redrive/movetexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/redrive/movetexts.h"
-#include "views/common/banner.h"
-#include "views/send/dialogparts.h"
 
 #include <QProgressBar>
 #include <QPushButton>
@@ -24,7 +24,7 @@ MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
     : ProgressPane(parent)
     , m_queue(queue)
     , m_session(session)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("moveBanner"_L1, this))
     , m_what(wrappedLabel("moveProgressWhat"_L1, this))
     , m_bar(progressBar("moveProgressBar"_L1, tr("Redrive progress"), this))
     , m_text(wrappedLabel("moveProgressText"_L1, this))
@@ -42,9 +42,7 @@ MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
 
 void MovePane::buildLayout()
 {
-    m_banner->setObjectName("moveBanner"_L1);
     m_banner->setClosable(false);
-    m_banner->hide();
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);

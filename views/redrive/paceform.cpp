@@ -3,7 +3,7 @@
 
 #include "views/redrive/paceform.h"
 
-#include "views/send/dialogparts.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -59,8 +59,7 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     setObjectName("paceForm"_L1);
     m_failures->setChecked(true);
     m_share->setSuffix(tr("%", "suffix of a percentage"));
-    auto *atOnce = new QLabel(tr("Co&ncurrency:"), this);
-    atOnce->setBuddy(m_atOnce);
+    auto *atOnce = labelFor(m_atOnce, tr("Co&ncurrency:"));
     auto *column = innerColumn(this, 6);
     addLine(column, {atOnce, m_atOnce, m_limited, m_perSecond, new QLabel(tr("msg/s"), this)});
     addLine(column, {m_failures, m_share, new QLabel(tr("(last 20 messages)"), this)});

@@ -10,27 +10,27 @@
 #include "masking/displaymask.h"
 #include "plan/runlauncher.h"
 #include "session/session.h"
-#include "views/text/changesentences.h"
-#include "views/text/fidelitysentences.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/masknotice.h"
-#include "views/text/sentences.h"
+#include "views/common/theme.h"
 #include "views/redrive/advancedform.h"
 #include "views/redrive/changeform.h"
 #include "views/redrive/dryrunview.h"
 #include "views/redrive/fixform.h"
+#include "views/redrive/lookupform.h"
 #include "views/redrive/movedialog.h"
-#include "views/text/plantexts.h"
-#include "views/text/runtexts.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
-#include "views/send/dialogparts.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/routeform.h"
+#include "views/text/changesentences.h"
+#include "views/text/fidelitysentences.h"
+#include "views/text/plantexts.h"
+#include "views/text/runtexts.h"
+#include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/redrive/lookupform.h"
-#include "views/common/theme.h"
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
@@ -274,9 +274,7 @@ QWidget *PlanDialog::buildButtons()
 
 void PlanDialog::connectFields()
 {
-    m_typing.setSingleShot(true);
-    m_typing.setInterval(300);
-    connect(&m_typing, &QTimer::timeout, this, &PlanDialog::takeChange);
+    setUpDelay(m_typing, std::chrono::milliseconds(300), this, &PlanDialog::takeChange);
     connect(&m_form->lookup(), &LookupForm::templateRequested, this, [this](const QString &file) {
         if (m_session)
             m_form->lookup().writeTemplate(file, m_given.redrivePlan(), RepublishRules::of(m_session->client()));
@@ -633,7 +631,10 @@ QString PlanDialog::whyNot(qsizetype processed) const
     if (std::ssize(m_letters) > planfile::mostLetters)
         return tr("A run is limited to %1 messages. Select fewer and process the rest afterwards.")
             .arg(plantexts::number(planfile::mostLetters));
-    if (processed == 0)
+    const PreflightReport *report = m_preflight->report();
+    const bool areAllGone
+        = report && report->counts.of(RowState::Done) == 0 && report->counts.of(RowState::Gone) >= processed;
+    if (processed == 0 || areAllGone)
         return tr("None of the messages can be processed.");
     if (action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
         return tr("Enter a reason.");

@@ -4,12 +4,12 @@
 #include "views/redrive/policydialog.h"
 
 #include "session/session.h"
-#include "views/text/sentences.h"
-#include "views/common/visibledelegate.h"
-#include "views/text/visibletext.h"
-#include "views/send/dialogparts.h"
-#include "views/send/questiondialog.h"
+#include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
+#include "views/common/visibledelegate.h"
+#include "views/send/questiondialog.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

@@ -4,10 +4,10 @@
 #include "views/redrive/progressdialog.h"
 
 #include "session/session.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/redrive/movepane.h"
 #include "views/redrive/runpane.h"
-#include "views/send/dialogparts.h"
+#include "views/text/visibletext.h"
 
 #include <QTabWidget>
 #include <QVBoxLayout>

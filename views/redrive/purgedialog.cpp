@@ -6,10 +6,10 @@
 #include "core/displaytime.h"
 #include "session/session.h"
 #include "views/common/colours.h"
-#include "views/text/sentences.h"
+#include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
+#include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/send/dialogparts.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -88,9 +88,7 @@ void PurgeDialog::buildLayout()
                               u"⚠ "_s + tr("This cannot be undone.") + u' '
                                   + tr("Nothing is kept in the trash, and the journal records only the purge. To keep "
                                        "copies, export the messages first or delete them from the list instead."));
-    auto own = kept->palette();
-    own.setColor(QPalette::WindowText, colours::accent(colours::State::Warning, palette()));
-    kept->setPalette(own);
+    setTextColour(kept, colours::accent(colours::State::Warning, palette()));
     m_group->setObjectName("purgeGroup"_L1);
     m_group->setItemDelegate(new VisibleDelegate(m_group));
     m_name->setObjectName("purgeName"_L1);
@@ -103,8 +101,6 @@ void PurgeDialog::buildLayout()
     auto *line = new QHBoxLayout;
     line->addWidget(m_export);
     line->addWidget(m_ofExport, 1);
-    auto *label = new QLabel(tr("&Type the queue name to confirm:"), this);
-    label->setBuddy(m_name);
     auto *column = dialogColumn(this);
     column->addWidget(connection);
     column->addWidget(m_scope);
@@ -112,7 +108,7 @@ void PurgeDialog::buildLayout()
     column->addWidget(kept);
     column->addLayout(line);
     column->addSpacing(8);
-    column->addWidget(label);
+    column->addWidget(labelFor(m_name, tr("&Type the queue name to confirm:")));
     column->addWidget(m_name);
     column->addStretch(1);
     column->addWidget(m_why);

@@ -4,14 +4,14 @@
 #include "views/redrive/runcard.h"
 
 #include "core/displaytime.h"
+#include "repeats/latestredrive.h"
+#include "repeats/repeatfailuremonitor.h"
+#include "repeats/repeatfailuretracker.h"
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/text/runtexts.h"
-#include "views/send/dialogparts.h"
-#include "repeats/repeatfailuretracker.h"
-#include "repeats/repeatfailuremonitor.h"
-#include "repeats/latestredrive.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -63,7 +63,7 @@ RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *par
     , m_flow(&flow)
     , m_latest(new LatestRedrive(workspace.journal(), this))
     , m_icon(new QLabel(this))
-    , m_text(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_text(elidedLabel("runCardText"_L1, this))
     , m_bar(progressBar("runCardBar"_L1, tr("Redrive progress"), this))
 {
     setObjectName("runCard"_L1);
@@ -82,7 +82,6 @@ void RunCard::buildLayout()
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_icon->setObjectName("runCardIcon"_L1);
-    m_text->setObjectName("runCardText"_L1);
     m_bar->setFixedSize(14 * fontMetrics().averageCharWidth(), fontMetrics().ascent());
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 2, 0);
@@ -186,12 +185,16 @@ void RunCard::refresh()
         const CheckState check = follower() ? follower()->checkState(summary->id())
             : isOnline                      ? CheckState::Possible
                                             : CheckState::Offline;
-        status = runstatus::of(*summary, check, QDateTime::currentMSecsSinceEpoch());
+        const QString obstacle = follower() && !summary->checkedAt ? follower()->obstacleOf(summary->id()) : QString();
+        status = runstatus::of(*summary, obstacle.isEmpty() ? check : CheckState::Incomplete,
+                               QDateTime::currentMSecsSinceEpoch());
         if (status.kind == RunStatus::Kind::Clean && summary->run.action != RedriveAction::Remove
             && (check == CheckState::Unsupported || awaitsConsumers(*m_flow->session(), *summary))) {
             status.kind = RunStatus::Kind::Unchecked;
             status.hint = (tr("Messages that were not yet consumed may still fail.") + u' ' + status.hint).trimmed();
         }
+        if (!obstacle.isEmpty() && status.kind == RunStatus::Kind::Unchecked)
+            status.hint = obstacle;
         subject = cardSubject(*summary);
     }
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));

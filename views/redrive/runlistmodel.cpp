@@ -116,8 +116,6 @@ QVariant RunListModel::data(const QModelIndex &index, int role) const
         return words.isEmpty() ? u"–"_s : words;
     case Qt::ToolTipRole:
         return words.isEmpty() ? QString() : u"<p>%1</p>"_s.arg(words.toHtmlEscaped());
-    case Qt::TextAlignmentRole:
-        return int(Qt::AlignVCenter | Qt::AlignLeft);
     default:
         return {};
     }

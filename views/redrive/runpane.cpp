@@ -4,14 +4,14 @@
 #include "views/redrive/runpane.h"
 
 #include "journal/journal.h"
+#include "repeats/redrivesummary.h"
 #include "views/common/banner.h"
+#include "views/common/dialogparts.h"
+#include "views/common/rowtable.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/text/runtexts.h"
-#include "views/send/dialogparts.h"
-#include "repeats/redrivesummary.h"
-#include "views/common/rowtable.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -30,8 +30,8 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     : ProgressPane(parent)
     , m_run(run)
     , m_rows(new RunTableModel(run, this))
-    , m_banner(new Banner(this))
-    , m_state(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_banner(hiddenBanner("runBanner"_L1, this))
+    , m_state(elidedLabel("runState"_L1, this))
     , m_counts(wrappedLabel("runCounts"_L1, this))
     , m_empty(wrappedLabel("runEmpty"_L1, this))
     , m_bar(progressBar("runBar"_L1, tr("Redrive progress"), this))
@@ -63,9 +63,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
             m_trouble->setChecked(false);
         chooseShown();
     });
-    m_later.setSingleShot(true);
-    m_later.setInterval(500);
-    connect(&m_later, &QTimer::timeout, this, &RunPane::readDied);
+    setUpDelay(m_later, std::chrono::milliseconds(500), this, &RunPane::readDied);
     m_clock.setInterval(1000);
     connect(&m_clock, &QTimer::timeout, this, &RunPane::reflect);
     reflect();
@@ -73,9 +71,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
 
 void RunPane::buildLayout()
 {
-    m_banner->setObjectName("runBanner"_L1);
     m_banner->setClosable(false);
-    m_state->setObjectName("runState"_L1);
     m_table->setObjectName("runTable"_L1);
     m_table->setAccessibleName(tr("Messages in this run"));
     m_table->setModel(m_rows);

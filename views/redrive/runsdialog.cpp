@@ -6,12 +6,12 @@
 #include "journal/journal.h"
 #include "session/session.h"
 #include "views/common/banner.h"
+#include "views/common/dialogparts.h"
+#include "views/common/rowtable.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runstatus.h"
 #include "views/text/runtexts.h"
-#include "views/send/dialogparts.h"
-#include "views/common/rowtable.h"
 
 #include <QCheckBox>
 #include <QPushButton>
@@ -28,7 +28,7 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     : QDialog(parent)
     , m_journal(journal)
     , m_runs(new RunListModel(this))
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("runsBanner"_L1, this))
     , m_table(new QTableView(this))
     , m_empty(wrappedLabel("runsEmpty"_L1, this))
     , m_details(wrappedLabel("runsDetails"_L1, this))
@@ -40,9 +40,7 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     setObjectName("runsDialog"_L1);
     setWindowTitle(tr("Runs"));
     buildLayout();
-    m_later.setSingleShot(true);
-    m_later.setInterval(500);
-    connect(&m_later, &QTimer::timeout, this, &RunsDialog::read);
+    setUpDelay(m_later, std::chrono::milliseconds(500), this, &RunsDialog::read);
     m_poll.start(std::chrono::seconds(5));
     connect(&m_poll, &QTimer::timeout, this, &RunsDialog::read);
     connect(&journal, &Journal::changed, this, [this] {
@@ -67,8 +65,6 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
 
 void RunsDialog::buildLayout()
 {
-    m_banner->setObjectName("runsBanner"_L1);
-    m_banner->hide();
     m_table->setObjectName("runsTable"_L1);
     m_table->setAccessibleName(tr("Runs"));
     m_table->setModel(m_runs);

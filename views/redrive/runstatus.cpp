@@ -165,6 +165,8 @@ QString verification(const RedriveSummary &summary, CheckState check, qint64 now
         return known;
     if (isChecked(summary, check))
         return dotted({failedAgain, checkedAgo(now - *summary.checkedAt)});
+    if (summary.isInDoubt && check != CheckState::Incomplete)
+        return dotted({known, Tr::tr("cannot be checked")});
     if (check != CheckState::Possible)
         return dotted({known, obstacle(check).what});
     if (run.diedAgain > 0)
@@ -187,7 +189,9 @@ RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now)
     else if (run.state == RunRecord::State::Open && !run.isWorkedOn)
         status.hint = Tr::tr("These are the last recorded counts. Resume or abandon the run under “Runs”.");
     else if (sentCount(summary) > run.diedAgain)
-        status.hint = obstacle(check).next;
+        status.hint = summary.isInDoubt
+            ? Tr::tr("A repeat failure may have been lost, or could not be attributed. Check with the consumer.")
+            : obstacle(check).next;
     return status;
 }
 

@@ -9,15 +9,15 @@
 #include "masking/maskedmessage.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/payload/diffview.h"
+#include "views/redrive/lookthrough.h"
+#include "views/redrive/samplepreview.h"
 #include "views/text/changesentences.h"
 #include "views/text/decodersentences.h"
-#include "views/redrive/samplepreview.h"
-#include "views/redrive/lookthrough.h"
-#include "views/send/dialogparts.h"
 #include "views/text/preflightsentences.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QHeaderView>
 #include <QTreeWidget>

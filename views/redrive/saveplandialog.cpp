@@ -3,13 +3,13 @@
 
 #include "views/redrive/saveplandialog.h"
 
+#include "core/errorcode.h"
 #include "core/workerresult.h"
 #include "exchange/letterline.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/text/planfiletexts.h"
 #include "views/redrive/lookthrough.h"
-#include "views/send/dialogparts.h"
-#include "core/errorcode.h"
+#include "views/text/planfiletexts.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -107,10 +107,7 @@ void SavePlanDialog::build(const QString &folder)
 
 void SavePlanDialog::browse()
 {
-    auto *dialog = new QFileDialog(this, tr("Save plan"));
-    dialog->setObjectName("savePlanFileDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
+    auto *dialog = saveFileDialog("savePlanFileDialog"_L1, tr("Save plan"), this);
     dialog->selectFile(m_file->text());
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &name) {
         m_file->setText(QDir::toNativeSeparators(name));

@@ -4,7 +4,7 @@
 #include "views/redrive/sentbeforeform.h"
 
 #include "journal/journal.h"
-#include "views/send/dialogparts.h"
+#include "views/common/dialogparts.h"
 
 #include <QVBoxLayout>
 #include <QCheckBox>
@@ -27,12 +27,7 @@ SentBeforeForm::SentBeforeForm(Journal &journal, QWidget *parent)
     reflect();
 }
 
-void SentBeforeForm::setLetters(const QString &broker, const PlannedLetters &letters)
-{
-    count(broker, letters);
-}
-
-QCoro::Task<void> SentBeforeForm::count(QString broker, PlannedLetters letters)
+QCoro::Task<void> SentBeforeForm::setLetters(QString broker, PlannedLetters letters)
 {
     const QPointer<SentBeforeForm> self(this);
     const auto number = ++m_count;

@@ -22,7 +22,7 @@ public:
     SentBeforeForm(Journal &journal, QWidget *parent);
 
     //! Whose they are is counted when the journal has answered.
-    void setLetters(const QString &broker, const PlannedLetters &letters);
+    QCoro::Task<void> setLetters(QString broker, PlannedLetters letters);
     //! They are sent all the same.
     [[nodiscard]] bool isWanted() const;
     void setWanted(bool wanted);
@@ -34,7 +34,6 @@ Q_SIGNALS:
     void shown(); //!< it has become larger
 
 private:
-    QCoro::Task<void> count(QString broker, PlannedLetters letters);
     void reflect();
 
     QPointer<Journal> m_journal;

@@ -4,9 +4,9 @@
 #include "views/redrive/startform.h"
 
 #include "core/displaytime.h"
+#include "views/common/dialogparts.h"
 #include "views/common/timefield.h"
 #include "views/text/runtexts.h"
-#include "views/send/dialogparts.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -34,7 +34,7 @@ StartForm::StartForm(QWidget *parent)
     , m_later(checkBox("startLater"_L1, tr("Sc&hedule for"), this))
     , m_at(new TimeField(this))
     , m_zone(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_away(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_away(elidedLabel("startAway"_L1, this))
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
 {
     setObjectName("startForm"_L1);
@@ -44,7 +44,6 @@ StartForm::StartForm(QWidget *parent)
     m_at->setCalendarPopup(true);
     m_at->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
     m_zone->setWordWrap(false);
-    m_away->setObjectName("startAway"_L1);
     auto *line = new QHBoxLayout(this);
     line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(6);

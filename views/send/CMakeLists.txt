@@ -6,8 +6,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         deletedialog.h
         dialogbody.cpp
         dialogbody.h
-        dialogparts.cpp
-        dialogparts.h
         effectsview.cpp
         effectsview.h
         fidelityview.cpp

@@ -3,9 +3,9 @@
 
 #include "views/send/confirmationdialog.h"
 
-#include "views/send/readingtime.h"
-#include "views/send/dialogparts.h"
 #include "session/session.h"
+#include "views/common/dialogparts.h"
+#include "views/send/readingtime.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -26,8 +26,13 @@ ConfirmationDialog::ConfirmationDialog(QWidget *parent)
     setAttribute(Qt::WA_DeleteOnClose);
 }
 
-void ConfirmationDialog::setButtons(QPushButton *confirm, QPushButton *cancel)
+QDialogButtonBox *ConfirmationDialog::buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel)
 {
+    auto *buttons = new QDialogButtonBox(this);
+    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
+    cancel->setObjectName(name + u"Cancel"_s);
+    confirm->setObjectName(name + u"Confirm"_s);
+    buttons->addButton(confirm, QDialogButtonBox::ActionRole);
     m_confirm = confirm;
     m_readingTime = new ReadingTime(this, confirm);
     confirm->setAutoDefault(false);
@@ -45,16 +50,6 @@ void ConfirmationDialog::setButtons(QPushButton *confirm, QPushButton *cancel)
         shortcut->setAutoRepeat(false);
         connect(shortcut, &QShortcut::activated, this, &ConfirmationDialog::confirmByKey);
     }
-}
-
-QDialogButtonBox *ConfirmationDialog::buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel)
-{
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName(name + u"Cancel"_s);
-    confirm->setObjectName(name + u"Confirm"_s);
-    buttons->addButton(confirm, QDialogButtonBox::ActionRole);
-    setButtons(confirm, cancel);
     if (focusesCancel)
         cancel->setFocus();
     return buttons;

@@ -37,8 +37,7 @@ protected:
     QWidget *methodRow(const Session &session, RedriveAction action, bool isEdited);
     void setCanSwitch(bool can); //!< not while that would drop the user's settings
     //! To be called once by the constructor of each subclass.
-    void setButtons(QPushButton *confirm, QPushButton *cancel);
-    //! Instead of setButtons(): a row of \a confirm and Cancel, named \a name + "Confirm" and "Cancel".
+    //! A row of \a confirm and Cancel, named \a name + "Confirm" and "Cancel".
     [[nodiscard]] QDialogButtonBox *buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel = false);
     //! Closes the dialog and emits exportRequested().
     void leaveForExport();

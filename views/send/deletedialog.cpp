@@ -4,12 +4,12 @@
 #include "views/send/deletedialog.h"
 
 #include "session/session.h"
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/text/sentences.h"
-#include "views/send/dialogparts.h"
-#include "views/send/preflightpanel.h"
-#include "views/text/visibletext.h"
 #include "views/send/dialogbody.h"
+#include "views/send/preflightpanel.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -58,8 +58,6 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     m_reason->setObjectName("deleteReason"_L1);
     m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     fieldlimit::guard(m_reason, mostReason);
-    auto *label = new QLabel(tr("&Reason (required, saved in the journal):"), this);
-    label->setBuddy(m_reason);
 
     auto *column = dialogColumn(this);
     m_body->column()->addWidget(connection);
@@ -68,7 +66,7 @@ DeleteDialog::DeleteDialog(const DeadLetter &letter, const DeadLetter &row, Sess
     m_body->column()->addStretch(1);
     column->addWidget(m_body, 1);
     column->addSpacing(8);
-    column->addWidget(label);
+    column->addWidget(labelFor(m_reason, tr("&Reason (required, saved in the journal):")));
     column->addWidget(m_reason);
     column->addWidget(m_why);
     column->addWidget(buttonRow(u"delete"_s, m_confirm));

@@ -4,7 +4,7 @@
 #include "views/send/effectsview.h"
 
 #include "views/common/colours.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/visibletext.h"
 
@@ -83,10 +83,7 @@ void EffectsView::showReport(const PreflightReport &report)
         mark->setTextFormat(Qt::PlainText);
         mark->setFixedWidth(16);
         mark->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
-        auto own = mark->palette();
-        own.setColor(QPalette::WindowText,
-                     warns ? colours::accent(colours::State::Warning, palette()) : colours::muted(palette()));
-        mark->setPalette(own);
+        setTextColour(mark, warns ? colours::accent(colours::State::Warning, palette()) : colours::muted(palette()));
         const QWidgetList cells{mark, new PlainLabel(lines.at(row), PlainLabel::Fit::Wrap, m_rows)};
         for (QWidget *cell : cells) {
             grid->addWidget(cell, warns ? row : count + 1 + row, cell == mark ? 0 : 1);

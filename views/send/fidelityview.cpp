@@ -3,8 +3,8 @@
 
 #include "views/send/fidelityview.h"
 
+#include "views/common/dialogparts.h"
 #include "views/text/fidelitysentences.h"
-#include "views/send/dialogparts.h"
 
 #include <QDialog>
 #include <QHBoxLayout>

@@ -5,8 +5,8 @@
 
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
+#include "views/common/dialogparts.h"
 #include "views/text/headersentences.h"
-#include "views/send/dialogparts.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>

@@ -5,11 +5,11 @@
 
 #include "masking/maskmarker.h"
 #include "session/session.h"
+#include "views/common/dialogparts.h"
+#include "views/send/effectsview.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/send/dialogparts.h"
-#include "views/send/effectsview.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>

@@ -4,7 +4,7 @@
 #include "views/send/questiondialog.h"
 
 #include "session/session.h"
-#include "views/send/dialogparts.h"
+#include "views/common/dialogparts.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -23,12 +23,9 @@ QuestionDialog::QuestionDialog(const CarefulQuestion &question, Session *session
     setWindowTitle(question.title);
     auto *column = dialogColumn(this);
     auto *subject = wrappedLabel(question.name + u"Subject"_s, this, question.subject);
-    auto bold = subject->font();
-    bold.setWeight(QFont::DemiBold);
-    subject->setFont(bold);
+    setFontWeight(subject, QFont::DemiBold);
     column->addWidget(subject);
-    auto *text = wrappedLabel(question.name + u"Text"_s, this, question.lines.join(u"\n\n"_s));
-    column->addWidget(text);
+    column->addWidget(wrappedLabel(question.name + u"Text"_s, this, question.lines.join(u"\n\n"_s)));
     column->addWidget(m_reason);
     column->addStretch(1);
 

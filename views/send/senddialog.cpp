@@ -3,27 +3,27 @@
 
 #include "views/send/senddialog.h"
 
-#include "session/session.h"
-#include "views/common/colours.h"
-#include "views/common/fieldlimit.h"
-#include "views/text/sentences.h"
-#include "views/common/visibledelegate.h"
-#include "views/text/visibletext.h"
-#include "views/payload/diffview.h"
-#include "views/send/dialogparts.h"
-#include "views/send/preflightpanel.h"
-#include "views/send/fidelityview.h"
 #include "brokers/descriptor.h"
 #include "brokers/queueroles.h"
-#include "views/text/headersentences.h"
-#include "views/send/dialogbody.h"
-#include "views/send/headerchangesview.h"
-#include "views/send/routeform.h"
-#include "views/payload/payloadtext.h"
 #include "core/workerresult.h"
-#include "views/common/theme.h"
 #include "redrive/plantotals.h"
+#include "session/session.h"
+#include "views/common/colours.h"
+#include "views/common/dialogparts.h"
+#include "views/common/fieldlimit.h"
+#include "views/common/theme.h"
+#include "views/common/visibledelegate.h"
 #include "views/common/widgetstate.h"
+#include "views/payload/diffview.h"
+#include "views/payload/payloadtext.h"
+#include "views/send/dialogbody.h"
+#include "views/send/fidelityview.h"
+#include "views/send/headerchangesview.h"
+#include "views/send/preflightpanel.h"
+#include "views/send/routeform.h"
+#include "views/text/headersentences.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
@@ -51,9 +51,7 @@ QLabel *heading(const QString &text, QWidget *parent)
 {
     auto *label = new QLabel(text, parent);
     label->setTextFormat(Qt::PlainText);
-    auto font = label->font();
-    font.setWeight(QFont::DemiBold);
-    label->setFont(font);
+    setFontWeight(label, QFont::DemiBold);
     return label;
 }
 
@@ -191,9 +189,7 @@ std::vector<Header> SendDialog::sentHeaders() const
 
 void SendDialog::addDestination(QFormLayout *form)
 {
-    auto own = m_hidden->palette();
-    own.setColor(QPalette::WindowText, colours::state(colours::State::Warning, palette()).text);
-    m_hidden->setPalette(own);
+    setTextColour(m_hidden, colours::state(colours::State::Warning, palette()).text);
     for (auto *combo : {m_queue, m_partition}) {
         fieldlimit::guard(combo->lineEdit());
         combo->setVisible(m_plan.choosesDestination);

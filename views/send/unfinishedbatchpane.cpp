@@ -4,9 +4,9 @@
 #include "views/send/unfinishedbatchpane.h"
 
 #include "session/session.h"
-#include "views/send/dialogparts.h"
-#include "views/text/entrytexts.h"
+#include "views/common/dialogparts.h"
 #include "views/send/questiondialog.h"
+#include "views/text/entrytexts.h"
 
 #include <QHBoxLayout>
 #include <QProgressBar>

@@ -6,11 +6,11 @@
 #include "core/displaytime.h"
 #include "journal/entries/journalrescues.h"
 #include "session/session.h"
+#include "views/common/dialogparts.h"
+#include "views/send/unfinishedbatchpane.h"
+#include "views/text/entrytexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/send/dialogparts.h"
-#include "views/text/entrytexts.h"
-#include "views/send/unfinishedbatchpane.h"
 
 #include <QLabel>
 #include <QListWidget>
@@ -27,7 +27,7 @@ namespace dlo {
 UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     : QDialog(parent)
     , m_session(session)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("unfinishedVerdict"_L1, this))
     , m_list(new QListWidget(this))
     , m_known(wrappedLabel("unfinishedKnown"_L1, this))
     , m_reason(wrappedLabel("unfinishedReason"_L1, this))
@@ -71,8 +71,6 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
 
 void UnfinishedDialog::buildLayout()
 {
-    m_banner->setObjectName("unfinishedVerdict"_L1);
-    m_banner->hide();
     m_list->setObjectName("unfinishedList"_L1);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setAccessibleName(tr("Actions with an unknown outcome"));

@@ -4,9 +4,9 @@
 #include "views/send/unlockdialog.h"
 
 #include "session/session.h"
+#include "views/common/dialogparts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/send/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QLineEdit>

@@ -4,7 +4,7 @@
 #include "views/trash/retentionform.h"
 
 #include "journal/trash/trashkeeper.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QGridLayout>
 #include <QSpinBox>
@@ -23,21 +23,19 @@ constexpr int usualSize = 1024;
 RetentionForm::RetentionForm(TrashKeeper &keeper, QWidget *parent)
     : QWidget(parent)
     , m_keeper(&keeper)
-    , m_byAge(new QCheckBox(tr("Delete messages &older than"), this))
+    , m_byAge(checkBox("trashRuleByAge"_L1, tr("Delete messages &older than"), this))
     , m_days(new QSpinBox(this))
-    , m_bySize(new QCheckBox(tr("Delete the oldest when the trash &exceeds"), this))
+    , m_bySize(checkBox("trashRuleBySize"_L1, tr("Delete the oldest when the trash &exceeds"), this))
     , m_size(new QSpinBox(this))
 {
     setObjectName("retentionForm"_L1);
     const TrashRule &rule = keeper.rule();
-    m_byAge->setObjectName("trashRuleByAge"_L1);
     m_byAge->setChecked(rule.days.has_value());
     m_days->setObjectName("trashRuleDays"_L1);
     m_days->setAccessibleName(tr("Days"));
     m_days->setRange(1, 36'500);
     m_days->setSuffix(tr(" days"));
     m_days->setValue(rule.days.value_or(usualDays));
-    m_bySize->setObjectName("trashRuleBySize"_L1);
     m_bySize->setChecked(rule.bytes.has_value());
     m_size->setObjectName("trashRuleSize"_L1);
     m_size->setAccessibleName(tr("Size in mebibytes"));
@@ -51,12 +49,11 @@ RetentionForm::RetentionForm(TrashKeeper &keeper, QWidget *parent)
     connect(m_byAge, &QCheckBox::toggled, this, reflect);
     connect(m_bySize, &QCheckBox::toggled, this, reflect);
     reflect();
-    auto *what = new PlainLabel(
-        tr("Payloads, headers and errors beyond these limits are permanently deleted when you save, at "
-           "startup and every hour. The journal still records who sent each message and when, "
-           "to prevent duplicates. Messages with unfinished actions are kept."),
-        PlainLabel::Fit::Wrap, this);
-    what->setObjectName("trashRuleWarning"_L1);
+    auto *what
+        = wrappedLabel("trashRuleWarning"_L1, this,
+                       tr("Payloads, headers and errors beyond these limits are permanently deleted when you save, at "
+                          "startup and every hour. The journal still records who sent each message and when, "
+                          "to prevent duplicates. Messages with unfinished actions are kept."));
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(8);

@@ -35,8 +35,6 @@ TrashController::TrashController(Workspace &workspace, QSettings &settings, Lett
     m_keeper->start();
 }
 
-TrashController::~TrashController() = default;
-
 void TrashController::open()
 {
     if (!m_dialog) {

@@ -30,7 +30,6 @@ public:
     //! \a letter shows histories, and asks for the copies that are kept. All live longer.
     TrashController(Workspace &workspace, QSettings &settings, LetterPane &letter, BulkRedriveController &many,
                     QWidget *window);
-    ~TrashController() override;
 
     void open();
     void openAt(qint64 entry); //!< and shows the letter of this entry of the journal; 0: the newest entries

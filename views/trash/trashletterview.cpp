@@ -5,19 +5,19 @@
 
 #include "journal/trash/journalarchive.h"
 #include "masking/displaymask.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/editor/editorpane.h"
 #include "views/letter/detailsview.h"
-#include "views/letter/maskedtabs.h"
-#include "views/text/entrytexts.h"
-#include "views/payload/headersview.h"
 #include "views/letter/historytexts.h"
 #include "views/letter/historyview.h"
+#include "views/letter/maskedtabs.h"
+#include "views/payload/headersview.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadviews.h"
+#include "views/text/entrytexts.h"
+#include "views/text/sentences.h"
 #include "views/text/trashtexts.h"
+#include "views/text/visibletext.h"
 
 #include <QTabWidget>
 #include <QVBoxLayout>
@@ -29,10 +29,10 @@ namespace dlo {
 TrashLetterView::TrashLetterView(JournalArchive &archive, QWidget *parent)
     : QWidget(parent)
     , m_archive(&archive)
-    , m_heading(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_what(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_error(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_heading(wrappedLabel("trashLetterHeading"_L1, this))
+    , m_what(wrappedLabel("trashLetterWhat"_L1, this))
+    , m_error(wrappedLabel("trashLetterError"_L1, this))
+    , m_note(wrappedLabel("trashLetterNote"_L1, this))
     , m_tabs(new QTabWidget(this))
     , m_headers(new HeadersView(m_tabs))
     , m_details(new DetailsView(m_tabs))
@@ -61,17 +61,9 @@ TrashLetterView::TrashLetterView(JournalArchive &archive, QWidget *parent)
     showNone({});
 }
 
-TrashLetterView::~TrashLetterView() = default;
-
 void TrashLetterView::buildLayout()
 {
-    m_heading->setObjectName("trashLetterHeading"_L1);
-    auto bold = m_heading->font();
-    bold.setWeight(QFont::DemiBold);
-    m_heading->setFont(bold);
-    m_what->setObjectName("trashLetterWhat"_L1);
-    m_error->setObjectName("trashLetterError"_L1);
-    m_note->setObjectName("trashLetterNote"_L1);
+    setFontWeight(m_heading, QFont::DemiBold);
     m_note->setMargin(8);
     m_tabs->setObjectName("trashLetterTabs"_L1);
     m_tabs->setDocumentMode(true);
@@ -124,8 +116,7 @@ void TrashLetterView::showLetter(const TrashedLetter &letter)
     m_history->showLetter(letter.entry.broker, letter.letter);
     m_payload->clear();
     const auto why = trashtexts::whyNoPayload(letter.kept);
-    m_note->setText(why);
-    m_note->setVisible(!why.isEmpty());
+    showLine(m_note, why);
     m_payload->setVisible(why.isEmpty());
     if (why.isEmpty())
         readPayload(letter, m_generation);

@@ -30,7 +30,6 @@ class TrashLetterView : public QWidget
     Q_OBJECT
 public:
     TrashLetterView(JournalArchive &archive, QWidget *parent);
-    ~TrashLetterView() override;
 
     void showLetter(const TrashedLetter &letter);
     //! Nothing, or several.

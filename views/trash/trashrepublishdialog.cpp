@@ -5,12 +5,12 @@
 
 #include "plan/runlauncher.h"
 #include "session/session.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/dialogparts.h"
 #include "views/redrive/sentbeforeform.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 #include <QDialogButtonBox>
 #include <QPushButton>
@@ -26,7 +26,7 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     , m_session(session)
     , m_sentBefore(new SentBeforeForm(session->journal(), this))
     , m_preflight(new PreflightPanel(session, u"trashRepublishEffects"_s, this))
-    , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_whyNot(wrappedLabel("trashRepublishWhyNot"_L1, this))
     , m_confirm(new QPushButton(tr("&Republish"), this))
 {
     setObjectName("trashRepublishDialog"_L1);
@@ -39,11 +39,8 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     m_plan.head.pace = defaultPace(RedriveAction::Push, can, m_plan.letters, session->queues());
 
     auto *connection = new PlainLabel(sentences::connection(session->profile()), PlainLabel::Fit::Wrap, this);
-    QFont bold = connection->font();
-    bold.setBold(true);
-    connection->setFont(bold);
-    auto *what = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    what->setObjectName("trashRepublishText"_L1);
+    setFontWeight(connection, QFont::Bold);
+    auto *what = wrappedLabel("trashRepublishText"_L1, this);
     auto *fidelity = new FidelityView(this);
     const auto describe = [this, what, fidelity, letter, to, can] {
         const auto question = FidelityQuestion{.action = RedriveAction::Push}.with(m_preflight->report());
@@ -57,27 +54,18 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     };
     describe();
     connect(m_preflight, &PreflightPanel::changed, this, describe);
-    m_whyNot->setObjectName("trashRepublishWhyNot"_L1);
-    m_confirm->setObjectName("trashRepublishConfirm"_L1);
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName("trashRepublishCancel"_L1);
+    auto *buttons = buttonRow(u"trashRepublish"_s, m_confirm, true);
     auto *options = buttons->addButton(tr("&More options…"), QDialogButtonBox::ResetRole);
     options->setObjectName("trashRepublishOptions"_L1);
     options->setToolTip(tr("Choose another queue or apply a patch"));
     options->setAutoDefault(false);
-    buttons->addButton(m_confirm, QDialogButtonBox::ActionRole);
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     for (QWidget *row :
          std::initializer_list<QWidget *>{connection, what, fidelity, m_sentBefore, m_preflight, m_whyNot})
         column->addWidget(row);
     column->addStretch(1);
     column->addWidget(buttons);
-    setButtons(m_confirm, cancel);
-    cancel->setFocus();
 
     connect(options, &QPushButton::clicked, this, [this] {
         reject();
@@ -123,8 +111,7 @@ void TrashRepublishDialog::updateButton()
     const Reason reason = m_session ? m_session->policy().may(RedriveAction::Push, nullptr).reason : Reason::NotProbed;
     const QString why = reason == Reason::NothingSelected ? m_preflight->whyNot() : sentences::whyNot(reason);
     const PreflightReport *report = m_preflight->report();
-    m_whyNot->setText(why);
-    m_whyNot->setVisible(!why.isEmpty());
+    showLine(m_whyNot, why);
     m_confirm->setEnabled(why.isEmpty() && report && report->refusals.isEmpty()); // the panel names a refusal
     QMetaObject::invokeMethod(
         this, [this] { resize(width(), std::max(height(), layout()->totalHeightForWidth(width()))); },

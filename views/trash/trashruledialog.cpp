@@ -3,6 +3,7 @@
 
 #include "views/trash/trashruledialog.h"
 
+#include "views/common/dialogparts.h"
 #include "views/trash/retentionform.h"
 
 #include <QDialogButtonBox>
@@ -26,9 +27,7 @@ TrashRuleDialog::TrashRuleDialog(TrashKeeper &keeper, QWidget *parent)
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(this, &QDialog::accepted, form, &RetentionForm::apply);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(form);
     column->addStretch(1);
     column->addWidget(buttons);

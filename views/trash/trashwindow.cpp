@@ -3,24 +3,24 @@
 
 #include "views/trash/trashwindow.h"
 
+#include "core/displaytime.h"
 #include "journal/trash/journalarchive.h"
 #include "journal/trash/trashkeeper.h"
-#include "core/displaytime.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
+#include "views/common/dialogparts.h"
+#include "views/common/rowtable.h"
 #include "views/common/visibledelegate.h"
-#include "views/text/visibletext.h"
 #include "views/redrive/columnfitter.h"
 #include "views/text/runtexts.h"
+#include "views/text/sentences.h"
+#include "views/text/trashtexts.h"
+#include "views/text/visibletext.h"
 #include "views/trash/trashletterview.h"
 #include "views/trash/trashmodel.h"
 #include "views/trash/trashrepublishdialog.h"
 #include "views/trash/trashruledialog.h"
-#include "views/text/trashtexts.h"
-#include "views/common/rowtable.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
@@ -54,32 +54,28 @@ TrashWindow::TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKee
     , m_search(new QLineEdit(this))
     , m_connection(new QComboBox(this))
     , m_time(new QComboBox(this))
-    , m_amount(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_state(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_banner(new Banner(this))
+    , m_amount(wrappedLabel("trashAmount"_L1, this))
+    , m_state(elidedLabel("trashState"_L1, this))
+    , m_banner(hiddenBanner("trashBanner"_L1, this))
     , m_table(new QTableView(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("trashEmpty"_L1, this))
     , m_letter(new TrashLetterView(archive, this))
-    , m_progress(new QProgressBar(this))
-    , m_working(new PlainLabel(PlainLabel::Fit::Elide, this))
-    , m_whyNot(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_putBack(new QPushButton(tr("&Republish to queue…"), this))
-    , m_export(new QPushButton(tr("E&xport journal…"), this))
-    , m_rule(new QPushButton(tr("Rete&ntion…"), this))
-    , m_emptyNow(new QPushButton(tr("&Empty trash…"), this))
-    , m_stopWork(new QPushButton(tr("&Stop"), this))
+    , m_progress(progressBar("trashProgress"_L1, {}, this))
+    , m_working(elidedLabel("trashWorking"_L1, this))
+    , m_whyNot(wrappedLabel("trashWhyNot"_L1, this))
+    , m_putBack(plainButton("trashPutBack"_L1, tr("&Republish to queue…"), this))
+    , m_export(plainButton("trashExport"_L1, tr("E&xport journal…"), this))
+    , m_rule(plainButton("trashRule"_L1, tr("Rete&ntion…"), this))
+    , m_emptyNow(plainButton("trashEmptyNow"_L1, tr("&Empty trash…"), this))
+    , m_stopWork(plainButton("trashStop"_L1, tr("&Stop"), this))
 {
     setObjectName("trashWindow"_L1);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Trash"));
     buildTable();
     buildLayout();
-    m_searchLater.setSingleShot(true);
-    m_searchLater.setInterval(250ms);
-    connect(&m_searchLater, &QTimer::timeout, this, &TrashWindow::searchNow);
-    m_countLater.setSingleShot(true);
-    m_countLater.setInterval(400ms);
-    connect(&m_countLater, &QTimer::timeout, this, &TrashWindow::count);
+    setUpDelay(m_searchLater, 250ms, this, &TrashWindow::searchNow);
+    setUpDelay(m_countLater, 400ms, this, &TrashWindow::count);
     connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchLater.start(); });
     connect(m_search, &QLineEdit::returnPressed, this, &TrashWindow::searchNow);
     for (auto *choice : {m_connection, m_time})
@@ -116,7 +112,6 @@ void TrashWindow::buildTable()
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + margin);
     auto *header = m_table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    header->setHighlightSections(false);
     header->moveSection(TrashModel::Group, TrashModel::Reason);
     header->hideSection(TrashModel::Group); // until a message has one
     const auto showGroups = [this](const QModelIndex &, int first, int last) {
@@ -163,22 +158,11 @@ QWidget *TrashWindow::buildSearch()
 
 void TrashWindow::buildLayout()
 {
-    m_amount->setObjectName("trashAmount"_L1);
-    m_state->setObjectName("trashState"_L1);
-    m_banner->setObjectName("trashBanner"_L1);
-    m_banner->hide();
-    m_empty->setObjectName("trashEmpty"_L1);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
-    m_progress->setObjectName("trashProgress"_L1);
     m_progress->setRange(0, 0);
-    m_progress->setTextVisible(false);
-    m_working->setObjectName("trashWorking"_L1);
-    m_whyNot->setObjectName("trashWhyNot"_L1);
     auto *left = new QWidget(this);
-    auto *leftColumn = new QVBoxLayout(left);
-    leftColumn->setContentsMargins(0, 0, 0, 0);
-    leftColumn->setSpacing(4);
+    auto *leftColumn = innerColumn(left, 4);
     leftColumn->addWidget(m_table, 1);
     leftColumn->addWidget(m_empty, 1);
     leftColumn->addWidget(m_state);
@@ -198,15 +182,6 @@ void TrashWindow::buildLayout()
     work->addWidget(m_stopWork);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    const std::pair<QPushButton *, const char *> buttons[] = {{m_putBack, "trashPutBack"},
-                                                              {m_export, "trashExport"},
-                                                              {m_rule, "trashRule"},
-                                                              {m_emptyNow, "trashEmptyNow"},
-                                                              {m_stopWork, "trashStop"}};
-    for (const auto &[button, name] : buttons) {
-        button->setObjectName(QLatin1StringView(name));
-        button->setAutoDefault(false);
-    }
     auto *close = new QDialogButtonBox(QDialogButtonBox::Close, this);
     close->button(QDialogButtonBox::Close)->setObjectName("trashClose"_L1);
     close->button(QDialogButtonBox::Close)->setAutoDefault(false);
@@ -217,9 +192,7 @@ void TrashWindow::buildLayout()
     ways->addWidget(m_rule);
     ways->addWidget(m_emptyNow);
     ways->addWidget(close);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(buildSearch());
     column->addWidget(m_amount);
     column->addWidget(m_banner);
@@ -315,8 +288,7 @@ void TrashWindow::reflectSelection()
     m_putBack->setEnabled(why.isEmpty() && !m_isWorking);
     m_putBack->setText(republishText(rows));
     m_putBack->setToolTip(PlainLabel::literalToolTip(why));
-    m_whyNot->setText(rows.empty() ? QString() : why);
-    m_whyNot->setVisible(!m_whyNot->fullText().isEmpty());
+    showLine(m_whyNot, rows.empty() ? QString() : why);
     m_export->setEnabled(!m_isWorking);
     m_emptyNow->setEnabled(!m_isWorking && m_survey && m_survey->emptiable() > 0);
     if (m_keeper)
@@ -501,10 +473,7 @@ void TrashWindow::chooseFile()
 {
     if (m_isWorking)
         return;
-    auto *dialog = new QFileDialog(this, tr("Export journal"));
-    dialog->setObjectName("trashFileDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
+    auto *dialog = saveFileDialog("trashFileDialog"_L1, tr("Export journal"), this);
     dialog->setNameFilters({tr("Full journal, JSON Lines (*.jsonl)"), tr("CSV table (*.csv)")});
     dialog->setDefaultSuffix(u"jsonl"_s);
     connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {

@@ -12,6 +12,7 @@
 #include "views/tray/trayicon.h"
 #include "watch/alertwatch.h"
 #include "watch/watchstart.h"
+#include "views/common/dialogparts.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -37,25 +38,17 @@ AlertTray::AlertTray(AlertWatch &watch, ClosingController &closing, QMainWindow 
                .sessionBus = &DesktopNotifier::sessionBus,
                .trayTimeout = 10s}
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(500ms);
-    connect(&m_soon, &QTimer::timeout, this, &AlertTray::reflect);
-    m_telling.setSingleShot(true);
-    m_telling.setInterval(300ms);
-    connect(&m_telling, &QTimer::timeout, this, &AlertTray::tell);
-    const auto soon = [this] {
-        if (!m_soon.isActive())
-            m_soon.start();
-    };
-    connect(&watch, &AlertWatch::changed, this, soon);
-    connect(&watch.rules(), &AlertRuleStore::changed, this, soon);
+    setUpDelay(m_soon, 500ms, this, &AlertTray::reflect);
+    setUpDelay(m_telling, 300ms, this, &AlertTray::tell);
+    connect(&watch, &AlertWatch::changed, this, &AlertTray::reflectSoon);
+    connect(&watch.rules(), &AlertRuleStore::changed, this, &AlertTray::reflectSoon);
     connect(&watch, &AlertWatch::notify, this, &AlertTray::collect);
     connect(&closing, &ClosingController::trayChanged, this, &AlertTray::reflectPresence);
     auto &workspace = watch.workspace();
-    connect(&workspace, &Workspace::sessionClosing, this, soon);
+    connect(&workspace, &Workspace::sessionClosing, this, &AlertTray::reflectSoon);
     workspace.forEachSession(this, &AlertTray::follow);
     window->installEventFilter(this);
-    soon();
+    reflectSoon();
 }
 
 AlertTray::~AlertTray()
@@ -72,13 +65,9 @@ void AlertTray::setSurroundings(Surroundings surroundings)
 
 void AlertTray::follow(Session *session)
 {
-    const auto soon = [this] {
-        if (!m_soon.isActive())
-            m_soon.start();
-    };
-    connect(session, &Session::stateChanged, this, soon);
-    connect(session, &Session::dataChanged, this, soon);
-    connect(&session->depth(), &DepthSampler::sampled, this, soon);
+    connect(session, &Session::stateChanged, this, &AlertTray::reflectSoon);
+    connect(session, &Session::dataChanged, this, &AlertTray::reflectSoon);
+    connect(&session->depth(), &DepthSampler::sampled, this, &AlertTray::reflectSoon);
 }
 
 TrayIcon *AlertTray::icon() const
@@ -106,6 +95,12 @@ void AlertTray::reflectPresence()
         connect(icon, &TrayIcon::messageClicked, this, &AlertTray::openTold, Qt::QueuedConnection);
         icon->setCount(total(), m_watch.unacknowledged());
     }
+}
+
+void AlertTray::reflectSoon()
+{
+    if (!m_soon.isActive())
+        m_soon.start();
 }
 
 void AlertTray::reflect()

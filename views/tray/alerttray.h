@@ -67,6 +67,7 @@ protected:
 
 private:
     void follow(Session *session);
+    void reflectSoon();
     void reflect();
     void reflectPresence();
     [[nodiscard]] QStringList lines() const;

@@ -154,7 +154,7 @@ void ClosingController::goOn(bool endWhenDone)
     m_stopping = false;
     m_watched.clear();
     for (const auto &[session, run] : m_workspace.openRuns()) {
-        m_watched.push_back({session, run, visible(session->profile().name), run->state()});
+        m_watched.push_back({run, visible(session->profile().name), run->state()});
         connect(run, &RedriveRunner::stateChanged, this, &ClosingController::look, Qt::QueuedConnection);
     }
     m_tray = std::make_unique<TrayIcon>(nullptr);

@@ -56,7 +56,6 @@ private:
     //! A run that was open when the window went away.
     struct Watched
     {
-        QPointer<Session> session;
         QPointer<RedriveRunner> run;
         QString name; //!< of the connection
         RedriveRunner::State told = RedriveRunner::State::Ready;

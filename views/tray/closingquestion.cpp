@@ -4,6 +4,7 @@
 #include "views/tray/closingquestion.h"
 
 #include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -16,27 +17,22 @@ namespace dlo {
 
 ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
     : QDialog(parent)
-    , m_lines(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_ends(new QCheckBox(tr("&Quit when finished"), this))
+    , m_lines(wrappedLabel("closingLines", this))
+    , m_ends(checkBox("closingEnds", tr("&Quit when finished"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("closingQuestion"_L1);
     setWindowTitle(tr("Unfinished tasks"));
     auto *what = new PlainLabel(tr("Dead Letter Office must keep running to finish:"), PlainLabel::Fit::Wrap, this);
-    auto bold = what->font();
-    bold.setBold(true);
-    what->setFont(bold);
-    m_lines->setObjectName("closingLines"_L1);
+    setFontWeight(what, QFont::Bold);
     auto *tray
-        = new PlainLabel(hasTray ? tr("Work can continue in the system tray. If a run pauses or anything is left "
-                                      "undone, Dead Letter Office stays there and notifies you.")
-                                 : tr("This desktop has no system tray, so the window must stay open to continue."),
-                         PlainLabel::Fit::Wrap, this);
-    tray->setObjectName("closingOfTray"_L1);
+        = wrappedLabel("closingOfTray", this,
+                       hasTray ? tr("Work can continue in the system tray. If a run pauses or anything is left "
+                                    "undone, Dead Letter Office stays there and notifies you.")
+                               : tr("This desktop has no system tray, so the window must stay open to continue."));
     auto *stop = new PlainLabel(tr("If you stop, actions in flight finish. The remaining messages are not started and "
                                    "need a new plan. An unfinished export is discarded."),
                                 PlainLabel::Fit::Wrap, this);
-    m_ends->setObjectName("closingEnds"_L1);
     m_ends->setChecked(true);
     m_ends->setVisible(hasTray);
 
@@ -55,9 +51,7 @@ ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
     stay->setDefault(true);
     stay->setFocus();
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *column = dialogColumn(this);
     column->addWidget(what);
     column->addWidget(m_lines);
     column->addSpacing(8);

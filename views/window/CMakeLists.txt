@@ -22,8 +22,6 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         menus.h
         panenavigator.cpp
         panenavigator.h
-        payloadcachelimit.cpp
-        payloadcachelimit.h
         preferences.cpp
         preferences.h
         preferencesdialog.cpp

@@ -6,12 +6,12 @@
 #include "masking/displaymask.h"
 #include "masking/maskmarker.h"
 #include "session/session.h"
-#include "views/common/plainlabel.h"
-#include "views/text/sentences.h"
-#include "views/common/visiblelines.h"
+#include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/common/rowtable.h"
+#include "views/common/visiblelines.h"
+#include "views/text/sentences.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -38,7 +38,7 @@ ActivityPane::ActivityPane(QWidget *parent)
     : QWidget(parent)
     , m_table(new QTableView(this))
     , m_detail(new QPlainTextEdit(this))
-    , m_empty(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_empty(wrappedLabel("activityEmpty"_L1, this))
     , m_clear(new QAction(lineIcon(u"clear"_s), tr("Clear"), this))
     , m_copy(new QAction(lineIcon(u"copy"_s), tr("Copy"), this))
 {
@@ -84,7 +84,6 @@ void ActivityPane::build()
     m_detail->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_detail->setPlaceholderText(tr("Select a row to see its request and response."));
     m_detail->setFrameShape(QFrame::NoFrame);
-    m_empty->setObjectName(u"activityEmpty"_s);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);

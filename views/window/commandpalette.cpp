@@ -4,7 +4,7 @@
 #include "views/window/commandpalette.h"
 
 #include "views/common/colours.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
 
 #include <QApplication>
@@ -48,7 +48,7 @@ CommandPalette::CommandPalette(QMainWindow &window)
     , m_previousFocus(QApplication::focusWidget())
     , m_search(new QLineEdit(this))
     , m_list(new QTreeWidget(this))
-    , m_detail(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_detail(wrappedLabel("paletteDetail"_L1, this))
 {
     setObjectName(u"commandPalette"_s);
     setAccessibleName(tr("Command palette"));
@@ -69,7 +69,6 @@ CommandPalette::CommandPalette(QMainWindow &window)
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_detail->setObjectName(u"paletteDetail"_s);
     m_detail->setFocusPolicy(Qt::NoFocus);
     m_detail->setAlignment(Qt::AlignLeading | Qt::AlignTop);
     m_detail->setMinimumHeight(2 * fontMetrics().lineSpacing());

@@ -14,6 +14,7 @@
 #include "views/list/letterspane.h"
 #include "views/overview/overviewcontroller.h"
 #include "watch/alertwatch.h"
+#include "views/depth/depthchartview.h"
 
 #include <QHash>
 #include <QSet>
@@ -34,6 +35,11 @@ DepthController::DepthController(Workspace &workspace, QSettings &settings, Dept
     new DepthStripFeed(pane, *m_strip);
     pane.setSettings(&settings);
     connect(&pane, &DepthPane::rangeChosen, &letters, &LettersPane::showFailedBetween);
+    connect(&letters, &LettersPane::shownChanged, this, [this, hadRange = false] mutable {
+        const bool hasRange = m_pane.session() && m_pane.session()->letters().failedBetween();
+        if (std::exchange(hadRange, hasRange) && !hasRange)
+            m_pane.view()->setBrush(std::nullopt);
+    });
     connect(&workspace, &Workspace::currentChanged, this, &DepthController::follow);
     follow(workspace.current());
 }

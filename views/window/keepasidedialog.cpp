@@ -3,7 +3,7 @@
 
 #include "views/window/keepasidedialog.h"
 
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 #include <QDialogButtonBox>
 #include <QDir>
@@ -29,20 +29,10 @@ KeepAsideDialog::KeepAsideDialog(const QString &file, QWidget *parent)
            "outcome are no longer listed, so their messages can be sent a second time without warning."),
         tr("Deleted messages remain only in the old file."),
     };
-    auto *text = new PlainLabel(lines.join(u"\n\n"_s), PlainLabel::Fit::Wrap, this);
-    text->setObjectName(u"keepAsideText"_s);
-    auto *buttons = new QDialogButtonBox(this);
-    auto *cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    cancel->setObjectName(u"keepAsideCancel"_s);
-    auto *confirm = buttons->addButton(tr("&Start new journal"), QDialogButtonBox::ActionRole);
-    confirm->setObjectName(u"keepAsideConfirm"_s);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    auto *text = wrappedLabel("keepAsideText"_L1, this, lines.join(u"\n\n"_s));
+    auto *column = dialogColumn(this);
     column->addWidget(text, 1);
-    column->addWidget(buttons);
-    setButtons(confirm, cancel);
-    cancel->setFocus();
+    column->addWidget(buttonRow(u"keepAside"_s, new QPushButton(tr("&Start new journal"), this), true));
     resize(520, sizeHint().height());
 }
 

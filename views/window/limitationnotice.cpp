@@ -19,7 +19,6 @@ LimitationNotice::LimitationNotice(QWidget *parent)
     m_retry->setObjectName(u"actionCheckAgain"_s);
     m_retry->setToolTip(tr("Check whether the broker is fully available now"));
     connect(m_retry, &QAction::triggered, this, &LimitationNotice::retry);
-    hide();
 }
 
 void LimitationNotice::setSession(Session *session)

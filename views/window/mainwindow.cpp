@@ -7,64 +7,64 @@
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/workspace.h"
+#include "views/alerts/alertscontroller.h"
 #include "views/alerts/alertspane.h"
-#include "views/text/componentsentences.h"
-#include "views/text/visibletext.h"
+#include "views/causes/causespane.h"
+#include "views/common/dialogparts.h"
+#include "views/common/windowactions.h"
 #include "views/connections/connectionband.h"
+#include "views/connections/connectioncontroller.h"
 #include "views/connections/connectiontreepane.h"
+#include "views/connections/queuemarkcontroller.h"
 #include "views/connections/startpage.h"
+#include "views/consumers/consumergroupscontroller.h"
 #include "views/depth/depthpane.h"
 #include "views/depth/depthstrip.h"
 #include "views/drafts/draftsnotice.h"
-#include "views/causes/causespane.h"
+#include "views/export/exportcontroller.h"
+#include "views/export/lettercopy.h"
+#include "views/export/ticketcontroller.h"
+#include "views/fixes/fixcontroller.h"
 #include "views/help/manualwindow.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
+#include "views/list/autorefreshcontroller.h"
+#include "views/list/causescontroller.h"
 #include "views/list/lettercolumns.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
 #include "views/list/readnotice.h"
+#include "views/list/reopencontroller.h"
+#include "views/masking/maskingcontroller.h"
+#include "views/overview/overviewcontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/movecontroller.h"
+#include "views/redrive/purgecontroller.h"
+#include "views/redrive/runactions.h"
 #include "views/redrive/runcard.h"
 #include "views/redrive/runscontroller.h"
+#include "views/send/historywindow.h"
+#include "views/text/componentsentences.h"
+#include "views/text/visibletext.h"
 #include "views/trash/trashcontroller.h"
-#include "views/window/aboutdialog.h"
-#include "views/window/activitypane.h"
-#include "views/alerts/alertscontroller.h"
 #include "views/tray/alerttray.h"
-#include "views/list/autorefreshcontroller.h"
 #include "views/tray/closeguard.h"
 #include "views/tray/closingcontroller.h"
+#include "views/window/aboutdialog.h"
+#include "views/window/activitypane.h"
 #include "views/window/commandpalette.h"
-#include "views/connections/connectioncontroller.h"
-#include "views/consumers/consumergroupscontroller.h"
 #include "views/window/depthcontroller.h"
 #include "views/window/editcommands.h"
-#include "views/export/exportcontroller.h"
-#include "views/fixes/fixcontroller.h"
-#include "views/list/causescontroller.h"
 #include "views/window/journalnotice.h"
 #include "views/window/limitationnotice.h"
-#include "views/export/lettercopy.h"
-#include "views/masking/maskingcontroller.h"
 #include "views/window/menus.h"
-#include "views/redrive/movecontroller.h"
-#include "views/overview/overviewcontroller.h"
 #include "views/window/panenavigator.h"
-#include "views/window/payloadcachelimit.h"
 #include "views/window/preferencesdialog.h"
-#include "views/redrive/purgecontroller.h"
-#include "views/connections/queuemarkcontroller.h"
-#include "views/list/reopencontroller.h"
-#include "views/redrive/runactions.h"
+#include "views/window/queuesummary.h"
 #include "views/window/statusline.h"
 #include "views/window/textzoom.h"
-#include "views/export/ticketcontroller.h"
-#include "views/common/windowactions.h"
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
-#include "views/send/historywindow.h"
-#include "views/window/queuesummary.h"
 
 #include <QCloseEvent>
 #include <QFileInfo>
@@ -217,8 +217,7 @@ void MainWindow::addCausesAndConsumerGroups()
     causes->addCauseAction(m_ticket->action());
     const auto *causesFlow
         = new CausesController(m_workspace, *causes, *m_letters, dataFile(u"group-notes.json"_s), this);
-    connect(causesFlow, &CausesController::redriveRequested, m_many,
-            [this](RedriveAction action, const LetterList &letters) { m_many->ask(action, letters); });
+    connect(causesFlow, &CausesController::redriveRequested, m_many, &BulkRedriveController::ask);
 
     const auto *consumers = new ConsumerGroupsController(m_workspace, *m_tree, *m_many, *m_export, *m_purge, this);
     m_layout->setPane(Pane::ConsumerGroups, consumers->pane());
@@ -226,7 +225,6 @@ void MainWindow::addCausesAndConsumerGroups()
     connect(consumers, &ConsumerGroupsController::messagesRequested, this, [this] {
         m_layout->show(Pane::Messages);
         m_letters->filterBy({});
-        m_letters->focusList();
     });
 }
 
@@ -333,7 +331,7 @@ void MainWindow::connectWindowActions()
     connect(m_actions->resetLayout, &QAction::triggered, this, [this, zoom] {
         zoom->setPercent(100);
         m_layout->reset();
-        m_letters->table()->restoreColumns({});
+        m_letters->table()->columns().restore({});
         Q_EMIT m_letters->table()->columnsChanged();
     });
     connect(m_actions->about, &QAction::triggered, this, [this] { openAboutDialog(this); });
@@ -347,7 +345,13 @@ void MainWindow::connectWindowActions()
 void MainWindow::connectPreferences()
 {
     auto *preferences = new Preferences(m_settings, this);
-    new PayloadCacheLimit(m_workspace, *preferences, this);
+    const auto limitCache = [preferences](Session *session) {
+        session->loader().setMemoryLimit(qint64(preferences->cacheMiB()) * 1024 * 1024);
+    };
+    const auto limitCaches = [this, limitCache] { std::ranges::for_each(m_workspace.sessions(), limitCache); };
+    connect(&m_workspace, &Workspace::sessionOpened, preferences, limitCache);
+    connect(preferences, &Preferences::cacheSizeChanged, this, limitCaches);
+    limitCaches();
     connect(m_actions->preferences, &QAction::triggered, this, [this, preferences] {
         (new PreferencesDialog(*preferences, m_trash->keeper(), Autostart::ofUser(), this))->open();
     });
@@ -390,8 +394,7 @@ void MainWindow::showError(const Error &error)
 
 void MainWindow::showWarning(const sentences::Message &message)
 {
-    auto *banner = new Banner(this);
-    banner->setObjectName(u"startWarning"_s);
+    auto *banner = hiddenBanner("startWarning"_L1, this);
     m_layout->addNotice(banner);
     banner->show(Banner::Kind::Warning, message);
 }

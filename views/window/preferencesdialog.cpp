@@ -4,7 +4,7 @@
 #include "views/window/preferencesdialog.h"
 
 #include "views/common/banner.h"
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "views/trash/retentionform.h"
 
@@ -26,16 +26,14 @@ PreferencesDialog::PreferencesDialog(Preferences &preferences, TrashKeeper &tras
     , m_themeBefore(preferences.theme())
     , m_zoneBefore(preferences.timeZone())
     , m_form(new QFormLayout)
-    , m_banner(new Banner(this))
+    , m_banner(hiddenBanner("preferencesBanner"_L1, this))
     , m_cache(new QSpinBox(this))
     , m_retention(new RetentionForm(trash, this))
-    , m_atLogin(new QCheckBox(tr("Start in the system tray at log&in"), this))
+    , m_atLogin(checkBox("preferencesAtLogin"_L1, tr("Start in the system tray at log&in"), this))
 {
     setObjectName(u"preferencesDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Preferences"));
-    m_banner->setObjectName(u"preferencesBanner"_s);
-    m_banner->dismiss();
     auto *buttons = new QDialogButtonBox(this);
     buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole)->setObjectName(u"preferencesSave"_s);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
@@ -103,7 +101,6 @@ void PreferencesDialog::addStorage()
 
 void PreferencesDialog::addAutostart()
 {
-    m_atLogin->setObjectName(u"preferencesAtLogin"_s);
     m_atLogin->setChecked(m_autostart.isOn());
     m_atLogin->setEnabled(m_autostart.canSwitchOn() || m_autostart.isOn());
     m_atLogin->setToolTip(tr("Monitor the connections named in rules without opening a window"));

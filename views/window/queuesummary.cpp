@@ -7,12 +7,12 @@
 #include "core/displaytime.h"
 #include "session/session.h"
 #include "session/workspace.h"
+#include "views/causes/grouptexts.h"
+#include "views/common/dialogparts.h"
+#include "views/depth/depthstrip.h"
+#include "views/redrive/runcard.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/depth/depthstrip.h"
-#include "views/causes/grouptexts.h"
-#include "views/redrive/runcard.h"
-#include "views/send/dialogparts.h"
 
 #include <QThreadPool>
 #include <QPainter>

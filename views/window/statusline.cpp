@@ -3,7 +3,7 @@
 
 #include "views/window/statusline.h"
 
-#include "views/common/plainlabel.h"
+#include "views/common/dialogparts.h"
 
 using namespace Qt::StringLiterals;
 
@@ -13,12 +13,10 @@ namespace dlo {
 // which one stretches, that area is empty and the label shows the message instead.
 StatusLine::StatusLine(QWidget *parent)
     : QStatusBar(parent)
-    , m_message(new PlainLabel(PlainLabel::Fit::Elide, this))
+    , m_message(elidedLabel("statusMessage"_L1, this))
 {
     setSizeGripEnabled(false);
-    m_message->setObjectName(u"statusMessage"_s);
     m_message->setFocusPolicy(Qt::NoFocus);
-    m_message->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     addPermanentWidget(m_message, 1);
     connect(this, &QStatusBar::messageChanged, m_message, [this](const QString &text) {
         m_message->setMinimumWidth(text.isEmpty() ? 0 : qMin(fontMetrics().horizontalAdvance(text) + 8, width() / 3));

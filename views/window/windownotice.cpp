@@ -24,7 +24,6 @@ WindowNotice::WindowNotice(RunsController &runs, QAction *unfinished, QAction *l
     , m_listRuns(listRuns)
 {
     setObjectName("windowNotice"_L1);
-    hide();
     connect(&runs, &RunsController::interruptedChanged, this, [this] {
         m_told = false;
         tell();
@@ -39,8 +38,7 @@ void WindowNotice::showOutcome(Kind kind, const sentences::Message &message)
 
 void WindowNotice::showError(const Error &error)
 {
-    m_ofUnfinished = false;
-    show(Kind::Warning, sentences::ofError(error));
+    showOutcome(Kind::Warning, sentences::ofError(error));
 }
 
 void WindowNotice::forgetError()

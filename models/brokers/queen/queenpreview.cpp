@@ -102,9 +102,11 @@ QCoro::Task<std::vector<ActionNote>> QueenPreview::notes(Pace /*pace*/)
     for (const QString &queue : std::as_const(m_destinations)) {
         if (!m_broker)
             break;
-        if ((co_await m_broker->mayDropFailures(queue)).value_or(false))
-            warn(codeName(ErrorCode::NoDeadLetterQueue),
-                 tr("“%1” has its DLQ turned off. A message that fails again may be lost.").arg(queue));
+        if (!(co_await m_broker->mayDropFailures(queue)).value_or(false))
+            continue;
+        m_withoutDlq.insert(queue);
+        warn(codeName(ErrorCode::NoDeadLetterQueue),
+             tr("“%1” has its DLQ turned off. A message that fails again may be lost.").arg(queue));
     }
     if (m_lookupFailed || !groups)
         warn(u"routing-unchecked"_s,

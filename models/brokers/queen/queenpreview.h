@@ -26,6 +26,10 @@ public:
     void addEdit(const QString &queue) override { m_edited.insert(queue); }
     void addRemoval(const QString & /*queue*/) override { }
     QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
+    [[nodiscard]] bool losesFailures(const QString &queue, bool /*needsPolicy*/) const override
+    {
+        return m_withoutDlq.contains(queue);
+    }
 
 private:
     //! The queues that accept messages for \a reader.
@@ -39,6 +43,7 @@ private:
     bool m_lookupFailed = false;
     QMap<QString, QMap<QString, QString>> m_readers; //!< Queue::readsFrom
     std::set<QString> m_destinations;
+    QSet<QString> m_withoutDlq;
     std::set<QString> m_edited;
     int m_quotedPayloads = 0;
 };

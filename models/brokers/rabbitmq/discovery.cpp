@@ -241,10 +241,22 @@ bool DeadLetterGraph::isDeadLetterEdge(const Node &from, const Node &to, bool ce
     return certain || (!from.feedsItself && from.retriesTo.empty() && !to.facts->deadLetterExchange);
 }
 
+//! Under a limit in bytes, a queue is full once two more messages of its average size would not fit.
+bool losesOverflow(const QueueFacts &facts)
+{
+    const qint64 ready = facts.ready.value_or(0);
+    const qint64 bytes = facts.readyBytes.value_or(0);
+    if (facts.type == QueueType::Stream || (facts.deadLetterExchange && facts.overflow != Overflow::RejectPublish))
+        return false;
+    return (facts.maxLength && ready >= *facts.maxLength)
+        || (facts.maxLengthBytes && ready > 0 && bytes + 2 * bytes / ready > *facts.maxLengthBytes);
+}
+
 Queue queueOf(const QueueFacts &facts)
 {
     Queue queue{.name = facts.name};
     queue.inFlight = facts.unacknowledged;
+    queue.isFull = losesOverflow(facts);
     queue.type = facts.typeName;
     queue.consumers = facts.consumers;
     queue.deadLetterRoute = facts.deadLetterExchange.value_or(QString());

@@ -120,7 +120,7 @@ QCoro::Task<Result<bool>> RabbitCatalogue::mayDropFailures(QString name)
                 || (queue.errorQueue && queue.name.startsWith(name));
             return queue.name == name
                 ? queue.deadLetterFault != DeadLetterFault::None || m_withDrainedDlq.contains(name)
-                : limit && isItsDlq && queue.deadLetters.value_or(*limit) >= *limit;
+                : isItsDlq && (queue.isFull || (limit && queue.deadLetters.value_or(*limit) >= *limit));
         });
     });
 }

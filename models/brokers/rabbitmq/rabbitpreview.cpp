@@ -200,6 +200,14 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
     co_return std::vector(m_notes);
 }
 
+bool RabbitPreview::losesFailures(const QString &queue, bool needsPolicy) const
+{
+    const auto sends = m_sends.find(queue);
+    const auto has = [&sends](RepeatFailure outcome) { return sends->second.repeatFailures.contains(outcome); };
+    return sends != m_sends.end()
+        && (has(RepeatFailure::Unroutable) || (needsPolicy && has(RepeatFailure::NoExchange)));
+}
+
 void RabbitPreview::countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan)
 {
     const PublishRoute &route = plan.route;

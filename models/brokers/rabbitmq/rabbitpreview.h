@@ -25,6 +25,7 @@ public:
     QCoro::Task<Result<void>> checkAccess(QString queue) override;
     void addRemoval(const QString &queue) override { ++m_removals[queue]; }
     QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
+    [[nodiscard]] bool losesFailures(const QString &queue, bool needsPolicy) const override;
 
 private:
     struct Sends

@@ -15,7 +15,7 @@ struct Findings
     bool wasSent = false; //!< or may have been
     bool hasAbandonedEntry = false; //!< the letter has an open entry whose owner is gone
 
-    //! The code with which Journal::claim() refuses, or None.
+    //! The code with which Journal::claimAll() refuses, or None.
     [[nodiscard]] VerdictCode refusal() const
     {
         return openEntry == VerdictCode::None && wasSent ? VerdictCode::SentBefore : openEntry;

@@ -11,17 +11,15 @@
 #include "core/errorcode.h"
 
 #include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::entrywriter {
 
 namespace {
-
-std::unexpected<Error> conflict(const QString &code)
-{
-    return fail({.kind = ErrorKind::Conflict, .code = code, .component = Component::Journal});
-}
 
 //! Settles the abandoned entries among those that match the SQL \a condition.
 Result<void> settle(JournalFile &file, QLatin1StringView condition, const QVariantList &values)
@@ -53,65 +51,19 @@ Result<void> settle(JournalFile &file, QLatin1StringView condition, const QVaria
     return {};
 }
 
-} // namespace
-
-Result<void> settleAbandoned(JournalFile &file)
+bool isSameChange(const EntryUpdate &one, const EntryUpdate &other)
 {
-    return settle(file, {}, {});
+    const auto shapeOf = [](const EntryUpdate &each) {
+        return std::tuple(each.step, QStringView(each.note), each.releases, each.sent.transactionId.isEmpty(),
+                          each.sent.messageId.isEmpty());
+    };
+    return shapeOf(one) == shapeOf(other);
 }
 
-Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
+//! One statement for \a changes, which differ only in their IDs. Returns the entries that this process owned.
+Result<std::vector<qint64>> updateTogether(JournalFile &file, std::span<const EntryUpdate> changes)
 {
-    const QString key = letter.key().toString();
-    const auto found = claimcheck::check(file, entry, key);
-    if (!found)
-        return fail(found.error());
-    if (found->hasAbandonedEntry) {
-        if (const auto settled = settle(file, "AND broker=? AND letter_key=?"_L1, {entry.broker, key}); !settled)
-            return fail(settled.error());
-    }
-    if (found->refusal() != VerdictCode::None)
-        return conflict(codeName(found->refusal()));
-    return journalrow::insert(file, entry, letter, key);
-}
-
-Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims)
-{
-    if (std::ranges::any_of(claims, [](const EntryClaim &each) { return !each.entry->originPrefix.isEmpty(); })) {
-        static const QString sql = u"CREATE INDEX IF NOT EXISTS "_s + journalschema::sentAsIndex;
-        if (const auto created = file.query(sql).result(); !created)
-            return fail(created.error());
-    }
-    QStringList keys;
-    for (const EntryClaim &each : claims)
-        keys += each.letter->key().toString();
-    const auto hasHistory = claimcheck::withHistory(file, claims, keys);
-    if (!hasHistory)
-        return fail(hasHistory.error());
-    std::vector<Result<qint64>> ids;
-    for (const auto &[entry, letter] : claims) {
-        const qsizetype index = std::ssize(ids);
-        ids.push_back(hasHistory->contains(index) ? claim(file, *entry, *letter)
-                                                  : journalrow::insert(file, *entry, *letter, keys[index]));
-        if (!ids.back() && ids.back().error().kind == ErrorKind::Unavailable)
-            return fail(ids.back().error());
-    }
-    return ids;
-}
-
-Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate> &updates)
-{
-    std::vector<Result<qint64>> ids;
-    for (const EntryUpdate &each : updates) {
-        ids.push_back(update(file, each).transform([&each] { return each.id; }));
-        if (!ids.back() && ids.back().error().kind == ErrorKind::Unavailable)
-            return fail(ids.back().error());
-    }
-    return ids;
-}
-
-Result<void> update(JournalFile &file, const EntryUpdate &change)
-{
+    const EntryUpdate &change = changes.front();
     const Step step = change.step;
     const VerdictCode code = verdictCodeOf(change.note);
     const bool mayHaveBeenSent = step == Step::Sent || step == Step::Removing || step == Step::Unknown
@@ -140,16 +92,94 @@ Result<void> update(JournalFile &file, const EntryUpdate &change)
            change.note);
     assign(mayHaveBeenSent || wasNotSent, ", may_have_been_sent=?"_L1, mayHaveBeenSent);
     assign(ends, ", owner=NULL"_L1, {});
-    assign(!change.sent.transactionId.isEmpty(), ", new_transaction_id=?"_L1, change.sent.transactionId);
-    assign(!change.sent.messageId.isEmpty(), ", new_message_id=?"_L1, change.sent.messageId);
-    const auto changed
-        = file.query(sql + " WHERE id=? AND owner=?"_L1, values << change.id << file.owner()).changedRows();
-    if (!changed)
-        return fail(changed.error());
-    if (!*changed)
-        return conflict(codeName(ErrorCode::Claimed));
+    assign(!change.sent.transactionId.isEmpty(), ", new_transaction_id=ids->>1"_L1, {});
+    assign(!change.sent.messageId.isEmpty(), ", new_message_id=ids->>2"_L1, {});
+    QJsonArray ids;
+    for (const EntryUpdate &each : changes)
+        ids.append(QJsonArray{each.id, each.sent.transactionId, each.sent.messageId});
+    values << QString::fromUtf8(QJsonDocument(ids).toJson(QJsonDocument::Compact)) << file.owner();
+    sql += " FROM (SELECT value AS ids FROM json_each(?)) WHERE id=ids->>0 AND +owner=? RETURNING id"_L1;
+    auto changed = file.query(sql, values).list([](const QSqlQuery &row) { return row.value(0).toLongLong(); });
+    if (!changed || isOpen(step) || !file.query(u"SELECT 1 FROM pending_removals"_s).hasRow().value_or(true))
+        return changed;
     const bool removed = step == Step::Done ? code != VerdictCode::GoneMeanwhile : code == VerdictCode::GoneUnproven;
-    return isOpen(step) ? Result<void>() : pendingremovals::close(file, change.id, removed);
+    for (const qint64 id : *changed) {
+        if (const auto closed = pendingremovals::close(file, id, removed); !closed)
+            return fail(closed.error());
+    }
+    return changed;
+}
+
+Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
+{
+    const QString key = letter.key().toString();
+    const auto found = claimcheck::check(file, entry, key);
+    if (!found)
+        return fail(found.error());
+    if (found->hasAbandonedEntry) {
+        if (const auto settled = settle(file, "AND broker=? AND letter_key=?"_L1, {entry.broker, key}); !settled)
+            return fail(settled.error());
+    }
+    if (found->refusal() != VerdictCode::None)
+        return fail({.kind = ErrorKind::Conflict, .code = codeName(found->refusal()), .component = Component::Journal});
+    return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {key});
+}
+
+} // namespace
+
+Result<void> settleAbandoned(JournalFile &file)
+{
+    return settle(file, {}, {});
+}
+
+Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims)
+{
+    if (std::ranges::any_of(claims, [](const EntryClaim &each) { return !each.entry->originPrefix.isEmpty(); })) {
+        static const QString sql = u"CREATE INDEX IF NOT EXISTS "_s + journalschema::sentAsIndex;
+        if (const auto created = file.query(sql).result(); !created)
+            return fail(created.error());
+    }
+    QStringList keys;
+    for (const EntryClaim &each : claims)
+        keys += each.letter->key().toString();
+    const auto hasHistory = claimcheck::withHistory(file, claims, keys);
+    if (!hasHistory)
+        return fail(hasHistory.error());
+    std::vector<Result<qint64>> ids;
+    const auto sharesStatement = [&](qsizetype index) {
+        constexpr qsizetype largestPayload = 65'536; // a cached statement keeps its last values
+        return !hasHistory->contains(index) && claims[size_t(index)].letter->payload.size() <= largestPayload;
+    };
+    while (ids.size() < claims.size()) {
+        constexpr qsizetype mostPerStatement = 32;
+        const qsizetype first = std::ssize(ids);
+        qsizetype count = 0;
+        while (count < mostPerStatement && first + count < keys.size() && sharesStatement(first + count))
+            ++count;
+        const auto rest = std::span(claims).subspan(ids.size());
+        const auto id = count == 0 ? claim(file, *rest.front().entry, *rest.front().letter)
+                                   : journalrow::insert(file, rest.first(size_t(count)), keys.sliced(first, count));
+        if (!id && (count > 0 || id.error().kind == ErrorKind::Unavailable))
+            return fail(id.error());
+        ids.push_back(id);
+        for (qsizetype next = 1; next < count; ++next)
+            ids.emplace_back(*id + next);
+    }
+    return ids;
+}
+
+Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate> &updates)
+{
+    std::vector<Result<qint64>> ids;
+    for (const auto alike : updates | std::views::chunk_by(isSameChange)) {
+        const auto changed = updateTogether(file, alike);
+        if (!changed)
+            return fail(changed.error());
+        for (const EntryUpdate &each : alike)
+            ids.push_back(std::ranges::contains(*changed, each.id) ? Result<qint64>(each.id)
+                                                                   : fail(journalConflict(ErrorCode::Claimed)));
+    }
+    return ids;
 }
 
 Result<JournalEntry> takeOver(JournalFile &file, qint64 id)
@@ -161,13 +191,13 @@ Result<JournalEntry> takeOver(JournalFile &file, qint64 id)
         if (!open)
             return fail(open.error());
         if (open->empty())
-            return conflict(codeName(ErrorCode::Settled));
+            return fail(journalConflict(ErrorCode::Settled));
         const auto taken = file.query(u"UPDATE entries SET owner=? WHERE id=? AND owner IS NULL"_s, {file.owner(), id})
                                .changedRows();
         if (!taken)
             return fail(taken.error());
         if (!*taken)
-            return conflict(codeName(ErrorCode::Claimed));
+            return fail(journalConflict(ErrorCode::Claimed));
         return std::move(open->front());
     });
     if (entry)

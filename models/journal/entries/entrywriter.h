@@ -10,8 +10,6 @@
 namespace dlo::entrywriter {
 
 // Inside a transaction:
-[[nodiscard]] Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter);
-[[nodiscard]] Result<void> update(JournalFile &file, const EntryUpdate &change);
 [[nodiscard]] Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims);
 [[nodiscard]] Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate> &updates);
 //! Releases the entries whose owner is gone: Planned becomes Failed, and Sending becomes Unknown.

@@ -21,7 +21,7 @@ constexpr QLatin1StringView rescueRowPrefix("rescue-");
 
 Result<qint64> insertRescue(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
 {
-    return journalrow::insert(file, entry, letter, letter.key().toString());
+    return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {letter.key().toString()});
 }
 
 Result<void> finishRescue(JournalFile &file, qint64 id, RescueLog::Outcome outcome)

@@ -7,6 +7,7 @@
 #include "journal/journalfile.h"
 #include "journal/entries/letterrecord.h"
 #include "brokers/sha256.h"
+#include "journal/repeatfailures.h"
 
 #include <QDateTime>
 #include <QSqlQuery>
@@ -65,6 +66,54 @@ bool mayBeWritten(const DeadLetter &letter, const std::vector<Header> &headers)
     return letter.protection == Protection::Plain || std::ranges::all_of(headers, [&](const Header &header) {
                return std::ranges::find(letter.headers, header) != letter.headers.end();
            });
+}
+
+//! In the order of insert(). Payloads that must not be written are left out here.
+QVariantList valuesOf(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter, const QString &key)
+{
+    const PayloadKept kept = payloadKept(letter);
+    const bool keepSent = !entry.isPayloadSecret && mayBeWritten(letter, entry.payload);
+    const bool keepHeaders = entry.headers && mayBeWritten(letter, *entry.headers);
+    const QVariant hash = letter.payload.isPresent() ? hashOf(letter.payload.view(), file.idKey()) : QVariant();
+    const bool isUnedited = entry.payload && hash.isValid() && letter.payload.view() == *entry.payload;
+    QVariant sentHash;
+    if (entry.payload)
+        sentHash = isUnedited ? hash : hashOf(*entry.payload, file.idKey());
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    return {entry.at > 0 ? entry.at : now,
+            now,
+            entry.broker,
+            entry.connection,
+            entry.connectionName,
+            nameOf(entry.action),
+            nameOf(entry.step),
+            key,
+            entry.to.queue,
+            entry.to.partition,
+            entry.newTransactionId,
+            entry.reason.isEmpty()
+                ? entry.note
+                : QString((entry.action == RedriveAction::Remove ? ""_L1 : "reason: "_L1) + entry.reason),
+            entry.removesOriginal,
+            file.owner(),
+            writeLetterRecord(letter),
+            int(kept),
+            kept == Kept ? letter.payload.bytes() : QVariant(),
+            int(keepSent            ? Kept
+                    : entry.payload ? LeftOut
+                                    : NoPayload),
+            keepSent && !isUnedited ? *entry.payload : QVariant(), // NULL: as payload
+
+            int(keepHeaders         ? Kept
+                    : entry.headers ? LeftOut
+                                    : NoPayload),
+            keepHeaders ? writeHeadersRecord(*entry.headers) : QVariant(),
+            userName(),
+            entry.run,
+            hash,
+            sentHash,
+            entry.account,
+            entry.reason};
 }
 
 } // namespace
@@ -133,58 +182,27 @@ QString text(const QString &string)
     return string.isNull() ? u""_s : string;
 }
 
-Result<qint64> insert(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter, const QString &key)
+Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys)
 {
-    const PayloadKept kept = payloadKept(letter);
-    const bool keepSent = !entry.isPayloadSecret && mayBeWritten(letter, entry.payload);
-    const bool keepHeaders = entry.headers && mayBeWritten(letter, *entry.headers);
-    const QVariant hash = letter.payload.isPresent() ? hashOf(letter.payload.view(), file.idKey()) : QVariant();
-    const bool isUnedited = entry.payload && hash.isValid() && letter.payload.view() == *entry.payload;
-    QVariant sentHash;
-    if (entry.payload)
-        sentHash = isUnedited ? hash : hashOf(*entry.payload, file.idKey());
-    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-    const QVariantList values{
-        entry.at > 0 ? entry.at : now,
-        now,
-        entry.broker,
-        entry.connection,
-        entry.connectionName,
-        nameOf(entry.action),
-        nameOf(entry.step),
-        key,
-        entry.to.queue,
-        entry.to.partition,
-        entry.newTransactionId,
-        entry.reason.isEmpty()
-            ? entry.note
-            : QString((entry.action == RedriveAction::Remove ? ""_L1 : "reason: "_L1) + entry.reason),
-        entry.removesOriginal,
-        file.owner(),
-        writeLetterRecord(letter),
-        int(kept),
-        kept == Kept ? letter.payload.bytes() : QVariant(),
-        int(keepSent            ? Kept
-                : entry.payload ? LeftOut
-                                : NoPayload),
-        keepSent && !isUnedited ? *entry.payload : QVariant(), // NULL: as payload
-
-        int(keepHeaders         ? Kept
-                : entry.headers ? LeftOut
-                                : NoPayload),
-        keepHeaders ? writeHeadersRecord(*entry.headers) : QVariant(),
-        userName(),
-        entry.run,
-        hash,
-        sentHash,
-        entry.account,
-        entry.reason};
+    QVariantList values;
+    for (qsizetype index = 0; const auto &[entry, letter] : claims)
+        values += valuesOf(file, *entry, *letter, keys[index++]);
+    const QStringList rows(keys.size(), u"(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s);
     const auto sql
         = u"INSERT INTO entries (at, changed_at, broker, connection, connection_name, action, step, letter_key, "
           "to_queue, to_partition, new_transaction_id, note, removes_original, owner, letter, payload_kept, payload, "
           "sent_payload_kept, sent_payload, sent_headers_kept, sent_headers, who, run, letter_hash, sent_hash, "
-          "account, reason) VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s;
-    return file.query(sql, values).insertedId();
+          "account, reason) VALUES "_s;
+    const auto last = file.query(sql + rows.join(u','), values).insertedId();
+    if (!last)
+        return fail(last.error());
+    for (qint64 id = *last - keys.size(); const auto &[entry, letter] : claims) {
+        ++id;
+        if (const auto noted = entry->isUnverifiable ? repeatfailures::noteDoubt(file, entry->run, id) : Result<void>();
+            !noted)
+            return fail(noted.error());
+    }
+    return *last - keys.size() + 1;
 }
 
 JournalEntry entryOf(const QSqlQuery &query)

@@ -6,6 +6,7 @@
 #include "journal/journal.h"
 
 #include <QLatin1StringView>
+#include <span>
 
 class QSqlQuery;
 namespace dlo {
@@ -74,9 +75,8 @@ enum PayloadKept
 [[nodiscard]] QByteArray hashOf(QByteArrayView payload, const Secret &key);
 //! Never null: a null string would be written as NULL.
 [[nodiscard]] QString text(const QString &string);
-//! Adds the row of a claim and returns its id. Payloads that must not be written are left out here.
-[[nodiscard]] Result<qint64> insert(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter,
-                                    const QString &key);
+//! Adds rows with consecutive IDs, and returns the first. \a keys: LetterKey::toString() of each.
+[[nodiscard]] Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys);
 [[nodiscard]] JournalEntry entryOf(const QSqlQuery &query);
 
 } // namespace dlo::journalrow

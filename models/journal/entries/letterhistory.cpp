@@ -24,29 +24,14 @@ struct Found
 {
     HistoryEntry entry;
     DeadLetter letter; //!< without its payload
-
-    [[nodiscard]] QString diedIn() const
-    {
-        return letter.sourceQueue.isEmpty() ? entry.entry.letter.queue : letter.sourceQueue;
-    }
 };
 
-//! A letter as far as a link to it needs it.
-struct Letter
+//! By its queue and its failure time, \a letter can be the copy that \a sending made.
+bool mayHaveBecome(const JournalEntry &sending, const DeadLetter &letter)
 {
-    LetterKey key;
-    QString messageId;
-    QString diedIn; //!< the queue, which need not be the one it lies in
-};
-
-bool failedAfter(const LetterKey &letter, const JournalEntry &sending)
-{
-    return kinship::failedAfter(letter.failedAt, sending.at);
-}
-
-bool wentTo(const JournalEntry &sending, const QString &queue)
-{
-    return kinship::queueOf(sending) == queue;
+    const LetterKey key = letter.key();
+    return sending.letter != key && kinship::queueOf(sending) == letter.home().queue
+        && kinship::failedAfter(key.failedAt, sending.at);
 }
 
 class Reader
@@ -59,12 +44,12 @@ public:
     { }
 
     //! Own actions, then both ways along the links.
-    Result<void> follow(const Letter &letter)
+    Result<void> follow(const DeadLetter &letter)
     {
-        auto own = actionsOn(letter.key);
+        auto own = actionsOn(letter.key());
         if (!own)
             return fail(own.error());
-        m_keys.insert(letter.key.toString());
+        m_keys.insert(letter.key());
         for (const Found &each : *own)
             add(each, Kinship::Own, MatchedBy::Key);
         if (auto back = goBack(letter); !back)
@@ -85,7 +70,7 @@ public:
                 return fail(alike.error());
             for (const Found &each : *alike) {
                 if (each.entry.entry.letter.queue == letter.address.queue
-                    || wentTo(each.entry.entry, letter.home().queue))
+                    || kinship::queueOf(each.entry.entry) == letter.home().queue)
                     add(each, Kinship::SameContent, MatchedBy::Content);
             }
         }
@@ -136,25 +121,27 @@ private:
     }
 
     //! The sendings that became \a letter, those that became their letters, and so on.
-    Result<void> goBack(Letter letter)
+    Result<void> goBack(const DeadLetter &letter)
     {
-        std::deque<Letter> letters{std::move(letter)};
+        std::deque<DeadLetter> letters{letter};
+        const auto addEarlier = [&](const Found &found, MatchedBy by) {
+            add(found, Kinship::Before, by);
+            if (!m_keys.contains(found.letter.key()))
+                letters.push_back(found.letter);
+            m_keys.insert(found.letter.key());
+        };
         for (; !letters.empty() && m_history.isWhole; letters.pop_front()) {
-            const Letter &became = letters.front();
-            std::vector<Letter> further;
+            const DeadLetter became = letters.front();
             // Also those that no id tells any more.
-            auto noted = select(u"broker=? AND died_as=? AND died_at IS NOT NULL"_s, {m_broker, became.key.toString()});
+            auto noted
+                = select(u"broker=? AND died_as=? AND died_at IS NOT NULL"_s, {m_broker, became.key().toString()});
             if (!noted)
                 return fail(noted.error());
-            for (const Found &each : *noted) {
-                add(each, Kinship::Before, each.entry.entry.diedBy);
-                if (take(each.entry.entry.letter))
-                    further.push_back(
-                        {.key = each.entry.entry.letter, .messageId = each.letter.messageId, .diedIn = each.diedIn()});
-            }
+            for (const Found &each : *noted)
+                addEarlier(each, each.entry.entry.diedBy);
             for (const auto by : {MatchedBy::TransactionId, MatchedBy::MessageId}) {
                 const bool byTransaction = by == MatchedBy::TransactionId;
-                const QString &id = byTransaction ? became.key.transactionId : became.messageId;
+                const QString id = byTransaction ? became.key().transactionId : became.messageId;
                 if (id.isEmpty())
                     continue;
                 const auto column = byTransaction ? u"new_transaction_id"_s : u"new_message_id"_s;
@@ -162,17 +149,10 @@ private:
                 if (!found)
                     return fail(found.error());
                 for (const Found &each : *found) {
-                    const JournalEntry &sending = each.entry.entry;
-                    if (sending.letter == became.key || !wentTo(sending, became.diedIn)
-                        || !failedAfter(became.key, sending))
-                        continue;
-                    add(each, Kinship::Before, by);
-                    if (take(sending.letter))
-                        further.push_back(
-                            {.key = sending.letter, .messageId = each.letter.messageId, .diedIn = each.diedIn()});
+                    if (mayHaveBecome(each.entry.entry, became))
+                        addEarlier(each, by);
                 }
             }
-            std::ranges::move(further, std::back_inserter(letters));
         }
         return {};
     }
@@ -181,18 +161,19 @@ private:
     Result<void> goOn(std::vector<Found> sendings)
     {
         std::deque<Found> open(sendings.begin(), sendings.end());
+        const auto addLater = [&](const Found &found, MatchedBy by) {
+            if (!m_ids.contains(found.entry.entry.id))
+                open.push_back(found);
+            add(found, Kinship::After, by);
+        };
         for (; !open.empty() && m_history.isWhole; open.pop_front()) {
             const JournalEntry sending = open.front().entry.entry;
             if (sending.diedAgainAt) {
                 auto noted = actionsOn(sending.diedAs);
                 if (!noted)
                     return fail(noted.error());
-                for (const Found &each : *noted) {
-                    if (m_ids.contains(each.entry.entry.id))
-                        continue;
-                    add(each, Kinship::After, sending.diedBy);
-                    open.push_back(each);
-                }
+                for (const Found &each : *noted)
+                    addLater(each, sending.diedBy);
             }
             if (sending.newTransactionId.isEmpty())
                 continue;
@@ -201,32 +182,18 @@ private:
             if (!found)
                 return fail(found.error());
             for (const Found &each : *found) {
-                const JournalEntry &later = each.entry.entry;
-                if (later.letter == sending.letter || !wentTo(sending, each.diedIn())
-                    || !failedAfter(later.letter, sending) || m_ids.contains(later.id))
-                    continue;
-                add(each, Kinship::After, MatchedBy::TransactionId);
-                open.push_back(each);
+                if (mayHaveBecome(sending, each.letter))
+                    addLater(each, MatchedBy::TransactionId);
             }
         }
         return {};
-    }
-
-    //! False: it was followed already.
-    bool take(const LetterKey &key)
-    {
-        const auto text = key.toString();
-        if (m_keys.contains(text))
-            return false;
-        m_keys.insert(text);
-        return true;
     }
 
     JournalFile &m_file;
     QString m_broker;
     LetterHistory &m_history;
     QSet<qint64> m_ids;
-    QSet<QString> m_keys;
+    QSet<LetterKey> m_keys; //!< already followed
 };
 
 } // namespace
@@ -237,9 +204,7 @@ Result<LetterHistory> read(JournalFile &file, const QString &broker, const DeadL
         return fail(indexed.error());
     LetterHistory history;
     Reader reader(file, broker, history);
-    if (auto followed
-        = reader.follow({.key = letter.key(), .messageId = letter.messageId, .diedIn = letter.home().queue});
-        !followed)
+    if (auto followed = reader.follow(letter); !followed)
         return fail(followed.error());
     if (auto alike = reader.addSameContent(letter); !alike)
         return fail(alike.error());

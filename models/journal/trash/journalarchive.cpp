@@ -95,15 +95,12 @@ QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
     while (!place.isEnd) {
         if (!self || stop.stop_requested())
             co_return fail(stopped());
-        using Part = std::pair<trashfile::Place, TrashSurvey>;
-        const auto part = co_await callJournal(journal, [place, survey](JournalFile &source) -> Result<Part> {
-            TrashSurvey more = survey;
-            const auto reached = trashfile::count(source, place, more, QDeadlineTimer(piece));
-            return reached ? Result<Part>(Part(*reached, more)) : fail(reached.error());
+        const auto reached = co_await callJournal(journal, [place, &survey](JournalFile &source) {
+            return trashfile::count(source, place, survey, QDeadlineTimer(piece));
         });
-        if (!part)
-            co_return fail(part.error());
-        std::tie(place, survey) = *part;
+        if (!reached)
+            co_return fail(reached.error());
+        place = *reached;
         if (self && told && !stop.stop_requested())
             told(survey);
     }

@@ -48,7 +48,8 @@ public:
 
     //! What became of a letter and what it came from; with its payload also letters of the same content.
     QCoro::Task<Result<LetterHistory>> history(QString broker, DeadLetter letter);
-    //! See Journal::cameOf().
+    //! The newest entry of \a broker whose copy is known to have become \a letter, or to have failed in another group
+    //! of the same message.
     QCoro::Task<Result<std::optional<JournalEntry>>> cameOf(QString broker, LetterKey letter);
     //! Remembers when a letter was first shown. \a at: now.
     QCoro::Task<Result<void>> noteSeen(QString broker, LetterKey letter, EpochMs at);

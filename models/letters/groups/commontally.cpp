@@ -14,11 +14,6 @@ namespace {
 
 constexpr double likelyEnough = 0.01; // that chance alone tells one field among all
 
-bool mayBeMissing(const LetterField &field)
-{
-    return field.kind == LetterField::Kind::Header || field.kind == LetterField::Kind::Member;
-}
-
 bool isContainer(const GroupValue &value)
 {
     return value.kind == GroupValue::Kind::Object || value.kind == GroupValue::Kind::Array;
@@ -32,12 +27,6 @@ bool isWithin(const CommonField &common, const std::vector<CommonField> &others)
                return other.field.kind == LetterField::Kind::Member
                    && common.field.name.startsWith(other.field.name + u'/');
            });
-}
-
-const CommonField *find(const std::vector<CommonField> &fields, const LetterField &field)
-{
-    const auto found = std::ranges::find(fields, field, &CommonField::field);
-    return found == fields.end() ? nullptr : &*found;
 }
 
 //! A difference of shares that nobody sees is none: then in the order of the fields.
@@ -70,20 +59,24 @@ CommonTally::CommonTally(size_t ofGroup, size_t ofRest)
     , m_rest(ofRest)
 { }
 
+void CommonTally::countField(const LetterFact &fact, qint64 Count::*side)
+{
+    if (fact.field.kind != LetterField::Kind::Header && fact.field.kind != LetterField::Kind::Member)
+        return; // only those can be missing
+    const QByteArray key = fact.key.first(fact.fieldKey);
+    if (!m_fields.contains(key) && m_fields.size() < mostFields)
+        m_fields.insert(key, {.field = fact.field});
+    if (const auto known = m_fields.find(key); known != m_fields.end())
+        ++(known.value().*side);
+}
+
 void CommonTally::addOfGroup(const std::vector<LetterFact> &facts)
 {
     const auto needed = size_t(std::ceil(CommonFields::nearlyAll * double(m_group)));
     const bool isLate = m_seen + needed > m_group; // what begins here is not in enough of them
     ++m_seen;
     for (const LetterFact &fact : facts) {
-        if (mayBeMissing(fact.field)) {
-            const QByteArray key = fact.key.first(fact.fieldKey);
-            const auto known = m_fields.find(key);
-            if (known != m_fields.end())
-                ++known->group;
-            else if (m_fields.size() < mostFields)
-                m_fields.insert(key, {.field = fact.field, .group = 1});
-        }
+        countField(fact, &Count::group);
         const auto known = m_values.find(fact.key);
         if (known != m_values.end())
             ++known->group;
@@ -101,14 +94,7 @@ void CommonTally::addOfGroup(const std::vector<LetterFact> &facts)
 void CommonTally::addOfRest(const std::vector<LetterFact> &facts)
 {
     for (const LetterFact &fact : facts) {
-        if (mayBeMissing(fact.field)) {
-            const QByteArray key = fact.key.first(fact.fieldKey);
-            const auto known = m_fields.find(key);
-            if (known != m_fields.end())
-                ++known->rest;
-            else if (m_fields.size() < mostFields)
-                m_fields.insert(key, {.field = fact.field, .rest = 1});
-        }
+        countField(fact, &Count::rest);
         if (const auto known = m_values.find(fact.key); known != m_values.end())
             ++known->rest;
     }
@@ -138,11 +124,11 @@ bool CommonTally::isTold(const CommonField &common) const
     return chanceOf(hits, m_group, others, m_rest) * asked < likelyEnough;
 }
 
-std::vector<CommonField> CommonTally::values() const
+std::vector<CommonField> CommonTally::significant(const Counts &counts, CommonField::Is is) const
 {
     std::vector<CommonField> result;
-    for (const Count &count : m_values) {
-        if (CommonField one = common(count, CommonField::Is::Same); isTold(one))
+    for (const Count &count : counts) {
+        if (CommonField one = common(count, is); isTold(one))
             result.push_back(std::move(one));
     }
     return result;
@@ -151,11 +137,7 @@ std::vector<CommonField> CommonTally::values() const
 //! Only the outermost: of what is in it the same is to be said.
 std::vector<CommonField> CommonTally::presences(CommonField::Is is) const
 {
-    std::vector<CommonField> result;
-    for (const Count &count : m_fields) {
-        if (CommonField one = common(count, is); isTold(one))
-            result.push_back(std::move(one));
-    }
+    auto result = significant(m_fields, is);
     const auto all = result;
     std::erase_if(result, [&all](const CommonField &one) { return isWithin(one, all); });
     return result;
@@ -165,12 +147,14 @@ std::vector<CommonField> CommonTally::result() const
 {
     auto there = presences(CommonField::Is::There);
     std::vector<CommonField> result;
-    for (CommonField &same : values()) {
+    for (CommonField &same : significant(m_values, CommonField::Is::Same)) {
         // That there is an object says no more than that it is there, where others have nothing.
-        if (!isContainer(same.value) || (!find(there, same.field) && !isWithin(same, there)))
+        if (!isContainer(same.value)
+            || (!std::ranges::contains(there, same.field, &CommonField::field) && !isWithin(same, there)))
             result.push_back(std::move(same));
     }
-    std::erase_if(there, [&](const CommonField &one) { return find(result, one.field) != nullptr; });
+    std::erase_if(
+        there, [&](const CommonField &one) { return std::ranges::contains(result, one.field, &CommonField::field); });
     auto missing = presences(CommonField::Is::Missing);
     result.reserve(result.size() + there.size() + missing.size());
     std::ranges::move(there, std::back_inserter(result));

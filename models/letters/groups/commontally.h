@@ -36,9 +36,10 @@ private:
     };
     using Counts = QHash<QByteArray, Count>;
 
+    void countField(const LetterFact &fact, qint64 Count::*side);
     [[nodiscard]] bool isTold(const CommonField &common) const;
     [[nodiscard]] CommonField common(const Count &count, CommonField::Is is) const;
-    [[nodiscard]] std::vector<CommonField> values() const;
+    [[nodiscard]] std::vector<CommonField> significant(const Counts &counts, CommonField::Is is) const;
     [[nodiscard]] std::vector<CommonField> presences(CommonField::Is is) const;
 
     static constexpr qsizetype mostFields = 20'000; //!< that are counted

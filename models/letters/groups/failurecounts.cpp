@@ -122,7 +122,7 @@ std::optional<FailureCounts> countFailures(const LetterSnapshot &snapshot, QThre
     result.counts.resize(size_t(bucketsBetween(all.first, all.last, result.width)));
     for (const EpochMs at : failedAt) {
         if (at != timeNotKnown)
-            ++result.counts[size_t((at - result.from) / result.width)];
+            ++result.counts[result.bucketAt(at)];
     }
     return result;
 }

@@ -13,10 +13,12 @@ namespace dlo {
 namespace {
 
 //! Nothing is there for an error whose signature stands for no message.
-GroupValue signatureValue(const QString &error)
+GroupValue valueOfText(const GroupBy &by, const QString &text)
 {
+    if (by.kind != GroupBy::Kind::Signature)
+        return GroupValue::ofText(text);
     static const QString noMessage = errorSignature({});
-    const QString signature = errorSignature(error);
+    const QString signature = errorSignature(text);
     return signature == noMessage ? GroupValue::ofKind(GroupValue::Kind::Unknown) : GroupValue::ofText(signature);
 }
 
@@ -65,14 +67,8 @@ GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter)
         value.isWhole = value.isWhole && bytes->isValidUtf8();
         return value;
     }
-    const GroupReader reader(by);
     return by.kind == GroupBy::Kind::Field ? payloadValue(letter.payload(), by.place)
-                                           : reader.valueOfText(textOf(by, letter));
-}
-
-GroupValue GroupReader::valueOfText(const QString &text) const
-{
-    return m_by.kind == GroupBy::Kind::Signature ? signatureValue(text) : GroupValue::ofText(text);
+                                           : valueOfText(by, textOf(by, letter));
 }
 
 quint32 GroupReader::numberOfText(const QString &text)
@@ -83,7 +79,7 @@ quint32 GroupReader::numberOfText(const QString &text)
     if (isLast)
         return m_lastNumber;
     const auto known = m_texts.constFind(text);
-    const quint32 number = known != m_texts.cend() ? *known : numberOf(valueOfText(text));
+    const quint32 number = known != m_texts.cend() ? *known : numberOf(valueOfText(m_by, text));
     if (known == m_texts.cend() && m_texts.size() < mostTexts)
         m_texts.insert(text, number);
     m_lastText = text;

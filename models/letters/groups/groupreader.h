@@ -30,7 +30,6 @@ public:
 private:
     [[nodiscard]] quint32 numberOf(const GroupValue &value);
     [[nodiscard]] quint32 numberOfText(const QString &text);
-    [[nodiscard]] GroupValue valueOfText(const QString &text) const;
 
     static constexpr qsizetype mostTexts = 20'000; //!< that are kept
 

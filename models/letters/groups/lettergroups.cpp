@@ -168,8 +168,7 @@ const LetterGroup *LetterGroups::find(const QByteArray &key) const
 
 bool LetterGroups::hasSeveral() const
 {
-    return std::ranges::any_of(groups,
-                               [](const LetterGroup &group) { return group.value.kind == GroupValue::Kind::Several; });
+    return find(GroupValue::ofKind(GroupValue::Kind::Several).key) != nullptr;
 }
 
 std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const GroupBy &by, QThreadPool &pool,

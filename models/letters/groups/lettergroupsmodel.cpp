@@ -13,16 +13,6 @@
 
 namespace dlo {
 
-namespace {
-
-template <typename T>
-int sign(const T &a, const T &b)
-{
-    return a < b ? -1 : b < a ? 1 : 0;
-}
-
-} // namespace
-
 LetterGroupsModel::LetterGroupsModel(QThreadPool *pool, QObject *parent)
     : QAbstractTableModel(parent)
     , m_pool(pool ? *pool : *QThreadPool::globalInstance())
@@ -150,22 +140,22 @@ void LetterGroupsModel::swapIn(LetterGroups groups)
 
 bool LetterGroupsModel::isBefore(const LetterGroup &a, const LetterGroup &b) const
 {
-    int result = 0;
+    auto result = std::strong_ordering::equal;
     switch (m_sortColumn) {
     case Value:
-        result = a.value.text.compare(b.value.text, Qt::CaseInsensitive);
+        result = a.value.text.compare(b.value.text, Qt::CaseInsensitive) <=> 0;
         break;
     case FirstSeen:
-        result = sign(a.first, b.first);
+        result = a.first <=> b.first;
         break;
     case LastSeen:
-        result = sign(a.last, b.last);
+        result = a.last <=> b.last;
         break;
     case Note:
-        result = note(a.value.key).compare(note(b.value.key), Qt::CaseInsensitive);
+        result = note(a.value.key).compare(note(b.value.key), Qt::CaseInsensitive) <=> 0;
         break;
     default:
-        result = sign(a.count, b.count);
+        result = a.count <=> b.count;
     }
     if (result != 0)
         return m_sortOrder == Qt::AscendingOrder ? result < 0 : result > 0;

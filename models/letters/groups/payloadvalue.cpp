@@ -3,13 +3,11 @@
 
 #include "letters/groups/payloadvalue.h"
 
-#include "change/exactstring.h"
 #include "json/jsonindex.h"
 #include "change/jsonpath/select.h"
 #include "change/work.h"
 
 #include <optional>
-#include <span>
 #include <variant>
 
 namespace dlo {
@@ -18,8 +16,6 @@ namespace {
 
 using Token = JsonIndex::Token;
 
-constexpr qint64 workForOne = 1'000'000; //!< as JsonTest allows for one letter
-
 GroupValue valueAt(const JsonIndex &document, Token token)
 {
     if (document.isObject(token))
@@ -27,52 +23,6 @@ GroupValue valueAt(const JsonIndex &document, Token token)
     if (document.isArray(token))
         return GroupValue::ofKind(GroupValue::Kind::Array);
     return GroupValue::ofToken(document.token(token));
-}
-
-//! What was found so far: nothing, one value however often, or several.
-class Found
-{
-public:
-    //! False when no more can change it.
-    bool add(const GroupValue &value)
-    {
-        if (!m_value)
-            m_value = value;
-        else if (!(*m_value == value))
-            m_value = GroupValue::ofKind(GroupValue::Kind::Several);
-        return m_value->kind != GroupValue::Kind::Several;
-    }
-    [[nodiscard]] GroupValue value() const { return m_value.value_or(GroupValue::ofKind(GroupValue::Kind::Missing)); }
-
-private:
-    std::optional<GroupValue> m_value;
-};
-
-//! Adds each value at the end of the way: a name may be given twice. False when no more can change what was found.
-bool follow(const JsonIndex &document, Token value, std::span<const QByteArray> way, Found &found)
-{
-    if (way.empty())
-        return found.add(valueAt(document, value));
-    if (!document.isContainer(value))
-        return true;
-    bool more = true;
-    if (document.isObject(value)) {
-        document.forEach(value, [&](Token name, Token member) {
-            if (exactstring::means(document.token(name), way.front()))
-                more = follow(document, member, way.subspan(1), found);
-            return more;
-        });
-        return more;
-    }
-    const auto wanted = pointerpath::index(way.front());
-    size_t at = 0;
-    document.forEach(value, [&](Token, Token element) {
-        const bool here = wanted && at++ == *wanted;
-        if (here)
-            more = follow(document, element, way.subspan(1), found);
-        return wanted && !here;
-    });
-    return more;
 }
 
 } // namespace
@@ -87,20 +37,21 @@ GroupValue payloadValue(std::optional<QByteArrayView> payload, const JsonTest::P
     const auto document = JsonIndex::of(QByteArray::fromRawData(bytes.data(), bytes.size()));
     if (!document || document->count() == 0)
         return GroupValue::ofKind(GroupValue::Kind::NotJson);
-    Found found;
-    if (const auto *way = std::get_if<pointerpath::Segments>(&place)) {
-        follow(*document, 0, *way, found);
-        return found.value();
-    }
-    Work work(workForOne);
+    GroupValue found = GroupValue::ofKind(GroupValue::Kind::Missing);
+    const auto differs = [&](Token token) {
+        GroupValue value = valueAt(*document, token);
+        if (found.kind != GroupValue::Kind::Missing)
+            return value != found;
+        found = std::move(value);
+        return false;
+    };
+    if (std::holds_alternative<pointerpath::Segments>(place))
+        return jsonplace::anyAt(*document, place, differs) ? GroupValue::ofKind(GroupValue::Kind::Several) : found;
+    Work work(jsonplace::workForOne);
     const auto selected = jsonpath::select(*document, std::get<jsonpath::Query>(place), work);
     if (!selected)
         return GroupValue::ofKind(GroupValue::Kind::Unknown);
-    for (const Token token : *selected) {
-        if (!found.add(valueAt(*document, token)))
-            break;
-    }
-    return found.value();
+    return std::ranges::any_of(*selected, differs) ? GroupValue::ofKind(GroupValue::Kind::Several) : found;
 }
 
 } // namespace dlo

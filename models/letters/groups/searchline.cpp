@@ -83,11 +83,6 @@ std::optional<QString> placeOf(const GroupBy &by)
     return isRead ? std::optional(by.field) : std::nullopt;
 }
 
-bool has(const LetterGroups &groups, GroupValue::Kind kind)
-{
-    return std::ranges::any_of(groups.groups, [kind](const LetterGroup &group) { return group.value.kind == kind; });
-}
-
 //! Would "=" find another group too, such as the string "17" beside the number?
 bool hasLookalike(const LetterGroups &groups, const GroupValue &value)
 {
@@ -115,7 +110,7 @@ std::optional<Clause> ofField(const LetterGroups &groups, const GroupValue &valu
     if (!place)
         return std::nullopt;
     if (value.kind == Kind::Missing)
-        return Clause{.line = u"$ and not "_s + *place, .isExact = !has(groups, Kind::Unknown)};
+        return Clause{.line = u"$ and not "_s + *place, .isExact = !groups.find(GroupValue::ofKind(Kind::Unknown).key)};
     const auto line = valueIs(*place, value, hasLookalike(groups, value));
     if (!line)
         return std::nullopt;
@@ -260,16 +255,9 @@ std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &valu
         return ofField(groups, value);
     if (!value.isWhole)
         return std::nullopt;
-    switch (groups.by.kind) {
-    case GroupBy::Kind::Queue:
-        return ofName(u"queue"_s, groups, value);
-    case GroupBy::Kind::Group:
-        return ofName(u"group"_s, groups, value);
-    case GroupBy::Kind::Partition:
-        return ofName(u"partition"_s, groups, value);
-    default:
-        return ofSignature(groups, value);
-    }
+    // The ID of such a grouping is the name of its search field.
+    return groups.by.kind == GroupBy::Kind::Signature ? ofSignature(groups, value)
+                                                      : ofName(groups.by.id(), groups, value);
 }
 
 std::optional<QString> ofCommon(const CommonField &common)

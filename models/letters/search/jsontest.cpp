@@ -37,11 +37,7 @@ std::strong_ordering ordered(QByteArrayView a, QByteArrayView b)
 {
     if (isNumber(a))
         return jsondecimal::compare(a, b);
-    const QByteArray one = exactstring::unescape(a);
-    const QByteArray other = exactstring::unescape(b);
-    return one < other ? std::strong_ordering::less
-        : other < one  ? std::strong_ordering::greater
-                       : std::strong_ordering::equal;
+    return exactstring::unescape(a).compare(exactstring::unescape(b)) <=> 0;
 }
 
 } // namespace

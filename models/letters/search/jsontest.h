@@ -29,11 +29,12 @@ public:
 
     [[nodiscard]] Is sign() const { return m_is; }
 
+    [[nodiscard]] const Place &place() const { return m_place; }
+    [[nodiscard]] bool mayHold(QByteArrayView payload) const; //!< without parsing it
     [[nodiscard]] bool holds(QByteArrayView payload) const;
     [[nodiscard]] bool hasPlaceIn(QByteArrayView payload) const;
 
 private:
-    [[nodiscard]] bool mayHold(QByteArrayView payload) const;
     [[nodiscard]] bool fits(QByteArrayView token) const;
 
     Place m_place;

@@ -5,6 +5,7 @@
 
 #include "letters/search/legacysearch.h"
 #include "letters/search/lettersearch.h"
+#include "letters/textorder.h"
 
 #include <QSettings>
 
@@ -78,10 +79,7 @@ void SearchMemory::write()
 
 void SearchMemory::sort()
 {
-    std::ranges::sort(m_named, [](const Named &a, const Named &b) {
-        const int folded = a.name.compare(b.name, Qt::CaseInsensitive);
-        return folded != 0 ? folded < 0 : a.name < b.name;
-    });
+    std::ranges::sort(m_named, [](const Named &a, const Named &b) { return TextOrder::compare(a.name, b.name) < 0; });
 }
 
 void SearchMemory::use(const QString &line)
@@ -132,10 +130,7 @@ bool SearchMemory::rename(const QString &from, const QString &to)
         return false;
     const QString line = present->line;
     std::erase_if(m_named, [&from](const Named &one) { return isSame(one.name, from); });
-    m_named.push_back({to, line});
-    sort();
-    write();
-    return true;
+    return save(to, line);
 }
 
 void SearchMemory::remove(const QString &name)

@@ -102,18 +102,14 @@ bool SearchParser::atTermEnd()
 
 SearchParser::Read SearchParser::either()
 {
-    auto first = all();
-    if (!first)
-        return first;
     SearchNode node{.kind = SearchNode::Kind::Or};
-    node.operands.push_back(std::move(*first));
-    while (m_lexer.takeOr()) {
-        m_hasOperator = true;
+    do {
         auto next = all();
         if (!next)
             return next;
         node.operands.push_back(std::move(*next));
-    }
+    } while (m_lexer.takeOr());
+    m_hasOperator |= node.operands.size() > 1;
     return node.operands.size() == 1 ? std::move(node.operands.front()) : std::move(node);
 }
 

@@ -33,18 +33,9 @@ public:
 
     [[nodiscard]] QStringList words() const
     {
-        std::vector<std::pair<qint64, QString>> sorted;
-        sorted.reserve(size_t(m_counts.size()));
-        for (auto it = m_counts.cbegin(); it != m_counts.cend(); ++it)
-            sorted.emplace_back(-it.value(), it.key());
-        std::ranges::sort(sorted);
-        QStringList result;
-        for (const auto &[count, word] : sorted) {
-            if (result.size() == SearchVocabulary::mostWords)
-                break;
-            result.append(word);
-        }
-        return result;
+        QStringList sorted = m_counts.keys();
+        std::ranges::sort(sorted, {}, [this](const QString &word) { return std::pair(-m_counts.value(word), word); });
+        return sorted.mid(0, SearchVocabulary::mostWords);
     }
 
 private:

@@ -127,18 +127,13 @@ qsizetype TextPattern::reasonOffset() const
     return std::clamp<qsizetype>(m_expression.patternErrorOffset() - matchLimit.size(), 0, m_text.size());
 }
 
-bool TextPattern::expressionMatches(const QString &text) const
-{
-    return m_expression.match(text).hasMatch();
-}
-
 bool TextPattern::isIn(const QString &text) const
 {
     if (m_kind == Kind::Contains)
         return m_ascii ? m_needle.isIn(QStringView(text)) : text.contains(m_text, Qt::CaseInsensitive);
     if (m_kind == Kind::Whole && !m_text.contains(u'*'))
         return text.compare(m_text, Qt::CaseInsensitive) == 0;
-    return expressionMatches(text);
+    return m_expression.match(text).hasMatch();
 }
 
 //! The second try, for a text with invisible characters or combining marks. A name that differs from another by an
@@ -186,7 +181,7 @@ bool TextPattern::matches(QByteArrayView bytes) const
 bool TextPattern::isIn(QByteArrayView bytes) const
 {
     if (m_kind != Kind::Contains)
-        return expressionMatches(QString::fromUtf8(bytes));
+        return m_expression.match(QString::fromUtf8(bytes)).hasMatch();
     if (m_needle.isIn(bytes))
         return true;
     // Folding case beyond ASCII needs the characters, and ASCII cannot have the text at all.

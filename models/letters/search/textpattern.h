@@ -47,7 +47,6 @@ private:
     [[nodiscard]] bool isIn(QByteArrayView bytes) const;
     [[nodiscard]] bool isIn(const QString &text) const;
     [[nodiscard]] bool isInCleaned(QStringView text) const;
-    [[nodiscard]] bool expressionMatches(const QString &text) const;
 
     Kind m_kind;
     QString m_text;

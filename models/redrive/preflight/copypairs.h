@@ -20,7 +20,10 @@ public:
         const QStringView carriedId = letter.transactionId;
         bool isDuplicate = false;
         if (can.hasExchanges && !letter.messageId.isEmpty()) { // there, the producer sets the ID
-            const size_t message = qHashMulti(0, destination, letter.messageId, letter.payload.view());
+            constexpr qsizetype quickToHash = 65'536;
+            const QByteArrayView payload = letter.payload.view();
+            const size_t message
+                = qHashMulti(0, destination, letter.messageId, payload.size(), payload.left(quickToHash));
             isDuplicate = m_messages.contains(message);
             m_messages.insert(message);
         }

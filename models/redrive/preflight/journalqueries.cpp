@@ -82,7 +82,7 @@ QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QStr
     const auto sql = u"SELECT id, CASE WHEN broker=? THEN letter_key END FROM entries WHERE id>? ORDER BY id LIMIT ?"_s;
     while (scan->rows < letters * rowsPerQuestion) {
         const size_t before = scan->rows;
-        const QVariantList values{journalrow::text(broker), scan->last, qint64(step)};
+        const QVariantList values{broker, scan->last, qint64(step)};
         if (const auto read = co_await eachRow(journal, sql, values, take); !read)
             co_return fail(read.error());
         if (scan->rows < before + step)
@@ -150,7 +150,7 @@ QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broke
     };
     const auto sql
         = u"SELECT letter FROM entries WHERE +broker=? AND action='purge' AND owner IS NOT NULL AND step IN %1"_s;
-    const QVariantList values{journalrow::text(broker)};
+    const QVariantList values{broker};
     if (const auto read = co_await eachRow(journal, sql.arg(journalrow::openSteps), values, take); !read)
         co_return fail(read.error());
     if (purges->empty())

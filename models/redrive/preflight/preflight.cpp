@@ -18,6 +18,8 @@
 #include "change/chain/decoderchain.h"
 #include "change/readablepayload.h"
 #include "journal/entries/twinremovals.h"
+#include "redrive/failurequeues.h"
+#include "core/errorcode.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -267,7 +269,7 @@ QCoro::Task<void> Preflight::run()
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
     if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed()
-        && co_await findReturnedTwins() && co_await decodeSamples())
+        && co_await findLostFailures() && co_await findReturnedTwins() && co_await decodeSamples())
         end(State::Finished);
 }
 
@@ -352,6 +354,8 @@ QCoro::Task<bool> Preflight::findRecurringCauses()
             recent.add(ofQueue);
         if (listed)
             recent.add(*listed);
+        if (recent.latest())
+            std::ranges::sort(rows); // the order in memory
         const auto countAmong = [&](std::span<const Row> some, RecentFailures failures) {
             std::pair<qsizetype, EpochMs> found;
             for (auto row = some.begin(); row != some.end() && failures.latest() && !stop.stop_requested(); ++row) {
@@ -403,6 +407,30 @@ QCoro::Task<bool> Preflight::collectNotes()
         m_report.notes.insert(m_report.notes.begin(),
                               {ActionNote::Level::Confirm, u"redrive-loop"_s,
                                tr("%Ln message(s) already failed after three or more redrives.", nullptr, m_looping)});
+    co_return true;
+}
+
+QCoro::Task<bool> Preflight::findLostFailures()
+{
+    const QPointer<Preflight> self(this);
+    for (const auto destinations = m_needsPolicy; const auto &[queue, needsPolicy] : destinations.asKeyValueRange()) {
+        bool isLost = m_preview && m_preview->losesFailures(queue, needsPolicy);
+        if (!m_preview && needsPolicy && m_broker) {
+            const QStringList names{m_broker->canonicalName(queue).value_or(queue)};
+            const auto found = (co_await m_broker->queuesNamed(names)).value_or(std::vector<Queue>());
+            if (!self || !isRunning())
+                co_return false;
+            const auto destination = std::ranges::find(found, names.front(), &Queue::name);
+            isLost = destination != found.end() && destination->pending && !destination->policy;
+            if (isLost)
+                m_report.notes.push_back(
+                    {ActionNote::Level::Warning, codeName(ErrorCode::NoDeadLetterQueue),
+                     tr("“%1” has no redrive policy. A message that fails again stays there until it expires.")
+                         .arg(queue)});
+        }
+        if (m_broker)
+            m_broker->setLosesFailures(queue, isLost);
+    }
     co_return true;
 }
 
@@ -892,8 +920,11 @@ void Preflight::countSending(const Case &letter)
         m_preview->addEdit(queue);
     const bool isRestore = m_can.deadLetterQueues && queue == request.letter.address.queue;
 
-    if (!isRestore)
+    if (!isRestore) {
         countRedrives(request.letter, letter.verdict.letter);
+        bool &needsPolicy = m_needsPolicy[queue];
+        needsPolicy = needsPolicy || (m_can.deadLetterQueues && failurequeues::wasMovedByPolicy(request.letter));
+    }
     if (request.action == RedriveAction::Republish)
         m_copyPairs.add(request.letter, queue, letter.message.item.transactionId, m_can);
     countPayloadFindings(letter);

@@ -117,6 +117,7 @@ private:
     QCoro::Task<bool> findRecurringCauses();
     QCoro::Task<bool> findOvertaken();
     QCoro::Task<bool> findReturnedTwins();
+    QCoro::Task<bool> findLostFailures();
     QCoro::Task<bool> askAccess(Case *letter);
     QCoro::Task<bool> askQueueType(QString queue);
     QCoro::Task<bool> askRole(QString queue);
@@ -178,6 +179,7 @@ private:
     QSet<FilledField> m_filled;
     bool m_changesEnvelope = false;
     int m_missed = 0;
+    QHash<QString, bool> m_needsPolicy; //!< by destination: the broker dead-lettered one of its messages
     std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
     int m_looping = 0;
     bool m_isListComplete = false;

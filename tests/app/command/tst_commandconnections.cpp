@@ -12,6 +12,7 @@
 #include "session/profileentry.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QTest>
@@ -164,8 +165,9 @@ private Q_SLOTS:
         QCOMPARE(connections(u"add shop --url 127.0.0.1:1"_s), 0);
         {
             Journal journal(m_program->journalFile());
-            QVERIFY(await(journal.claim(
-                {.broker = u"queen http://127.0.0.1:1"_s, .step = Step::Sending, .letter = {.rowId = u"1"_s}}, {})));
+            QVERIFY(await(claimEntry(
+                &journal, {.broker = u"queen http://127.0.0.1:1"_s, .step = Step::Sending, .letter = {.rowId = u"1"_s}},
+                {})));
         }
         QCOMPARE(connections(u"remove shop"_s), 5);
         QCOMPARE(connections(u"remove shop --yes"_s), 0);

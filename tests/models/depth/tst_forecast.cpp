@@ -94,6 +94,7 @@ private Q_SLOTS:
         row("empty", series(hour, [](double) { return 0; }), Kind::Steady);
         row("wavering", series(hour, [](double t) { return 1000 + 10 * std::sin(t); }), Kind::Steady);
         row("a recent step", series(hour, [](double t) { return t < 54 ? 138 : 213; }), Kind::Unknown);
+        row("a recent drop", series(hour, [](double t) { return t < 54 ? 213 : 138; }), Kind::Unknown);
         row("a step, then a plateau", series(hour, [](double t) { return t < 40 ? 100 : 300; }), Kind::Steady);
         row("a step just now", series(hour, [](double t) { return t < 59 ? 100 : 300; }), Kind::Unknown);
         row("a step amid growth", series(hour, [](double t) { return t + (t < 20 ? 0 : 500); }), Kind::Growing, 60);

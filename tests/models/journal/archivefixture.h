@@ -6,6 +6,7 @@
 #include "journal/trash/journalarchive.h"
 
 #include "models/redrive/journalfixture.h"
+#include "support/journalsteps.h"
 
 #include <algorithm>
 #include <memory>
@@ -34,14 +35,14 @@ protected:
     qint64 act(const DeadLetter &letter, const JournalEntry &wanted, Step step, const QString &note = {},
                const SentAs &sent = {})
     {
-        const auto id = await(m_journal->claim(wanted, letter));
+        const auto id = await(claimEntry(m_journal.get(), wanted, letter));
         if (!id)
             return 0;
         if (step == Step::Planned)
             return *id;
         const bool goesOn = step == Step::Sending || step == Step::Removing || step == Step::Sent;
-        const auto written
-            = goesOn ? await(m_journal->advance(*id, step, note)) : await(m_journal->release(*id, step, note, sent));
+        const auto written = goesOn ? await(advanceEntry(m_journal.get(), *id, step, note))
+                                    : await(releaseEntry(m_journal.get(), *id, step, note, sent));
         return written ? *id : 0;
     }
     qint64 removed(const DeadLetter &letter, const QString &reason = {})

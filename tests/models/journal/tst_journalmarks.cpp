@@ -7,6 +7,7 @@
 #include "journal/trash/journalarchive.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrow.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -82,9 +83,9 @@ private Q_SLOTS:
         Journal journal(m_file);
         const DeadLetter letter = test::sampleLetter(1);
         const auto marks = handledMarks(journal, entry().broker);
-        const auto id = await(journal.claim(entry(RedriveAction::Remove), letter));
+        const auto id = await(test::claimEntry(&journal, entry(RedriveAction::Remove), letter));
         QVERIFY(await(marks->mark(letter.key())));
-        QVERIFY(await(journal.release(id.value(), Step::Done)));
+        QVERIFY(await(test::releaseEntry(&journal, id.value(), Step::Done)));
         JournalArchive archive(journal);
         QCOMPARE(await(archive.emptyAll()).value().letters, 1);
         QCOMPARE(await(marks->markedAmong({letter.key()})).value(), QSet{letter.key()});
@@ -95,8 +96,8 @@ private Q_SLOTS:
         Journal journal(m_file);
         const DeadLetter letter = test::sampleLetter(1);
         const auto redrive = [&](const JournalEntry &wanted, Step end = Step::Done) {
-            const auto id = await(journal.claim(wanted, letter));
-            return id && await(journal.release(*id, end)) ? QString() : id.error_or(Error()).code;
+            const auto id = await(test::claimEntry(&journal, wanted, letter));
+            return id && await(test::releaseEntry(&journal, *id, end)) ? QString() : id.error_or(Error()).code;
         };
         const auto isGoneByUs = [&] { return await(priorRemoval(&journal, entry().broker, letter.key())).value(); };
         const auto log = handledMarks(journal, entry().broker)->logMarks(u"cluster"_s);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "archivefixture.h"
+#include "support/journalsteps.h"
 
 #include <QCoroTask>
 #include <QTest>
@@ -238,9 +239,10 @@ void TrashTest::aPurgeIsNoLetter()
 {
     DeadLetter all;
     all.address.queue = u"orders"_s;
-    const auto id = await(m_journal->claim({.action = RedriveAction::Purge, .letter = all.key()}, all));
+    const auto id
+        = await(test::claimEntry(m_journal.get(), {.action = RedriveAction::Purge, .letter = all.key()}, all));
     QVERIFY(id);
-    QVERIFY(await(m_journal->release(*id, Step::Done, u"17"_s)));
+    QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done, u"17"_s)));
     const auto survey = await(m_archive->survey());
     QVERIFY(survey);
     QCOMPARE(survey->letters, 0);

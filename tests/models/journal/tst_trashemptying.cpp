@@ -4,6 +4,7 @@
 #include "journal/trash/trashkeeper.h"
 
 #include "archivefixture.h"
+#include "support/journalsteps.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -127,13 +128,13 @@ void TrashEmptyingTest::stillGuardsAgainstSendingTwice()
     QVERIFY(id > 0);
     QCOMPARE(await(m_archive->emptyAll()).value().letters, 1);
     QCOMPARE(await(m_journal->kept(id)).value().payload.isPresent(), false);
-    const auto again = await(m_journal->claim(wanted, marked(1)));
+    const auto again = await(test::claimEntry(m_journal.get(), wanted, marked(1)));
     QVERIFY(!again);
     QCOMPARE(again.error().code, u"sent-before"_s);
     JournalEntry back = entry(RedriveAction::Push);
     back.removesOriginal = false;
     back.newTransactionId = u"fix-other"_s;
-    QCOMPARE(await(m_journal->claim(back, marked(1))).error().code, u"sent-before"_s);
+    QCOMPARE(await(test::claimEntry(m_journal.get(), back, marked(1))).error().code, u"sent-before"_s);
 }
 
 void TrashEmptyingTest::openActionsAreLeftAlone_data()

@@ -109,7 +109,7 @@ void TestHeadersModel::showsWhatIsThere()
     QVERIFY(at(4, HeadersModel::Value).data().isValid());
     QVERIFY(!at(4, HeadersModel::Value).data(HeadersModel::NullRole).toBool());
     QCOMPARE(shown(5), u"ff 00 10"_s);
-    QVERIFY(at(5, HeadersModel::Value).data(HeadersModel::BytesRole).toBool());
+    QVERIFY(m_model->isShownAsBytes(5));
     QVERIFY(!m_model->isText(5));
     QVERIFY(!m_model->isEdited());
     m_model->setHeaders({header(u"long"_s, QByteArray(100'000, 'x'))});

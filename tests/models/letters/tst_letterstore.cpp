@@ -52,8 +52,7 @@ void LetterStoreTest::removesAndFinds()
 {
     LetterStore store;
     store.append({sampleLetter(1), sampleLetter(2), sampleLetter(3), sampleLetter(4)});
-    QVERIFY(store.remove(sampleLetter(2).key()));
-    QVERIFY(!store.remove(sampleLetter(2).key()));
+    store.removeRows({1});
     QCOMPARE(store.find(sampleLetter(1).key()), 0);
     QCOMPARE(store.find(sampleLetter(2).key()), -1);
     QCOMPARE(store.find(sampleLetter(3).key()), 1);
@@ -116,8 +115,8 @@ void LetterStoreTest::findsSiblingsOfWhatIsThere()
             add(number, groups[group]);
         if (number % 3 == 0)
             QVERIFY(check());
-        if (number % 5 == 0 && !all.empty())
-            store.remove(all[all.size() / 2].key());
+        if (const auto row = all.empty() ? -1 : store.find(all[all.size() / 2].key()); number % 5 == 0 && row >= 0)
+            store.removeRows({row});
     }
     QVERIFY(check());
     std::vector<qsizetype> gone;

@@ -5,6 +5,7 @@
 
 #include "plan/runkeeper.h"
 #include "support/thawed.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -206,7 +207,7 @@ void RunKeeperTest::whatIsInDoubtIsNotOvertaken()
     QCOMPARE(takeOnly().error_or(Error()).code, u"order-in-doubt"_s);
     const auto id = await(m_journal->unfinished())->front().id;
     QVERIFY(await(m_journal->takeOver(id)));
-    QVERIFY(await(m_journal->release(id, Step::Refused, {})));
+    QVERIFY(await(test::releaseEntry(m_journal.get(), id, Step::Refused, {})));
     const auto rest = takeOnly();
     QVERIFY(rest && rest->plan.letters.empty());
     QCOMPARE(rest->before.of(RowState::Skipped), 1);
@@ -218,19 +219,19 @@ void RunKeeperTest::notWhileItIsPurged()
     all.address.queue = m_plan.letters.front().address.queue;
     Journal other(m_file);
     const JournalEntry purge{.broker = origin.broker, .action = RedriveAction::Purge, .letter = all.key()};
-    const auto id = await(other.claim(purge, all));
+    const auto id = await(test::claimEntry(&other, purge, all));
     QVERIFY(id);
-    QVERIFY(await(other.advance(*id, Step::Sending)));
+    QVERIFY(await(test::advanceEntry(&other, *id, Step::Sending)));
     QCOMPARE(await(keep().begin(saved())).error().code, u"being-purged"_s);
     QCOMPARE(m_runner->run(), 0);
     QCOMPARE(files(), QStringList());
     QVERIFY(await(m_journal->runs())->empty());
     all.address.group = u"another"_s; // of another group it does not matter
-    QVERIFY(await(other.release(*id, Step::Done)));
-    const auto elsewhere
-        = await(other.claim({.broker = origin.broker, .action = RedriveAction::Purge, .letter = all.key()}, all));
+    QVERIFY(await(test::releaseEntry(&other, *id, Step::Done)));
+    const auto elsewhere = await(
+        test::claimEntry(&other, {.broker = origin.broker, .action = RedriveAction::Purge, .letter = all.key()}, all));
     QVERIFY(elsewhere);
-    QVERIFY(await(other.advance(*elsewhere, Step::Sending)));
+    QVERIFY(await(test::advanceEntry(&other, *elsewhere, Step::Sending)));
     QVERIFY(await(keep().begin(saved())));
 }
 
@@ -307,9 +308,9 @@ void RunKeeperTest::nothingLeftIsAnEnd()
     auto rest = takeOnly();
     for (; rest && !rest->plan.letters.empty(); rest = takeOnly()) {
         const DeadLetter letter = rest->plan.letters.front();
-        const auto claimed = await(m_journal->claim({.broker = origin.broker, .run = id}, letter));
+        const auto claimed = await(test::claimEntry(m_journal.get(), {.broker = origin.broker, .run = id}, letter));
         QVERIFY(claimed);
-        QVERIFY(await(m_journal->release(*claimed, Step::Done)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), *claimed, Step::Done)));
         QVERIFY(await(m_journal->leaveRun(id)));
     }
     QVERIFY(rest);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journalfixture.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -48,7 +49,7 @@ void JournalTest::claimKeepsTheWholeLetter()
     wanted.note = u"why"_s;
     wanted.payload = QByteArray("[ 1.0 ]");
     wanted.removesOriginal = false;
-    const auto id = await(journal.claim(wanted, letter));
+    const auto id = await(test::claimEntry(&journal, wanted, letter));
     QVERIFY(id);
     QCOMPARE(changed.count(), 1);
     const auto kept = await(journal.kept(*id));
@@ -103,7 +104,7 @@ void JournalTest::payloadThatMustNotBeWritten()
     wanted.payload = edited ? QByteArray("{\"marker\":\"KnownEditedMarker\"}") : letter.payload.bytes();
     {
         Journal journal(m_file);
-        const auto id = await(journal.claim(wanted, letter));
+        const auto id = await(test::claimEntry(&journal, wanted, letter));
         QVERIFY(id);
         QCOMPARE(await(journal.kept(*id)).value().payload.isPresent(), letterKept);
         QCOMPARE(await(journal.sentPayload(*id)).value().has_value(), sentKept);
@@ -141,13 +142,13 @@ void JournalTest::secondClaim()
     QFETCH(bool, released);
     QFETCH(QString, code);
     Journal journal(m_file);
-    const auto id = await(journal.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id);
     if (released)
-        QVERIFY(await(journal.release(*id, step)));
+        QVERIFY(await(test::releaseEntry(&journal, *id, step)));
     else
-        QVERIFY(await(journal.advance(*id, step)));
-    const auto again = await(journal.claim(entry(RedriveAction::Remove), sampleLetter(1)));
+        QVERIFY(await(test::advanceEntry(&journal, *id, step)));
+    const auto again = await(test::claimEntry(&journal, entry(RedriveAction::Remove), sampleLetter(1)));
     if (code.isEmpty()) {
         QVERIFY(again);
     } else {
@@ -159,21 +160,21 @@ void JournalTest::secondClaim()
     JournalEntry otherProfile = entry(RedriveAction::Remove);
     otherProfile.connection = u"profile-2"_s;
     if (!code.isEmpty())
-        QCOMPARE(await(journal.claim(otherProfile, sampleLetter(1))).error().code, code);
-    QVERIFY(await(journal.claim(entry(), sampleLetter(2))));
+        QCOMPARE(await(test::claimEntry(&journal, otherProfile, sampleLetter(1))).error().code, code);
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(2))));
     JournalEntry elsewhere = entry();
     elsewhere.broker = u"queen http://other.example:80"_s;
-    QVERIFY(await(journal.claim(elsewhere, sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, elsewhere, sampleLetter(1))));
 }
 
 void JournalTest::anotherJournalThatLives()
 {
     Journal mine(m_file);
     Journal other(m_file);
-    const auto id = await(other.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&other, entry(), sampleLetter(1)));
     QVERIFY(id);
-    QVERIFY(await(other.advance(*id, Step::Sending)));
-    QCOMPARE(await(mine.claim(entry(), sampleLetter(1))).error().code, u"claimed"_s);
+    QVERIFY(await(test::advanceEntry(&other, *id, Step::Sending)));
+    QCOMPARE(await(test::claimEntry(&mine, entry(), sampleLetter(1))).error().code, u"claimed"_s);
     QVERIFY(await(mine.unfinished()).value().empty());
     QCOMPARE(test::stepOnDisk(m_file), u"sending"_s);
 }
@@ -195,15 +196,15 @@ void JournalTest::anotherJournalThatClosed()
     QFETCH(Step, becomes);
     {
         Journal other(m_file);
-        const auto id = await(other.claim(entry(), sampleLetter(1)));
-        QVERIFY(await(other.advance(*id, step)));
+        const auto id = await(test::claimEntry(&other, entry(), sampleLetter(1)));
+        QVERIFY(await(test::advanceEntry(&other, *id, step)));
     }
     Journal mine(m_file);
     const auto unfinished = await(mine.unfinished());
     QVERIFY(unfinished);
     QCOMPARE(unfinished->size(), becomes == Step::Failed ? size_t(0) : size_t(1));
     QCOMPARE(await(mine.entries()).value().front().step, becomes);
-    const auto again = await(mine.claim(entry(), sampleLetter(1)));
+    const auto again = await(test::claimEntry(&mine, entry(), sampleLetter(1)));
     if (becomes == Step::Failed)
         QVERIFY(again);
     else
@@ -214,11 +215,11 @@ void JournalTest::takeOverOnlyWhatNobodyWorksOn()
 {
     Journal mine(m_file);
     Journal other(m_file);
-    const auto id = await(other.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&other, entry(), sampleLetter(1)));
     QVERIFY(id);
     QCOMPARE(await(mine.takeOver(*id)).error().code, u"claimed"_s);
-    QVERIFY(await(other.advance(*id, Step::Sending)));
-    QVERIFY(await(other.release(*id, Step::Unknown, u"timeout"_s)));
+    QVERIFY(await(test::advanceEntry(&other, *id, Step::Sending)));
+    QVERIFY(await(test::releaseEntry(&other, *id, Step::Unknown, u"timeout"_s)));
     const QSignalSpy changed(&mine, &Journal::changed);
     const auto taken = await(mine.takeOver(*id));
     QVERIFY(taken);
@@ -227,7 +228,7 @@ void JournalTest::takeOverOnlyWhatNobodyWorksOn()
     QCOMPARE(taken->note, u"timeout"_s);
     QCOMPARE(await(other.takeOver(*id)).error().code, u"claimed"_s);
     QVERIFY(await(mine.unfinished()).value().empty()); // somebody works on it
-    QVERIFY(await(mine.advance(*id, Step::Done)));
+    QVERIFY(await(test::advanceEntry(&mine, *id, Step::Done)));
     QCOMPARE(await(other.takeOver(*id)).error().code, u"settled"_s);
     QCOMPARE(await(other.takeOver(4711)).error().code, u"settled"_s);
 }
@@ -236,8 +237,8 @@ void JournalTest::stepsOfOthersCannotBeWritten()
 {
     Journal mine(m_file);
     Journal other(m_file);
-    const auto id = await(other.claim(entry(), sampleLetter(1)));
-    const auto written = await(mine.advance(*id, Step::Done));
+    const auto id = await(test::claimEntry(&other, entry(), sampleLetter(1)));
+    const auto written = await(test::advanceEntry(&mine, *id, Step::Done));
     QVERIFY(!written);
     QCOMPARE(written.error().code, u"claimed"_s);
     QCOMPARE(test::stepOnDisk(m_file), u"planned"_s);
@@ -246,10 +247,10 @@ void JournalTest::stepsOfOthersCannotBeWritten()
 void JournalTest::ageCountsFromTheFirstRequest()
 {
     Journal journal(m_file);
-    const auto id = await(journal.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     const auto atAfter = [&](Step step) {
         std::ignore = test::peek(m_file, u"UPDATE entries SET at=1"_s);
-        return await(journal.advance(*id, step)) ? await(journal.entries()).value().front().at : 0;
+        return await(test::advanceEntry(&journal, *id, step)) ? await(journal.entries()).value().front().at : 0;
     };
     QCOMPARE_GT(atAfter(Step::Sending), 1);
     QCOMPARE(atAfter(Step::Sent), 1);
@@ -276,20 +277,20 @@ void JournalTest::sentBefore()
     QFETCH(QString, queue);
     QFETCH(bool, sent);
     Journal journal(m_file);
-    const auto first = await(journal.claim(entry(), sampleLetter(1)));
+    const auto first = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(!await(journal.sentBefore(*first)).value());
-    QVERIFY(await(journal.advance(*first, Step::Sending)));
-    QVERIFY(await(journal.advance(*first, through)));
+    QVERIFY(await(test::advanceEntry(&journal, *first, Step::Sending)));
+    QVERIFY(await(test::advanceEntry(&journal, *first, through)));
     if (through == Step::Unknown)
         QVERIFY(await(journal.takeOver(*first)));
-    QVERIFY(await(journal.advance(*first, Step::Failed)));
+    QVERIFY(await(test::advanceEntry(&journal, *first, Step::Failed)));
     JournalEntry next = entry();
     if (through != Step::Sending && transactionId == "fix-1"_L1)
-        QCOMPARE(await(journal.claim(next, sampleLetter(1))).error().code, u"sent-before"_s);
+        QCOMPARE(await(test::claimEntry(&journal, next, sampleLetter(1))).error().code, u"sent-before"_s);
     next.knowsSentBefore = true;
     next.newTransactionId = transactionId;
     next.to.queue = queue;
-    const auto second = await(journal.claim(next, sampleLetter(1)));
+    const auto second = await(test::claimEntry(&journal, next, sampleLetter(1)));
     QVERIFY(second);
     QCOMPARE(await(journal.sentBefore(*second)).value(), sent);
 }
@@ -298,7 +299,7 @@ void JournalTest::entriesNewestFirst()
 {
     Journal journal(m_file);
     for (int i = 0; i < 5; ++i)
-        QVERIFY(await(journal.claim(entry(), sampleLetter(i))));
+        QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(i))));
     const auto entries = await(journal.entries(3));
     QCOMPARE(entries->size(), size_t(3));
     QCOMPARE(entries->at(0).letter, sampleLetter(4).key());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journalfixture.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -65,7 +66,7 @@ void JournalAsideTest::makeNewer()
 {
     {
         Journal made(m_file);
-        QVERIFY(await(made.claim(entry(), sampleLetter(1))));
+        QVERIFY(await(test::claimEntry(&made, entry(), sampleLetter(1))));
     }
     QVERIFY(peek(m_file, u"PRAGMA user_version=99"_s).isEmpty());
 }
@@ -104,7 +105,7 @@ void JournalAsideTest::keptAside()
     QVERIFY(kept->startsWith(m_file + ".kept-"_L1));
     QCOMPARE(bytesOf(*kept), before);
     QVERIFY(!journal.openError());
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
     QCOMPARE(files(u"*-aside*"_s), QStringList());
 }
 
@@ -138,7 +139,7 @@ void JournalAsideTest::neverOverAnother()
 void JournalAsideTest::notWhenItWorks()
 {
     Journal journal(m_file);
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
     QCOMPARE(await(journal.keepAside()).error().code, u"journal-works"_s);
     QCOMPARE(await(journal.entries())->size(), size_t(1));
     QCOMPARE(files(u"*kept*"_s), QStringList());
@@ -155,13 +156,13 @@ void JournalAsideTest::notWhenItCannotBeOpened()
 void JournalAsideTest::notWhileAnotherWorksOnIt()
 {
     Journal other(m_file);
-    QVERIFY(await(other.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&other, entry(), sampleLetter(1))));
     QVERIFY(peek(m_file, u"PRAGMA user_version=99"_s).isEmpty()); // a newer version's, to this one
     Journal journal(m_file);
     QCOMPARE(await(journal.ready()).error().code, u"journal-newer"_s);
     QCOMPARE(await(journal.keepAside()).error().code, u"journal-in-use"_s);
     QCOMPARE(files(u"*kept*"_s), QStringList());
-    QVERIFY(await(other.claim(entry(), sampleLetter(2))));
+    QVERIFY(await(test::claimEntry(&other, entry(), sampleLetter(2))));
 }
 
 void JournalAsideTest::damagedInTheMiddle()
@@ -169,7 +170,7 @@ void JournalAsideTest::damagedInTheMiddle()
     {
         Journal made(m_file);
         for (int number = 0; number < 200; ++number)
-            QVERIFY(await(made.claim(entry(), sampleLetter(number))));
+            QVERIFY(await(test::claimEntry(&made, entry(), sampleLetter(number))));
     }
     QByteArray bytes = bytesOf(m_file);
     QVERIFY(bytes.size() > 20 * 4096);
@@ -186,7 +187,7 @@ void JournalAsideTest::damagedInTheMiddle()
 void JournalAsideTest::damagedWhileInUse()
 {
     Journal journal(m_file);
-    const auto id = await(journal.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id);
     QVERIFY(peek(m_file, u"PRAGMA wal_checkpoint(TRUNCATE)"_s).size() <= 1);
     QFile file(m_file);
@@ -198,7 +199,7 @@ void JournalAsideTest::damagedWhileInUse()
     QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"malformed"_s)); // the schema is among the damaged pages
     const QStringList rows = peek(m_file, u"CREATE TABLE marker (a)"_s); // makes the journal read its pages anew
     QVERIFY(rows.isEmpty());
-    QVERIFY(!await(journal.claim(entry(), sampleLetter(2))));
+    QVERIFY(!await(test::claimEntry(&journal, entry(), sampleLetter(2))));
     QCOMPARE(journal.openError()->code, u"journal-corrupt"_s);
     QCOMPARE(await(journal.ready()).error().code, u"journal-corrupt"_s);
     QVERIFY(await(journal.keepAside()));
@@ -223,7 +224,7 @@ void JournalAsideTest::powerFailedBetween()
     QCOMPARE(*finished, kept);
     QCOMPARE(bytesOf(kept + "-wal"_L1), "the log");
     QVERIFY(!QFile::exists(m_file + "-aside"_L1));
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
 }
 
 //! Somebody has taken the database away and left its log: that is not an empty journal.
@@ -231,11 +232,11 @@ void JournalAsideTest::walAloneIsNotThrownAway()
 {
     write(m_file + "-wal"_L1, "the log");
     Journal journal(m_file);
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(1))).error().code, u"journal-corrupt"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(1))).error().code, u"journal-corrupt"_s);
     const auto kept = await(journal.keepAside());
     QVERIFY(kept);
     QCOMPARE(bytesOf(*kept + "-wal"_L1), "the log");
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
 }
 
 QTEST_GUILESS_MAIN(JournalAsideTest)

@@ -4,6 +4,8 @@
 #include "journalfixture.h"
 
 #include "journal/entries/letterrecord.h"
+#include "support/journalsteps.h"
+#include "journal/trash/journalarchive.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -48,11 +50,13 @@ private:
         JournalEntry wanted = entry(action);
         wanted.run = run;
         wanted.removesOriginal = action != RedriveAction::Push;
-        const auto id = await(m_journal->claim(wanted, sampleLetter(number)));
+        const auto id = await(test::claimEntry(m_journal.get(), wanted, sampleLetter(number)));
         if (!id)
             return 0;
-        const bool ended = step == Step::Planned || (step == Step::Sending && await(m_journal->advance(*id, step)))
-            || (step != Step::Sending && await(m_journal->release(*id, step, {}, {u"new-%1"_s.arg(number), u"m"_s})));
+        const bool ended = step == Step::Planned
+            || (step == Step::Sending && await(test::advanceEntry(m_journal.get(), *id, step)))
+            || (step != Step::Sending
+                && await(test::releaseEntry(m_journal.get(), *id, step, {}, {u"new-%1"_s.arg(number), u"m"_s})));
         return ended ? *id : 0;
     }
     std::vector<JournalEntry> followed(EpochMs since = 0, FollowedPlace after = {})
@@ -110,8 +114,8 @@ void JournalDiedTest::onlyOfTheBrokerAndSince()
     QVERIFY(act(1, RedriveAction::Replay, Step::Done) > 0);
     JournalEntry other = entry();
     other.broker = u"queen http://elsewhere"_s;
-    const auto id = await(m_journal->claim(other, sampleLetter(1)));
-    QVERIFY(await(m_journal->release(*id, Step::Done)));
+    const auto id = await(test::claimEntry(m_journal.get(), other, sampleLetter(1)));
+    QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
     QCOMPARE(followed().size(), size_t(1));
     QCOMPARE(await(m_journal->followed(other.broker, 0))->front().id, *id);
     const EpochMs begun = followed()[0].at;
@@ -141,11 +145,11 @@ void JournalDiedTest::contentOfWhatWasSent()
     QVERIFY(act(1, RedriveAction::Replay, Step::Done) > 0);
     JournalEntry wanted = entry();
     wanted.payload = sampleLetter(1).payload.bytes();
-    auto id = await(m_journal->claim(wanted, sampleLetter(2)));
-    QVERIFY(await(m_journal->release(*id, Step::Done)));
+    auto id = await(test::claimEntry(m_journal.get(), wanted, sampleLetter(2)));
+    QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
     wanted.payload = "edited";
-    id = await(m_journal->claim(wanted, sampleLetter(3)));
-    QVERIFY(await(m_journal->release(*id, Step::Done)));
+    id = await(test::claimEntry(m_journal.get(), wanted, sampleLetter(3)));
+    QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
     const auto found = followed();
     QCOMPARE(found.size(), size_t(3));
     QCOMPARE(found[0].contentHash.size(), 32);
@@ -169,16 +173,17 @@ void JournalDiedTest::diesOnce()
     QCOMPARE(kept->diedAs, sampleLetter(2).key());
     QCOMPARE(kept->diedBy, MatchedBy::MessageId);
     QCOMPARE(kept->changedAt, changed);
-    QCOMPARE(await(m_journal->cameOf(entry().broker, sampleLetter(2).key())).value()->id, id);
-    QVERIFY(!await(m_journal->cameOf(entry().broker, sampleLetter(1).key())).value());
+    QCOMPARE(await(JournalArchive(*m_journal).cameOf(entry().broker, sampleLetter(2).key())).value()->id, id);
+    QVERIFY(!await(JournalArchive(*m_journal).cameOf(entry().broker, sampleLetter(1).key())).value());
     DeadLetter inAnotherGroup = sampleLetter(4, u"orders"_s, u"mail"_s);
     inAnotherGroup.transactionId = u"new-1"_s;
-    QVERIFY(!await(m_journal->cameOf(entry().broker, inAnotherGroup.key())).value()); // it failed before
+    QVERIFY(
+        !await(JournalArchive(*m_journal).cameOf(entry().broker, inAnotherGroup.key())).value()); // it failed before
     inAnotherGroup.failedAt = changed;
-    QCOMPARE(await(m_journal->cameOf(entry().broker, inAnotherGroup.key())).value()->id, id);
+    QCOMPARE(await(JournalArchive(*m_journal).cameOf(entry().broker, inAnotherGroup.key())).value()->id, id);
     inAnotherGroup.address.queue = u"emails"_s;
-    QVERIFY(!await(m_journal->cameOf(entry().broker, inAnotherGroup.key())).value());
-    QVERIFY(!await(m_journal->cameOf(u"another"_s, sampleLetter(2).key())).value());
+    QVERIFY(!await(JournalArchive(*m_journal).cameOf(entry().broker, inAnotherGroup.key())).value());
+    QVERIFY(!await(JournalArchive(*m_journal).cameOf(u"another"_s, sampleLetter(2).key())).value());
     QCOMPARE(await(m_journal->noteDiedAgain(id + 1, sampleLetter(2).key(), 5)), false); // there is none
     QCOMPARE(await(m_journal->entry(id + 1)).error().code, u"no-entry"_s);
     // The broker may not tell when.

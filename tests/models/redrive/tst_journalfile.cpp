@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journalfixture.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -44,7 +45,7 @@ void JournalFileTest::makesFolderAndFileForThisUserOnly()
         Journal journal(m_file);
         QVERIFY(await(journal.ready()));
         QVERIFY(!journal.openError());
-        QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+        QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
         const auto owner = QFile::ReadOwner | QFile::WriteOwner;
         const auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ExeGroup | QFile::ReadOther
             | QFile::WriteOther | QFile::ExeOther;
@@ -89,8 +90,8 @@ void JournalFileTest::upgrades()
         Journal journal(m_file);
         JournalEntry wanted = entry();
         wanted.payload = "1";
-        id = await(journal.claim(wanted, sampleLetter(1))).value_or(0);
-        QVERIFY(await(journal.advance(id, Step::Unknown)));
+        id = await(test::claimEntry(&journal, wanted, sampleLetter(1))).value_or(0);
+        QVERIFY(await(test::advanceEntry(&journal, id, Step::Unknown)));
     }
     QStringList statements{u"DROP INDEX followed"_s,        u"DROP INDEX died_of_run"_s,
                            u"DROP INDEX died_as"_s,         u"DROP INDEX died_sent_as"_s,
@@ -127,11 +128,11 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.sentHeaders(id)).value(), std::optional(std::vector<Header>())); // it pushed none
     JournalEntry wanted = entry();
     wanted.headers = {{.name = u"a"_s}};
-    const auto next = await(journal.claim(wanted, sampleLetter(2)));
+    const auto next = await(test::claimEntry(&journal, wanted, sampleLetter(2)));
     QVERIFY(next);
     QCOMPARE(await(journal.sentHeaders(*next)).value(), wanted.headers);
     QVERIFY(await(journal.beginRun({.broker = u"broker"_s})));
-    QVERIFY(await(journal.release(*next, Step::Done)));
+    QVERIFY(await(test::releaseEntry(&journal, *next, Step::Done)));
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
@@ -142,8 +143,8 @@ void JournalFileTest::survivesReopening()
 {
     {
         Journal journal(m_file);
-        const auto id = await(journal.claim(entry(), sampleLetter(1)));
-        QVERIFY(await(journal.advance(*id, Step::Done, u"fine"_s)));
+        const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
+        QVERIFY(await(test::advanceEntry(&journal, *id, Step::Done, u"fine"_s)));
     }
     Journal journal(m_file);
     const auto entries = await(journal.entries());
@@ -189,7 +190,7 @@ void JournalFileTest::unusableFile()
     {
         Journal journal(m_file);
         QSignalSpy spy(&journal, &Journal::openErrorChanged);
-        const auto claimed = await(journal.claim(entry(), sampleLetter(1)));
+        const auto claimed = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
         QVERIFY(!claimed);
         QCOMPARE(claimed.error().kind, ErrorKind::Unavailable);
         QCOMPARE(claimed.error().code, code);
@@ -215,7 +216,7 @@ void JournalFileTest::readOnlyFile()
     QVERIFY(QFile::setPermissions(m_file, QFile::ReadOwner));
     QVERIFY(QFile::setPermissions(QFileInfo(m_file).absolutePath(), QFile::ReadOwner | QFile::ExeOwner));
     Journal journal(m_file);
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(1))).error().code, u"journal"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(1))).error().code, u"journal"_s);
     QFile::setPermissions(QFileInfo(m_file).absolutePath(), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
@@ -225,10 +226,10 @@ void JournalFileTest::becomesUsable()
     QFile inTheWay(blocked);
     QVERIFY(inTheWay.open(QIODevice::WriteOnly));
     Journal journal(m_file);
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(1))).error().code, u"journal"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(1))).error().code, u"journal"_s);
     QVERIFY(journal.openError());
     QVERIFY(inTheWay.remove());
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
     QVERIFY(!journal.openError());
 }
 
@@ -237,16 +238,16 @@ void JournalFileTest::fullDisk()
     if (!test::FullDisk::isPossible())
         QSKIP("cannot be simulated here");
     Journal journal(m_file);
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
     Result<qint64> claimed;
     {
         const test::FullDisk full;
-        claimed = await(journal.claim(entry(), sampleLetter(2)));
+        claimed = await(test::claimEntry(&journal, entry(), sampleLetter(2)));
     }
     QVERIFY(!claimed);
     QCOMPARE(claimed.error().kind, ErrorKind::Unavailable);
     QCOMPARE(claimed.error().code, u"journal"_s);
-    QVERIFY(await(journal.claim(entry(), sampleLetter(2))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(2))));
     QCOMPARE(await(journal.entries())->size(), size_t(2));
 }
 
@@ -288,7 +289,7 @@ void JournalFileTest::goneWhileInUse()
         QVERIFY(await(other.ready()));
     }
     Journal journal(m_file);
-    const auto id = await(journal.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id);
     if (how == "with its folder"_L1)
         QVERIFY(QFileInfo(m_file).dir().removeRecursively());
@@ -296,13 +297,13 @@ void JournalFileTest::goneWhileInUse()
         QVERIFY(QFile::remove(m_file));
     if (how == "replaced"_L1)
         QVERIFY(QFile::rename(m_file + u"-other"_s, m_file));
-    QCOMPARE(await(journal.advance(*id, Step::Sending)).error().code, u"journal-gone"_s);
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(2))).error().code, u"journal-gone"_s);
+    QCOMPARE(await(test::advanceEntry(&journal, *id, Step::Sending)).error().code, u"journal-gone"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(2))).error().code, u"journal-gone"_s);
     QCOMPARE(await(journal.ready()).error().code, u"journal-gone"_s);
     QVERIFY(journal.openError());
     QVERIFY(await(journal.keepAside()));
     QVERIFY(!journal.openError());
-    QVERIFY(await(journal.claim(entry(), sampleLetter(2))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(2))));
     QCOMPARE(peek(m_file, u"SELECT count(*) FROM entries"_s), QStringList{u"1"_s});
 }
 
@@ -312,13 +313,13 @@ void JournalFileTest::putBackWhileInUse()
     QSKIP("an open file cannot be moved here");
 #endif
     Journal journal(m_file);
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
     QVERIFY(QFile::rename(m_file, m_file + u"-moved"_s));
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(2))).error().code, u"journal-gone"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(2))).error().code, u"journal-gone"_s);
     QVERIFY(QFile::rename(m_file + u"-moved"_s, m_file));
     QVERIFY(await(journal.ready()));
     QVERIFY(!journal.openError());
-    QVERIFY(await(journal.claim(entry(), sampleLetter(2))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(2))));
     QCOMPARE(peek(m_file, u"SELECT count(*) FROM entries"_s), QStringList{u"2"_s});
 }
 

@@ -5,6 +5,7 @@
 
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -74,9 +75,9 @@ void JournalKeyTest::makeFormer(const DeadLetter &letter, const QByteArray &payl
         Journal made(m_file);
         JournalEntry one = entry();
         one.newTransactionId = sharedTransactionId(sampleLetter(1), payload);
-        const auto id = await(made.claim(one, letter));
+        const auto id = await(test::claimEntry(&made, one, letter));
         QVERIFY(id);
-        QVERIFY(await(made.release(*id, Step::Unknown, u"timeout"_s)));
+        QVERIFY(await(test::releaseEntry(&made, *id, Step::Unknown, u"timeout"_s)));
     }
     QVERIFY(peek(m_file, u"DROP TABLE keys"_s).isEmpty());
 }
@@ -250,14 +251,14 @@ void JournalKeyTest::goesOnAfterDamage()
     QFETCH(bool, inUse);
     auto journal = std::make_unique<Journal>(m_file);
     for (int number = 0; number < 200; ++number)
-        QVERIFY(await(journal->claim(entry(), sampleLetter(number))));
+        QVERIFY(await(test::claimEntry(journal.get(), entry(), sampleLetter(number))));
     const QByteArray key = keyOf(*journal);
     if (inUse) {
         QVERIFY(peek(m_file, u"PRAGMA wal_checkpoint(TRUNCATE)"_s).size() <= 1);
         damage(4096);
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"malformed"_s));
         QVERIFY(peek(m_file, u"CREATE TABLE marker (a)"_s).isEmpty()); // makes the journal read its pages anew
-        QVERIFY(!await(journal->claim(entry(), sampleLetter(201))));
+        QVERIFY(!await(test::claimEntry(journal.get(), entry(), sampleLetter(201))));
     } else {
         journal.reset();
         damage(qint64(32) * 4096); // behind the schema and the tables' first pages

@@ -6,6 +6,7 @@
 #include "letters/manyletters.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/preflight/preflight.h"
+#include "support/journalsteps.h"
 
 #include <QTest>
 
@@ -22,7 +23,7 @@ class PlanAsksTest : public QObject, protected RunnerFixture
 
     void claim(const DeadLetter &letter, const QString &broker = origin.broker)
     {
-        QVERIFY(await(m_journal->claim({.broker = broker, .letter = letter.key()}, letter)));
+        QVERIFY(await(test::claimEntry(m_journal.get(), {.broker = broker, .letter = letter.key()}, letter)));
     }
 
 private Q_SLOTS:

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "runnerfixture.h"
+#include "support/journalsteps.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>
@@ -82,8 +83,9 @@ private Q_SLOTS:
     {
         const qint64 id = begin(*m_journal);
         for (const auto &[number, step] : {std::pair(1, Step::Failed), {1, Step::Done}, {2, Step::Unknown}}) {
-            const auto entry = await(m_journal->claim({.broker = origin.broker, .run = id}, sampleLetter(number)));
-            QVERIFY(await(m_journal->release(entry.value(), step)));
+            const auto entry
+                = await(test::claimEntry(m_journal.get(), {.broker = origin.broker, .run = id}, sampleLetter(number)));
+            QVERIFY(await(test::releaseEntry(m_journal.get(), entry.value(), step)));
         }
         QVERIFY(await(m_journal->leaveRun(id)));
         const RedriveCounts counts = await(m_journal->runs())->front().counts;
@@ -133,11 +135,12 @@ private Q_SLOTS:
     {
         const qint64 id = begin(*m_journal);
         const auto claim = [&](qint64 run) {
-            return await(m_journal->claim({.broker = origin.broker, .run = run}, sampleLetter(1))).value_or(0);
+            return await(test::claimEntry(m_journal.get(), {.broker = origin.broker, .run = run}, sampleLetter(1)))
+                .value_or(0);
         };
-        QVERIFY(await(m_journal->release(claim(id), Step::Failed)));
-        QVERIFY(await(m_journal->release(claim(id), Step::Refused)));
-        QVERIFY(await(m_journal->release(claim(0), Step::Gone)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), claim(id), Step::Failed)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), claim(id), Step::Refused)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), claim(0), Step::Gone)));
         const auto steps = await(m_journal->stepsOfRun(id));
         QCOMPARE(steps->size(), 1);
         QCOMPARE(steps->value(sampleLetter(1).key().toString()), Step::Refused);
@@ -153,7 +156,7 @@ private Q_SLOTS:
         for (const DeadLetter &letter : {sampleLetter(1), other, none}) {
             JournalEntry entry{.broker = origin.broker};
             entry.payload = letter.payload.isPresent() ? std::optional(QByteArray("edited")) : std::nullopt;
-            QVERIFY(await(m_journal->claim(entry, letter)));
+            QVERIFY(await(test::claimEntry(m_journal.get(), entry, letter)));
         }
         const auto hashes = peek(m_file, u"SELECT hex(letter_hash) FROM entries ORDER BY id"_s);
         QCOMPARE(hashes.size(), 3);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journalfixture.h"
+#include "support/journalsteps.h"
+#include "journal/journalworker.h"
 
 #include <QFile>
 #include <QSqlDatabase>
@@ -91,7 +93,7 @@ private:
         for (int number = 1; number <= many; ++number) {
             auto letter = sampleLetter(number);
             letter.payload = Slice::of('"' + QByteArray(payload, 'x') + '"');
-            claims.push_back(journal.claim(entry(), letter));
+            claims.push_back(test::claimEntry(&journal, entry(), letter));
         }
         return claims;
     }
@@ -115,14 +117,14 @@ void JournalTogetherTest::oneWaitForTheDisk()
 void JournalTogetherTest::eachHasItsOwnAnswer()
 {
     Journal journal(m_file);
-    const auto first = await(journal.claim(entry(), sampleLetter(many)));
+    const auto first = await(test::claimEntry(&journal, entry(), sampleLetter(many)));
     QVERIFY(first);
     Writer writer(m_file);
     QVERIFY(writer.writes());
     auto claims = claimMany(journal);
-    auto twice = journal.claim(entry(), sampleLetter(1));
-    auto unknown = journal.advance(4711, Step::Sending);
-    auto mine = journal.advance(*first, Step::Sending);
+    auto twice = test::claimEntry(&journal, entry(), sampleLetter(1));
+    auto unknown = test::advanceEntry(&journal, 4711, Step::Sending);
+    auto mine = test::advanceEntry(&journal, *first, Step::Sending);
     writer.end();
     for (int i = 0; i < many; ++i) {
         const auto claimed = await(std::move(claims[size_t(i)]));
@@ -141,14 +143,14 @@ void JournalTogetherTest::eachHasItsOwnAnswer()
 void JournalTogetherTest::inTheirOrder()
 {
     Journal journal(m_file);
-    const auto id = await(journal.claim(entry(), sampleLetter(1)));
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id);
     Writer writer(m_file);
     QVERIFY(writer.writes());
-    auto sending = journal.advance(*id, Step::Sending);
-    auto sent = journal.advance(*id, Step::Sent, u"first"_s);
-    auto done = journal.release(*id, Step::Done, u"last"_s);
-    auto again = journal.claim(entry(), sampleLetter(1)); // it is free by then, and was sent before
+    auto sending = test::advanceEntry(&journal, *id, Step::Sending);
+    auto sent = test::advanceEntry(&journal, *id, Step::Sent, u"first"_s);
+    auto done = test::releaseEntry(&journal, *id, Step::Done, u"last"_s);
+    auto again = test::claimEntry(&journal, entry(), sampleLetter(1)); // it is free by then, and was sent before
     auto all = journal.entries();
     writer.end();
     QVERIFY(await(std::move(sending)));
@@ -168,7 +170,7 @@ void JournalTogetherTest::theDiskIsFullInTheMiddle()
     if (!test::FullDisk::isPossible())
         QSKIP("there is no limit for files here");
     Journal journal(m_file);
-    const auto open = await(journal.claim(entry(), sampleLetter(many + 1)));
+    const auto open = await(test::claimEntry(&journal, entry(), sampleLetter(many + 1)));
     QVERIFY(open);
     Writer writer(m_file);
     QVERIFY(writer.writes());
@@ -190,8 +192,8 @@ void JournalTogetherTest::theDiskIsFullInTheMiddle()
     told.prepend(QString::number(*open));
     QCOMPARE(test::peek(m_file, u"SELECT id FROM entries ORDER BY id"_s), told);
     // Room again: what was claimed goes on, and what was not can be claimed.
-    QVERIFY(await(journal.advance(*open, Step::Sending)));
-    QVERIFY(await(journal.claim(entry(), sampleLetter(many))));
+    QVERIFY(await(test::advanceEntry(&journal, *open, Step::Sending)));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(many))));
 }
 
 void JournalTogetherTest::nothingIsToldBeforeItIsWritten()
@@ -215,11 +217,11 @@ void JournalTogetherTest::nothingIsToldBeforeItIsWritten()
 void JournalTogetherTest::oneFailureSparesTheOthers()
 {
     Journal journal(m_file);
-    const auto id = await(journal.claim(entry(), sampleLetter(many + 1)));
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(many + 1)));
     QVERIFY(id);
     QVERIFY(test::peek(m_file, u"CREATE TRIGGER fails AFTER UPDATE ON entries BEGIN SELECT RAISE(FAIL, 'no'); END"_s)
                 .isEmpty());
-    auto failing = journal.advance(*id, Step::Sending); // its change stays in the transaction
+    auto failing = test::advanceEntry(&journal, *id, Step::Sending); // its change stays in the transaction
     auto claims = claimMany(journal);
     QCOMPARE(await(std::move(failing)).error().code, u"journal"_s);
     for (auto &claim : claims)
@@ -247,7 +249,7 @@ void JournalTogetherTest::aLockTimeoutFailsTheWholeBatch()
         writer.end(); // a retry of the others would now succeed
     }
     QCOMPARE(test::peek(m_file, u"SELECT count(*) FROM entries"_s), QStringList(u"0"_s));
-    QVERIFY(await(journal.claim(entry(), sampleLetter(1))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
 }
 
 void JournalTogetherTest::writtenAndAnsweredWhenTheJournalIsDestroyed()
@@ -264,4 +266,3 @@ void JournalTogetherTest::writtenAndAnsweredWhenTheJournalIsDestroyed()
 
 QTEST_GUILESS_MAIN(JournalTogetherTest)
 #include "tst_journaltogether.moc"
-#include "journal/journalworker.h"

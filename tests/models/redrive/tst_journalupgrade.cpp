@@ -5,6 +5,7 @@
 
 #include "journal/trash/journalarchive.h"
 #include "journal/marks/journalmarks.h"
+#include "support/journalsteps.h"
 
 #include <QDir>
 #include <QFile>
@@ -143,16 +144,16 @@ void JournalUpgradeTest::keepsWhatItRemembers()
 void JournalUpgradeTest::stillGuardsAgainstSendingTwice()
 {
     Journal journal(m_file);
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(1))).error().code, u"sent-before"_s);
-    QCOMPARE(await(journal.claim(entry(), sampleLetter(2))).error().code, u"unresolved"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(1))).error().code, u"sent-before"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sampleLetter(2))).error().code, u"unresolved"_s);
     DeadLetter sibling = sampleLetter(1);
     sibling.rowId = u"another row"_s;
     sibling.address.group = u"another group"_s;
-    QCOMPARE(await(journal.claim(entry(), sibling)).error().code, u"sent-before"_s);
+    QCOMPARE(await(test::claimEntry(&journal, entry(), sibling)).error().code, u"sent-before"_s);
     QCOMPARE(
         await(journal.countSentBefore(entry().broker, {sampleLetter(1).key(), sibling.key(), sampleLetter(4).key()})),
         2);
-    QVERIFY(await(journal.claim(entry(), sampleLetter(4))));
+    QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(4))));
 }
 
 void JournalUpgradeTest::keepsTheTablesMadeOnFirstUse()

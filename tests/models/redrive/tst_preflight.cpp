@@ -6,6 +6,7 @@
 #include "runnerfixture.h"
 #include "support/loopwatch.h"
 #include "support/thawed.h"
+#include "support/journalsteps.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -153,8 +154,8 @@ void PreflightTest::prepare(const QString &what)
     if (what == u"claimed") {
         m_other = std::make_unique<Journal>(m_file);
         some([this](const DeadLetter &letter) {
-            QVERIFY(await(
-                m_other->claim({.broker = origin.broker, .action = m_plan.action, .letter = letter.key()}, letter)));
+            QVERIFY(await(claimEntry(
+                m_other.get(), {.broker = origin.broker, .action = m_plan.action, .letter = letter.key()}, letter)));
         });
     }
     if (what == u"no payload")
@@ -363,7 +364,7 @@ void PreflightTest::abandonedEntries()
 {
     for (const auto &[index, step] : {std::pair(1, u"planned"_s), {2, u"sending"_s}, {3, u"sent"_s}}) {
         const auto &letter = m_plan.letters[std::size_t(index)];
-        const auto id = await(m_journal->claim({.broker = origin.broker, .letter = letter.key()}, letter));
+        const auto id = await(claimEntry(m_journal.get(), {.broker = origin.broker, .letter = letter.key()}, letter));
         QVERIFY(id);
         (void)peek(m_file, u"UPDATE entries SET owner='0-nobody', step='%1' WHERE id=%2"_s.arg(step).arg(*id));
     }

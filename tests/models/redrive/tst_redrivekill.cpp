@@ -7,6 +7,7 @@
 #include "journalpeek.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/journalsteps.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -78,7 +79,7 @@ void RedriveKillTest::killedAt()
 
     // It lives: nobody else may touch the letter.
     Journal journal(m_file);
-    QCOMPARE(await(journal.claim({.broker = u"broker"_s}, sampleLetter(1))).error().code, u"claimed"_s);
+    QCOMPARE(await(test::claimEntry(&journal, {.broker = u"broker"_s}, sampleLetter(1))).error().code, u"claimed"_s);
     QVERIFY(await(journal.unfinished())->empty());
 
     process->kill();
@@ -86,7 +87,7 @@ void RedriveKillTest::killedAt()
     QCOMPARE(stepOnDisk(m_file), mode);
     const auto unfinished = await(journal.unfinished());
     QCOMPARE(unfinished->size(), size_t(found.isEmpty() ? 0 : 1));
-    const auto claimed = await(journal.claim({.broker = u"broker"_s}, sampleLetter(1)));
+    const auto claimed = await(test::claimEntry(&journal, {.broker = u"broker"_s}, sampleLetter(1)));
     if (found.isEmpty()) {
         QVERIFY(claimed); // nothing was sent: it may be tried again
         return;

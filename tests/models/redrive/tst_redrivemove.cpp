@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrivefixture.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -138,10 +139,11 @@ private Q_SLOTS:
         const auto at = QDateTime::currentMSecsSinceEpoch() - qint64(age) * 60'000;
         DeadLetter all;
         all.address.queue = u"orders-dead"_s;
-        const auto id = await(m_journal->claim(
-            {.at = at, .broker = u"broker"_s, .action = RedriveAction::MoveAll, .letter = all.key()}, all));
+        const auto id = await(
+            claimEntry(m_journal.get(),
+                       {.at = at, .broker = u"broker"_s, .action = RedriveAction::MoveAll, .letter = all.key()}, all));
         QVERIFY(id.has_value());
-        QVERIFY(await(m_journal->release(*id, Step::Unknown)).has_value());
+        QVERIFY(await(releaseEntry(m_journal.get(), *id, Step::Unknown)).has_value());
         std::vector<MoveTask> told;
         for (const int minutes : began) {
             MoveTask task{.id = u"m"_s, .queue = u"orders-dead"_s, .state = MoveState::Done};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrivefixture.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QProcess>
@@ -165,7 +166,7 @@ void RedrivePurgeTest::notBesideAnotherAction()
 void RedrivePurgeTest::notBesideAnotherProcess()
 {
     Journal other(m_file);
-    const auto id = await(other.claim({.broker = u"broker"_s}, letter(3, u"audit"_s)));
+    const auto id = await(claimEntry(&other, {.broker = u"broker"_s}, letter(3, u"audit"_s)));
     QVERIFY(id.has_value());
     for (const auto &group : {QString(), u"audit"_s}) {
         const auto verdict = await(m_redriver->purge(u"orders"_s, group));
@@ -175,7 +176,7 @@ void RedrivePurgeTest::notBesideAnotherProcess()
     QCOMPARE(m_broker->purges.count(), 0);
     QCOMPARE(await(m_redriver->purge(u"orders"_s, u"billing"_s)).outcome, Outcome::Done);
     QCOMPARE(await(m_redriver->purge(u"emails"_s)).outcome, Outcome::Done);
-    QVERIFY(await(other.release(*id, Step::Unknown)).has_value());
+    QVERIFY(await(releaseEntry(&other, *id, Step::Unknown)).has_value());
     QCOMPARE(codeName(await(m_redriver->purge(u"orders"_s))), u"unresolved"_s);
 }
 
@@ -223,10 +224,11 @@ void RedrivePurgeTest::findsOut()
     const auto began = QDateTime::currentMSecsSinceEpoch() - qint64(age) * 60'000;
     DeadLetter all;
     all.address = {.queue = u"orders"_s, .group = u"billing"_s};
-    const auto id = await(m_journal->claim(
-        {.at = began, .broker = u"broker"_s, .action = RedriveAction::Purge, .letter = all.key()}, all));
+    const auto id = await(
+        claimEntry(m_journal.get(),
+                   {.at = began, .broker = u"broker"_s, .action = RedriveAction::Purge, .letter = all.key()}, all));
     QVERIFY(id.has_value());
-    QVERIFY(await(m_journal->release(*id, Step::Unknown)).has_value());
+    QVERIFY(await(releaseEntry(m_journal.get(), *id, Step::Unknown)).has_value());
     std::vector<DeadLetter> letters{letter(99, u"audit"_s)};
     letters.front().failedAt = began - 3'600'000; // another group's
     int number = 1;

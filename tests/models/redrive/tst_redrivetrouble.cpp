@@ -4,6 +4,7 @@
 #include "redrivefixture.h"
 
 #include "core/offload.h"
+#include "support/journalsteps.h"
 
 #include <QFile>
 #include <QSemaphore>
@@ -218,7 +219,7 @@ void RedriveTroubleTest::closedWhileClaiming()
     QCOMPARE(verdict.outcome, Outcome::Refused);
     QCOMPARE(m_broker->pushes.count(), 0);
     QCOMPARE(stepOnDisk(m_file), u"failed"_s);
-    QVERIFY(await(m_journal->claim({.broker = origin.broker}, m_letter)));
+    QVERIFY(await(test::claimEntry(m_journal.get(), {.broker = origin.broker}, m_letter)));
 }
 
 void RedriveTroubleTest::closedWhileTheJournalOpens()

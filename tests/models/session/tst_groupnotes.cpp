@@ -26,10 +26,10 @@ class TestGroupNotes : public QObject
     {
         return {.connection = connection, .by = u"signature"_s, .key = key};
     }
-    static GroupNotesFile::Outcome of(const Result<GroupNotesFile::Outcome> &outcome)
+    static GroupNotesFile::Notes of(const Result<GroupNotesFile::Notes> &outcome)
     {
         [&] { QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().serverText)); }();
-        return outcome.value_or(GroupNotesFile::Outcome());
+        return outcome.value_or(GroupNotesFile::Notes());
     }
     void writeFile(const QByteArray &bytes)
     {
@@ -50,17 +50,17 @@ private Q_SLOTS:
     void keepsAndRemoves()
     {
         const GroupNotesFile notes(file());
-        QVERIFY(of(notes.read()).notes.isEmpty());
+        QVERIFY(of(notes.read()).isEmpty());
         const QByteArray odd = "s\0\xff%/\"\n\xe2\x82\xac"_ba;
         of(notes.put(id("a"), u"one 💥 \"x\"\nline"_s));
         of(notes.put(id(odd), u"odd"_s));
         of(notes.put(id("a", u"other"_s), u"not the same"_s));
-        auto read = of(GroupNotesFile(file()).read()).notes;
+        auto read = of(GroupNotesFile(file()).read());
         QCOMPARE(read.size(), 3);
         QCOMPARE(read.value(id("a")), u"one 💥 \"x\"\nline"_s);
         QCOMPARE(read.value(id(odd)), u"odd"_s);
         of(notes.put(id("a"), u"two"_s));
-        read = of(notes.put(id(odd), QString())).notes;
+        read = of(notes.put(id(odd), QString()));
         QCOMPARE(read.size(), 2);
         QCOMPARE(read.value(id("a")), u"two"_s);
     }
@@ -84,7 +84,7 @@ private Q_SLOTS:
         }
         for (const auto &writer : writers)
             QVERIFY(writer->wait());
-        const auto notes = of(GroupNotesFile(file()).read()).notes;
+        const auto notes = of(GroupNotesFile(file()).read());
         QCOMPARE(notes.size(), 4 * each);
         for (const auto &[noteId, note] : notes.asKeyValueRange())
             QCOMPARE(note, QString::fromLatin1(noteId.key));
@@ -97,7 +97,7 @@ private Q_SLOTS:
         one.set(id("a"), u"of one"_s, true);
         QCOMPARE(one.notes(u"c"_s, u"signature"_s).value("a"), u"of one"_s); // at once
         other.set(id("b"), u"of other"_s, true);
-        QTRY_COMPARE(of(GroupNotesFile(file()).read()).notes.size(), 2);
+        QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 2);
         one.load();
         other.load();
         for (const GroupNotes *notes : {&one, &other}) {
@@ -107,7 +107,7 @@ private Q_SLOTS:
         }
         other.set(id("a"), {}, true);
         QVERIFY(!other.notes(u"c"_s, u"signature"_s).contains("a"));
-        QTRY_COMPARE(of(GroupNotesFile(file()).read()).notes.size(), 1);
+        QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 1);
     }
 
     void isWrittenBeforeTheEnd()
@@ -117,7 +117,7 @@ private Q_SLOTS:
             for (int i = 0; i < 20; ++i)
                 notes.set(id(QByteArray::number(i)), u"x"_s, true);
         }
-        QCOMPARE(of(GroupNotesFile(file()).read()).notes.size(), 20);
+        QCOMPARE(of(GroupNotesFile(file()).read()).size(), 20);
     }
 
     void keepsNothingOfAConnectionThatIsForgotten()
@@ -183,14 +183,14 @@ private Q_SLOTS:
         QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a"), u"x"_s);
         QVERIFY(inTheWay.remove());
         notes.set(id("b"), u"y"_s, true);
-        QTRY_COMPARE(of(GroupNotesFile(file()).read()).notes.size(), 2);
+        QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 2);
     }
 
     void cutsALongNote()
     {
         const GroupNotesFile notes(file());
         of(notes.put(id("a"), u"x"_s.repeated(5000)));
-        QCOMPARE(of(notes.read()).notes.value(id("a")).size(), GroupNotesFile::longestNote);
+        QCOMPARE(of(notes.read()).value(id("a")).size(), GroupNotesFile::longestNote);
     }
 };
 

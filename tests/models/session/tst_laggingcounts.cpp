@@ -83,6 +83,16 @@ private Q_SLOTS:
     void init() { setUp(); }
     void cleanup() { tearDown(); }
 
+    void totalIsUnknownBeforeTheQueueListArrives()
+    {
+        auto broker = made();
+        broker->queueLists.hold();
+        m_session->loader().load({});
+        m_session->open(std::unique_ptr<Broker>(std::move(broker)));
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        QCOMPARE(m_session->counts().ofList(), std::nullopt);
+    }
+
     void anOldSampleAgreesWithTheList_data()
     {
         QTest::addColumn<RedriveAction>("action");

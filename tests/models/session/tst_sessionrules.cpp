@@ -4,6 +4,7 @@
 #include "redrive/redriverunner.h"
 
 #include "sessionfixture.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QFile>
@@ -284,12 +285,12 @@ void SessionRulesTest::unknownOutcomeOfEarlierRun()
     {
         Journal earlier(m_dir->filePath(u"journal.sqlite"_s));
         // By another profile of the same broker, and with the same profile when it led elsewhere.
-        const auto id
-            = await(earlier.claim({.broker = m_session->broker(), .connection = u"another"_s}, sampleLetter(1)));
-        QVERIFY(await(earlier.advance(*id, Step::Sending)));
+        const auto id = await(
+            test::claimEntry(&earlier, {.broker = m_session->broker(), .connection = u"another"_s}, sampleLetter(1)));
+        QVERIFY(await(test::advanceEntry(&earlier, *id, Step::Sending)));
         const auto elsewhere
-            = await(earlier.claim({.broker = u"another"_s, .connection = m_profile.id}, sampleLetter(2)));
-        QVERIFY(await(earlier.advance(*elsewhere, Step::Sending)));
+            = await(test::claimEntry(&earlier, {.broker = u"another"_s, .connection = m_profile.id}, sampleLetter(2)));
+        QVERIFY(await(test::advanceEntry(&earlier, *elsewhere, Step::Sending)));
     }
     open();
     const DeadLetter one = sampleLetter(1);

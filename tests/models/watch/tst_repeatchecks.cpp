@@ -7,6 +7,7 @@
 #include "change/derivedfix.h"
 #include "plan/savedplan.h"
 #include "repeats/redrivesummary.h"
+#include "support/journalsteps.h"
 
 #include <QSignalSpy>
 
@@ -160,12 +161,12 @@ private Q_SLOTS:
         entry.broker = brokerName();
         entry.action = RedriveAction::Republish;
         entry.newTransactionId = u"fix-1"_s;
-        const auto id = await(m_journal->claim(entry, sampleLetter(1)));
-        QVERIFY(id && await(m_journal->advance(*id, Step::Removing)));
+        const auto id = await(test::claimEntry(m_journal.get(), entry, sampleLetter(1)));
+        QVERIFY(id && await(test::advanceEntry(m_journal.get(), *id, Step::Removing)));
         QTRY_VERIFY(!checked.isEmpty() && follower().isIdle());
         const EpochMs checkedBy = QDateTime::currentMSecsSinceEpoch();
         QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > checkedBy);
-        QVERIFY(await(m_journal->release(*id, Step::Done)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
         QTRY_VERIFY(latest().checkedAt > checkedBy);
     }
 

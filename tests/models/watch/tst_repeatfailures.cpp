@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "watchfixture.h"
+#include "support/journalsteps.h"
+#include "journal/journalworker.h"
 
 #include <QSignalSpy>
 #include <QSemaphore>
@@ -132,8 +134,8 @@ void DiedAgainTest::contentThatIsAmbiguous()
     DeadLetter sameAgain = sampleLetter(8);
     sameAgain.payload = sampleLetter(3).payload;
     JournalEntry entry{.broker = brokerName()};
-    const auto id = await(m_journal->claim(entry, sameAgain));
-    QVERIFY(await(m_journal->release(*id, Step::Done)));
+    const auto id = await(test::claimEntry(m_journal.get(), entry, sameAgain));
+    QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
     QTRY_COMPARE(follower().followed(), 4);
     list({one, other, alike});
     settle();
@@ -246,8 +248,8 @@ void DiedAgainTest::whatAnotherProcessSent()
 {
     beginByList();
     Journal process(m_journal->file());
-    const auto id = await(process.claim({.broker = brokerName()}, sampleLetter(1)));
-    QVERIFY(await(process.release(*id, Step::Done, {}, {.transactionId = u"dlq:1"_s})));
+    const auto id = await(test::claimEntry(&process, {.broker = brokerName()}, sampleLetter(1)));
+    QVERIFY(await(test::releaseEntry(&process, *id, Step::Done, {}, {.transactionId = u"dlq:1"_s})));
     QTRY_COMPARE(follower().followed(), 1);
     list({dead(5, u"dlq:1"_s)});
     QTRY_COMPARE(m_told.size(), size_t(1));
@@ -342,4 +344,3 @@ void DiedAgainTest::pagesAsTheyCome()
 
 QTEST_GUILESS_MAIN(DiedAgainTest)
 #include "tst_repeatfailures.moc"
-#include "journal/journalworker.h"

@@ -13,6 +13,7 @@
 #include "repeats/repeatfailuremonitor.h"
 
 #include "support/await.h"
+#include "support/journalsteps.h"
 
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -125,13 +126,13 @@ void DiedAgainPracticeTest::act(Way way, const DeadLetter &letter, const QByteAr
     if (way == Way::ReplayUntold) {
         // As the journal has it when the program was ended, or by an earlier version: it was sent, and as what is not
         // known.
-        const auto id = await(m_journal->claim({.broker = m_session->broker()}, letter));
+        const auto id = await(test::claimEntry(m_journal.get(), {.broker = m_session->broker()}, letter));
         QVERIFY(id);
         auto broker = makeBroker({.kind = u"queen"_s, .url = m_practice->url()});
         QVERIFY(broker);
         QVERIFY(await((*broker)->probe()));
         QVERIFY(await((*broker)->replayer()->replay(letter, std::nullopt)));
-        QVERIFY(await(m_journal->release(*id, Step::Done)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
         return;
     }
     Redriver &redriver = m_session->redriver();

@@ -12,6 +12,7 @@
 
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QTemporaryDir>
@@ -105,8 +106,8 @@ protected:
         entry.broker = brokerName();
         entry.action = action;
         entry.run = run;
-        const auto id = await(m_journal->claim(entry, sampleLetter(number)));
-        return id && await(m_journal->release(*id, Step::Done, {}, as)) ? *id : 0;
+        const auto id = await(claimEntry(m_journal.get(), entry, sampleLetter(number)));
+        return id && await(releaseEntry(m_journal.get(), *id, Step::Done, {}, as)) ? *id : 0;
     }
     //! A letter that died \a after now.
     static DeadLetter dead(int number, const QString &transactionId, EpochMs after = 0)

@@ -4,12 +4,14 @@
 #include "core/displaytime.h"
 #include "madesource.h"
 #include "support/loopwatch.h"
+#include "support/scale.h"
+#include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/depth/depthchartview.h"
-#include "views/common/colours.h"
 #include "views/depth/depthframe.h"
 #include "views/depth/depthlayer.h"
 #include "views/depth/depthlegend.h"
+#include "views/depth/depthloader.h"
 #include "views/depth/depthpane.h"
 
 #include <QAction>
@@ -90,6 +92,35 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(m_pane.get()));
     }
     void cleanup() { m_pane.reset(); }
+
+    void substitutedColoursSurviveARestart()
+    {
+        const QTemporaryDir dir;
+        QSettings settings(dir.filePath(u"settings.ini"_s), QSettings::IniFormat);
+        const auto slotOfLast = [&](const QList<DepthKey> &keys) {
+            DepthLoader loader;
+            loader.setSettings(&settings);
+            loader.setSource(std::make_unique<test::MadeSource>(m_made));
+            loader.setKeys(keys);
+            loader.read(DepthSpan::last(hour, m_now), 100);
+            [&] { QTRY_VERIFY(!loader.isReading()); }();
+            return loader.loaded().series.at(size_t(keys.size() - 1)).slot;
+        };
+        // Queue and group spell the same name, so their colours collide.
+        const DepthKey one(u"a"_s, u"bc"_s);
+        const DepthKey other(u"ab"_s, u"c"_s);
+        make(2);
+        m_made->curves[0].key = one;
+        m_made->curves[1].key = other;
+        const int own = slotOfLast({other});
+        const int substitute = slotOfLast({one, other});
+        QVERIFY(substitute != own);
+        QCOMPARE(slotOfLast({other}), substitute);
+        for (const QString &damaged : {u"-1"_s, u"8"_s, u"red"_s}) {
+            settings.setValue("depth/colours", QStringList{other.first, other.second, damaged, u"cut"_s});
+            QCOMPARE(slotOfLast({other}), own);
+        }
+    }
 
     void drawsTheHighestAndTheSumOfTheOthers()
     {
@@ -490,4 +521,3 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestDepthPane)
 #include "tst_depthpane.moc"
-#include "support/scale.h"

@@ -10,6 +10,7 @@
 #include "views/depth/depthchartview.h"
 #include "views/depth/depthpane.h"
 #include "views/depth/runmarks.h"
+#include "support/journalsteps.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -127,11 +128,11 @@ private Q_SLOTS:
         DeadLetter letter;
         for (const auto &[queue, group] : keys) {
             letter = test::sampleLetter(int(entry) + 1, queue, group);
-            const auto claimed
-                = test::await(journal.claim({.broker = session.broker(), .letter = letter.key(), .run = *run}, letter));
+            const auto claimed = test::await(
+                test::claimEntry(&journal, {.broker = session.broker(), .letter = letter.key(), .run = *run}, letter));
             QVERIFY(claimed);
             entry = *claimed;
-            QVERIFY(test::await(journal.release(entry, Step::Done)));
+            QVERIFY(test::await(test::releaseEntry(&journal, entry, Step::Done)));
         }
         QCOMPARE(test::await(journalqueries::queuesOfRun(&journal, *run + 1)).value().size(), 0);
 

@@ -8,6 +8,7 @@
 #include "views/depth/depthpane.h"
 #include "views/depth/depthstrip.h"
 #include "views/depth/depthstripfeed.h"
+#include "views/depth/seriesstyle.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -50,6 +51,17 @@ private Q_SLOTS:
         m_strip.reset();
         m_pane.reset();
         m_fixture.reset();
+    }
+
+    void sparklineHasNoQueuesColour()
+    {
+        m_strip->setSummary({.depth = 9, .runs = {{QPointF(0, 1), QPointF(500, 9), QPointF(1000, 2)}}, .now = 1000});
+        const QImage drawn = m_strip->grab().toImage();
+        const QRgb first = seriesPen(0, m_strip->palette()).color().rgb();
+        for (int y = 0; y < drawn.height(); ++y) {
+            for (int x = 0; x < drawn.width(); ++x)
+                QVERIFY(drawn.pixel(x, y) != first);
+        }
     }
 
     void asksToExpandAndCollapse()

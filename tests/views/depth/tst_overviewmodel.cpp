@@ -283,6 +283,13 @@ private Q_SLOTS:
         QTRY_VERIFY(m_model->runs(id, {u"orders"_s, {}}, 100).isEmpty());
     }
 
+    void aSmallDropIsNotSteady()
+    {
+        OverviewEntry dropped{.depth = 7, .growth = -5};
+        dropped.forecast.kind = Kind::Steady;
+        QCOMPARE(overviewtexts::movement(dropped).last(), u"5 fewer"_s);
+    }
+
     void words_data()
     {
         QTest::addColumn<Forecast>("forecast");

@@ -116,6 +116,14 @@ void TestLargeTextView::linesAndTabs()
     press(Qt::Key_End, Qt::ControlModifier);
     press(Qt::Key_Return); // as the line above ends
     QCOMPARE(bytes(), QByteArray("1\r\n2\r\n"));
+    show("1\r\n2");
+    press(Qt::Key_End);
+    const LinePlace place(&*m_view);
+    press(Qt::Key_Return);
+    QCOMPARE(bytes(), QByteArray("1\r\n\r\n2"));
+    press(Qt::Key_End, Qt::ControlModifier);
+    press(Qt::Key_Z, Qt::ControlModifier);
+    QCOMPARE(place.line(), 1);
 }
 
 void TestLargeTextView::removing()
@@ -331,3 +339,4 @@ void TestLargeTextView::randomKeys()
 
 QTEST_MAIN(TestLargeTextView)
 #include "tst_largetextview.moc"
+#include "views/editor/lineplace.h"

@@ -8,6 +8,7 @@
 #include "journal/journal.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QLabel>
@@ -58,8 +59,8 @@ private:
         wanted.newTransactionId = id;
         wanted.note = note;
         wanted.to = {.queue = u"orders"_s, .partition = u"1"_s};
-        const auto entry = await(m_journal->claim(wanted, letter));
-        return entry && await(m_journal->release(*entry, step)) ? *entry : 0;
+        const auto entry = await(test::claimEntry(m_journal.get(), wanted, letter));
+        return entry && await(test::releaseEntry(m_journal.get(), *entry, step)) ? *entry : 0;
     }
     static DeadLetter diedAgain(const QString &id)
     {

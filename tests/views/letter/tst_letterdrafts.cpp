@@ -10,6 +10,7 @@
 #include "views/letter/letterheading.h"
 #include "views/payload/payloadpanel.h"
 #include "views/send/senddialog.h"
+#include "views/payload/payloadviews.h"
 
 #include <QSignalSpy>
 #include <QToolButton>
@@ -231,7 +232,7 @@ private Q_SLOTS:
         start();
         show(1);
         QTRY_VERIFY(editor()->toPlainText().contains(u"\"inner\": 7"_s));
-        QTRY_COMPARE(m_pane->findChild<PayloadPanel *>()->lastComposed().bytes, "{\"inner\":7}"_ba.toBase64());
+        QTRY_COMPARE(m_pane->findChild<PayloadPanel *>()->views()->lastComposed().bytes, "{\"inner\":7}"_ba.toBase64());
     }
 
     void decoderIsRememberedWithoutEdits()

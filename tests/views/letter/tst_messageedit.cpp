@@ -4,6 +4,7 @@
 #include "letterfixture.h"
 
 #include "views/payload/payloadpanel.h"
+#include "views/payload/payloadviews.h"
 
 #include <QCheckBox>
 #include <QSignalSpy>
@@ -50,7 +51,7 @@ private Q_SLOTS:
         open();
         show(1);
         type(u"7"_s, Qt::Key_X);
-        QTRY_VERIFY(m_pane->findChild<PayloadPanel *>()->isComposedCurrent());
+        QTRY_VERIFY(m_pane->findChild<PayloadPanel *>()->views()->isComposedCurrent());
         QVERIFY(m_pane->isEdited());
         QVERIFY(!m_pane->edit());
     }

@@ -294,6 +294,10 @@ void TestPayloadLarge::theComparisonIsShort()
     QVERIFY(payloadtext::compare(before, before).after.isEmpty());
     const auto binary = payloadtext::compare(QByteArray(17'000'000, '\0'), QByteArray(17'000'000, '\1'));
     QVERIFY(binary.after.startsWith(u"00000000  01 01"_s));
+    for (const QByteArray &middle : {line, QByteArray(40'000, '\xff')}) {
+        QVERIFY(payloadtext::compare('a' + middle + 'a', 'b' + middle + 'b').after.contains(u"further changes"));
+        QVERIFY(!payloadtext::compare('a' + middle + 'a', 'b' + middle + 'a').after.contains(u"further changes"));
+    }
 }
 
 void TestPayloadLarge::onlyTheLastEditIsComposed()

@@ -7,6 +7,7 @@
 #include "journal/journal.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/journalsteps.h"
 
 #include <QDateTime>
 #include <QTemporaryDir>
@@ -98,10 +99,10 @@ private:
     //! Letter 1 was sent three minutes ago, and became letter 2.
     void note(MatchedBy by)
     {
-        const auto id = await(
-            m_journal->claim({.at = QDateTime::currentMSecsSinceEpoch() - 185'000, .broker = broker}, sampleLetter(1)));
+        const auto id = await(test::claimEntry(
+            m_journal.get(), {.at = QDateTime::currentMSecsSinceEpoch() - 185'000, .broker = broker}, sampleLetter(1)));
         QVERIFY(id);
-        QVERIFY(await(m_journal->release(*id, Step::Done)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), *id, Step::Done)));
         QVERIFY(await(m_journal->noteDiedAgain(*id, sampleLetter(2).key(), 5, by)).value());
     }
 

@@ -8,6 +8,7 @@
 #include "support/await.h"
 #include "views/payload/diffview.h"
 #include "support/thawed.h"
+#include "support/journalsteps.h"
 
 #include <QCheckBox>
 
@@ -140,21 +141,22 @@ private Q_SLOTS:
         auto info = m_broker->info();
         info.capabilities.set(Ability::Purge, Reason::None);
         m_broker->setInfo(info);
-        const auto claimed = await(m_journal->claim(
+        const auto claimed = await(test::claimEntry(
+            m_journal.get(),
             {.broker = m_session->broker(), .action = RedriveAction::Purge, .letter = {.queue = u"orders"_s}}, [] {
                 DeadLetter all;
                 all.address.queue = u"orders"_s;
                 return all;
             }()));
         QVERIFY(claimed);
-        QVERIFY(await(m_journal->advance(*claimed, Step::Sending)));
+        QVERIFY(await(test::advanceEntry(m_journal.get(), *claimed, Step::Sending)));
         m_flow->ask(RedriveAction::Replay, entries());
         confirm();
         QTRY_VERIFY(shownRun());
         QTRY_VERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(),
                                         [](const QLabel *label) { return label->text().contains(u"being purged"_s); }));
         QCOMPARE(m_broker->replays.count(), 0);
-        QVERIFY(await(m_journal->release(*claimed, Step::Done)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), *claimed, Step::Done)));
         QVERIFY(!*await(journalqueries::isBeingPurged(m_journal.get(), m_session->broker(), m_letters)));
     }
 

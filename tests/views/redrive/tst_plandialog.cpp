@@ -96,6 +96,16 @@ private Q_SLOTS:
         QVERIFY(m_broker->pushes.calls().empty() && m_broker->removes.calls().empty());
     }
 
+    void nothingToConfirmWhenAllAreGone()
+    {
+        begin(2);
+        for (const DeadLetter &letter : m_letters)
+            m_broker->take(letter.key());
+        m_flow->ask(RedriveAction::Republish, entries());
+        QTRY_COMPARE(text("planWhyNot"), u"None of the messages can be processed."_s);
+        QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
+    }
+
     void closingStopsTheDryRun()
     {
         begin(3);

@@ -10,6 +10,7 @@
 #include "views/redrive/runpane.h"
 #include "views/send/questiondialog.h"
 #include "repeats/redrivesummary.h"
+#include "support/journalsteps.h"
 
 #include <QAction>
 #include <QPushButton>
@@ -216,8 +217,9 @@ private Q_SLOTS:
         RunRecord run{.broker = brokerName()};
         run.id = await(m_journal->beginRun(run)).value();
         const qint64 entry
-            = await(m_journal->claim({.broker = brokerName(), .run = run.id}, test::sampleLetter(1))).value();
-        QVERIFY(await(m_journal->release(entry, Step::Unknown)));
+            = await(test::claimEntry(m_journal.get(), {.broker = brokerName(), .run = run.id}, test::sampleLetter(1)))
+                  .value();
+        QVERIFY(await(test::releaseEntry(m_journal.get(), entry, Step::Unknown)));
         run.counts.set(RowState::Unknown, 1);
         QVERIFY(await(m_journal->noteRun(run.id, RunRecord::State::Ended, run.counts)));
         QTRY_COMPARE(text(), u"1 unknown"_s);
@@ -225,7 +227,7 @@ private Q_SLOTS:
         press("runCardResolve");
         QCOMPARE(opened.count(), 1);
         QVERIFY(await(m_journal->takeOver(entry)));
-        QVERIFY(await(m_journal->release(entry, Step::Failed)));
+        QVERIFY(await(test::releaseEntry(m_journal.get(), entry, Step::Failed)));
         QTRY_COMPARE(text(), u"1 resolved later"_s);
         QVERIFY(!m_card->status().isUrgent() && !button("runCardResolve")->isVisible());
     }

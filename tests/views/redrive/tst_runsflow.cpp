@@ -184,6 +184,25 @@ private Q_SLOTS:
         QCOMPARE(await(m_journal->runs())->front().counts.of(RowState::Done), 6);
     }
 
+    void resumeQuestionCountsUnknownOutcomesAndWarnsOfTheOrder()
+    {
+        open(6);
+        interrupt(1);
+        const JournalEntry entry{.broker = m_session->broker(), .step = Step::Sending, .run = 1};
+        const DeadLetter letter = m_broker->lettersThere().front();
+        const qint64 id = await(m_journal->claimAll({{&entry, &letter}})).value().front().value();
+        QVERIFY(await(m_journal->updateAll({{.id = id, .step = Step::Unknown}})));
+        m_runs->open();
+        QTRY_COMPARE(rows(), 1);
+        find<QPushButton>("runsGoOn")->click();
+        QTRY_VERIFY(find<QPushButton>("goOnCancel"));
+        QVERIFY(std::ranges::any_of(find<QPushButton>("goOnCancel")->window()->findChildren<QLabel *>(),
+                                    [](const QLabel *label) { return label->text().contains(u"Out of order"); }));
+        const RedriveCounts counts = await(m_journal->runs())->front().counts;
+        QCOMPARE(counts.of(RowState::Unknown), 1);
+        QCOMPARE(counts.of(RowState::NotStarted), 3);
+    }
+
     void aNoLeavesItAsItWas()
     {
         open(6);

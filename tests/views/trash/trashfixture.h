@@ -11,6 +11,7 @@
 #include "session/workspace.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/journalsteps.h"
 
 #include <QSettings>
 #include <QTemporaryDir>
@@ -78,8 +79,8 @@ protected:
         wanted.action = action;
         wanted.note = reason;
         wanted.removesOriginal = action != RedriveAction::Push;
-        const auto id = await(m_journal->claim(wanted, letter));
-        const auto done = id ? await(m_journal->release(*id, step)) : Result<void>(fail(id.error()));
+        const auto id = await(claimEntry(m_journal.get(), wanted, letter));
+        const auto done = id ? await(releaseEntry(m_journal.get(), *id, step)) : Result<void>(fail(id.error()));
         return done ? *id : 0;
     }
     qint64 removed(const DeadLetter &letter, const QString &reason = QStringLiteral("a test"))

@@ -24,6 +24,7 @@
 #include <QSpinBox>
 #include <QTabBar>
 #include <QTableView>
+#include <QTabWidget>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -124,6 +125,9 @@ void TrashWindowTest::showsALetter()
     QVERIFY(text("trashLetterWhat").contains("<b>not wanted</b> %2"_L1));
     QVERIFY(text("trashLetterError").contains("<i>bad</i> %1"_L1));
     QCOMPARE(find<QLabel>("trashLetterError")->textFormat(), Qt::PlainText);
+    const auto *tabs = find<QTabWidget>("trashLetterTabs");
+    QCOMPARE(tabs->tabText(1), u"&Headers"_s);
+    QVERIFY(letter.headers.empty() && !tabs->isTabVisible(1));
 }
 
 void TrashWindowTest::putsBackTheExactBytes()

@@ -139,6 +139,20 @@ private Q_SLOTS:
         QTRY_VERIFY(editor()->toPlainText().startsWith(u"typed "_s));
     }
 
+    void dialogUsesTheNameInTheList()
+    {
+        DeadLetter letter = test::sampleLetter(9);
+        letter.address.group.clear();
+        letter.messageId = u"message-9"_s;
+        m_id = m_fixture->addProfile(u"without groups"_s);
+        m_fixture->open(m_id, {letter});
+        QTRY_COMPARE(table()->model()->rowCount(), 1);
+        type(0, u"typed "_s);
+        openDialog();
+        QTRY_COMPARE(list()->topLevelItemCount(), 1);
+        QCOMPARE(list()->topLevelItem(0)->text(3), letter.messageId);
+    }
+
     void letterIsGone()
     {
         type(1, u"typed "_s);

@@ -5,6 +5,7 @@
 #include "views/causes/causespane.h"
 #include "views/causes/grouprows.h"
 #include "views/common/plainlabel.h"
+#include "views/depth/depthchartview.h"
 #include "views/depth/depthchoice.h"
 #include "views/editor/texteditor.h"
 #include "views/list/lettercolumns.h"
@@ -17,6 +18,7 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QTabWidget>
+#include <QMenu>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -110,6 +112,34 @@ private Q_SLOTS:
         const EpochMs at = test::sampleLetter(2).failedAt.value();
         m_session->letters().setFailedBetween(std::pair(at, at));
         QTRY_COMPARE(causes().letters, 1);
+    }
+
+    void headersAreOfferedOnlyWhereTheyExist()
+    {
+        QVERIFY(!m_session->info().capabilities.headers.carried);
+        QCOMPARE(m_fixture->find<QComboBox>("groupByKind")->itemText(int(GroupBy::Kind::Field)), u"By field…"_s);
+        for (const bool has : {false, true}) {
+            if (has)
+                table()->columns().setHasHeaders(true);
+            Q_EMIT m_fixture->find<QMenu>("columnMenu")->aboutToShow();
+            QCOMPARE(m_fixture->find<QAction>("addPayloadColumn")->text().contains(u"header"), has);
+            trigger("addPayloadColumn");
+            QCOMPARE(m_fixture->find<QLineEdit>("payloadColumnPath")->placeholderText().contains(u"header"), has);
+            delete m_fixture->find<QDialog>("payloadColumnDialog");
+        }
+    }
+
+    void aDraggedRangeFiltersUntilItIsCleared()
+    {
+        const EpochMs at = test::sampleLetter(2).failedAt.value();
+        auto *chart = m_fixture->find<DepthChartView>("depthChart");
+        chart->setBrush(DepthSpan{at, at + 1});
+        Q_EMIT chart->brushDragged();
+        QTRY_VERIFY(label("lettersSummary").startsWith(u"1 of 3"));
+        QVERIFY(!label("lettersSummary").contains(u"no failure time"));
+        QVERIFY(chart->brush());
+        m_fixture->find<QAbstractButton>("lettersFailedBetween")->click();
+        QTRY_VERIFY(!chart->brush());
     }
 
     void aQueueKeepsItsColour()

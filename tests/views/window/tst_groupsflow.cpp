@@ -256,7 +256,7 @@ private Q_SLOTS:
         QVERIFY(groups()->model()->setData(groups()->model()->index(0, GroupRows::Note), u"both"_s, Qt::EditRole));
         const GroupNotesFile::Notes expected{{noteId("tno user <email>"), u"both"_s},
                                              {noteId("tHTTP 404"), u"gateway"_s}};
-        QTRY_VERIFY(file.read()->notes == expected);
+        QTRY_VERIFY(file.read().value() == expected);
         QTRY_COMPARE(note(0), u"both"_s);
         QCOMPARE(note(1), QString());
         QCOMPARE(note(2), u"gateway"_s);

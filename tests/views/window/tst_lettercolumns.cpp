@@ -4,9 +4,9 @@
 #include "core/displaytime.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
+#include "views/export/lettercsvcolumns.h"
 #include "views/list/expirynotice.h"
 #include "views/list/lettercolumns.h"
-#include "views/export/lettercsvcolumns.h"
 #include "views/list/lettertableview.h"
 
 #include <QDateTime>
@@ -108,13 +108,13 @@ private Q_SLOTS:
         out << quint32(0x444c4f02) << old.horizontalHeader()->saveState() << QStringList{u"/a"_s, u"/b"_s} << false
             << false << QList<int>() << QMap<int, bool>() << QMap<int, bool>();
         for (int pass = 0; pass < 2; ++pass) { // and only once
-            m_view->restoreColumns(state);
+            m_view->columns().restore(state);
             QCOMPARE(header()->sectionSize(first), 171);
             QCOMPARE(header()->sectionSize(first + 1), 93);
             QCOMPARE(header()->visualIndex(first + 1), 0);
             QCOMPARE(header()->sortIndicatorSection(), first);
             QVERIFY(header()->isSectionHidden(LetterTableModel::State));
-            state = m_view->columnState();
+            state = m_view->columns().state();
         }
     }
 
@@ -145,7 +145,7 @@ private Q_SLOTS:
         menu()->actions().at(Queue)->trigger();
         m_view->columns().setScope({});
         m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
-        m_view->restoreColumns(m_view->columnState());
+        m_view->columns().restore(m_view->columns().state());
         QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Queue}));
     }
 
@@ -189,9 +189,9 @@ private Q_SLOTS:
         using enum LetterTableModel::Column;
         m_view->resize(700, 400);
         m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
-        m_view->restoreColumns(legacyState({FailedAt, Error, Queue, Group, Retries}));
+        m_view->columns().restore(legacyState({FailedAt, Error, Queue, Group, Retries}));
         QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error}));
-        m_view->restoreColumns(legacyState({Error, Queue, Group, Retries, Partition}));
+        m_view->columns().restore(legacyState({Error, Queue, Group, Retries, Partition}));
         QCOMPARE(shownColumns(), (QList<int>{TransactionId, Error, Partition}));
         QCOMPARE(m_view->columnWidth(Partition), 171);
     }
@@ -255,13 +255,13 @@ private Q_SLOTS:
         m_view->setColumnWidth(first + 1, 173);
         header()->moveSection(header()->visualIndex(first), 0);
         menu()->actions().at(LetterTableModel::Queue)->trigger();
-        const QByteArray state = m_view->columnState();
+        const QByteArray state = m_view->columns().state();
 
         LetterTableView other;
         other.resize(900, 400);
         other.show();
-        other.restoreColumns(state);
-        QCOMPARE(other.columnState(), state); // without letters too
+        other.columns().restore(state);
+        QCOMPARE(other.columns().state(), state); // without letters too
         const auto letters = lettersOf(3);
         other.setLetters(letters.get());
         QCOMPARE(letters->columnCount(), first + 2);
@@ -273,7 +273,7 @@ private Q_SLOTS:
         const auto more = lettersOf(2);
         other.setLetters(more.get());
         QCOMPARE(more->columnCount(), first + 2);
-        other.restoreColumns({});
+        other.columns().restore({});
         QCOMPARE(more->columnCount(), first);
         QVERIFY(!other.horizontalHeader()->isSectionHidden(LetterTableModel::Queue));
         other.setLetters(nullptr);
@@ -289,12 +289,12 @@ private Q_SLOTS:
         view.setLetters(letters.get());
         view.columns().addPath(path(u"/a"_s));
         QTest::newRow("only the head, as an older version had it") << view.horizontalHeader()->saveState();
-        QTest::newRow("cut") << view.columnState().chopped(9);
+        QTest::newRow("cut") << view.columns().state().chopped(9);
     }
     void aStateOfAnythingIsNoHarm()
     {
         QFETCH(QByteArray, state);
-        m_view->restoreColumns(state);
+        m_view->columns().restore(state);
         QCOMPARE(m_letters->columnCount(), first);
         QVERIFY(!header()->isSectionHidden(LetterTableModel::Error));
         QVERIFY(header()->isSectionHidden(LetterTableModel::MessageId));
@@ -302,16 +302,16 @@ private Q_SLOTS:
 
     void aDamagedHeaderStateHidesNoColumn()
     {
-        const QByteArray good = m_view->columnState();
+        const QByteArray good = m_view->columns().state();
         constexpr int firstVisualIndex = 33;
-        m_view->restoreColumns(QByteArray(good).replace(firstVisualIndex, 1, "\xff"));
+        m_view->columns().restore(QByteArray(good).replace(firstVisualIndex, 1, "\xff"));
         QCOMPARE(header()->visualIndex(0), 0);
         const QByteArray minimumSize = QByteArray::fromHex("0000002800000081"); // followed by the alignment
         QVERIFY(good.contains(minimumSize));
-        m_view->restoreColumns(QByteArray(good).replace(good.indexOf(minimumSize), 1, "\x7f"));
+        m_view->columns().restore(QByteArray(good).replace(good.indexOf(minimumSize), 1, "\x7f"));
         QCOMPARE(header()->minimumSectionSize(), 40);
         const qsizetype firstRepeatCount = good.indexOf(minimumSize) + 20;
-        m_view->restoreColumns(QByteArray(good).replace(firstRepeatCount, 1, "\x7f"));
+        m_view->columns().restore(QByteArray(good).replace(firstRepeatCount, 1, "\x7f"));
         QCOMPARE(header()->count(), m_letters->columnCount());
     }
 
@@ -342,13 +342,13 @@ private Q_SLOTS:
         // Taken away by the person it stays away.
         menu()->actions().at(expires)->trigger();
         QVERIFY(header()->isSectionHidden(expires));
-        const QByteArray state = m_view->columnState();
+        const QByteArray state = m_view->columns().state();
         m_letters->clear();
         m_letters->append({letter});
         QVERIFY(header()->isSectionHidden(expires));
-        m_view->restoreColumns({});
+        m_view->columns().restore({});
         QVERIFY(!header()->isSectionHidden(expires));
-        m_view->restoreColumns(state);
+        m_view->columns().restore(state);
         QVERIFY(header()->isSectionHidden(expires));
     }
 

@@ -7,6 +7,7 @@
 #include "views/letter/letterpane.h"
 #include "views/list/lettertableview.h"
 #include "windowfixture.h"
+#include "support/journalsteps.h"
 
 #include <QCloseEvent>
 #include <QLabel>
@@ -157,9 +158,9 @@ private Q_SLOTS:
                                .connection = id,
                                .action = RedriveAction::Replay,
                                .letter = letters[at].key()};
-            const auto claimed = test::await(m_fixture->journal.claim(entry, letters[at]));
+            const auto claimed = test::await(test::claimEntry(&m_fixture->journal, entry, letters[at]));
             QVERIFY(claimed);
-            QVERIFY(test::await(m_fixture->journal.release(*claimed, Step::Unknown)));
+            QVERIFY(test::await(test::releaseEntry(&m_fixture->journal, *claimed, Step::Unknown)));
         }
         m_fixture->open(id, letters);
         auto *action = m_fixture->find<QAction>("actionUnfinished");

@@ -5,6 +5,7 @@
 #include "support/kafkamock.h"
 #include "support/registrystub.h"
 #include "views/payload/payloadpanel.h"
+#include "views/payload/payloadviews.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -111,7 +112,7 @@ private Q_SLOTS:
         QTRY_VERIFY(says(u"Schema ID: 1. Format: Avro. Type: shop.Order."_s));
         replace(u"\"v\": 7"_s, u"\"v\": true"_s);
         QTRY_VERIFY(says(u"/v does not fit the schema. Expected: int"_s));
-        QVERIFY(!m_window->window->findChild<PayloadPanel *>()->whyNotSendable().isEmpty());
+        QVERIFY(!m_window->window->findChild<PayloadPanel *>()->views()->whyNotSendable().isEmpty());
         replace(u"true"_s, u"3"_s);
         QTRY_VERIFY(!says(u"does not fit"_s));
         confirm("actionRepublish", "sendConfirm");

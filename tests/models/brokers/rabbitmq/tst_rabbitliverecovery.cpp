@@ -8,6 +8,7 @@
 #include "redrive/redriver.h"
 #include "support/await.h"
 #include "support/rabbitserver.h"
+#include "support/journalsteps.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -115,9 +116,9 @@ private:
         JournalEntry entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
         entry.run = 1;
         entry.newTransactionId = u"fix-"_s + letter.rowId;
-        const auto id = await(m_journal->claim(entry, letter));
+        const auto id = await(claimEntry(m_journal.get(), entry, letter));
         QVERIFY(id);
-        QVERIFY(await(m_journal->release(*id, step)));
+        QVERIFY(await(releaseEntry(m_journal.get(), *id, step)));
     }
     UnfinishedBatch::Summary resolveAll()
     {

@@ -6,19 +6,26 @@
 #include "views/common/plainlabel.h"
 
 #include <QAnyStringView>
+#include <QTimer>
 
 class QCheckBox;
 class QDialog;
+class QFileDialog;
 class QProgressBar;
 class QPushButton;
 class QVBoxLayout;
 
-// What the dialogs and panes about sending are built from. A name is an objectName.
+// What dialogs and panes are built from. A name is an objectName.
 namespace dlo {
 
+class Banner;
 struct ConnectionProfile;
 
 [[nodiscard]] PlainLabel *wrappedLabel(QAnyStringView name, QWidget *parent, const QString &text = {});
+[[nodiscard]] PlainLabel *elidedLabel(QAnyStringView name, QWidget *parent, const QString &text = {});
+//! The caption of \a field, with the same parent. Its mnemonic focuses the field.
+[[nodiscard]] QLabel *labelFor(QWidget *field, const QString &text);
+[[nodiscard]] Banner *hiddenBanner(QAnyStringView name, QWidget *parent);
 //! Says in bold on which connection an action takes place.
 [[nodiscard]] PlainLabel *connectionLabel(QAnyStringView name, const ConnectionProfile &profile, QWidget *parent);
 //! A button that Enter does not press from elsewhere in the dialog.
@@ -33,5 +40,18 @@ struct ConnectionProfile;
 
 //! Hides \a label while \a text is empty.
 void showLine(PlainLabel *label, const QString &text);
+void setFontWeight(QWidget *widget, QFont::Weight weight);
+void setTextColour(QWidget *widget, const QColor &colour);
+//! Not open yet. It asks before it takes the name of an existing file, and deletes itself when closed.
+[[nodiscard]] QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *parent);
+
+//! Makes \a timer call \a slot once, \a delay after it was last started.
+template <typename Receiver, typename Slot>
+void setUpDelay(QTimer &timer, std::chrono::milliseconds delay, Receiver *receiver, Slot slot)
+{
+    timer.setSingleShot(true);
+    timer.setInterval(delay);
+    QObject::connect(&timer, &QTimer::timeout, receiver, slot);
+}
 
 } // namespace dlo

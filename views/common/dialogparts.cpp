@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/send/dialogparts.h"
+#include "views/common/dialogparts.h"
 
 #include "views/text/sentences.h"
+#include "views/common/banner.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -11,6 +12,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <QCheckBox>
+#include <QFileDialog>
 
 namespace dlo {
 
@@ -21,13 +23,31 @@ PlainLabel *wrappedLabel(QAnyStringView name, QWidget *parent, const QString &te
     return label;
 }
 
+PlainLabel *elidedLabel(QAnyStringView name, QWidget *parent, const QString &text)
+{
+    auto *label = new PlainLabel(text, PlainLabel::Fit::Elide, parent);
+    label->setObjectName(name);
+    return label;
+}
+
+QLabel *labelFor(QWidget *field, const QString &text)
+{
+    auto *label = new QLabel(text, field->parentWidget());
+    label->setBuddy(field);
+    return label;
+}
+
+Banner *hiddenBanner(QAnyStringView name, QWidget *parent)
+{
+    auto *banner = new Banner(parent);
+    banner->setObjectName(name);
+    return banner;
+}
+
 PlainLabel *connectionLabel(QAnyStringView name, const ConnectionProfile &profile, QWidget *parent)
 {
-    auto *label = new PlainLabel(sentences::connection(profile), PlainLabel::Fit::Elide, parent);
-    label->setObjectName(name);
-    auto bold = label->font();
-    bold.setBold(true);
-    label->setFont(bold);
+    auto *label = elidedLabel(name, parent, sentences::connection(profile));
+    setFontWeight(label, QFont::Bold);
     return label;
 }
 
@@ -83,6 +103,29 @@ void showLine(PlainLabel *label, const QString &text)
 {
     label->setText(text);
     label->setVisible(!text.isEmpty());
+}
+
+void setFontWeight(QWidget *widget, QFont::Weight weight)
+{
+    QFont font = widget->font();
+    font.setWeight(weight);
+    widget->setFont(font);
+}
+
+void setTextColour(QWidget *widget, const QColor &colour)
+{
+    QPalette palette = widget->palette();
+    palette.setColor(QPalette::WindowText, colour);
+    widget->setPalette(palette);
+}
+
+QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *parent)
+{
+    auto *dialog = new QFileDialog(parent, title);
+    dialog->setObjectName(name);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    return dialog;
 }
 
 } // namespace dlo

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/journalrow.h"
+#include "redrive/copymatcher.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestCopyMatcher : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void reusedOffsetIsNoRepeatFailure()
+    {
+        constexpr EpochMs sentAt = 1'000'000;
+        CopyMatcher::Rules rules{.key = Secret("key"_ba)};
+        rules.can.deadLetterQueues = true;
+        CopyMatcher matcher;
+        matcher.setRules(rules);
+        matcher.add({.id = 1,
+                     .at = sentAt,
+                     .queue = u"orders"_s,
+                     .messageId = u"orders@0:3"_s,
+                     .content = journalrow::hashOf("sent", rules.key)});
+        const auto isCopy = [&matcher](const QByteArray &payload, EpochMs failedAt) {
+            DeadLetter letter;
+            letter.address = {.queue = u"orders-dlt"_s, .partition = u"0"_s, .partitionId = u"0"_s};
+            letter.messageId = u"0:7"_s;
+            letter.sourceQueue = u"orders"_s;
+            letter.sequence = u"3"_s;
+            letter.failedAt = failedAt;
+            letter.payload = Slice::of(payload);
+            return matcher.match(letter).isCopy.value();
+        };
+        QCOMPARE(isCopy("other", sentAt - 1), Observed::Unknown);
+        QCOMPARE(isCopy("sent", sentAt - 1), Observed::Yes);
+        QCOMPARE(isCopy("rewritten", sentAt), Observed::Yes);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCopyMatcher)
+#include "tst_copymatcher.moc"
