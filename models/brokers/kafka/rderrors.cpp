@@ -129,13 +129,24 @@ void BrokerHealth::noteLog(int level, QByteArrayView facility, const char *line)
         node.failures = 0;
         node.reasons.clear();
     } else if (facility == "FAIL") {
-        if (auto failure = classify(address, node, text)) {
-            node.failure = std::move(*failure);
-            node.failedAt = Clock::now();
-            ++node.failures;
-            node.reasons.insert(node.failure.serverText);
-        }
+        if (auto failure = classify(address, node, text))
+            node.record(std::move(*failure));
     }
+}
+
+void BrokerHealth::Node::record(Error error)
+{
+    // What one address of a host answered counts for more than another that is closed, until none answers.
+    if (error.code != errors::unreachable) {
+        closedAddresses.clear();
+    } else if (failures > 0 && failure.code != errors::unreachable && !closedAddresses.contains(error.serverText)) {
+        closedAddresses.insert(error.serverText);
+        return;
+    }
+    failure = std::move(error);
+    failedAt = Clock::now();
+    ++failures;
+    reasons.insert(failure.serverText);
 }
 
 void BrokerHealth::noteCertificate(const QString &address, Error refusal)

@@ -55,6 +55,9 @@ private:
         Clock::time_point failedAt = {};
         Error failure = {};
         std::optional<Error> certificate = std::nullopt;
+        QSet<QString> closedAddresses = {}; //!< reasons of the attempts that reached nothing since one was answered
+
+        void record(Error error);
     };
     [[nodiscard]] std::optional<Error> classify(const QString &address, Node &node, const QString &text) const;
     [[nodiscard]] bool hasMetadata() const { return m_bootstrappedAt.has_value(); }

@@ -31,6 +31,22 @@ private Q_SLOTS:
         QCOMPARE(health.outage({}).value_or(Error()).code, kafka::errors::unreachable);
     }
 
+    void aClosedAddressDoesNotHideWhatAnotherAnswered()
+    {
+        kafka::BrokerHealth health({.bootstrap = {u"broker:9092"_s}, .encrypted = true});
+        const auto code = [&] { return health.outage({}).value_or(Error()).code; };
+        for (int round = 0; round < 3; ++round) {
+            health.noteCertificate(u"broker:9092"_s, kafka::transportError(ErrorKind::Tls, kafka::errors::tlsHostName));
+            health.noteLog(7, "FAIL", "ssl://broker:9092/bootstrap: SSL handshake failed");
+            refuse(health, "ssl://broker:9092", "ipv6#[2001:db8::1]:9092");
+            QCOMPARE(code(), kafka::errors::tlsHostName);
+        }
+        // The broker stops.
+        refuse(health, "ssl://broker:9092", "ipv4#192.0.2.1:9092");
+        refuse(health, "ssl://broker:9092", "ipv6#[2001:db8::1]:9092");
+        QCOMPARE(code(), kafka::errors::unreachable);
+    }
+
     void anIpAddressIsDownAtOnce()
     {
         kafka::BrokerHealth health({.bootstrap = {u"192.0.2.1:9092"_s}});
