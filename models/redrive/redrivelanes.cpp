@@ -11,7 +11,6 @@
 #include <utility>
 #include <algorithm>
 #include <tuple>
-#include <QtConcurrentMap>
 
 namespace dlo {
 
@@ -102,9 +101,9 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
         m_lanes[lane - 1].rows.push_back(row);
         ++m_left;
     }
-    if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan))
-        QtConcurrent::blockingMap(m_lanes, [&](Lane &lane) { putOldestFirst(lane.rows, letters, order); });
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
+        if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan))
+            putOldestFirst(m_lanes[lane].rows, letters, order);
         for (std::uint32_t place = 0; const Row row : m_lanes[lane].rows)
             m_placeOf[row] = place++;
         offer(lane);
