@@ -253,6 +253,17 @@
     </message>
 </context>
 <context>
+    <name>CheckObstacle</name>
+    <message>
+        <source>Redriven messages may still be in “%1”.</source>
+        <translation>Erneut gesendete Nachrichten können noch in „%1“ liegen.</translation>
+    </message>
+    <message>
+        <source>A message that fails in “%1” may not reach a DLQ, or may not stay there.</source>
+        <translation>Eine Nachricht, die in „%1“ fehlschlägt, erreicht möglicherweise keine DLQ oder bleibt nicht dort.</translation>
+    </message>
+</context>
+<context>
     <name>CheckText</name>
     <message>
         <source>Cannot read the file %1.</source>

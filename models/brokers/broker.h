@@ -74,6 +74,11 @@ public:
     //! Those of \a names that exist, under their canonical names. Prefer it to queues(), which may cost a request for
     //! every queue of the account.
     virtual QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names);
+    //! Like queuesNamed(), but uses what was last read where requests are billed. \a names are canonical.
+    virtual QCoro::Task<Result<std::vector<Queue>>> cachedQueues(QStringList names)
+    {
+        return queuesNamed(std::move(names));
+    }
     //! By queue, why its latest lookup failed although queues(), depth() or accepts() went on without it.
     [[nodiscard]] virtual QMap<QString, Error> lookupErrors() const { return {}; }
     virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() = 0;

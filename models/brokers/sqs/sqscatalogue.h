@@ -49,6 +49,7 @@ public:
     [[nodiscard]] QStringList deadLetterQueues() const;
     //! What was read last; null: nothing.
     [[nodiscard]] const QueueFacts *known(const QString &name) const;
+    [[nodiscard]] std::vector<Queue> describe(QStringList names) const;
     //! By queue, why its attributes could not be read the last time.
     [[nodiscard]] const QMap<QString, Error> &errors() const { return m_errors; }
 
@@ -84,7 +85,6 @@ private:
     [[nodiscard]] QStringList otherQueues() const;
     [[nodiscard]] QStringList nextToReread();
     [[nodiscard]] QStringList withHiddenSources(QStringList names) const;
-    [[nodiscard]] std::vector<Queue> describe(QStringList names) const;
     void remember(QueueFacts facts);
     void forget(const QString &name);
 

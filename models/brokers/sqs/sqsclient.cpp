@@ -143,6 +143,13 @@ QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesNamed(QStringList names
     return catalogue()->queuesNamed(std::move(names));
 }
 
+QCoro::Task<Result<std::vector<Queue>>> SqsClient::cachedQueues(QStringList names)
+{
+    if (std::ranges::all_of(names, [this](const QString &name) { return catalogue()->known(name) != nullptr; }))
+        co_return catalogue()->describe(names);
+    co_return co_await queuesNamed(names);
+}
+
 QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesAfter(QCoro::Task<Result<void>> pass)
 {
     const auto sqs = m_sqs;

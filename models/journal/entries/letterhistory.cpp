@@ -131,7 +131,7 @@ private:
             m_keys.insert(found.letter.key());
         };
         for (; !letters.empty() && m_history.isWhole; letters.pop_front()) {
-            const DeadLetter became = letters.front();
+            const DeadLetter &became = letters.front();
             // Also those that no id tells any more.
             auto noted
                 = select(u"broker=? AND died_as=? AND died_at IS NOT NULL"_s, {m_broker, became.key().toString()});

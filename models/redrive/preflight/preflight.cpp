@@ -415,9 +415,10 @@ QCoro::Task<bool> Preflight::findLostFailures()
     const QPointer<Preflight> self(this);
     for (const auto destinations = m_needsPolicy; const auto &[queue, needsPolicy] : destinations.asKeyValueRange()) {
         bool isLost = m_preview && m_preview->losesFailures(queue, needsPolicy);
-        if (!m_preview && needsPolicy && m_broker) {
+        if (!m_preview && needsPolicy && m_broker
+            && m_readings->roles.value(queue, QueueRole::Live) != QueueRole::DeadLetter) {
             const QStringList names{m_broker->canonicalName(queue).value_or(queue)};
-            const auto found = (co_await m_broker->queuesNamed(names)).value_or(std::vector<Queue>());
+            const auto found = (co_await m_broker->cachedQueues(names)).value_or(std::vector<Queue>());
             if (!self || !isRunning())
                 co_return false;
             const auto destination = std::ranges::find(found, names.front(), &Queue::name);
