@@ -152,11 +152,12 @@ void LetterLoader::start(bool refreshing, bool followsAction)
         return;
     }
     const auto effect = m_broker->info().capabilities.reading;
+    const bool lacksQueue = !m_query.queue && m_broker->info().capabilities.hasExchanges; // read one at a time
     // The role of a queue that the broker did not list is looked up by run().
     if (mayBeLive() && m_broker->info().capabilities.can(Ability::ListQueues)
         && std::ranges::contains(m_queues, m_query.queue, &Queue::name)) {
         hold(Held::Live);
-    } else if (effect != ReadEffect::None && !m_mayRead) {
+    } else if (effect != ReadEffect::None && (!m_mayRead || lacksQueue)) {
         hold(effect == ReadEffect::Audited ? Held::Audited : Held::Received);
     } else {
         auto query = m_query;

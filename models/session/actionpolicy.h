@@ -53,6 +53,7 @@ public:
     //! Dead letters are in queues of their own, and a redrive needs their source as its destination.
     [[nodiscard]] bool hasDlqs() const { return capabilities().deadLetterQueues; }
     [[nodiscard]] bool hasRouting() const { return capabilities().hasExchanges; }
+    [[nodiscard]] bool hasHeaders() const { return capabilities().headers.carried; }
     [[nodiscard]] bool lettersHaveGroups() const { return capabilities().lettersHaveGroups(); }
     //! Handled messages can be listed and reopened.
     [[nodiscard]] bool listsHandled() const { return capabilities().readsRanges; }

@@ -98,7 +98,7 @@ void CausesPane::addRedrive(RedriveAction kind, const char *name, const QString 
 
 void CausesPane::setBroker(const Session &session)
 {
-    m_choice->offerFor(session.policy(), session.info().capabilities.headers.carried);
+    m_choice->offerFor(session.policy());
     m_redrives.front().kind = session.policy().preferredRedrive();
     const bool marks = session.policy().marksHandled();
     Redrive &remove = *std::ranges::find(m_redrives, RedriveAction::Remove, &Redrive::kind);

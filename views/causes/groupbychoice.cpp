@@ -106,7 +106,7 @@ void GroupByChoice::restore(const QString &state)
     }
 }
 
-void GroupByChoice::offerFor(const ActionPolicy &policy, bool hasHeaders)
+void GroupByChoice::offerFor(const ActionPolicy &policy)
 {
     for (const auto &[index, exists] : {std::pair{int(GroupBy::Kind::Group), policy.exists(Ability::ListGroups)},
                                         {int(GroupBy::Kind::Partition), policy.partitionKind() != PartitionKind::None},
@@ -116,8 +116,9 @@ void GroupByChoice::offerFor(const ActionPolicy &policy, bool hasHeaders)
         if (!exists && m_kind->currentIndex() == index)
             m_kind->setCurrentIndex(0);
     }
-    m_kind->setItemText(fieldIndex, hasHeaders ? tr("By field or header…") : tr("By field…"));
-    m_field->setPlaceholderText(hasHeaders ? tr("/customer/country or header:tenant") : u"/customer/country"_s);
+    m_kind->setItemText(fieldIndex, policy.hasHeaders() ? tr("By field or header…") : tr("By field…"));
+    m_field->setPlaceholderText(policy.hasHeaders() ? tr("/customer/country or header:tenant")
+                                                    : u"/customer/country"_s);
     m_kind->setItemText(int(GroupBy::Kind::Partition),
                         policy.exists(Ability::ListGroups) ? tr("By partition") : tr("By FIFO group"));
 }

@@ -30,7 +30,7 @@ public:
     [[nodiscard]] QString state() const;
     void restore(const QString &state);
 
-    void offerFor(const ActionPolicy &policy, bool hasHeaders); //!< hides what the broker does not have
+    void offerFor(const ActionPolicy &policy); //!< hides what the broker does not have
 
 Q_SIGNALS:
     void changed();

@@ -114,6 +114,12 @@ std::optional<DepthSpan> DepthChartView::brush() const
     return DepthSpan{from, to};
 }
 
+void DepthChartView::dismissBrush()
+{
+    setBrush(std::nullopt);
+    Q_EMIT brushDismissed();
+}
+
 void DepthChartView::setBrush(std::optional<DepthSpan> brush)
 {
     m_brush = brush ? std::optional(Brush{brush->from, brush->to}) : std::nullopt;
@@ -286,7 +292,7 @@ void DepthChartView::keyPressEvent(QKeyEvent *event)
     }
     if (event->key() == Qt::Key_Escape && (m_brush || m_x)) {
         if (m_brush)
-            setBrush(std::nullopt);
+            dismissBrush();
         else
             point(std::nullopt);
         return;

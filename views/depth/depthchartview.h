@@ -51,6 +51,7 @@ public:
     [[nodiscard]] const DepthMark *pointedMark() const;
     //! The selected stretch of time.
     [[nodiscard]] std::optional<DepthSpan> brush() const;
+    void dismissBrush();
     void setBrush(std::optional<DepthSpan> brush);
 
     void setTooltip(DepthTooltip tooltip) { m_tooltip = std::move(tooltip); }
@@ -64,6 +65,7 @@ Q_SIGNALS:
     void brushChanged();
     void brushDragged(); //!< the mouse button was released
     void brushActivated(); //!< Enter
+    void brushDismissed();
 
 protected:
     void mousePressEvent(QMouseEvent *event) override;

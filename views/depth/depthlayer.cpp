@@ -196,8 +196,10 @@ void DepthLayer::paintMarks(QPainter *painter) const
         painter->setBrush(tone);
         painter->drawPolygon(markHead(mark.kind).translated(x, y));
     }
+    QColor backing = m_palette.color(QPalette::Base);
+    backing.setAlphaF(0.65F); // a line behind a label stays visible
     for (const MarkLabel &label : markLabels()) {
-        painter->fillRect(label.rect, m_palette.base());
+        painter->fillRect(label.rect, backing);
         painter->setPen(colourOf(label.kind, m_palette));
         painter->drawText(label.rect, Qt::TextDontClip, label.text);
     }

@@ -153,7 +153,7 @@ void DepthPane::connectParts()
         m_view->setFocus();
     });
     connect(m_brush, &BrushBar::zoomRequested, this, zoomIn);
-    connect(m_brush, &BrushBar::dismissed, this, [this] { m_view->setBrush(std::nullopt); });
+    connect(m_brush, &BrushBar::dismissed, m_view, &DepthChartView::dismissBrush);
     connect(m_brush, &BrushBar::lettersRequested, this, [this] {
         if (const auto brush = m_view->brush())
             Q_EMIT rangeChosen(brush->from, brush->to);

@@ -480,8 +480,7 @@ void LetterPane::updateHeaders()
     m_masked->setEdited(m_payload->isEdited() || m_headers->isEdited());
     if (const auto &shown = m_current->shown(); shown && session)
         m_tabs->setTabVisible(m_masked->indexOf(m_headers),
-                              session->info().capabilities.headers.carried || !shown->headers.empty()
-                                  || m_headers->isEdited());
+                              session->policy().hasHeaders() || !shown->headers.empty() || m_headers->isEdited());
     m_tabs->setTabText(m_masked->indexOf(m_headers), m_headers->isEdited() ? tr("He&aders •") : tr("He&aders"));
     if (m_notice->isAbout(LetterNotice::Topic::InvalidHeaders) && m_headers->whyNotSendable().isEmpty())
         m_notice->dismiss();

@@ -296,6 +296,11 @@ void LettersPane::showFailedBetween(qint64 from, qint64 to)
     focusList();
 }
 
+void LettersPane::clearFailedBetween()
+{
+    m_filter->setFailedBetween(std::nullopt);
+}
+
 void LettersPane::filterBy(const QString &line)
 {
     m_filter->setLine(line);
@@ -339,7 +344,7 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::TransactionId;
     m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
-    m_table->columns().setHasHeaders(m_session->info().capabilities.headers.carried);
+    m_table->columns().setHasHeaders(m_session->policy().hasHeaders());
     m_session->letters().setPartitionTitle(descriptorFor(m_session->profile().kind).vocabulary().partition);
     // These brokers remove expired messages only from time to time.
     m_expiry->watch().setCountsOverdue(m_session->policy().marksHandled() || !ofQueues);

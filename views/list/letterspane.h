@@ -49,6 +49,7 @@ public:
     void showLetter(const LetterKey &key); //!< selects it, if it is in the list
     //! Only letters that failed in this time, as is said above the table until it is taken back there.
     void showFailedBetween(qint64 from, qint64 to);
+    void clearFailedBetween();
     //! \a line as if it had been typed.
     void filterBy(const QString &line);
     [[nodiscard]] QString filterText() const; //!< as typed, even if it is not applied yet

@@ -79,6 +79,8 @@ void MaskingController::editRules()
     const ConnectionProfile &profile = session->profile();
     auto *dialog
         = new MaskRulesDialog(profile.name, mask.rules(profile.id), m_letter.letter(), !mask.isRevealed(), m_window);
+    if (!session->policy().hasHeaders())
+        dialog->hideHeaders();
     connect(dialog, &QDialog::accepted, this, [this, dialog, connection = profile.id] {
         maskstore::save(m_settings, connection, dialog->rules());
         DisplayMask::instance().setRules(maskstore::load(m_settings));

@@ -86,6 +86,16 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
     grid->setColumnStretch(1, 1);
 }
 
+void MaskRulesDialog::hideHeaders()
+{
+    if (!m_headers->document()->isEmpty() || (m_sample && !m_sample->headers.empty()))
+        return;
+    auto *grid = qobject_cast<QGridLayout *>(layout());
+    grid->itemAtPosition(3, 0)->widget()->hide();
+    grid->setRowStretch(4, 0);
+    m_headers->hide();
+}
+
 MaskRules MaskRulesDialog::rules() const
 {
     return {m_paths->toPlainText().split(u'\n'), m_headers->toPlainText().split(u'\n')};

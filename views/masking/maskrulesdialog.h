@@ -27,6 +27,7 @@ public:
                     bool isMasked, QWidget *parent);
 
     [[nodiscard]] MaskRules rules() const;
+    void hideHeaders(); //!< for a broker without them, unless a rule or the sample has one
 
 private:
     void buildLayout(const QString &connectionName);

@@ -35,6 +35,7 @@ DepthController::DepthController(Workspace &workspace, QSettings &settings, Dept
     new DepthStripFeed(pane, *m_strip);
     pane.setSettings(&settings);
     connect(&pane, &DepthPane::rangeChosen, &letters, &LettersPane::showFailedBetween);
+    connect(pane.view(), &DepthChartView::brushDismissed, &letters, &LettersPane::clearFailedBetween);
     connect(&letters, &LettersPane::shownChanged, this, [this, hadRange = false] mutable {
         const bool hasRange = m_pane.session() && m_pane.session()->letters().failedBetween();
         if (std::exchange(hadRange, hasRange) && !hasRange)

@@ -245,6 +245,10 @@ void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
     QCoreApplication::sendEvent(large(), &commit);
     payload.insert(4'000'003, "ë");
     QTRY_VERIFY(status().startsWith(u"2 bytes changed"_s));
+    large()->goTo(0);
+    QTest::keyClicks(large(), u"x"_s);
+    payload.prepend('x');
+    QTRY_VERIFY(status().startsWith(u"at most "_s));
     republish();
     QVERIFY(sent() == payload);
 }

@@ -119,6 +119,9 @@ private Q_SLOTS:
         QVERIFY(!m_session->info().capabilities.headers.carried);
         QCOMPARE(m_fixture->find<QComboBox>("groupByKind")->itemText(int(GroupBy::Kind::Field)), u"By field…"_s);
         for (const bool has : {false, true}) {
+            auto info = m_session->info();
+            info.capabilities.headers.carried = has;
+            dynamic_cast<test::FakeBroker *>(m_session->client())->setInfo(info);
             if (has)
                 table()->columns().setHasHeaders(true);
             Q_EMIT m_fixture->find<QMenu>("columnMenu")->aboutToShow();
@@ -126,7 +129,24 @@ private Q_SLOTS:
             trigger("addPayloadColumn");
             QCOMPARE(m_fixture->find<QLineEdit>("payloadColumnPath")->placeholderText().contains(u"header"), has);
             delete m_fixture->find<QDialog>("payloadColumnDialog");
+            trigger("actionMaskingRules");
+            QCOMPARE(m_fixture->find<QWidget>("maskHeaders")->isVisible(), has);
+            delete m_fixture->find<QDialog>("maskRulesDialog");
         }
+    }
+
+    void aConnectionThatIsReadByQueueAsksForOne()
+    {
+        auto info = m_session->info();
+        info.capabilities.reading = ReadEffect::Received;
+        info.capabilities.hasExchanges = true;
+        dynamic_cast<test::FakeBroker *>(m_session->client())->setInfo(info);
+        LetterLoader &loader = m_session->loader();
+        loader.load({.queue = u"orders"_s});
+        loader.readAllTheSame();
+        QTRY_COMPARE(loader.state(), LetterLoader::State::Complete);
+        loader.load({});
+        QCOMPARE(loader.state(), LetterLoader::State::Held);
     }
 
     void aDraggedRangeFiltersUntilItIsCleared()
@@ -140,6 +160,12 @@ private Q_SLOTS:
         QVERIFY(chart->brush());
         m_fixture->find<QAbstractButton>("lettersFailedBetween")->click();
         QTRY_VERIFY(!chart->brush());
+
+        chart->setBrush(DepthSpan{at, at + 1});
+        Q_EMIT chart->brushDragged();
+        QTRY_VERIFY(label("lettersSummary").startsWith(u"1 of 3"));
+        m_fixture->find<QAbstractButton>("depthBrushClose")->click();
+        QTRY_VERIFY(label("lettersSummary").startsWith(u"3 of 3"));
     }
 
     void aQueueKeepsItsColour()
