@@ -15713,6 +15713,10 @@ Nicht verfügbar: %2</translation>
         <source>edited and encrypted again</source>
         <translation>bearbeitet und neu verschlüsselt</translation>
     </message>
+    <message>
+        <source>at most %1 changed</source>
+        <translation>höchstens %1 geändert</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PayloadViews</name>
