@@ -74,8 +74,8 @@ public:
     //! Those of \a names that exist, under their canonical names. Prefer it to queues(), which may cost a request for
     //! every queue of the account.
     virtual QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names);
-    //! Like queuesNamed(), but uses what was last read where requests are billed. \a names are canonical.
-    virtual QCoro::Task<Result<std::vector<Queue>>> cachedQueues(QStringList names)
+    //! Like queuesNamed(), but where requests are billed, reuses what was read since a time. \a names are canonical.
+    virtual QCoro::Task<Result<std::vector<Queue>>> cachedQueues(QStringList names, EpochMs /*since*/)
     {
         return queuesNamed(std::move(names));
     }

@@ -33,6 +33,13 @@ SentLetters::Sent SentLetters::Sent::of(const JournalEntry &entry)
             .content = entry.contentHash};
 }
 
+QString SentLetters::sourceIdOf(const DeadLetter &letter)
+{
+    const MessageOrigin origin = letter.isLogRecord() ? letter.origin() : MessageOrigin();
+    return origin.position.isEmpty() ? letter.messageId
+                                     : QStringLiteral("%1@%2:%3").arg(origin.queue, origin.partition, origin.position);
+}
+
 bool SentLetters::isUntold(const Sent &sent)
 {
     return sent.transactionId.isEmpty() && sent.messageId.isEmpty() && !sent.content.isEmpty();
@@ -124,7 +131,7 @@ std::optional<SentLetters::Found> SentLetters::find(const DeadLetter &letter) co
 {
     if (const Sent *sent = last(m_byTransaction, letter.transactionId, letter))
         return Found{.id = sent->id, .by = MatchedBy::TransactionId};
-    if (const Sent *sent = last(m_byMessage, letter.messageId, letter))
+    if (const Sent *sent = last(m_byMessage, sourceIdOf(letter), letter))
         return Found{.id = sent->id, .by = MatchedBy::MessageId};
     return std::nullopt;
 }

@@ -58,6 +58,8 @@ public:
     //! Of what went to \a queue the earliest time; nothing: nothing went there.
     [[nodiscard]] std::optional<EpochMs> earliest(const QString &queue) const;
 
+    //! What to compare with Sent::messageId: a dead-letter record has its own offset, and names the one that failed.
+    [[nodiscard]] static QString sourceIdOf(const DeadLetter &letter);
     //! Which sending \a letter was. Of several under the same id the last one before it failed.
     [[nodiscard]] std::optional<Found> find(const DeadLetter &letter) const;
     //! Was something sent of which only the content can tell, so that findByContent() may find \a letter?

@@ -6,8 +6,6 @@
 #include "brokers/broker.h"
 #include "journal/entries/journalrow.h"
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 CopyMatcher::Rules CopyMatcher::Rules::of(const Broker *broker, const Secret &key)
@@ -73,10 +71,10 @@ void CopyMatcher::removeBefore(EpochMs at)
 std::optional<EpochMs> CopyMatcher::latestSendTime(const DeadLetter &letter) const
 {
     // The writer of a record chooses its timestamp, and may keep that of the original.
-    const bool mayHaveKeptTime = letter.isLogRecord() && !letter.statedFailedAt && letter.origin().position.isEmpty()
-        && !m_originals.contains(letter.key())
-        && (m_originalTimes.contains(letter.key().failedAt)
-            || m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key)));
+    const bool mayHaveKeptTime = letter.isLogRecord() && !letter.statedFailedAt && !m_originals.contains(letter.key())
+        && (letter.origin().position.isEmpty() ? m_originalTimes.contains(letter.key().failedAt)
+                    || m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key))
+                                               : m_sent.find(letter).has_value());
     return mayHaveKeptTime ? std::nullopt : statedTime(letter);
 }
 
@@ -87,11 +85,16 @@ std::optional<EpochMs> CopyMatcher::statedTime(const DeadLetter &letter) const
     return letter.failureTime() || !isStampedOnArrival ? letter.failureTime() : letter.enqueuedAt;
 }
 
-//! A topic that is created again reuses its offsets.
-bool CopyMatcher::mayBeFromFormerTopic(const DeadLetter &letter, const SentLetters::Sent &copy) const
+//! A topic that is created again reuses its offsets, and a record that is redriven twice reuses its redrive ID.
+bool CopyMatcher::mayPredate(const DeadLetter &letter, const SentLetters::Sent &copy) const
 {
     if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at)
         return false;
+    if (!kinship::failedAfter(letter.statedFailedAt.value_or(0), copy.at))
+        return true;
+    if (!letter.transactionId.isEmpty() && letter.transactionId == copy.transactionId)
+        return letter.sourceQueue == copy.queue && SentLetters::sourceIdOf(letter) != copy.messageId
+            && !kinship::failedAfter(letter.key().failedAt, copy.at);
     const auto wrapped = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue).wrapped;
     const auto isSent
         = [&](QByteArrayView payload) { return journalrow::hashOf(payload, m_rules.key) == copy.content; };
@@ -112,16 +115,12 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
         return matchOf(m_sent.findByContent(letter, journalrow::hashOf(letter.payload.view(), m_rules.key)));
     }
 
-    const MessageOrigin origin = letter.origin();
-    const bool hasPosition = letter.isLogRecord() && !origin.position.isEmpty();
+    const bool hasPosition = letter.isLogRecord() && !letter.origin().position.isEmpty();
     DeadLetter ids = letter;
-    if (hasPosition)
-        ids.messageId = u"%1@%2:%3"_s.arg(origin.queue, origin.partition, origin.position);
     auto found = m_sent.find(ids);
     if (!found && !std::exchange(ids.sourceQueue, {}).isEmpty()) // it may have failed further downstream
         found = m_sent.find(ids);
-    if (found && hasPosition && found->by == MatchedBy::MessageId
-        && mayBeFromFormerTopic(letter, m_sent.sent(found->id)))
+    if (found && hasPosition && mayPredate(letter, m_sent.sent(found->id)))
         return m_originals.contains(letter.key()) ? Match() : Match{Observation<Doubt>::unknown(Doubt::Rewritten)};
     if (found) // a copy that is listed in its destination has not failed
         return m_sent.sent(found->id).queue == letter.address.queue ? Match() : matchOf(found);

@@ -5,12 +5,15 @@
 
 #include "letters/serialindex.h"
 #include "redrive/sourceorder.h"
+#include "letters/manyletters.h"
 
 #include <QHash>
 
 #include <utility>
 #include <algorithm>
 #include <tuple>
+#include <QtConcurrentRun>
+#include <atomic>
 
 namespace dlo {
 
@@ -101,9 +104,18 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
         m_lanes[lane - 1].rows.push_back(row);
         ++m_left;
     }
+    if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan)) {
+        std::atomic_size_t next = 0;
+        const auto sortLanes = [&] {
+            for (size_t lane = next++; lane < m_lanes.size(); lane = next++)
+                putOldestFirst(m_lanes[lane].rows, letters, order);
+        };
+        // Unlike blockingMap(), this wait runs the task itself if the pool is full.
+        auto helper = letters.size() > fewLetters ? QtConcurrent::run(sortLanes) : QFuture<void>();
+        sortLanes();
+        helper.waitForFinished();
+    }
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
-        if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan))
-            putOldestFirst(m_lanes[lane].rows, letters, order);
         for (std::uint32_t place = 0; const Row row : m_lanes[lane].rows)
             m_placeOf[row] = place++;
         offer(lane);

@@ -46,6 +46,13 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
     co_return true;
 }
 
+//! The writer of a record chooses its timestamp.
+bool isNewerOrCopy(const DeadLetter &letter, const ReadCheck::Copies &copies)
+{
+    return std::max(letter.failedAt, letter.failureTime()) >= copies.firstSentAt
+        || copies.ids.contains(letter.transactionId) || copies.ids.contains(SentLetters::sourceIdOf(letter));
+}
+
 //! \a queue is not a known DLQ of \a destination.
 QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString destination, ReadCheck::Copies copies,
                                 Secret idKey)
@@ -60,8 +67,7 @@ QCoro::Task<bool> mayHoldCopies(QPointer<Broker> broker, Queue queue, QString de
     const auto look = [&](const DeadLetter &letter) {
         if (isFound || (!letter.sourceQueue.isEmpty() && letter.sourceQueue != destination))
             return;
-        // The writer of a record chooses its timestamp.
-        isFound = letter.failedAt >= copies.firstSentAt || copies.ids.contains(letter.transactionId)
+        isFound = isNewerOrCopy(letter, copies)
             || copies.payloads.contains(journalrow::hashOf(letter.payload.view(), idKey));
     };
     if (!co_await failurequeues::visitQueue(broker, queue.name, look))
@@ -86,7 +92,11 @@ void ReadCheck::add(Routes &routes, const SentLetters::Sent &sent)
 {
     Copies &copies = routes[{sent.from.queue, sent.queue}];
     copies.firstSentAt = std::min(copies.firstSentAt, sent.at);
-    copies.ids.insert(sent.transactionId);
+    copies.oldestOriginalAt = std::min(copies.oldestOriginalAt, sent.from.failedAt);
+    for (const QString &id : {sent.transactionId, sent.messageId}) {
+        if (!id.isEmpty())
+            copies.ids.insert(id);
+    }
     copies.payloads.insert(sent.content);
     copies.lastEntry = std::max(copies.lastEntry, sent.id);
 }
@@ -130,19 +140,26 @@ QCoro::Task<Result<ReadCheck::Survey>> ReadCheck::survey(QPointer<Broker> broker
 }
 
 QCoro::Task<Result<std::vector<DeadLetter>>> ReadCheck::handledSince(QPointer<Broker> broker, QString dlq,
-                                                                     EpochMs sentAt)
+                                                                     Routes routes)
 {
     std::vector<DeadLetter> letters;
-    if (!broker || !broker->info().capabilities.readsRanges || dlq.isEmpty())
+    if (!broker || !broker->info().capabilities.readsRanges || dlq.isEmpty() || routes.isEmpty())
         co_return letters;
-    const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled, .since = sentAt}};
+    EpochMs since = std::numeric_limits<EpochMs>::max();
+    for (const Copies &copies : std::as_const(routes)) // a repeat failure may have the original's timestamp
+        since = std::min({since, copies.firstSentAt, copies.oldestOriginalAt});
+    const auto isRelevant = [&routes](const DeadLetter &letter) {
+        return std::ranges::any_of(std::as_const(routes),
+                                   [&](const Copies &copies) { return isNewerOrCopy(letter, copies); });
+    };
+    const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled, .since = since}};
     for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
         auto page = co_await reader->next();
         if (!page)
             co_return fail(page.error());
         if (constexpr size_t most = 200'000; letters.size() > most)
             co_return fail({.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::ListTooLong)});
-        std::ranges::move(page->letters, std::back_inserter(letters));
+        std::ranges::copy_if(page->letters, std::back_inserter(letters), isRelevant);
     }
     co_return letters;
 }
@@ -196,8 +213,7 @@ QCoro::Task<QStringList> ReadCheck::finish(QString dlq, qint64 hidden)
 {
     if (m_routes.isEmpty())
         co_return {};
-    const auto handled
-        = co_await handledSince(&m_broker, dlq, std::ranges::min(m_routes, {}, &Copies::firstSentAt).firstSentAt);
+    const auto handled = co_await handledSince(&m_broker, dlq, m_routes);
     if (handled)
         co_await take(&*handled);
     if (!handled || !m_isRecorded)
@@ -217,10 +233,21 @@ QCoro::Task<QStringList> ReadCheck::finish(QString dlq, qint64 hidden)
     std::ranges::copy(m_checks.withdraw(found->obstacles), std::back_inserter(checks));
     m_isRecorded = (co_await redrivesummary::storeChecks(m_journal, checks, dlqs, queues)).has_value();
     QStringList reasons;
-    for (const auto &[destination, obstacle] : found->obstacles.asKeyValueRange()) {
-        if (m_routes.contains({dlq, destination}))
-            reasons += obstacle.text();
+    for (const auto &[route, copies] : m_routes.asKeyValueRange()) {
+        const auto &[origin, destination] = route;
+        if (origin != dlq)
+            continue;
+        if (found->obstacles.contains(destination))
+            reasons += found->obstacles[destination].text();
+        for (const QString &place : repeatFailureQueuesOf(can, queues, origin, destination)) {
+            if (can.deadLetterQueues && !showsRepeatFailures(dlq, queues, {dlq, place}))
+                reasons += CheckObstacle{CheckObstacle::Kind::HoldsCopies, place}.text();
+        }
+        if (m_unattributedAt && kinship::failedAfter(*m_unattributedAt, copies.firstSentAt))
+            reasons += QCoreApplication::translate("CheckObstacle",
+                                                   "Some dead letters cannot be told from redriven messages.");
     }
+    reasons.removeDuplicates();
     co_return reasons;
 }
 

@@ -25,13 +25,14 @@ public:
     QCoro::Task<> begin(); //!< before the first page
     QCoro::Task<> take(const std::vector<DeadLetter> *page);
     //! Only if the pages had every open dead letter of \a dlq, except for \a hidden ones. Returns why redrives
-    //! from there stay unchecked, where a queue is the reason.
+    //! from there stay unchecked.
     QCoro::Task<QStringList> finish(QString dlq, qint64 hidden);
 
     struct Copies
     {
         EpochMs firstSentAt = std::numeric_limits<EpochMs>::max();
-        QSet<QString> ids = {};
+        EpochMs oldestOriginalAt = std::numeric_limits<EpochMs>::max();
+        QSet<QString> ids = {}; //!< redrive IDs and message IDs
         QSet<QByteArray> payloads = {}; //!< journalrow::hashOf()
         qint64 lastEntry = 0;
     };
@@ -44,9 +45,9 @@ public:
         CheckObstacles obstacles = {};
     };
     static QCoro::Task<Result<Survey>> survey(QPointer<Broker> broker, Routes routes, QPointer<Journal> journal);
-    //! What failed into \a dlq after \a sentAt and is marked as handled, perhaps by a colleague. Lists leave it out.
+    //! What failed into \a dlq after the redrives and is marked as handled, perhaps by a colleague. Lists leave it out.
     static QCoro::Task<Result<std::vector<DeadLetter>>> handledSince(QPointer<Broker> broker, QString dlq,
-                                                                     EpochMs sentAt);
+                                                                     Routes routes);
 
 private:
     Broker &m_broker;

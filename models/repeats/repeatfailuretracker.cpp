@@ -30,6 +30,16 @@ constexpr size_t notedTogether = 256; // as many as the journal writes in one go
 constexpr EpochMs overlap = 10'000;
 constexpr auto expiryInterval = 1h; // so often
 
+QFuture<ReadCheck::Routes> routesOf(const auto &followed)
+{
+    return QtConcurrent::run([followed] {
+        ReadCheck::Routes routes;
+        for (const auto &each : followed)
+            ReadCheck::add(routes, each.sent);
+        return routes;
+    });
+}
+
 } // namespace
 
 RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, QThreadPool *pool,
@@ -138,12 +148,7 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
         ++m_scans;
         const QPointer<Broker> broker = m_session.client();
         const QPointer<Journal> journal = m_journal;
-        auto collecting = QtConcurrent::run([followed = m_followed] {
-            ReadCheck::Routes routes;
-            for (const Followed &each : followed)
-                ReadCheck::add(routes, each.sent);
-            return routes;
-        });
+        auto collecting = routesOf(m_followed);
         const auto routes = co_await collecting;
         const auto survey = co_await ReadCheck::survey(broker, routes, journal);
         if (!self)
@@ -174,17 +179,17 @@ QCoro::Task<void> RepeatFailureTracker::recordChecks()
 QCoro::Task<void> RepeatFailureTracker::addHandled(ListRead list)
 {
     const QPointer self(this);
-    EpochMs firstSentAt = list.beganAt;
-    for (const Followed &each : std::as_const(m_followed))
-        firstSentAt = std::min(firstSentAt, each.sent.at);
+    const QPointer<Broker> broker = m_session.client();
     ++m_scans;
-    auto handled = co_await ReadCheck::handledSince(m_session.client(), list.queue.value_or(QString()), firstSentAt);
+    auto collecting = routesOf(m_followed);
+    const auto routes = co_await collecting;
+    auto handled = co_await ReadCheck::handledSince(broker, list.queue.value_or(QString()), routes);
     auto entries = co_await QtConcurrent::run(
         [&handled] { return handled ? LetterEntry::ofAll(std::move(*handled)) : std::vector<LetterEntry>(); });
     if (!self)
         co_return;
     --m_scans;
-    if (!handled)
+    if (!handled || !broker)
         co_return;
     std::ranges::copy(entries, std::back_inserter(list.letters));
     list.includesHandled = true;

@@ -459,6 +459,17 @@ class OriginTest(JavaClientCase):
         self.fill(record("0", *streams(self.source)))
         self.execute()
         self.return_copy(self.dlq)
+        self.expect_count_after_colleague_discards()
+
+    def test_repeat_failure_with_the_timestamp_of_the_original(self):
+        self.share_ledger()
+        old = {"timestamp": int(time.time() - 86_400) * 1000}
+        self.fill(record("0", *streams(self.source, offset=5)) | old)
+        self.execute()
+        self.fill(record("0", *streams(self.source, offset=0)) | old)
+        self.expect_count_after_colleague_discards()
+
+    def expect_count_after_colleague_discards(self):
         colleague = Program(self)
         discard = ("--action", "discard", "--reason", "junk")
         colleague.run("plan", self.dlq, "p", *discard, *self.broker)

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <utility>
 #include <QRegularExpression>
+#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -77,6 +78,7 @@ const QueueFacts *SqsCatalogue::known(const QString &name) const
 void SqsCatalogue::remember(QueueFacts facts)
 {
     m_errors.remove(facts.name);
+    m_readAt.insert(facts.name, QDateTime::currentMSecsSinceEpoch());
     const auto here = Arn::parse(facts.name) ? std::nullopt : facts.parsedArn(); // a foreign queue's DLQ is foreign too
     if (facts.deadLetterArn.isEmpty())
         m_targets.remove(facts.name);
@@ -92,6 +94,7 @@ void SqsCatalogue::forget(const QString &name)
     m_seenAsDlq.remove(name);
     m_urls.remove(name);
     m_facts.remove(name);
+    m_readAt.remove(name);
     m_targets.remove(name);
     m_errors.remove(name);
 }

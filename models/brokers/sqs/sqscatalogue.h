@@ -49,6 +49,7 @@ public:
     [[nodiscard]] QStringList deadLetterQueues() const;
     //! What was read last; null: nothing.
     [[nodiscard]] const QueueFacts *known(const QString &name) const;
+    [[nodiscard]] EpochMs readAt(const QString &name) const { return m_readAt.value(name); }
     [[nodiscard]] std::vector<Queue> describe(QStringList names) const;
     //! By queue, why its attributes could not be read the last time.
     [[nodiscard]] const QMap<QString, Error> &errors() const { return m_errors; }
@@ -95,6 +96,7 @@ private:
     QSet<QString> m_listed;
     QHash<QString, QString> m_urls; //!< by name
     QHash<QString, QueueFacts> m_facts; //!< by name
+    QHash<QString, EpochMs> m_readAt; //!< of m_facts
     QHash<QString, QString> m_targets; //!< the DLQ of each source queue, from its policy or the DLQ's list of sources
     QSet<QString> m_seenAsDlq; //!< a DLQ keeps its messages when its sources are deleted
     QMap<QString, Error> m_errors;

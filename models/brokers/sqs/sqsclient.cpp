@@ -143,9 +143,9 @@ QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesNamed(QStringList names
     return catalogue()->queuesNamed(std::move(names));
 }
 
-QCoro::Task<Result<std::vector<Queue>>> SqsClient::cachedQueues(QStringList names)
+QCoro::Task<Result<std::vector<Queue>>> SqsClient::cachedQueues(QStringList names, EpochMs since)
 {
-    if (std::ranges::all_of(names, [this](const QString &name) { return catalogue()->known(name) != nullptr; }))
+    if (std::ranges::all_of(names, [&](const QString &name) { return catalogue()->readAt(name) >= since; }))
         co_return catalogue()->describe(names);
     co_return co_await queuesNamed(names);
 }

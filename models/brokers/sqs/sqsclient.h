@@ -32,7 +32,7 @@ public:
     [[nodiscard]] const BrokerInfo &info() const override { return m_sqs->info.get(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
-    QCoro::Task<Result<std::vector<Queue>>> cachedQueues(QStringList names) override;
+    QCoro::Task<Result<std::vector<Queue>>> cachedQueues(QStringList names, EpochMs since) override;
     QCoro::Task<Result<std::vector<Queue>>> discoverQueues() override;
     QCoro::Task<Result<QStringList>> queueNames() override;
     [[nodiscard]] qint64 requestsPerDiscovery() const override { return catalogue()->requestsPerDiscovery(); }

@@ -28,6 +28,7 @@
 #include <algorithm>
 #include <deque>
 #include <span>
+#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -165,6 +166,7 @@ void Preflight::start()
     if (m_state != State::Ready)
         return;
     m_state = State::Running;
+    m_startedAt = QDateTime::currentMSecsSinceEpoch();
     Q_EMIT stateChanged();
     run();
 }
@@ -418,7 +420,7 @@ QCoro::Task<bool> Preflight::findLostFailures()
         if (!m_preview && needsPolicy && m_broker
             && m_readings->roles.value(queue, QueueRole::Live) != QueueRole::DeadLetter) {
             const QStringList names{m_broker->canonicalName(queue).value_or(queue)};
-            const auto found = (co_await m_broker->cachedQueues(names)).value_or(std::vector<Queue>());
+            const auto found = (co_await m_broker->cachedQueues(names, m_startedAt)).value_or(std::vector<Queue>());
             if (!self || !isRunning())
                 co_return false;
             const auto destination = std::ranges::find(found, names.front(), &Queue::name);

@@ -179,6 +179,7 @@ private:
     QSet<FilledField> m_filled;
     bool m_changesEnvelope = false;
     int m_missed = 0;
+    EpochMs m_startedAt = 0;
     QHash<QString, bool> m_needsPolicy; //!< by destination: the broker dead-lettered one of its messages
     std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
     int m_looping = 0;

@@ -24,14 +24,15 @@ private Q_SLOTS:
         matcher.add({.id = 1,
                      .at = sentAt,
                      .queue = u"orders"_s,
+                     .transactionId = u"fix-1"_s,
                      .messageId = u"orders@0:3"_s,
                      .content = journalrow::hashOf("sent", rules.key)});
-        const auto isCopy = [&matcher](const QByteArray &payload, EpochMs failedAt) {
-            DeadLetter letter;
+        DeadLetter letter;
+        letter.sequence = u"3"_s;
+        const auto isCopy = [&](const QByteArray &payload, EpochMs failedAt) {
             letter.address = {.queue = u"orders-dlt"_s, .partition = u"0"_s, .partitionId = u"0"_s};
             letter.messageId = u"0:7"_s;
             letter.sourceQueue = u"orders"_s;
-            letter.sequence = u"3"_s;
             letter.failedAt = failedAt;
             letter.payload = Slice::of(payload);
             return matcher.match(letter).isCopy.value();
@@ -39,6 +40,15 @@ private Q_SLOTS:
         QCOMPARE(isCopy("other", sentAt - 1), Observed::Unknown);
         QCOMPARE(isCopy("sent", sentAt - 1), Observed::Yes);
         QCOMPARE(isCopy("rewritten", sentAt), Observed::Yes);
+
+        // The writer may give a repeat failure an old timestamp.
+        QCOMPARE(isCopy("sent", 1), Observed::Yes);
+        QCOMPARE(isCopy("rewritten", 1), Observed::Unknown);
+        QVERIFY(!matcher.latestSendTime(letter));
+        letter.transactionId = u"fix-1"_s;
+        QCOMPARE(isCopy("rewritten", 1), Observed::Yes);
+        letter.sequence = u"2"_s; // perhaps of an earlier redrive
+        QCOMPARE(isCopy("sent", 1), Observed::Unknown);
     }
 };
 

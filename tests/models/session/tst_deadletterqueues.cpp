@@ -54,6 +54,18 @@ private Q_SLOTS:
         QCOMPARE(m_session->loader().held(), LetterLoader::Held::Received);
     }
 
+    void attributesFromBeforeAPreviewAreReadAgain()
+    {
+        StubbedSqs sqs;
+        const QStringList names{u"orders"_s};
+        QVERIFY(QCoro::waitFor(sqs.client->queuesNamed(names)));
+        for (const EpochMs since : {EpochMs(1), QDateTime::currentMSecsSinceEpoch() + 1}) {
+            sqs.stub.forget();
+            QVERIFY(QCoro::waitFor(sqs.client->cachedQueues(names, since)).value().at(0).policy);
+            QCOMPARE(sqs.stub.operations().contains(u"GetQueueAttributes"_s), since > 1);
+        }
+    }
+
     void aRunAtSqs_data()
     {
         QTest::addColumn<QString>("halt");

@@ -463,7 +463,7 @@ private Q_SLOTS:
         QCoro::waitFor(check.begin());
         const std::vector<DeadLetter> page = letters();
         QCoro::waitFor(check.take(&page));
-        QCoro::waitFor(check.finish(m_dlt, 0));
+        QCOMPARE(await(check.finish(m_dlt, 0)).isEmpty(), failsInto.isEmpty());
 
         const auto summary = await(redrivesummary::latest(m_journal.get(), m_origin.broker)).value();
         QCOMPARE(summary.value_or(RedriveSummary()).checkedAt.has_value(), failsInto.isEmpty());
