@@ -93,6 +93,15 @@ QString defaultDestinationOf(const std::vector<Queue> &queues, const QString &na
     return found == queues.end() ? QString() : found->defaultDestination;
 }
 
+qint64 unreadPartitions(const Capabilities &can, const std::vector<Queue> &queues, const ConsumerGroup &group)
+{
+    if (!can.lettersHaveGroups() || !group.members)
+        return 0;
+    const auto queue = std::ranges::find(queues, group.queue, &Queue::name);
+    return queue == queues.end() ? 0
+                                 : std::max<qint64>(0, queue->partitions.value_or(0) - *group.members); // its cursors
+}
+
 bool isKnownLiveQueue(const Capabilities &can, const std::vector<Queue> &queues, const QString &name)
 {
     return std::ranges::contains(queues, name, &Queue::name) && isLiveQueue(can, queues, name);

@@ -39,5 +39,8 @@ void applyDeadLetterMarks(std::vector<Queue> &queues, const DeadLetterMarks &mar
 //! A queue that is known not to be a DLQ, so it has no DLQ depth. Unlike isLiveQueue(), false if \a name is not among
 //! \a queues.
 [[nodiscard]] bool isKnownLiveQueue(const Capabilities &can, const std::vector<Queue> &queues, const QString &name);
+//! Queen's lag leaves out the partitions that \a group has never read. 0 on other brokers.
+[[nodiscard]] qint64 unreadPartitions(const Capabilities &can, const std::vector<Queue> &queues,
+                                      const ConsumerGroup &group);
 
 } // namespace dlo

@@ -261,8 +261,14 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
         Result<std::vector<ConsumerGroup>> groups;
         if (const Capabilities &can = broker->info().capabilities; can.numbersPartitions || can.lettersHaveGroups())
             groups = co_await broker->groups();
-        if (!groups)
-            co_return fail(groups.error());
+        if (!groups || !broker)
+            co_return fail(groups.error_or(closedError()));
+        const auto wentElsewhere = [](const Sent &each) { return each.verdict.to != each.original.home(); };
+        for (ConsumerGroup &group : *groups) {
+            if (unreadPartitions(broker->info().capabilities, watched->all, group) > 0
+                && std::ranges::any_of(sent, wentElsewhere))
+                group.lag = group.lagMs = std::nullopt;
+        }
         std::pair worst(Progress::Consumed, QString());
         for (const Sent &each : sent) {
             const QString &name = each.verdict.to.queue;

@@ -311,6 +311,9 @@ QVariant ConsumerGroupModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole: {
         const QString value = text(row, index.column());
+        if (index.column() == Lag && !value.isEmpty() && m_session
+            && m_session->catalogue().hasUnreadPartitions(row.group))
+            return QString(u"≥ "_s + value);
         return value.isEmpty() ? tr("Not reported") : value;
     }
     case Qt::AccessibleDescriptionRole:

@@ -121,6 +121,11 @@ void QueueCatalogue::refreshGroups()
         readGroups();
 }
 
+bool QueueCatalogue::hasUnreadPartitions(const ConsumerGroup &group) const
+{
+    return unreadPartitions(m_session.info().capabilities, m_queues, group) > 0;
+}
+
 void QueueCatalogue::retryFailed()
 {
     if (m_broker && m_queuesError)

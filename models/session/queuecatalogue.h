@@ -36,6 +36,8 @@ public:
 
     [[nodiscard]] const std::vector<Queue> &queues() const { return m_queues; }
     [[nodiscard]] const std::vector<ConsumerGroup> &groups() const { return m_groups; }
+    //! Its lag is a lower bound.
+    [[nodiscard]] bool hasUnreadPartitions(const ConsumerGroup &group) const;
     [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when queues were last read, 0: never
     [[nodiscard]] bool isReadingGroups() const { return m_groupsAnswered != m_groupsRead; }
     [[nodiscard]] const std::optional<Error> &groupsError() const { return m_groupsError; } //!< of the last reading

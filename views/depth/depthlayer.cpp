@@ -197,7 +197,7 @@ void DepthLayer::paintMarks(QPainter *painter) const
         painter->drawPolygon(markHead(mark.kind).translated(x, y));
     }
     QColor backing = m_palette.color(QPalette::Base);
-    backing.setAlphaF(0.65F); // a line behind a label stays visible
+    backing.setAlphaF(0.8F); // a line behind a label stays visible
     for (const MarkLabel &label : markLabels()) {
         painter->fillRect(label.rect, backing);
         painter->setPen(colourOf(label.kind, m_palette));

@@ -300,6 +300,18 @@ void LetterColumns::setBroker(const BrokerDescriptor &broker)
     arrange();
 }
 
+void LetterColumns::setHasHeaders(bool has)
+{
+    if (std::exchange(m_hasHeaders, has) != has)
+        arrange();
+}
+
+bool LetterColumns::isHeaderColumn(int column) const
+{
+    const int at = column - Model::ColumnCount;
+    return at >= 0 && at < std::ssize(m_paths) && !headerNameIn(m_paths[size_t(at)].text()).isEmpty();
+}
+
 void LetterColumns::setScope(Scope scope)
 {
     if (std::exchange(m_scope, scope) != scope)
@@ -342,6 +354,10 @@ void LetterColumns::arrange()
     }
     for (int column = 0; column < Model::ColumnCount; ++column)
         header()->setSectionHidden(column, !shown.value(column));
+    for (int column = Model::ColumnCount; column < header()->count(); ++column) {
+        if (isHeaderColumn(column))
+            header()->setSectionHidden(column, !m_hasHeaders || !shown.value(column, true));
+    }
     int room = m_view->viewport()->width() - header()->length() + header()->sectionSize(mainColumn(*m_view));
     if (constexpr int errorCharacters = 45; showsExpiry() && !isExpiryWanted && !m_scope.withHandled
         && room - widthOf(Model::ExpiresAt) >= errorCharacters * m_view->fontMetrics().averageCharWidth()) {
@@ -388,8 +404,7 @@ void LetterColumns::choose(int column, bool shown)
 {
     if (column == Model::ExpiresAt)
         m_expiryTaken = !shown;
-    if (column < Model::ColumnCount)
-        m_choices.insert(column, shown);
+    m_choices.insert(column, shown);
     header()->setSectionHidden(column, !shown);
     if (shown && m_view->columnWidth(column) < header()->minimumSectionSize())
         m_view->setColumnWidth(column, 12 * m_view->fontMetrics().averageCharWidth());
@@ -424,6 +439,7 @@ void LetterColumns::addPath(const PayloadPath &path)
                                charactersOfPath * m_view->fontMetrics().averageCharWidth());
         m_arranging = false;
     }
+    m_choices.remove(Model::ColumnCount + int(there));
     header()->setSectionHidden(LetterTableModel::ColumnCount + int(there), false);
     arrange();
     Q_EMIT changed();
@@ -433,6 +449,8 @@ void LetterColumns::removePath(int at)
 {
     auto paths = m_paths;
     paths.erase(paths.begin() + at);
+    for (int column = Model::ColumnCount + at; column < header()->count(); ++column)
+        m_choices.insert(column, m_choices.value(column + 1, true));
     usePaths(std::move(paths));
     arrange();
     Q_EMIT changed();
@@ -450,7 +468,7 @@ void LetterColumns::fillMenu()
     if (!m_letters)
         return;
     for (int column = 0; column < m_letters->columnCount(); ++column) {
-        if (column != Model::State)
+        if (column != Model::State && (m_hasHeaders || !isHeaderColumn(column)))
             addColumnAction(column);
     }
     m_menu->addSeparator();

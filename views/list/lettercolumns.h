@@ -49,13 +49,14 @@ public:
         bool operator==(const Scope &) const = default;
     };
     void setScope(Scope scope);
+    [[nodiscard]] bool isHeaderColumn(int column) const;
     void arrange(); //!< for the view's width
     void fitHeaders(); //!< widens columns whose title or time does not fit
     //! The column that stretches and carries the draft mark: the error, or else the message ID or the queue.
     [[nodiscard]] static int mainColumn(const QTableView &view);
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
-    void setHasHeaders(bool has) { m_hasHeaders = has; } //!< of the broker
+    void setHasHeaders(bool has); //!< of the broker
     void setAbsent(QList<int> columns) { m_absent = std::move(columns); } //!< that the broker never fills
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
     [[nodiscard]] bool showsExpiry() const;

@@ -320,7 +320,7 @@ void PayloadPanel::updateStatus()
         parts.append(sentences::size(composed.bytes.size()));
     } else if (known && stack().plainText()) {
         parts.append(tr("edited and encrypted again"));
-    } else if (known && composed.changedBytes > 100) { // it may include all that lies between two edits
+    } else if (known && composed.changedBytes > 16) { // it may include all that lies between two edits
         parts.append(tr("at most %1 changed").arg(sentences::size(composed.changedBytes)));
     } else if (known) {
         const auto identical = locale.toString(composed.identicalBytes);

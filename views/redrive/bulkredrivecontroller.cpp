@@ -58,8 +58,7 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
     const auto &listed = m_session->letters();
     if (action != RedriveAction::Remove
         && std::ranges::any_of(listed.drafts(), [&](const LetterKey &key) { return listed.store().find(key) >= 0; }))
-        notices.append(
-            tr("Some messages in the list have drafts, which a run ignores. Send those messages individually."));
+        notices.append(tr("Your drafts are not sent."));
     if (!notices.isEmpty())
         dialog->setNotice(notices.join(u' '));
     openQuestion(dialog, letters);

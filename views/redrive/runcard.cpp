@@ -35,13 +35,15 @@ constexpr int cardBarSteps = 1000;
 //! Of the group that failed or, if it is not among them, of every group.
 bool hasBacklog(const Session &session, const RedriveSummary &summary)
 {
+    const auto lags
+        = [&](const ConsumerGroup &group) { return group.lag > 0 || session.catalogue().hasUnreadPartitions(group); };
     return std::ranges::any_of(summary.note.queues, [&](const QString &queue) {
         auto groups = session.catalogue().groups()
             | std::views::filter([&queue](const ConsumerGroup &group) { return group.queue == queue; });
         if (const auto failed = std::ranges::find(groups, summary.run.firstLetter.group, &ConsumerGroup::name);
             failed != groups.end())
-            return failed->lag > 0;
-        return !groups.empty() && std::ranges::all_of(groups, [](const ConsumerGroup &group) { return group.lag > 0; });
+            return lags(*failed);
+        return !groups.empty() && std::ranges::all_of(groups, lags);
     });
 }
 

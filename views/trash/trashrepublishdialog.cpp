@@ -11,6 +11,7 @@
 #include "views/send/preflightpanel.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "views/common/theme.h"
 
 #include <QDialogButtonBox>
 #include <QPushButton>
@@ -54,6 +55,7 @@ TrashRepublishDialog::TrashRepublishDialog(const DeadLetter &letter, Session *se
     };
     describe();
     connect(m_preflight, &PreflightPanel::changed, this, describe);
+    m_confirm->setProperty(theme::primary, true);
     auto *buttons = buttonRow(u"trashRepublish"_s, m_confirm, true);
     auto *options = buttons->addButton(tr("&More options…"), QDialogButtonBox::ResetRole);
     options->setObjectName("trashRepublishOptions"_L1);

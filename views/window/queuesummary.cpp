@@ -183,9 +183,12 @@ QString QueueSummary::consumers() const
         return !listed || name == listed || (dlq != queues.end() && dlq->sources.contains(name));
     };
     std::multimap<qint64, QString, std::greater<>> byBacklog;
-    const auto add = [&byBacklog](const QString &name, std::optional<qint64> waiting, std::optional<qint64> consumers) {
+    const auto add = [&byBacklog](const QString &name, std::optional<qint64> waiting, std::optional<qint64> consumers,
+                                  bool hasUnread = false) {
         const auto line = byBacklog.emplace(
             waiting.value_or(0), tr("%1: %2 waiting").arg(name, waiting ? QLocale().toString(*waiting) : u"?"_s));
+        if (hasUnread)
+            line->second += u", "_s + tr("plus unread partitions");
         if (consumers)
             line->second += u", "_s + tr("%Ln consumer(s)", nullptr, int(*consumers));
     };
@@ -193,7 +196,8 @@ QString QueueSummary::consumers() const
         if (isRelated(group.queue))
             add((group.queue == listed ? QString() : visible(group.queue) + u" › "_s)
                     + sentences::groupName(group.name),
-                group.lag, m_session->policy().hasDlqs() ? group.members : std::nullopt);
+                group.lag, m_session->policy().hasDlqs() ? group.members : std::nullopt,
+                m_session->catalogue().hasUnreadPartitions(group));
     }
     for (const Queue &queue : queues) {
         if (!m_session->policy().exists(Ability::ListGroups) && !queue.isDeadLetterQueue() && isRelated(queue.name))

@@ -106,6 +106,15 @@ private Q_SLOTS:
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
     }
 
+    void anUnreadPartitionIsABacklog()
+    {
+        republishAndCheck();
+        m_broker->setQueues({{.name = u"orders"_s, .partitions = 2}});
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .members = 1, .lag = 0}});
+        m_session->catalogue().refresh();
+        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+    }
+
     void init()
     {
         setUp();

@@ -84,6 +84,15 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_fixture->find<QWidget>("queueSummary")->isVisible());
     }
 
+    void summarySaysWhatTheLagLeavesOut()
+    {
+        auto *broker = dynamic_cast<test::FakeBroker *>(m_session->client());
+        broker->setQueues({{.name = u"orders"_s, .partitions = 2}});
+        broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .members = 1, .lag = 0}});
+        m_session->catalogue().refresh();
+        QTRY_VERIFY(label("summaryConsumers").contains(u"0 waiting, plus unread partitions"));
+    }
+
     void rowsShowPayloadAndHeaders()
     {
         const LetterTableModel &rows = m_session->letters();
@@ -118,12 +127,14 @@ private Q_SLOTS:
     {
         QVERIFY(!m_session->info().capabilities.headers.carried);
         QCOMPARE(m_fixture->find<QComboBox>("groupByKind")->itemText(int(GroupBy::Kind::Field)), u"By field…"_s);
+        table()->columns().addPath(PayloadPath::read(u"header:tenant"_s).value());
         for (const bool has : {false, true}) {
             auto info = m_session->info();
             info.capabilities.headers.carried = has;
             dynamic_cast<test::FakeBroker *>(m_session->client())->setInfo(info);
             if (has)
                 table()->columns().setHasHeaders(true);
+            QCOMPARE(table()->isColumnHidden(LetterTableModel::ColumnCount), !has);
             Q_EMIT m_fixture->find<QMenu>("columnMenu")->aboutToShow();
             QCOMPARE(m_fixture->find<QAction>("addPayloadColumn")->text().contains(u"header"), has);
             trigger("addPayloadColumn");
