@@ -262,6 +262,10 @@
         <source>A message that fails in “%1” may not reach a DLQ, or may not stay there.</source>
         <translation>Eine Nachricht, die in „%1“ fehlschlägt, erreicht möglicherweise keine DLQ oder bleibt nicht dort.</translation>
     </message>
+    <message>
+        <source>Some dead letters cannot be told from redriven messages.</source>
+        <translation>Manche Dead Letters lassen sich nicht von erneut gesendeten Nachrichten unterscheiden.</translation>
+    </message>
 </context>
 <context>
     <name>CheckText</name>
@@ -9289,12 +9293,12 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Die Liste ist nicht vollständig geladen. Der Broker hat möglicherweise weitere Dead Letters.</translation>
     </message>
     <message>
-        <source>Some messages in the list have drafts, which a run ignores. Send those messages individually.</source>
-        <translation>Einige Nachrichten der Liste haben Entwürfe, die ein Lauf ignoriert. Senden Sie diese Nachrichten einzeln.</translation>
-    </message>
-    <message>
         <source>The failed attempts changed nothing. The retry uses the same changes, destination and options.</source>
         <translation>Die fehlgeschlagenen Versuche haben nichts geändert. Die Wiederholung verwendet dieselben Änderungen, Ziele und Optionen.</translation>
+    </message>
+    <message>
+        <source>Your drafts are not sent.</source>
+        <translation>Ihre Entwürfe werden nicht gesendet.</translation>
     </message>
 </context>
 <context>
@@ -16622,6 +16626,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Top listed causes</source>
         <translation>Häufigste Ursachen der Liste</translation>
+    </message>
+    <message>
+        <source>plus unread partitions</source>
+        <translation>dazu ungelesene Partitionen</translation>
     </message>
 </context>
 <context>
