@@ -71,10 +71,13 @@ void CopyMatcher::removeBefore(EpochMs at)
 std::optional<EpochMs> CopyMatcher::latestSendTime(const DeadLetter &letter) const
 {
     // The writer of a record chooses its timestamp, and may keep that of the original.
-    const bool mayHaveKeptTime = letter.isLogRecord() && !letter.statedFailedAt && !m_originals.contains(letter.key())
-        && (letter.origin().position.isEmpty() ? m_originalTimes.contains(letter.key().failedAt)
-                    || m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key))
-                                               : m_sent.find(letter).has_value());
+    if (!letter.isLogRecord() || letter.statedFailedAt || m_originals.contains(letter.key()))
+        return statedTime(letter);
+    const bool hasPosition = !letter.origin().position.isEmpty();
+    const bool isOfDestination = hasPosition && m_sent.earliest(letter.sourceQueue);
+    const bool mayHaveKeptTime = isOfDestination ? m_sent.find(letter).has_value()
+                                                 : (!hasPosition && m_originalTimes.contains(letter.key().failedAt))
+            || m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key));
     return mayHaveKeptTime ? std::nullopt : statedTime(letter);
 }
 
@@ -131,12 +134,12 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     const bool isOlder = arrival == Arrival::ByItsTime
         && (!kinship::failedAfter(latestSendTime(letter).value_or(0), m_firstSentAt)
             || (m_rules.can.identity != Identity::Weak && m_originals.contains(letter.key())));
-    if (isOlder || (hasPosition && m_hasPositions))
+    if (isOlder || (hasPosition && m_hasPositions && !isFromElsewhere))
         return {};
     if (!isFromElsewhere)
         return matchContent(letter, arrival);
     const bool mayBeForwarded = !letter.sourceQueue.isEmpty() && !m_originals.contains(letter.key())
-        && (arrival == Arrival::AfterSending || latestSendTime(letter))
+        && (arrival == Arrival::AfterSending || letter.isLogRecord() || latestSendTime(letter))
         && m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key));
     return mayBeForwarded ? Match{Observation<Doubt>::unknown(Doubt::SamePayload)} : Match();
 }

@@ -44,6 +44,12 @@ QString noteOf(const Verdict &verdict)
 
 } // namespace
 
+EntryUpdate Action::acceptedUpdate()
+{
+    entry.newMessageId = verdict.newMessageId;
+    return {.id = entry.id, .step = Step::Removing, .sent = {{}, entry.newMessageId}};
+}
+
 EntryUpdate Action::finalUpdate() const
 {
     // A resumed run retries Failed entries, so a refusal that halts the whole run is stored as one.
@@ -54,7 +60,8 @@ EntryUpdate Action::finalUpdate() const
             .step = isPutBack ? Step::Failed : finalStepOf(verdict.outcome),
             .note = noteOf(verdict),
             .releases = true,
-            .sent = {hasNewId ? verdict.newTransactionId : QString(), verdict.newMessageId}};
+            .sent = {hasNewId ? verdict.newTransactionId : QString(),
+                     verdict.newMessageId == entry.newMessageId ? QString() : verdict.newMessageId}};
 }
 
 void Action::conclude(Outcome outcome, VerdictCode code, const std::optional<Error> &error)

@@ -58,6 +58,7 @@ struct Action
     [[nodiscard]] bool isOver() const { return stage >= Stage::Concluded; }
     //! What the journal gets once it is Concluded.
     [[nodiscard]] EntryUpdate finalUpdate() const;
+    [[nodiscard]] EntryUpdate acceptedUpdate(); //!< with the ID by which repeat failures are tracked from then on
 
     //! An earlier code or error stays unless another is given.
     void conclude(Outcome outcome, VerdictCode code = {}, const std::optional<Error> &error = std::nullopt);

@@ -184,7 +184,7 @@ void BatchSender::commit()
             updates.push_back(action->finalUpdate());
             updated.push_back(action);
         } else if (isReadyAt(*action, ActionStage::Accepted)) {
-            updates.push_back({.id = action->entry.id, .step = Step::Removing});
+            updates.push_back(action->acceptedUpdate());
             const bool waits = SettlementProtocol::of(*action).isDestructive();
             updated.push_back(waits ? action : nullptr);
             if (!waits) {

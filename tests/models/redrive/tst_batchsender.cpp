@@ -52,6 +52,17 @@ private Q_SLOTS:
         QVERIFY(std::ranges::is_sorted(stored()));
     }
 
+    void theCopyIdIsJournalledBeforeSettlement()
+    {
+        m_broker->removes.hold();
+        make().start();
+        QTRY_VERIFY(m_broker->removes.waiting() > 0);
+        QCOMPARE(test::peek(m_file, u"SELECT min(new_message_id<>'') FROM entries WHERE step='removing'"_s),
+                 QStringList{u"1"_s});
+        m_broker->openAll();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+    }
+
     void uneditedPayloadIsStoredOnce()
     {
         make();

@@ -28,11 +28,11 @@ private Q_SLOTS:
                      .messageId = u"orders@0:3"_s,
                      .content = journalrow::hashOf("sent", rules.key)});
         DeadLetter letter;
+        letter.sourceQueue = u"orders"_s;
         letter.sequence = u"3"_s;
         const auto isCopy = [&](const QByteArray &payload, EpochMs failedAt) {
             letter.address = {.queue = u"orders-dlt"_s, .partition = u"0"_s, .partitionId = u"0"_s};
             letter.messageId = u"0:7"_s;
-            letter.sourceQueue = u"orders"_s;
             letter.failedAt = failedAt;
             letter.payload = Slice::of(payload);
             return matcher.match(letter).isCopy.value();
@@ -49,6 +49,15 @@ private Q_SLOTS:
         QCOMPARE(isCopy("rewritten", 1), Observed::Yes);
         letter.sequence = u"2"_s; // perhaps of an earlier redrive
         QCOMPARE(isCopy("sent", 1), Observed::Unknown);
+
+        // A position in another topic does not rule out a copy that was forwarded without its headers.
+        letter.transactionId.clear();
+        QCOMPARE(isCopy("sent", sentAt), Observed::No);
+        letter.sourceQueue = u"orders-repartition"_s;
+        for (const EpochMs at : {EpochMs(1), sentAt}) {
+            QCOMPARE(isCopy("sent", at), Observed::Unknown);
+            QCOMPARE(isCopy("other", at), Observed::No);
+        }
     }
 };
 
