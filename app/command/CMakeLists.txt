@@ -33,7 +33,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         paceoptions.cpp
         paceoptions.h
         plancommand.cpp
-        plancommand.h
         planopening.cpp
         planopening.h
         planreport.cpp
@@ -47,13 +46,10 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         queuecheck.h
         queuescommand.cpp
         redrivecommand.cpp
-        redrivecommand.h
         redriverecord.cpp
         redriverecord.h
         resolvecommand.cpp
-        resolvecommand.h
         resumecommand.cpp
-        resumecommand.h
         runcommand.cpp
         runcommand.h
         runscommand.cpp
@@ -89,7 +85,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         meantqueue.h
         movefollowing.cpp
         movefollowing.h
-        operationcommands.h
         pluginoutput.cpp
         pluginoutput.h
         progressline.cpp

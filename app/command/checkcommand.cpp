@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/operationcommands.h"
+#include "command/command.h"
 
 #include "command/pluginoutput.h"
 #include "command/queuesoutput.h"

@@ -8,35 +8,11 @@
 
 #include <QCoroTask>
 
-#include <memory>
 #include <vector>
 
 namespace dlo {
 
-//! One thing that the program does without a window. Lives until the event loop has ended.
-class Command
-{
-public:
-    explicit Command(CommandContext &context)
-        : m_context(context)
-    { }
-    virtual ~Command() = default;
-    Command(const Command &) = delete;
-    Command &operator=(const Command &) = delete;
-
-    //! Does it. What goes wrong has been said when it ends.
-    virtual QCoro::Task<ExitCode> run() = 0;
-
-protected:
-    [[nodiscard]] const CommandArguments &arguments() const { return m_context.arguments(); }
-    [[nodiscard]] CommandOutput &out() { return m_context.out(); }
-    [[nodiscard]] CommandContext &context() { return m_context; }
-
-private:
-    CommandContext &m_context;
-};
-
-// A command that keeps no state is a function.
+// A command is a help page and a function, which reports its own errors.
 [[nodiscard]] CommandPage connectionsPage();
 QCoro::Task<ExitCode> runConnections(CommandContext *context);
 [[nodiscard]] CommandPage queuesPage();
@@ -71,12 +47,26 @@ QCoro::Task<ExitCode> runHelp(CommandContext *context);
 QCoro::Task<ExitCode> runRuns(CommandContext *context);
 [[nodiscard]] CommandPage journalPage();
 QCoro::Task<ExitCode> runJournal(CommandContext *context);
+[[nodiscard]] CommandPage groupsPage();
+QCoro::Task<ExitCode> runGroups(CommandContext *context);
+[[nodiscard]] CommandPage checkPage();
+QCoro::Task<ExitCode> runCheck(CommandContext *context);
+[[nodiscard]] CommandPage planPage();
+QCoro::Task<ExitCode> runPlan(CommandContext *context);
+[[nodiscard]] CommandPage redrivePage();
+QCoro::Task<ExitCode> runRedrive(CommandContext *context);
+[[nodiscard]] CommandPage serverRedrivePage();
+QCoro::Task<ExitCode> runServerRedrive(CommandContext *context);
+[[nodiscard]] CommandPage resumePage();
+QCoro::Task<ExitCode> runResume(CommandContext *context);
+[[nodiscard]] CommandPage resolvePage();
+QCoro::Task<ExitCode> runResolve(CommandContext *context);
 
 //! A command as it is found by its name.
 struct CommandEntry
 {
     CommandPage page = {};
-    std::unique_ptr<Command> (*make)(CommandContext &context) = nullptr;
+    QCoro::Task<ExitCode> (*run)(CommandContext *context) = nullptr;
 };
 
 //! All there are, in the order of the help.

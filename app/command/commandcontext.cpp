@@ -110,6 +110,7 @@ CommandContext::CommandContext(CommandArguments arguments, const CommandFolders 
 
 CommandContext::~CommandContext()
 {
+    m_jobs.clear();
     for (const auto &connection : m_connections) {
         if (connection->broker)
             connection->broker->close();

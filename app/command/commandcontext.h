@@ -108,6 +108,15 @@ public:
     QCoro::Task<Opened> open();
     QCoro::Task<> giveBack(); //!< Broker::giveBack() of all that were opened
 
+    //! Keeps \a job until the event loop has ended. It is destroyed before the brokers and the journal.
+    template <typename Job>
+    Job &keep(std::unique_ptr<Job> job)
+    {
+        Job &kept = *job;
+        m_jobs.push_back(std::move(job));
+        return kept;
+    }
+
     //! A signal came. While something is sent (setSending()) the command sees to it by itself; otherwise its brokers
     //! are closed, so that what it waits for ends.
     void interrupt();
@@ -144,6 +153,7 @@ private:
     Result<void> m_profilesLoaded;
     std::optional<ClientConfig> m_clientConfig; //!< read once, because the file may be a pipe
     std::vector<std::unique_ptr<CommandConnection>> m_connections;
+    std::vector<std::unique_ptr<QObject>> m_jobs;
     bool m_leavesFilesAlone = false;
     bool m_claimedCaFile = false;
     bool m_sending = false;

@@ -3,59 +3,35 @@
 
 #include "command/command.h"
 
-#include "command/operationcommands.h"
-#include "command/plancommand.h"
-#include "command/redrivecommand.h"
-#include "command/resolvecommand.h"
-#include "command/resumecommand.h"
-
 namespace dlo {
-
-namespace {
-
-template <auto function>
-class FunctionCommand final : public Command
-{
-public:
-    using Command::Command;
-    QCoro::Task<ExitCode> run() override { return function(&context()); }
-};
-
-template <typename T>
-std::unique_ptr<Command> makeCommand(CommandContext &context)
-{
-    return std::make_unique<T>(context);
-}
-
-} // namespace
 
 const std::vector<CommandEntry> &commandList()
 {
     static const std::vector<CommandEntry> list{
-        {connectionsPage(), makeCommand<FunctionCommand<runConnections>>},
-        {queuesPage(), makeCommand<FunctionCommand<runQueues>>},
-        {groupsPage(), makeCommand<FunctionCommand<runGroups>>},
-        {checkPage(), makeCommand<FunctionCommand<runCheck>>},
-        {markPage(), makeCommand<FunctionCommand<runMark>>},
-        {decodersPage(), makeCommand<FunctionCommand<runDecoders>>},
-        {listPage(), makeCommand<FunctionCommand<runList>>},
-        {causesPage(), makeCommand<FunctionCommand<runCauses>>},
-        {showPage(), makeCommand<FunctionCommand<runShow>>},
-        {exportPage(), makeCommand<FunctionCommand<runExport>>},
-        {importPage(), makeCommand<FunctionCommand<runImport>>},
-        {templatePage(), makeCommand<FunctionCommand<runTemplate>>},
-        {fixesPage(), makeCommand<FunctionCommand<runFixes>>},
-        {PlanCommand::page(), makeCommand<PlanCommand>},
-        {RedriveCommand::page(), makeCommand<RedriveCommand>},
-        {serverRedrivePage(), makeCommand<FunctionCommand<runServerRedrive>>},
-        {reopenPage(), makeCommand<FunctionCommand<runReopen>>},
-        {purgePage(), makeCommand<FunctionCommand<runPurge>>},
-        {runsPage(), makeCommand<FunctionCommand<runRuns>>},
-        {ResumeCommand::page(), makeCommand<ResumeCommand>},
-        {journalPage(), makeCommand<FunctionCommand<runJournal>>},
-        {ResolveCommand::page(), makeCommand<ResolveCommand>},
-        {trashPage(), makeCommand<FunctionCommand<runTrash>>},
-        {helpPage(), makeCommand<FunctionCommand<runHelp>>},
+        {connectionsPage(), runConnections},
+        {queuesPage(), runQueues},
+        {groupsPage(), runGroups},
+        {checkPage(), runCheck},
+        {markPage(), runMark},
+        {decodersPage(), runDecoders},
+        {listPage(), runList},
+        {causesPage(), runCauses},
+        {showPage(), runShow},
+        {exportPage(), runExport},
+        {importPage(), runImport},
+        {templatePage(), runTemplate},
+        {fixesPage(), runFixes},
+        {planPage(), runPlan},
+        {redrivePage(), runRedrive},
+        {serverRedrivePage(), runServerRedrive},
+        {reopenPage(), runReopen},
+        {purgePage(), runPurge},
+        {runsPage(), runRuns},
+        {resumePage(), runResume},
+        {journalPage(), runJournal},
+        {resolvePage(), runResolve},
+        {trashPage(), runTrash},
+        {helpPage(), runHelp},
     };
     return list;
 }

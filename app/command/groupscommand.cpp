@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/operationcommands.h"
+#include "command/command.h"
 
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
@@ -45,7 +45,7 @@ void writeGroup(CommandOutput &out, const ConsumerGroup &group)
                        .number("lag", group.lag)
                        .number("lagMs", group.lagMs)
                        .number("deadLetters", group.deadLetters)
-                       .text("filter", group.filter.isEmpty() ? std::nullopt : std::optional(group.filter))
+                       .textOrNull("filter", group.filter)
                        .take());
         return;
     }

@@ -10,6 +10,7 @@
 #include "command/progressline.h"
 #include "plan/importtarget.h"
 #include "views/text/preflightsentences.h"
+#include "command/stoponinterrupt.h"
 
 #include <QCoroFuture>
 #include <QLocale>
@@ -142,11 +143,9 @@ QCoro::Task<ExitCode> runImport(CommandContext *context)
                                 .acceptsChanges = arguments.has(u"accept-changes"_s)};
     if (const auto claimed = commandfiles::claim(*context, request.file); !claimed)
         co_return claimed.error();
-    std::stop_source stop;
-    QObject::connect(context, &CommandContext::interrupted, context, [stop]() mutable { stop.request_stop(); });
     const auto done = std::make_shared<std::atomic<qint64>>();
     auto reading = QtConcurrent::run(
-        [request, done, token = stop.get_token()] { return importLetters(request, token, done.get()); });
+        [request, done, token = stopOnInterrupt(context)] { return importLetters(request, token, done.get()); });
     std::optional<ProgressLine> progress(std::in_place, out);
     progress->follow([done] { return u"Reading: %1"_s.arg(QLocale::c().formattedDataSize(*done)); });
     auto imported = co_await qCoro(reading).takeResult();

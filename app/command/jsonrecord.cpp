@@ -18,6 +18,11 @@ JsonRecord &JsonRecord::text(QByteArrayView name, const std::optional<QString> &
     return value ? text(name, *value) : raw(name, "null");
 }
 
+JsonRecord &JsonRecord::textOrNull(QByteArrayView name, const QString &value)
+{
+    return value.isEmpty() ? raw(name, "null") : text(name, value);
+}
+
 JsonRecord &JsonRecord::texts(QByteArrayView name, const QStringList &values)
 {
     jsonwrite::appendName(m_out, name);

@@ -19,6 +19,7 @@ class JsonRecord
 public:
     JsonRecord &text(QByteArrayView name, const QString &value);
     JsonRecord &text(QByteArrayView name, const std::optional<QString> &value);
+    JsonRecord &textOrNull(QByteArrayView name, const QString &value); //!< null if empty
     JsonRecord &texts(QByteArrayView name, const QStringList &values);
     JsonRecord &number(QByteArrayView name, qint64 value) { return number(name, std::optional(value)); }
     JsonRecord &number(QByteArrayView name, std::optional<qint64> value);

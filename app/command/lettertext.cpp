@@ -173,13 +173,12 @@ QByteArray json(const DeadLetter &letter, const FailureRules &rules, letterline:
         = rules.read(letter.headers, withPayload ? letter.payload.view() : QByteArrayView(), letter.address.queue);
     if (failure.format.isEmpty())
         return line;
-    const auto orNull = [](const QString &value) { return value.isEmpty() ? std::nullopt : std::optional(value); };
     JsonRecord record;
     record.text("format", failure.format)
-        .text("error", orNull(failure.error))
-        .text("origin", orNull(failure.origin))
+        .textOrNull("error", failure.error)
+        .textOrNull("origin", failure.origin)
         .number("attempts", std::optional<qint64>(failure.attempts))
-        .text("stackTrace", orNull(failure.stackTrace));
+        .textOrNull("stackTrace", failure.stackTrace);
     if (!failure.history.empty())
         record.raw("history", historyJson(failure.history));
     if (!failure.task.isEmpty()) {

@@ -19,7 +19,7 @@ void printMark(CommandOutput &out, const QString &queue, bool marked, const QStr
         out.record(JsonRecord()
                        .text("queue", queue)
                        .flag("marked", marked)
-                       .text("defaultDestination", destination.isEmpty() ? std::nullopt : std::optional(destination))
+                       .textOrNull("defaultDestination", destination)
                        .take());
     else if (!marked)
         out.line(u"Removed the DLQ mark from %1."_s.arg(queue));

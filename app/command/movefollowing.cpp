@@ -54,9 +54,8 @@ QString progressOf(const MoveTask &task)
 
 QByteArray taskRecord(const MoveTask &task)
 {
-    const auto unlessEmpty = [](const QString &text) { return text.isEmpty() ? std::nullopt : std::optional(text); };
     return JsonRecord()
-        .text("id", unlessEmpty(task.id))
+        .textOrNull("id", task.id)
         .text("queue", task.queue)
         .text("destination", task.destination)
         .text("state", moveStateName(task.state))
@@ -66,7 +65,7 @@ QByteArray taskRecord(const MoveTask &task)
         .number("remaining", task.remaining)
         .number("startedAtMs", task.startedAt)
         .number("finishedAtMs", task.finishedAt)
-        .text("failure", unlessEmpty(task.failure))
+        .textOrNull("failure", task.failure)
         .take();
 }
 

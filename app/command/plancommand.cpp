@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/plancommand.h"
+#include "command/command.h"
 
 #include "command/counted.h"
 #include "command/jsonrecord.h"
@@ -27,6 +27,11 @@
 #include "redrive/sourceorder.h"
 #include "redrive/selection.h"
 #include "app/command/valueoptions.h"
+#include "command/letterfilter.h"
+#include "command/samemessage.h"
+#include "redrive/preflight/preflightreport.h"
+#include "plan/planwriter.h"
+#include "session/savedfixesfile.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -109,9 +114,194 @@ QCoro::Task<ExitCode> keepPassed(CommandContext *context, Broker *broker, std::v
     co_return ExitCode::Done;
 }
 
+struct PlanListing
+{
+    std::vector<DeadLetter> letters; //!< all that were read, without their content
+    bool lacksSome = false; //!< the broker did not hand out all that were asked for
+};
+
+//! Sets \a savedFix if the change is that of --fix.
+std::expected<Change, ExitCode> wantedChange(CommandContext *context, std::optional<SavedFix> &savedFix)
+{
+    QString given;
+    for (const auto option : changeOptions) {
+        if (!context->arguments().has(option))
+            continue;
+        if (!given.isEmpty())
+            return std::unexpected(context->out().failUsage(u"--%1 and --%2 cannot be combined."_s.arg(given, option)));
+        given = option;
+    }
+    if (const ExitCode checked = checkValueOptions(*context); checked != ExitCode::Done)
+        return std::unexpected(checked);
+    if (given.isEmpty())
+        return Change();
+    if (given == "lookup"_L1)
+        return readLookup(*context);
+    if (given == "convert"_L1)
+        return readConversion(*context);
+    if (given != "fix"_L1)
+        return readChangeFile(*context, given);
+    const auto fix = savedFixNamed(*context, context->arguments().value(given));
+    if (!fix)
+        return std::unexpected(fix.error());
+    savedFix = *fix;
+    return fix->change;
+}
+
+std::expected<PlanHead, ExitCode> wantedHead(CommandContext *context, std::optional<SavedFix> &savedFix)
+{
+    const auto usage = [context](const QString &text) { return std::unexpected(context->out().failUsage(text)); };
+    PlanHead head;
+    QString named = context->arguments().value(u"action"_s);
+    if (named == "delete"_L1 || named == "discard"_L1)
+        named = u"remove"_s;
+    else if (!context->arguments().has(u"action"_s) && context->arguments().has(u"fix"_s))
+        named = u"republish"_s;
+    const auto action = std::ranges::find(actions, named, [](RedriveAction each) { return journalrow::nameOf(each); });
+    if (action == actions.end())
+        return usage(u"--action must be replay, republish, delete or push."_s);
+    head.action = *action;
+    head.reason = context->arguments().value(u"reason"_s);
+    if (head.action == RedriveAction::Remove && head.reason.trimmed().isEmpty())
+        return usage(u"--action %1 requires --reason."_s.arg(context->arguments().value(u"action"_s)));
+    const auto change = wantedChange(context, savedFix);
+    if (!change)
+        return std::unexpected(change.error());
+    head.change = *change;
+    const bool pushes = head.action == RedriveAction::Republish || head.action == RedriveAction::Push;
+    if (!pushes && head.change != Change())
+        return usage(u"A payload change requires --action republish or push."_s);
+    if (context->arguments().has(u"keep-original"_s) && head.action != RedriveAction::Republish)
+        return usage(u"--keep-original requires --action republish."_s);
+    head.removeOriginal
+        = pushes ? head.action == RedriveAction::Republish && !context->arguments().has(u"keep-original"_s) : true;
+    const Destination to{.queue = context->arguments().value(u"to-queue"_s),
+                         .partition = context->arguments().value(u"to-partition"_s)};
+    if (to.queue.isEmpty() && !to.partition.isEmpty())
+        return usage(u"--to-partition requires --to-queue."_s);
+    if (!to.queue.isEmpty() && head.action == RedriveAction::Remove)
+        return usage(u"--to-queue cannot be combined with --action %1."_s.arg(context->arguments().value(u"action"_s)));
+    if (!to.queue.isEmpty())
+        head.to = to;
+    if (const auto applied = paceoptions::apply(context->arguments(), head); !applied)
+        return usage(applied.error());
+    head.name
+        = savedFix && !context->arguments().has(u"name"_s) ? savedFix->name : context->arguments().value(u"name"_s);
+    return head;
+}
+
+QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(CommandContext *context, Broker *broker,
+                                                                            LetterFilter *filter,
+                                                                            std::optional<SavedFix> savedFix,
+                                                                            PlanListing *listing)
+{
+    const QString queue = context->arguments().words.constFirst();
+    const auto ids = context->arguments().values(u"id"_s);
+    QSet<QString> missing(ids.begin(), ids.end());
+    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    if (savedFix && savedFix->queue != stream.query().queue)
+        co_return std::unexpected(context->out().fail(
+            ExitCode::Usage,
+            u"The fix \"%1\" was saved for queue \"%2\", not \"%3\"."_s.arg(savedFix->name, savedFix->queue, queue),
+            {.code = u"fix-other-queue"_s}));
+    // Elsewhere a run reads the queue, and finds out by itself what it overtakes.
+    if (broker->info().capabilities.reading != ReadEffect::None) {
+        stream.setObserver([listing](DeadLetter letter) {
+            letter.payload = {};
+            letter.headers = std::vector<Header>();
+            listing->letters.push_back(std::move(letter));
+        });
+    }
+    std::vector<DeadLetter> taken;
+    const bool takesMessageId = broker->info().capabilities.deadLetterQueues;
+    const auto isNamed = [&ids](const DeadLetter &letter) {
+        return ids.isEmpty() || ids.contains(letter.rowId) || ids.contains(letter.transactionId);
+    };
+    while (true) {
+        auto page = co_await filter->next(&stream);
+        if (!page)
+            co_return std::unexpected(page.error());
+        if (page->empty())
+            break;
+        for (DeadLetter &letter : *page) {
+            if (!isNamed(letter) && (!takesMessageId || letter.messageId.isEmpty() || !ids.contains(letter.messageId)))
+                continue;
+            missing.remove(letter.rowId);
+            missing.remove(letter.transactionId);
+            taken.push_back(std::move(letter));
+        }
+    }
+    // An ID counts as a message ID only if it matched no ID or transaction ID.
+    std::erase_if(taken,
+                  [&](const DeadLetter &letter) { return !isNamed(letter) && !missing.contains(letter.messageId); });
+    for (const DeadLetter &letter : taken) {
+        if (takesMessageId && !letter.messageId.isEmpty())
+            missing.remove(letter.messageId);
+    }
+    filter->report(stream);
+    listing->lacksSome = warnOfRead(*context, stream.unseen(), stream.report()) && ids.isEmpty();
+    if (stream.read() == 0) {
+        if (const auto known = co_await checkQueue(context, broker, queue); known != ExitCode::Done)
+            co_return std::unexpected(known);
+    }
+    if (!missing.isEmpty())
+        co_return std::unexpected(context->out().fail(
+            ExitCode::NotFound,
+            noSuchLetterText(queue, *missing.begin(), *filter)
+                + (stream.unreadable() > 0 ? u" It may be among the rows that the broker cannot list."_s : QString()),
+            {.code = u"no-letter"_s}));
+    if (stream.unreadable() > 0)
+        context->out().warn(u"unreadable"_s,
+                            u"%1 in the broker's response could not be read or included in the plan."_s.arg(
+                                counted(stream.unreadable(), u"row", u"rows")));
+    co_return taken;
+}
+
+QCoro::Task<std::vector<DeadLetter>> lettersOfFix(CommandContext *context, Broker *broker, SavedFix fix,
+                                                  std::vector<DeadLetter> candidates)
+{
+    const qint64 all = std::ssize(candidates);
+    auto future = QtConcurrent::run(scopeOfFix, fix.change, fix.cause, std::move(candidates),
+                                    RepublishRules::of(broker), stopOnInterrupt(context));
+    FixScope scope = co_await qCoro(future).takeResult();
+    const qint64 matched = std::ssize(scope.letters);
+    QString text = u"The fix matches %1 of %2 with its failure cause."_s.arg(
+        QString::number(matched), counted(scope.ofCause, u"message", u"messages"));
+    QStringList groups;
+    for (const DeadLetter &letter : scope.letters) {
+        if (!groups.contains(letter.failedGroup()))
+            groups += letter.failedGroup();
+    }
+    if (groups.size() > 1)
+        text += u" They are in the consumer groups %1; use --group for only one."_s.arg(groups.join(", "_L1));
+    JsonRecord json;
+    json.number("matched", matched).number("ofCause", scope.ofCause).number("read", all);
+    if (matched == 0)
+        context->out().warn(u"fix-no-match"_s, text);
+    else
+        context->out().note(text, JsonRecord().raw("fix", json.take()).take());
+    co_return std::move(scope.letters);
+}
+
+void reportPlan(CommandContext *context, const PlanWritten &written, const samemessage::Found &same,
+                const PreflightReport &republished)
+{
+    const QString file = context->arguments().words.at(1);
+    JsonRecord json = planSummary(file, written);
+    json.number("ofSameMessage", same.letters).number("copiesLeftOut", same.leftOut);
+    preflightoutput::addRepublishCounts(json, republished);
+    tellPlanWritten(context->out(), file, counted(written.letters, u"dead letter", u"dead letters"), std::move(json));
+    for (const Effect effect : republished.effects)
+        context->out().note(sentences::effect(effect, republished));
+    for (const auto &[why, count] : republished.refusals.asKeyValueRange())
+        context->out().warn(
+            codeName(why),
+            u"The run will refuse %1. %2"_s.arg(counted(count, u"message", u"messages"), sentences::ofRefusal(why)));
+}
+
 } // namespace
 
-CommandPage PlanCommand::page()
+CommandPage planPage()
 {
     return {
         .name = u"plan"_s,
@@ -165,214 +355,40 @@ CommandPage PlanCommand::page()
             + queryOptions() + connectionOptions()};
 }
 
-std::expected<Change, ExitCode> PlanCommand::change()
+QCoro::Task<ExitCode> runPlan(CommandContext *context)
 {
-    QString given;
-    for (const auto option : changeOptions) {
-        if (!arguments().has(option))
-            continue;
-        if (!given.isEmpty())
-            return std::unexpected(out().fail(
-                ExitCode::Usage, u"--%1 and --%2 cannot be combined."_s.arg(given, option), {.code = u"usage"_s}));
-        given = option;
-    }
-    if (const ExitCode checked = checkValueOptions(context()); checked != ExitCode::Done)
-        return std::unexpected(checked);
-    if (given.isEmpty())
-        return Change();
-    if (given == "lookup"_L1)
-        return readLookup(context());
-    if (given == "convert"_L1)
-        return readConversion(context());
-    if (given != "fix"_L1)
-        return readChangeFile(context(), given);
-    const auto fix = savedFixNamed(context(), arguments().value(given));
-    if (!fix)
-        return std::unexpected(fix.error());
-    m_fix = *fix;
-    return fix->change;
-}
-
-std::expected<PlanHead, ExitCode> PlanCommand::head()
-{
-    const auto usage = [this](const QString &text) {
-        return std::unexpected(out().fail(ExitCode::Usage, text, {.code = u"usage"_s}));
-    };
-    PlanHead head;
-    QString named = arguments().value(u"action"_s);
-    if (named == "delete"_L1 || named == "discard"_L1)
-        named = u"remove"_s;
-    else if (!arguments().has(u"action"_s) && arguments().has(u"fix"_s))
-        named = u"republish"_s;
-    const auto action = std::ranges::find(actions, named, [](RedriveAction each) { return journalrow::nameOf(each); });
-    if (action == actions.end())
-        return usage(u"--action must be replay, republish, delete or push."_s);
-    head.action = *action;
-    head.reason = arguments().value(u"reason"_s);
-    if (head.action == RedriveAction::Remove && head.reason.trimmed().isEmpty())
-        return usage(u"--action %1 requires --reason."_s.arg(arguments().value(u"action"_s)));
-    const auto change = this->change();
-    if (!change)
-        return std::unexpected(change.error());
-    head.change = *change;
-    const bool pushes = head.action == RedriveAction::Republish || head.action == RedriveAction::Push;
-    if (!pushes && head.change != Change())
-        return usage(u"A payload change requires --action republish or push."_s);
-    if (arguments().has(u"keep-original"_s) && head.action != RedriveAction::Republish)
-        return usage(u"--keep-original requires --action republish."_s);
-    head.removeOriginal
-        = pushes ? head.action == RedriveAction::Republish && !arguments().has(u"keep-original"_s) : true;
-    const Destination to{.queue = arguments().value(u"to-queue"_s), .partition = arguments().value(u"to-partition"_s)};
-    if (to.queue.isEmpty() && !to.partition.isEmpty())
-        return usage(u"--to-partition requires --to-queue."_s);
-    if (!to.queue.isEmpty() && head.action == RedriveAction::Remove)
-        return usage(u"--to-queue cannot be combined with --action %1."_s.arg(arguments().value(u"action"_s)));
-    if (!to.queue.isEmpty())
-        head.to = to;
-    if (const auto applied = paceoptions::apply(arguments(), head); !applied)
-        return usage(applied.error());
-    head.name = m_fix && !arguments().has(u"name"_s) ? m_fix->name : arguments().value(u"name"_s);
-    return head;
-}
-
-QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> PlanCommand::letters(Broker *broker, LetterFilter *filter)
-{
-    const QString queue = arguments().words.constFirst();
-    const auto ids = arguments().values(u"id"_s);
-    QSet<QString> missing(ids.begin(), ids.end());
-    LetterStream stream(context(), *broker, queryOf(arguments()), ReadAhead::Allowed);
-    if (m_fix && m_fix->queue != stream.query().queue)
-        co_return std::unexpected(out().fail(
-            ExitCode::Usage,
-            u"The fix \"%1\" was saved for queue \"%2\", not \"%3\"."_s.arg(m_fix->name, m_fix->queue, queue),
-            {.code = u"fix-other-queue"_s}));
-    // Elsewhere a run reads the queue, and finds out by itself what it overtakes.
-    if (broker->info().capabilities.reading != ReadEffect::None) {
-        stream.setObserver([this](DeadLetter letter) {
-            letter.payload = {};
-            letter.headers = std::vector<Header>();
-            m_listed.push_back(std::move(letter));
-        });
-    }
-    std::vector<DeadLetter> taken;
-    const bool takesMessageId = broker->info().capabilities.deadLetterQueues;
-    const auto isNamed = [&ids](const DeadLetter &letter) {
-        return ids.isEmpty() || ids.contains(letter.rowId) || ids.contains(letter.transactionId);
-    };
-    while (true) {
-        auto page = co_await filter->next(&stream);
-        if (!page)
-            co_return std::unexpected(page.error());
-        if (page->empty())
-            break;
-        for (DeadLetter &letter : *page) {
-            if (!isNamed(letter) && (!takesMessageId || letter.messageId.isEmpty() || !ids.contains(letter.messageId)))
-                continue;
-            missing.remove(letter.rowId);
-            missing.remove(letter.transactionId);
-            taken.push_back(std::move(letter));
-        }
-    }
-    // An ID counts as a message ID only if it matched no ID or transaction ID.
-    std::erase_if(taken,
-                  [&](const DeadLetter &letter) { return !isNamed(letter) && !missing.contains(letter.messageId); });
-    for (const DeadLetter &letter : taken) {
-        if (takesMessageId && !letter.messageId.isEmpty())
-            missing.remove(letter.messageId);
-    }
-    filter->report(stream);
-    m_lacksSome = warnOfRead(context(), stream.unseen(), stream.report()) && ids.isEmpty();
-    if (stream.read() == 0) {
-        if (const auto known = co_await checkQueue(&context(), broker, queue); known != ExitCode::Done)
-            co_return std::unexpected(known);
-    }
-    if (!missing.isEmpty())
-        co_return std::unexpected(out().fail(
-            ExitCode::NotFound,
-            noSuchLetterText(queue, *missing.begin(), *filter)
-                + (stream.unreadable() > 0 ? u" It may be among the rows that the broker cannot list."_s : QString()),
-            {.code = u"no-letter"_s}));
-    if (stream.unreadable() > 0)
-        out().warn(u"unreadable"_s,
-                   u"%1 in the broker's response could not be read or included in the plan."_s.arg(
-                       counted(stream.unreadable(), u"row", u"rows")));
-    co_return taken;
-}
-
-QCoro::Task<std::vector<DeadLetter>> PlanCommand::lettersOfFix(Broker *broker, SavedFix fix,
-                                                               std::vector<DeadLetter> candidates)
-{
-    const qint64 all = std::ssize(candidates);
-    auto future = QtConcurrent::run(scopeOfFix, fix.change, fix.cause, std::move(candidates),
-                                    RepublishRules::of(broker), stopOnInterrupt(&context()));
-    FixScope scope = co_await qCoro(future).takeResult();
-    const qint64 matched = std::ssize(scope.letters);
-    QString text = u"The fix matches %1 of %2 with its failure cause."_s.arg(
-        QString::number(matched), counted(scope.ofCause, u"message", u"messages"));
-    QStringList groups;
-    for (const DeadLetter &letter : scope.letters) {
-        if (!groups.contains(letter.failedGroup()))
-            groups += letter.failedGroup();
-    }
-    if (groups.size() > 1)
-        text += u" They are in the consumer groups %1; use --group for only one."_s.arg(groups.join(", "_L1));
-    JsonRecord json;
-    json.number("matched", matched).number("ofCause", scope.ofCause).number("read", all);
-    if (matched == 0)
-        out().warn(u"fix-no-match"_s, text);
-    else
-        out().note(text, JsonRecord().raw("fix", json.take()).take());
-    co_return std::move(scope.letters);
-}
-
-ExitCode PlanCommand::tellWritten(const PlanWritten &written, const samemessage::Found &same,
-                                  const PreflightReport &republished)
-{
-    const QString file = arguments().words.at(1);
-    JsonRecord json = planSummary(file, written);
-    json.number("ofSameMessage", same.letters).number("copiesLeftOut", same.leftOut);
-    preflightoutput::addRepublishCounts(json, republished);
-    tellPlanWritten(out(), file, counted(written.letters, u"dead letter", u"dead letters"), std::move(json));
-    for (const Effect effect : republished.effects)
-        out().note(sentences::effect(effect, republished));
-    for (const auto &[why, count] : republished.refusals.asKeyValueRange())
-        out().warn(
-            codeName(why),
-            u"The run will refuse %1. %2"_s.arg(counted(count, u"message", u"messages"), sentences::ofRefusal(why)));
-    return m_lacksSome ? ExitCode::Incomplete : ExitCode::Done;
-}
-
-QCoro::Task<ExitCode> PlanCommand::run()
-{
-    LetterFilter filter(context());
+    LetterFilter filter(*context);
     if (const auto read = filter.readArguments(); read != ExitCode::Done)
         co_return read;
-    auto head = this->head();
+    std::optional<SavedFix> savedFix;
+    auto head = wantedHead(context, savedFix);
     if (!head)
         co_return head.error();
-    if (const auto may = mayWritePlan(out(), arguments().words.at(1)); may != ExitCode::Done)
+    if (const auto may = mayWritePlan(context->out(), context->arguments().words.at(1)); may != ExitCode::Done)
         co_return may;
-    const auto opened = co_await context().open();
+    const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
-    if (const auto applied = copyoptions::apply(context(), (*opened)->broker->info().capabilities, *head);
+    if (const auto applied = copyoptions::apply(*context, (*opened)->broker->info().capabilities, *head);
         applied != ExitCode::Done)
         co_return applied;
-    if (const auto may = mayList(context(), **opened); may != ExitCode::Done)
+    if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
-    auto letters = co_await this->letters((*opened)->broker.get(), &filter);
+    PlanListing listing;
+    auto letters = co_await lettersToPlan(context, (*opened)->broker.get(), &filter, savedFix, &listing);
     if (!letters)
         co_return letters.error();
     Broker &broker = *(*opened)->broker;
-    if (const auto kept = co_await keepPassed(&context(), &broker, &*letters); kept != ExitCode::Done)
+    if (const auto kept = co_await keepPassed(context, &broker, &*letters); kept != ExitCode::Done)
         co_return kept;
-    if (m_fix) {
-        auto matching = lettersOfFix(&broker, *m_fix, std::move(*letters));
+    if (savedFix) {
+        auto matching = lettersOfFix(context, &broker, *savedFix, std::move(*letters));
         letters = co_await matching;
     }
     if (head->action == RedriveAction::Replay && !broker.info().capabilities.can(Ability::Replay))
-        out().warn(u"no-replay"_s,
-                   u"This connection cannot replay messages, so the run will refuse them. Use --action republish."_s);
+        context->out().warn(
+            u"no-replay"_s,
+            u"This connection cannot replay messages, so the run will refuse them. Use --action republish."_s);
     const ConnectionProfile &profile = (*opened)->profile;
     stampPlan(*head, brokerKey(profile), broker.info(), profile.name, profile.url);
     head->who = journalrow::userName();
@@ -381,7 +397,7 @@ QCoro::Task<ExitCode> PlanCommand::run()
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     markChange(plan, RepublishRules::of(&broker));
     const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
-    plan.head.pace = paceoptions::apply(arguments(), defaults).value_or(defaults); // head() has checked them
+    plan.head.pace = paceoptions::apply(context->arguments(), defaults).value_or(defaults); // checked by wantedHead()
     const auto isMistyped = [&to = plan.head.to](const DeadLetter &letter) {
         const Destination home = letter.home();
         return preconditions::isMistyped(to->queue, home.queue)
@@ -389,30 +405,33 @@ QCoro::Task<ExitCode> PlanCommand::run()
     };
     if (plan.head.to && std::ranges::any_of(plan.letters, isMistyped)) {
         const LetterRefusal refusal{VerdictCode::InvalidDestination};
-        out().warn(codeName(refusal), sentences::ofRefusal(refusal) + u" The run will refuse it."_s);
+        context->out().warn(codeName(refusal), sentences::ofRefusal(refusal) + u" The run will refuse it."_s);
     } else if (plan.head.to && !broker.info().capabilities.deadLetterQueues) {
         const auto queues = co_await broker.queues();
         if (queues && !std::ranges::contains(*queues, plan.head.to->queue, &Queue::name))
-            out().warn(codeName(Effect::CreatesQueue),
-                       sentences::effect(Effect::CreatesQueue, {.newQueues = {plan.head.to->queue}}));
+            context->out().warn(codeName(Effect::CreatesQueue),
+                                sentences::effect(Effect::CreatesQueue, {.newQueues = {plan.head.to->queue}}));
     }
-    const Observed order = overtakes(plan.letters, std::exchange(m_listed, {}), broker.info().capabilities);
+    const Observed order = overtakes(plan.letters, std::exchange(listing.letters, {}), broker.info().capabilities);
     if (plan.head.action != RedriveAction::Remove && order != Observed::No) {
         const Effect effect = order == Observed::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive;
-        out().warn(codeName(effect), sentences::effect(effect, {}));
+        context->out().warn(codeName(effect), sentences::effect(effect, {}));
     }
-    const auto same = samemessage::choose(context(), **opened, plan);
+    const auto same = samemessage::choose(*context, **opened, plan);
     PreflightReport republished;
     if (broker.info().capabilities.deadLetterQueues) {
         auto counting = QtConcurrent::run(countRepublished, plan.redrivePlan(), RepublishRules::of(&broker),
-                                          stopOnInterrupt(&context()));
+                                          stopOnInterrupt(context));
         republished = co_await qCoro(counting).takeResult();
     }
     if (plan.head.change != Change())
-        co_await warnOfRewriting(&context(), &broker, plan.redrivePlan());
-    auto writing = writePlanFile(&context(), std::move(plan), arguments().words.at(1));
+        co_await warnOfRewriting(context, &broker, plan.redrivePlan());
+    auto writing = writePlanFile(context, std::move(plan), context->arguments().words.at(1));
     const auto written = co_await writing;
-    co_return written ? tellWritten(*written, same, republished) : written.error();
+    if (!written)
+        co_return written.error();
+    reportPlan(context, *written, same, republished);
+    co_return listing.lacksSome ? ExitCode::Incomplete : ExitCode::Done;
 }
 
 } // namespace dlo

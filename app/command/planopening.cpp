@@ -9,6 +9,7 @@
 #include "session/brokerkey.h"
 #include "redrive/preconditions.h"
 #include "views/text/planfiletexts.h"
+#include "command/stoponinterrupt.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -28,10 +29,8 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
 {
     if (const auto claimed = commandfiles::claim(*context, file); !claimed)
         co_return std::unexpected(claimed.error());
-    std::stop_source stop;
-    QObject::connect(context, &CommandContext::interrupted, context, [stop]() mutable { stop.request_stop(); });
     auto future = QtConcurrent::run(
-        [file, token = stop.get_token()] { return openPlan({.file = file, .acceptsPipe = true}, token); });
+        [file, token = stopOnInterrupt(context)] { return openPlan({.file = file, .acceptsPipe = true}, token); });
     auto plan = co_await qCoro(future).takeResult();
     if (!plan) {
         const QString what = file == userfile::standardInput ? u"Standard input"_s : u"\"%1\""_s.arg(file);

@@ -140,7 +140,7 @@ QByteArray record(const DepthCheck &check, const std::vector<SurveyedDepth> &dep
         firstCode = firstCode ? firstCode : code;
         queues += JsonRecord()
                       .text("queue", each.queue)
-                      .text("group", each.group.isEmpty() ? std::nullopt : std::optional(each.group))
+                      .textOrNull("group", each.group)
                       .number("deadLetters", each.depth)
                       .text("status", statusName(check.statusOf(each)))
                       .text("code", code)

@@ -157,7 +157,7 @@ QByteArray json(const PreflightReport &report)
     for (const auto &[to, count] : report.destinations.asKeyValueRange()) {
         destinations.append(JsonRecord()
                                 .text("queue", to.first)
-                                .text("partition", to.second.isEmpty() ? std::nullopt : std::optional(to.second))
+                                .textOrNull("partition", to.second)
                                 .number("messages", count)
                                 .flag("new", report.newQueues.contains(to.first))
                                 .take());

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/redrivecommand.h"
+#include "command/command.h"
 
 #include "command/paceoptions.h"
 #include "command/planopening.h"
@@ -9,6 +9,8 @@
 #include "plan/runkeeper.h"
 #include "journal/journal.h"
 #include "command/copyoptions.h"
+#include "command/planrun.h"
+#include "command/plantrial.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -19,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CommandPage RedriveCommand::page()
+CommandPage redrivePage()
 {
     return {.name = u"redrive"_s,
             .arguments = u"PLAN (--dry-run | --run)"_s,
@@ -74,42 +76,42 @@ CommandPage RedriveCommand::page()
                 + copyoptions::options() + paceoptions::options() + connectionOptions()};
 }
 
-QCoro::Task<ExitCode> RedriveCommand::run()
+QCoro::Task<ExitCode> runRedrive(CommandContext *context)
 {
-    const bool isTrial = arguments().has(u"dry-run"_s);
-    if (isTrial == arguments().has(u"run"_s))
-        co_return out().failUsage(u"Specify either --dry-run to check the plan or --run to execute it."_s);
-    auto plan = co_await openPlanFile(&context(), arguments().words.constFirst());
+    const bool isTrial = context->arguments().has(u"dry-run"_s);
+    if (isTrial == context->arguments().has(u"run"_s))
+        co_return context->out().failUsage(u"Specify either --dry-run to check the plan or --run to execute it."_s);
+    auto plan = co_await openPlanFile(context, context->arguments().words.constFirst());
     if (!plan)
         co_return plan.error();
-    if (const auto applied = paceoptions::apply(arguments(), plan->head); !applied)
-        co_return out().failUsage(applied.error());
-    plan->head.knowsSentBefore = plan->head.knowsSentBefore || arguments().has(u"yes-sent-before"_s);
+    if (const auto applied = paceoptions::apply(context->arguments(), plan->head); !applied)
+        co_return context->out().failUsage(applied.error());
+    plan->head.knowsSentBefore = plan->head.knowsSentBefore || context->arguments().has(u"yes-sent-before"_s);
 
-    const auto opened = co_await openBrokerOf(&context(), plan->head);
+    const auto opened = co_await openBrokerOf(context, plan->head);
     if (!opened)
         co_return opened.error();
     CommandConnection &connection = **opened;
-    if (const auto applied = copyoptions::apply(context(), connection.broker->info().capabilities, plan->head);
+    if (const auto applied = copyoptions::apply(*context, connection.broker->info().capabilities, plan->head);
         applied != ExitCode::Done)
         co_return applied;
     if (connection.lock && !isTrial)
-        co_return out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
-    if (const auto may = mayCarryOut(context(), connection, plan->head); may != ExitCode::Done)
+        co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
+    if (const auto may = mayCarryOut(*context, connection, plan->head); may != ExitCode::Done)
         co_return may;
-    Journal &journal = isTrial ? context().journalForReading() : context().journal();
+    Journal &journal = isTrial ? context->journalForReading() : context->journal();
     if (const auto ready = co_await journal.ready(); !ready)
-        co_return out().fail(ready.error(), context().journalFile());
-    samemessage::choose(context(), connection, *plan);
+        co_return context->out().fail(ready.error(), context->journalFile());
+    samemessage::choose(*context, connection, *plan);
     if (isTrial) {
-        m_trial = std::make_unique<PlanTrial>(context(), connection, *plan);
-        co_return co_await m_trial->run();
+        PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, connection, *plan));
+        co_return co_await trial.run();
     }
-    co_await RunKeeper::sweep(&context().journal());
-    m_run = std::make_unique<PlanRun>(context(), connection, *plan);
-    if (!arguments().has(u"yes-redrive-again"_s))
-        m_run->requireConfirmation();
-    co_return co_await m_run->run();
+    co_await RunKeeper::sweep(&context->journal());
+    PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, connection, *plan));
+    if (!context->arguments().has(u"yes-redrive-again"_s))
+        run.requireConfirmation();
+    co_return co_await run.run();
 }
 
 } // namespace dlo

@@ -8,6 +8,8 @@
 #include "views/text/changesentences.h"
 #include "redrive/changerefusal.h"
 
+#include <array>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo::redriverecord {
@@ -67,32 +69,11 @@ QString nameOf(const RunRecord &run)
 
 QString nameOf(RowState state)
 {
-    switch (state) {
-    case RowState::NotStarted:
-        return u"not-started"_s;
-    case RowState::UnderWay:
-        return u"under-way"_s;
-    case RowState::Done:
-        return u"done"_s;
-    case RowState::Refused:
-        return u"refused"_s;
-    case RowState::Failed:
-        return u"failed"_s;
-    case RowState::Gone:
-        return u"gone"_s;
-    case RowState::Duplicate:
-        return u"duplicate"_s;
-    case RowState::SentNotRemoved:
-        return u"sent-not-removed"_s;
-    case RowState::Unknown:
-        return u"unknown"_s;
-    case RowState::Skipped:
-        return u"skipped"_s;
-    case RowState::Repeated:
-    case RowState::StateCount:
-        break;
-    }
-    return u"repeated"_s;
+    constexpr std::array names{"not-started"_L1, "under-way"_L1, "done"_L1,      "refused"_L1,
+                               "failed"_L1,      "gone"_L1,      "duplicate"_L1, "sent-not-removed"_L1,
+                               "unknown"_L1,     "skipped"_L1,   "repeated"_L1};
+    static_assert(names.size() == std::size_t(RowState::StateCount));
+    return names.at(std::size_t(state));
 }
 
 QString nameOf(Outcome outcome)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/resolvecommand.h"
+#include "command/command.h"
 
 #include "command/connectionchoice.h"
 #include "command/jsonrecord.h"
@@ -12,15 +12,20 @@
 #include "session/brokerkey.h"
 #include "views/text/sentences.h"
 #include "command/planopening.h"
+#include "redrive/unfinishedbatch.h"
 
 #include <algorithm>
 #include <limits>
+#include <map>
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
+
+using EntriesByBroker = std::map<QString, std::vector<JournalEntry>>;
 
 //! What needs a person most.
 ExitCode worse(ExitCode one, ExitCode other)
@@ -82,9 +87,163 @@ std::optional<std::vector<qint64>> idsOf(const QStringList &words)
     return ids;
 }
 
+QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> wantedRun(CommandContext *context)
+{
+    if (!context->arguments().has(u"run"_s))
+        co_return std::nullopt;
+    const qint64 id = typedvalue::serial(context->arguments().value(u"run"_s)).value_or(-1);
+    if (id < 0)
+        co_return std::unexpected(context->out().failUsage(u"--run must be a run number."_s));
+    const auto runs = co_await context->journal().runs(std::numeric_limits<int>::max());
+    if (!runs)
+        co_return std::unexpected(context->out().fail(runs.error(), context->journalFile()));
+    if (!std::ranges::contains(*runs, id, &RunRecord::id))
+        co_return std::unexpected(
+            context->out().fail(ExitCode::NotFound, u"The journal has no run %1."_s.arg(id), {.code = u"no-run"_s}));
+    co_return id;
+}
+
+QCoro::Task<std::expected<EntriesByBroker, ExitCode>> wantedEntries(CommandContext *context)
+{
+    const bool all = context->arguments().has(u"all"_s);
+    const auto ids = idsOf(context->arguments().words);
+    if (all != context->arguments().words.isEmpty() || !ids)
+        co_return std::unexpected(context->out().failUsage(u"Specify either entry numbers or --all."_s));
+    const auto run = co_await wantedRun(context);
+    if (!run)
+        co_return std::unexpected(run.error());
+    auto unfinished = co_await context->journal().unfinished();
+    if (!unfinished)
+        co_return std::unexpected(context->out().fail(unfinished.error(), context->journalFile()));
+    if (*run)
+        std::erase_if(*unfinished, [&run](const JournalEntry &entry) { return entry.run != **run; });
+    const QString scope = *run ? u"Run %1"_s.arg(**run) : u"The journal"_s;
+    const bool named = connectionchoice::isNamed(context->arguments());
+    QString only;
+    if (named) {
+        const auto profile = context->chosen();
+        if (!profile)
+            co_return std::unexpected(profile.error());
+        only = brokerKey(*profile);
+    }
+    EntriesByBroker entries;
+    for (const qint64 id : *ids) {
+        if (!std::ranges::contains(*unfinished, id, &JournalEntry::id))
+            co_return std::unexpected(context->out().fail(
+                ExitCode::NotFound, u"%1 has no unfinished entry %2."_s.arg(scope).arg(id), {.code = u"no-entry"_s}));
+    }
+    for (const JournalEntry &entry : *unfinished) {
+        if (all ? only.isEmpty() || entry.broker == only : std::ranges::contains(*ids, entry.id))
+            entries[entry.broker].push_back(entry);
+    }
+    co_return entries;
+}
+
+QCoro::Task<CommandContext::Opened> connectionFor(CommandContext *context, QString broker, QString profileId)
+{
+    if (connectionchoice::isNamed(context->arguments()))
+        co_return co_await context->open();
+    const auto saved = context->profiles();
+    if (!saved)
+        co_return std::unexpected(saved.error());
+    const ConnectionProfile *profile = connectionchoice::forBroker(*saved, broker, profileId);
+    if (profile == nullptr)
+        co_return std::unexpected(context->out().fail(
+            ExitCode::Usage, u"Broker \"%1\" has no saved connection. Save one, or use --url."_s.arg(broker),
+            {.code = u"connection"_s}));
+    // What the environment has is meant for one broker, and there may be several.
+    const auto which
+        = saved->size() == 1 ? CommandContext::Credentials::OfEnvironment : CommandContext::Credentials::Kept;
+    co_return co_await context->open(*profile, which);
+}
+
+void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report)
+{
+    const Verdict &verdict = report.verdict;
+    if (out.isJson()) {
+        out.record(redriverecord::ofVerdict(verdict, report.entry));
+        return;
+    }
+    QString what = report.status == UnfinishedBatch::Status::KnownSent
+        ? u"The journal shows this message as sent, so it cannot be marked as not "
+          "sent. Use `resolve %1` to delete its dead letter."_s.arg(report.entry)
+        : sentences::ofVerdict(verdict).what;
+    if (verdict.code == VerdictCode::TooLate || verdict.code == VerdictCode::CopyUnprovable
+        || verdict.code == VerdictCode::ScanFailed)
+        what += u" Check the destination, then use `resolve %1 --as sent|not-sent`."_s.arg(report.entry);
+    out.line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
+             + verdict.letter.rowId + u"  "_s + what);
+}
+
+void warnOfWrongAnswer(CommandOutput &out, UnfinishedBatch::Mode mode)
+{
+    if (mode == UnfinishedBatch::Mode::Sent)
+        out.warn(u"settled-as-sent"_s,
+                 u"Your answer is not verified. A message that did not arrive will be "
+                 "missing from the destination after its dead letter is deleted. You can "
+                 "republish it from the trash, unless its payload was encrypted."_s);
+    else if (mode == UnfinishedBatch::Mode::NotSent)
+        out.warn(u"settled-as-not-sent"_s,
+                 u"Your answer is not verified. A message that did arrive will be "
+                 "delivered twice when `resume` or `redrive` sends it again."_s);
+}
+
+void tellSummary(CommandOutput &out, const UnfinishedBatch::Summary &summary)
+{
+    const QByteArray counts = JsonRecord()
+                                  .number("closed", summary.closed)
+                                  .number("stillOpen", summary.stillOpen)
+                                  .number("knownSent", summary.knownSent)
+                                  .number("notStarted", summary.notStarted)
+                                  .take();
+    out.note(u"%1 closed, %2 still open, %3 refused as known to be sent, %4 not started."_s.arg(summary.closed)
+                 .arg(summary.stillOpen)
+                 .arg(summary.knownSent)
+                 .arg(summary.notStarted),
+             JsonRecord().raw("summary", counts).take());
+}
+
+QCoro::Task<ExitCode> resolveAt(CommandContext *context, QString broker, std::vector<JournalEntry> entries,
+                                UnfinishedBatch::Mode mode, UnfinishedBatch::Summary *total)
+{
+    const auto opened = co_await connectionFor(context, broker, entries.back().connection);
+    if (!opened)
+        co_return opened.error();
+    const CommandConnection &connection = **opened;
+    if (connection.lock)
+        co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
+    Redriver redriver(originOf(connection.profile), context->journal());
+    redriver.setBroker(connection.broker.get());
+    QObject::connect(&redriver, &Redriver::awaitingCopy, &redriver, [context](std::chrono::milliseconds wait) {
+        const qint64 seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
+        context->out().note(u"Waiting %1 s for requests that may still be in flight."_s.arg(seconds),
+                            JsonRecord().number("waitSeconds", seconds).take());
+    });
+    context->setSending(true);
+    auto code = ExitCode::Done;
+    UnfinishedBatch batch(redriver, context->journal());
+    QObject::connect(context, &CommandContext::interrupted, &batch, &UnfinishedBatch::stop);
+    QObject::connect(&batch, &UnfinishedBatch::reported, &batch,
+                     [context, &batch, &code](const UnfinishedBatch::Report &report) {
+                         tellResolved(context->out(), report);
+                         code = worse(code, codeFor(report));
+                         if (context->isInterrupted() || context->out().isBroken())
+                             batch.stop();
+                     });
+    if (context->isInterrupted() || context->out().isBroken())
+        batch.stop();
+    const auto summary = co_await batch.run(std::move(entries), mode);
+    context->setSending(false);
+    total->closed += summary.closed;
+    total->stillOpen += summary.stillOpen;
+    total->knownSent += summary.knownSent;
+    total->notStarted -= summary.closed + summary.stillOpen + summary.knownSent;
+    co_return summary.notStarted > 0 ? ExitCode::Unknown : code;
+}
+
 } // namespace
 
-CommandPage ResolveCommand::page()
+CommandPage resolvePage()
 {
     return {.name = u"resolve"_s,
             .arguments = u"(ENTRY … | --all)"_s,
@@ -120,180 +279,27 @@ CommandPage ResolveCommand::page()
                 + connectionOptions()};
 }
 
-QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> ResolveCommand::wantedRun()
+QCoro::Task<ExitCode> runResolve(CommandContext *context)
 {
-    if (!arguments().has(u"run"_s))
-        co_return std::nullopt;
-    const qint64 id = typedvalue::serial(arguments().value(u"run"_s)).value_or(-1);
-    if (id < 0)
-        co_return std::unexpected(out().failUsage(u"--run must be a run number."_s));
-    const auto runs = co_await context().journal().runs(std::numeric_limits<int>::max());
-    if (!runs)
-        co_return std::unexpected(out().fail(runs.error(), context().journalFile()));
-    if (!std::ranges::contains(*runs, id, &RunRecord::id))
-        co_return std::unexpected(
-            out().fail(ExitCode::NotFound, u"The journal has no run %1."_s.arg(id), {.code = u"no-run"_s}));
-    co_return id;
-}
-
-QCoro::Task<std::expected<ResolveCommand::Entries, ExitCode>> ResolveCommand::wanted()
-{
-    const bool all = arguments().has(u"all"_s);
-    const auto ids = idsOf(arguments().words);
-    if (all != arguments().words.isEmpty() || !ids)
-        co_return std::unexpected(out().failUsage(u"Specify either entry numbers or --all."_s));
-    const auto run = co_await wantedRun();
-    if (!run)
-        co_return std::unexpected(run.error());
-    auto unfinished = co_await context().journal().unfinished();
-    if (!unfinished)
-        co_return std::unexpected(out().fail(unfinished.error(), context().journalFile()));
-    if (*run)
-        std::erase_if(*unfinished, [&run](const JournalEntry &entry) { return entry.run != **run; });
-    const QString scope = *run ? u"Run %1"_s.arg(**run) : u"The journal"_s;
-    const bool named = connectionchoice::isNamed(arguments());
-    QString only;
-    if (named) {
-        const auto profile = context().chosen();
-        if (!profile)
-            co_return std::unexpected(profile.error());
-        only = brokerKey(*profile);
-    }
-    Entries entries;
-    for (const qint64 id : *ids) {
-        if (!std::ranges::contains(*unfinished, id, &JournalEntry::id))
-            co_return std::unexpected(out().fail(
-                ExitCode::NotFound, u"%1 has no unfinished entry %2."_s.arg(scope).arg(id), {.code = u"no-entry"_s}));
-    }
-    for (const JournalEntry &entry : *unfinished) {
-        if (all ? only.isEmpty() || entry.broker == only : std::ranges::contains(*ids, entry.id))
-            entries[entry.broker].push_back(entry);
-    }
-    co_return entries;
-}
-
-QCoro::Task<CommandContext::Opened> ResolveCommand::connectionFor(QString broker, QString profileId)
-{
-    if (connectionchoice::isNamed(arguments()))
-        co_return co_await context().open();
-    const auto saved = context().profiles();
-    if (!saved)
-        co_return std::unexpected(saved.error());
-    const ConnectionProfile *profile = connectionchoice::forBroker(*saved, broker, profileId);
-    if (profile == nullptr)
-        co_return std::unexpected(
-            out().fail(ExitCode::Usage, u"Broker \"%1\" has no saved connection. Save one, or use --url."_s.arg(broker),
-                       {.code = u"connection"_s}));
-    // What the environment has is meant for one broker, and there may be several.
-    const auto which
-        = saved->size() == 1 ? CommandContext::Credentials::OfEnvironment : CommandContext::Credentials::Kept;
-    co_return co_await context().open(*profile, which);
-}
-
-void ResolveCommand::tell(const UnfinishedBatch::Report &report)
-{
-    const Verdict &verdict = report.verdict;
-    if (out().isJson()) {
-        out().record(redriverecord::ofVerdict(verdict, report.entry));
-        return;
-    }
-    QString what = report.status == UnfinishedBatch::Status::KnownSent
-        ? u"The journal shows this message as sent, so it cannot be marked as not "
-          "sent. Use `resolve %1` to delete its dead letter."_s.arg(report.entry)
-        : sentences::ofVerdict(verdict).what;
-    if (verdict.code == VerdictCode::TooLate || verdict.code == VerdictCode::CopyUnprovable
-        || verdict.code == VerdictCode::ScanFailed)
-        what += u" Check the destination, then use `resolve %1 --as sent|not-sent`."_s.arg(report.entry);
-    out().line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
-               + verdict.letter.rowId + u"  "_s + what);
-}
-
-void ResolveCommand::warnOfWrongAnswer()
-{
-    if (m_mode == UnfinishedBatch::Mode::Sent)
-        out().warn(u"settled-as-sent"_s,
-                   u"Your answer is not verified. A message that did not arrive will be "
-                   "missing from the destination after its dead letter is deleted. You can "
-                   "republish it from the trash, unless its payload was encrypted."_s);
-    else if (m_mode == UnfinishedBatch::Mode::NotSent)
-        out().warn(u"settled-as-not-sent"_s,
-                   u"Your answer is not verified. A message that did arrive will be "
-                   "delivered twice when `resume` or `redrive` sends it again."_s);
-}
-
-void ResolveCommand::tellSummary()
-{
-    const QByteArray counts = JsonRecord()
-                                  .number("closed", m_summary.closed)
-                                  .number("stillOpen", m_summary.stillOpen)
-                                  .number("knownSent", m_summary.knownSent)
-                                  .number("notStarted", m_summary.notStarted)
-                                  .take();
-    out().note(u"%1 closed, %2 still open, %3 refused as known to be sent, %4 not started."_s.arg(m_summary.closed)
-                   .arg(m_summary.stillOpen)
-                   .arg(m_summary.knownSent)
-                   .arg(m_summary.notStarted),
-               JsonRecord().raw("summary", counts).take());
-}
-
-QCoro::Task<ExitCode> ResolveCommand::resolveAt(QString broker, std::vector<JournalEntry> entries)
-{
-    const auto opened = co_await connectionFor(broker, entries.back().connection);
-    if (!opened)
-        co_return opened.error();
-    const CommandConnection &connection = **opened;
-    if (connection.lock)
-        co_return out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
-    Redriver redriver(originOf(connection.profile), context().journal());
-    redriver.setBroker(connection.broker.get());
-    QObject::connect(&redriver, &Redriver::awaitingCopy, &redriver, [this](std::chrono::milliseconds wait) {
-        const qint64 seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
-        out().note(u"Waiting %1 s for requests that may still be in flight."_s.arg(seconds),
-                   JsonRecord().number("waitSeconds", seconds).take());
-    });
-    context().setSending(true);
-    auto code = ExitCode::Done;
-    UnfinishedBatch batch(redriver, context().journal());
-    QObject::connect(&context(), &CommandContext::interrupted, &batch, &UnfinishedBatch::stop);
-    QObject::connect(&batch, &UnfinishedBatch::reported, &batch,
-                     [this, &batch, &code](const UnfinishedBatch::Report &report) {
-                         tell(report);
-                         code = worse(code, codeFor(report));
-                         if (context().isInterrupted() || out().isBroken())
-                             batch.stop();
-                     });
-    if (context().isInterrupted() || out().isBroken())
-        batch.stop();
-    const auto summary = co_await batch.run(std::move(entries), m_mode);
-    context().setSending(false);
-    m_summary.closed += summary.closed;
-    m_summary.stillOpen += summary.stillOpen;
-    m_summary.knownSent += summary.knownSent;
-    m_summary.notStarted -= summary.closed + summary.stillOpen + summary.knownSent;
-    co_return summary.notStarted > 0 ? ExitCode::Unknown : code;
-}
-
-QCoro::Task<ExitCode> ResolveCommand::run()
-{
-    const auto mode = resolveModeOf(arguments());
+    const auto mode = resolveModeOf(context->arguments());
     if (!mode)
-        co_return out().failUsage(u"--as must be sent or not-sent."_s);
-    m_mode = *mode;
-    const auto entries = co_await wanted();
+        co_return context->out().failUsage(u"--as must be sent or not-sent."_s);
+    const auto entries = co_await wantedEntries(context);
     if (!entries)
         co_return entries.error();
     if (entries->empty()) {
-        out().note(u"No unfinished entries."_s);
+        context->out().note(u"No unfinished entries."_s);
         co_return ExitCode::Done;
     }
-    warnOfWrongAnswer();
+    warnOfWrongAnswer(context->out(), *mode);
     auto code = ExitCode::Done;
+    UnfinishedBatch::Summary total;
     for (const auto &[broker, those] : *entries) {
-        m_summary.notStarted += qsizetype(those.size());
-        code = worse(code, co_await resolveAt(broker, those));
+        total.notStarted += qsizetype(those.size());
+        code = worse(code, co_await resolveAt(context, broker, those, *mode, &total));
     }
-    if (m_mode != UnfinishedBatch::Mode::FindOut)
-        tellSummary();
+    if (*mode != UnfinishedBatch::Mode::FindOut)
+        tellSummary(context->out(), total);
     co_return code;
 }
 

@@ -36,9 +36,9 @@ CommandFolders userFolders()
             .data = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)};
 }
 
-QCoro::Task<void> drive(Command *command, CommandContext *context)
+QCoro::Task<void> drive(const CommandEntry *command, CommandContext *context)
 {
-    const ExitCode code = co_await command->run();
+    const ExitCode code = co_await command->run(context);
     co_await context->giveBack();
     QCoreApplication::exit(int(code));
 }
@@ -146,8 +146,7 @@ int runCommand(int argc, char **argv, const QStringList &words)
         CommandContext context(*read, userFolders(), std::move(environment), std::make_unique<KeychainSecretStore>(),
                                out);
         QObject::connect(&interruption, &platform::Interruption::requested, &context, &CommandContext::interrupt);
-        const auto command = entry->make(context);
-        QTimer::singleShot(0, &app, [&] { drive(command.get(), &context); });
+        QTimer::singleShot(0, &app, [&] { drive(entry, &context); });
         code = ExitCode(QCoreApplication::exec());
     }
     out.drain();

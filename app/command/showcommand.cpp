@@ -154,7 +154,7 @@ QByteArray decodedJson(const SchemaPayload &decoded)
     JsonRecord record;
     record.text("schemaId", QString::fromUtf8(decoded.fact(Name::SchemaId)))
         .text("schemaType", QString::fromUtf8(decoded.fact(Name::SchemaType)))
-        .text("typeName", typeName.isEmpty() ? std::nullopt : std::optional(typeName));
+        .textOrNull("typeName", typeName);
     // A JSON Schema payload may be broken, or span several lines.
     QByteArray value = jsontext::validate(decoded.json()) ? decoded.json() : QByteArray("null");
     return record.raw("value", value.replace('\n', ' ').replace('\r', ' ')).take();
