@@ -52,7 +52,7 @@ QCoro::Task<Result<T>> FakeTransport::serve(Call call, QString name, Work work)
         co_return fail(std::move(error));
     }
     std::optional<Error> error = intercept ? intercept(call, name) : std::nullopt;
-    if (!error && !name.isEmpty() && call != Call::CreateTopic)
+    if (!error && !name.isEmpty())
         error = refusal(call, name);
     if (error)
         co_return fail(*error);
@@ -314,16 +314,6 @@ QCoro::Task<Result<std::vector<qint64>>> FakeTransport::offsetsAt(QString name, 
 QCoro::Task<Result<std::vector<kafka::GroupInfo>>> FakeTransport::groups()
 {
     return serve<std::vector<kafka::GroupInfo>>(Call::Groups, {}, [this] { return m_state->groups; });
-}
-
-QCoro::Task<Result<void>> FakeTransport::createTopic(QString name, int partitions, kafka::TopicConfig settings)
-{
-    return serve<void>(Call::CreateTopic, name, [this, name, partitions, settings]() -> Result<void> {
-        if (m_state->topics.contains(name))
-            return fail({.kind = ErrorKind::Conflict, .code = kafka::errors::topicExists, .serverText = name});
-        addTopic(name, partitions, settings);
-        return {};
-    });
 }
 
 std::shared_ptr<kafka::RangeFetch> FakeTransport::fetch(QString name, std::vector<kafka::OffsetRange> ranges)

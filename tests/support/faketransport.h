@@ -25,7 +25,6 @@ public:
         Offsets, //!< also highWatermarks()
         OffsetsAt,
         Groups,
-        CreateTopic,
         Fetch, //!< each RangeFetch::next()
         Produce
     };
@@ -100,7 +99,6 @@ public:
     QCoro::Task<Result<std::vector<qint64>>> highWatermarks(QString name) override;
     QCoro::Task<Result<std::vector<qint64>>> offsetsAt(QString name, EpochMs time) override;
     QCoro::Task<Result<std::vector<kafka::GroupInfo>>> groups() override;
-    QCoro::Task<Result<void>> createTopic(QString name, int partitions, kafka::TopicConfig settings) override;
     //! Partitions take turns, so records of different partitions arrive interleaved.
     [[nodiscard]] std::shared_ptr<kafka::RangeFetch> fetch(QString name,
                                                            std::vector<kafka::OffsetRange> ranges) override;

@@ -36,7 +36,7 @@ public:
 };
 
 /*! A Kafka cluster. Calls may overlap, and each ends within a timeout. Nothing here joins a group, commits an offset or
-    creates a topic, except createTopic(). GUI thread; the work happens on others. */
+    creates a topic. GUI thread; the work happens on others. */
 class Transport : public std::enable_shared_from_this<Transport>
 {
 public:
@@ -60,8 +60,6 @@ public:
     virtual QCoro::Task<Result<std::vector<qint64>>> offsetsAt(QString topic, EpochMs time) = 0;
     //! RouteMissing if the broker cannot list groups.
     virtual QCoro::Task<Result<std::vector<GroupInfo>>> groups() = 0;
-    //! Only for the shared ledger. An existing topic is Conflict.
-    virtual QCoro::Task<Result<void>> createTopic(QString topic, int partitions, TopicConfig config) = 0;
 
     //! At most one range for each partition. Makes no request until RangeFetch::next(). Several may run at once.
     //! A range that goes past the high watermark ends with errors::truncated, after the records that exist.

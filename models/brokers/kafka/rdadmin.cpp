@@ -421,35 +421,4 @@ Result<void> RdAdmin::addMembers(std::span<GroupInfo> groups)
     return {};
 }
 
-Result<void> RdAdmin::createTopic(const QString &topic, int partitions, const TopicConfig &config)
-{
-    constexpr int defaultReplication = -1;
-    std::array<char, 256> reason{};
-    const RdOwned<rd_kafka_NewTopic_t, rd_kafka_NewTopic_destroy> request(rd_kafka_NewTopic_new(
-        topic.toUtf8().constData(), partitions, defaultReplication, reason.data(), reason.size()));
-    if (!request)
-        return fail(rdError(RD_KAFKA_RESP_ERR__INVALID_ARG, reason.data()));
-    for (const auto &[name, value] : config.asKeyValueRange())
-        rd_kafka_NewTopic_set_config(request.get(), name.toUtf8().constData(), value.toUtf8().constData());
-    const auto event = receive(send([&](auto *handle, auto *options, auto *queue) {
-        auto *first = request.get();
-        rd_kafka_CreateTopics(handle, &first, 1, options, queue);
-    }));
-    if (!event) {
-        Error error = event.error();
-        error.mayHaveHappened = m_client.health().wasConnected()
-            && (error.kind == ErrorKind::Timeout || error.kind == ErrorKind::Network);
-        return fail(error);
-    }
-    for (const auto *result :
-         rdArray(rd_kafka_CreateTopics_result_topics, rd_kafka_event_CreateTopics_result(event->get()))) {
-        if (const auto code = rd_kafka_topic_result_error(result))
-            return fail(rdError(code, rd_kafka_topic_result_error_string(result)));
-    }
-    // The brokers learn of the topic a moment after the controller has answered.
-    while (!describeOne(topic) && !m_wait.interruption(m_client))
-        QThread::msleep(rdPollMs);
-    return {};
-}
-
 } // namespace dlo::kafka

@@ -53,7 +53,6 @@ public:
     [[nodiscard]] Result<std::vector<qint64>> highWatermarks(const QString &topic);
     [[nodiscard]] Result<std::vector<qint64>> offsetsAt(const QString &topic, EpochMs time);
     [[nodiscard]] Result<std::vector<GroupInfo>> groups();
-    [[nodiscard]] Result<void> createTopic(const QString &topic, int partitions, const TopicConfig &config);
 
     //! Another attempt may succeed at once: a lost connection, a new leader, or stale metadata.
     [[nodiscard]] static bool isTransient(const Error &error);

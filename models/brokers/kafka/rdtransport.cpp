@@ -40,7 +40,7 @@ QCoro::Task<Result<T>> rdCall(RdCaller caller, Start start)
     co_return result;
 }
 
-//! Runs \a job(call) in \a lane.
+//! Runs \a job() in \a lane.
 template <typename T, typename Job>
 QCoro::Task<Result<T>> rdCallIn(const RdCaller &caller, const std::shared_ptr<RdLane> &lane, Job job)
 {
@@ -48,7 +48,7 @@ QCoro::Task<Result<T>> rdCallIn(const RdCaller &caller, const std::shared_ptr<Rd
         lane->run([calls, job, call] {
             if (calls->isClosed())
                 return;
-            call->result = job(*call);
+            call->result = job();
             calls->answer(call);
         });
     });
@@ -78,10 +78,9 @@ public:
     {
         m_idle.stop();
         const auto alive = weak_from_this();
-        auto task
-            = rdCallIn<Fetched>(m_caller, m_lane, [fetcher = m_fetcher, maxRecords, maxBytes](PendingCalls::Call &) {
-                  return fetcher->next(maxRecords, maxBytes);
-              });
+        auto task = rdCallIn<Fetched>(m_caller, m_lane, [fetcher = m_fetcher, maxRecords, maxBytes] {
+            return fetcher->next(maxRecords, maxBytes);
+        });
         auto step = co_await std::move(task);
         if (!alive.expired() && !(step && step->atEnd))
             m_idle.start();
@@ -107,9 +106,7 @@ class RdTransport : public Transport
     {
         using T = typename std::invoke_result_t<Job, RdAdmin &>::value_type;
         return rdCallIn<T>(m_caller, m_adminLane,
-                           [context = m_caller.context, job = std::move(job)](PendingCalls::Call &) {
-                               return RdAdmin::run(*context, job);
-                           });
+                           [context = m_caller.context, job = std::move(job)] { return RdAdmin::run(*context, job); });
     }
 
 public:
@@ -158,17 +155,6 @@ public:
     QCoro::Task<Result<std::vector<GroupInfo>>> groups() override
     {
         return admin([](RdAdmin &rd) { return rd.groups(); });
-    }
-
-    QCoro::Task<Result<void>> createTopic(QString topic, int partitions, TopicConfig values) override
-    {
-        return rdCallIn<void>(
-            m_caller, m_adminLane,
-            [context = m_caller.context, topic, partitions, values](PendingCalls::Call &call) -> Result<void> {
-                if (!context->calls->beginWrite(call))
-                    return fail(closedError());
-                return RdAdmin::run(*context, [&](RdAdmin &rd) { return rd.createTopic(topic, partitions, values); });
-            });
     }
 
     std::shared_ptr<RangeFetch> fetch(QString topic, std::vector<OffsetRange> ranges) override

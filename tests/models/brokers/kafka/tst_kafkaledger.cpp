@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(desk.reserve(desk.letter(0)), code);
         QCOMPARE(desk.settle(desk.letter(0)), code);
         QCOMPARE(desk.reopen(desk.letter(0)), code);
-        QCOMPARE(m_kafka->calls(Call::CreateTopic) + m_kafka->calls(Call::Produce), 0);
+        QCOMPARE(m_kafka->calls(Call::Produce), 0);
     }
 
     void aTombstoneRepairsAnUnreadableRecord()

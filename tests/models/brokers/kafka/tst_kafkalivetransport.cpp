@@ -161,9 +161,7 @@ private Q_SLOTS:
 
     void followsARecreatedTopic()
     {
-        const QString topic = m_server->name(u"again"_s);
-        QCOMPARE(transportOutcome(m_transport->createTopic(topic, 1, {{u"retention.ms"_s, u"-1"_s}})), u"ok"_s);
-        QCOMPARE(transportOutcome(m_transport->createTopic(topic, 1, {})), errors::topicExists);
+        const QString topic = newTopic(u"again"_s, 1, {{u"retention.ms"_s, u"-1"_s}});
         QCOMPARE(transportValue(m_transport->config(topic)).value(u"retention.ms"_s), u"-1"_s);
         for (int round = 0; round < 3; ++round) {
             const int partitions = std::max(round, 1);
