@@ -136,13 +136,4 @@ struct Binding
     QMap<QString, BindingArgument> arguments = {};
 };
 
-struct ConsumerFacts
-{
-    QString queue = {};
-    QString tag = {};
-    QString connection = {};
-    QString user = {};
-    bool active = true;
-};
-
 } // namespace dlo::rabbitmq

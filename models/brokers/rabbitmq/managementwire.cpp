@@ -349,19 +349,6 @@ Result<std::vector<Binding>> parseBindings(const QByteArray &body)
     return bindings;
 }
 
-Result<std::vector<ConsumerFacts>> parseConsumers(const QByteArray &body)
-{
-    return listIn(body, "consumer_tag", [](JsonMembers &m) {
-        JsonMembers queue(loose(m, "queue"));
-        JsonMembers channel(loose(m, "channel_details"));
-        return ConsumerFacts{.queue = textOf(queue, "name"),
-                             .tag = textOf(m, "consumer_tag"),
-                             .connection = textOf(channel, "connection_name"),
-                             .user = textOf(channel, "user"),
-                             .active = m.flag("active").value_or(true)};
-    });
-}
-
 Result<std::vector<PastDepth>> parseSamples(const QByteArray &body)
 {
     const auto json = JsonAnswer::read(body);

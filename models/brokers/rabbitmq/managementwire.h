@@ -42,7 +42,6 @@ void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
 //! The alternate exchange that each policy sets, by the policy's name.
 [[nodiscard]] Result<QHash<QString, std::optional<QString>>> parseAlternates(const QByteArray &body);
 [[nodiscard]] Result<std::vector<Binding>> parseBindings(const QByteArray &body);
-[[nodiscard]] Result<std::vector<ConsumerFacts>> parseConsumers(const QByteArray &body);
 [[nodiscard]] Result<QStringList> parseProtocols(const QByteArray &body);
 [[nodiscard]] Result<std::vector<PastDepth>> parseSamples(const QByteArray &body);
 [[nodiscard]] Result<bool> parseRouted(const QByteArray &body);

@@ -133,11 +133,6 @@ DeadLetter toLetter(Delivery delivery, const RowId &id, const LetterContext &con
     return letter;
 }
 
-AmqpMessage messageOf(const DeadLetter &letter)
-{
-    return {.body = letter.payload.bytes(), .headers = letter.headers};
-}
-
 int redriveCount(const std::vector<Header> &headers)
 {
     constexpr qint64 most = 1'000'000'000;

@@ -41,7 +41,6 @@ struct LetterContext
     queue and the message. DeadLetter::deliveriesLeft counts those
     after this one, so it is 0 on the last delivery. */
 [[nodiscard]] DeadLetter toLetter(Delivery delivery, const RowId &id, const LetterContext &context);
-[[nodiscard]] AmqpMessage messageOf(const DeadLetter &letter);
 [[nodiscard]] std::optional<EpochMs> publishTime(const std::vector<Header> &rows);
 //! The value of redriveCountHeader; 0 if it is absent or invalid.
 [[nodiscard]] int redriveCount(const std::vector<Header> &headers);

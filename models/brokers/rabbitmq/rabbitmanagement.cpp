@@ -163,6 +163,7 @@ QCoro::Task<Result<std::vector<ExchangeFacts>>> RabbitManagement::State::exchang
     co_return list;
 }
 
+//! Without those of the default exchange.
 QCoro::Task<Result<std::vector<Binding>>> RabbitManagement::State::bindings(Shared state)
 {
     ManagementCall call{.path = {u"bindings"_s, state->settings.vhost},
@@ -295,16 +296,6 @@ QCoro::Task<Result<QueueFacts>> RabbitManagement::queue(QString name)
     co_return (co_await State::withPolicies(state, one)).front();
 }
 
-QCoro::Task<Result<std::vector<ExchangeFacts>>> RabbitManagement::exchanges()
-{
-    return State::exchanges(m_state);
-}
-
-QCoro::Task<Result<std::vector<Binding>>> RabbitManagement::bindings()
-{
-    return State::bindings(m_state);
-}
-
 QCoro::Task<Result<Topology>> RabbitManagement::topology()
 {
     const auto state = m_state;
@@ -322,11 +313,6 @@ QCoro::Task<Result<Topology>> RabbitManagement::topology()
         return Result<Topology>(Topology(q, e, b));
     };
     co_return co_await State::compute(state, std::move(index));
-}
-
-QCoro::Task<Result<std::vector<ConsumerFacts>>> RabbitManagement::consumers()
-{
-    return State::fetch(m_state, {.path = {u"consumers"_s, m_state->settings.vhost}}, management::parseConsumers);
 }
 
 QCoro::Task<Result<QStringList>> RabbitManagement::clientProtocols()

@@ -62,10 +62,7 @@ public:
     QCoro::Task<Result<std::vector<QueueFacts>>> queues(); //!< sorted by name; one request per 500 queues
     //! Never cached here, but the policy and the delivery limit are part of the server's statistics and lag with them.
     QCoro::Task<Result<QueueFacts>> queue(QString name);
-    QCoro::Task<Result<std::vector<ExchangeFacts>>> exchanges();
-    QCoro::Task<Result<std::vector<Binding>>> bindings(); //!< without those of the default exchange
     QCoro::Task<Result<Topology>> topology(); //!< queue names, exchanges and bindings as they are now
-    QCoro::Task<Result<std::vector<ConsumerFacts>>> consumers();
     //! Of each connection to the vhost. Without the monitoring tag, a user sees only their own.
     QCoro::Task<Result<QStringList>> clientProtocols();
     //! The last hour, oldest first, without the leading zeros with which the server fills what it does not know.

@@ -101,7 +101,7 @@ void TestRabbitLetter::fieldsComeFromTheMessage()
     QCOMPARE(letter.copyNumber, 2);
     QCOMPARE(letter.copyCount, 3);
     QCOMPARE(letter.deliveriesLeft, 20);
-    QVERIFY(messageOf(letter).headers == rows);
+    QVERIFY(letter.headers == rows);
     const DeadLetter last = letterWithRows(rows, "{}", 21);
     QCOMPARE(last.deliveriesLeft, 0);
     QVERIFY(last.key() == letter.key());

@@ -102,9 +102,6 @@ void RabbitManagementTest::combinesArgumentsAndPolicy()
     QCOMPARE(queue(u"orders.dlq"_s).returned, 3);
     QCOMPARE(queue(u"mail"_s).deadLetterExchange, QString());
     QCOMPARE(queue(u"eu"_s).deadLetterExchange, std::nullopt);
-    const auto consumers = management::parseConsumers(recorded("consumers"));
-    QVERIFY(consumers);
-    QCOMPARE(named(*consumers, u"mail"_s, &ConsumerFacts::queue).tag, u"worker-1"_s);
 }
 
 void RabbitManagementTest::newQueueIsUnknown()
@@ -146,7 +143,6 @@ void RabbitManagementTest::survivesDamagedResponses()
     check("exchanges", management::parseExchanges);
     check("bindings", management::parseBindings);
     check("policies", management::parseAlternates);
-    check("consumers", management::parseConsumers);
     check("whoami", management::parseUser);
     check("get", management::parseDeliveries);
 }
