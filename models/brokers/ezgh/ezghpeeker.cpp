@@ -39,13 +39,6 @@ struct Place
     [[nodiscard]] QString token() const { return QString::fromLatin1(QUrl::toPercentEncoding(queueId)) + u' ' + at; }
 };
 
-LetterCursor cursorTo(const QString &token)
-{
-    LetterCursor cursor;
-    cursor.token = token;
-    return cursor;
-}
-
 } // namespace
 
 QCoro::Task<Result<LetterPage>> EzghPeeker::letters(LetterQuery query, LetterCursor cursor)
@@ -85,9 +78,9 @@ QCoro::Task<Result<LetterPage>> EzghPeeker::pageOfAll(LetterCursor cursor)
     if (unlisted && !m_ezgh->isMarked(place.queueId) && !m_ezgh->unlisted.isDeadLetterQueue(place.queueId))
         page = LetterPage(); // it may be live
     if (page->next) {
-        page->next = cursorTo(Place{place.queueId, page->next->token}.token());
+        page->next = LetterCursor{.token = Place{place.queueId, page->next->token}.token()};
     } else if (const auto next = std::ranges::upper_bound(ids, place.queueId); next != ids.end()) {
-        page->next = cursorTo(Place{*next}.token());
+        page->next = LetterCursor{.token = Place{*next}.token()};
     }
     co_return page;
 }
@@ -116,7 +109,7 @@ QCoro::Task<Result<LetterPage>> EzghPeeker::pageOf(QString queueId, QString at, 
         m_ezgh->unlisted.notePeek(queueId, read->letters);
     LetterPage page{.letters = std::move(read->letters), .unreadable = std::move(read->unreadable)};
     if (!read->next.isEmpty())
-        page.next = cursorTo(read->next);
+        page.next = LetterCursor{.token = read->next};
     co_return page;
 }
 

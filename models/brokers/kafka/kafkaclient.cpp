@@ -14,6 +14,7 @@
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/sourceresolver.h"
 #include "core/errorcode.h"
+#include "brokers/kafka/kafkacopy.h"
 
 using namespace Qt::StringLiterals;
 
@@ -146,9 +147,12 @@ QCoro::Task<Result<PushReceipt>> KafkaClient::push(PushItem item)
     return sendRecord(m_kafka, std::move(item));
 }
 
-QCoro::Task<Result<void>> KafkaClient::accepts(Destination to, qsizetype bytes)
+//! The size is left to the preview, which has the record as it is encoded.
+QCoro::Task<Result<void>> KafkaClient::accepts(Destination to, [[maybe_unused]] qsizetype bytes)
 {
-    return acceptsRecord(m_kafka, std::move(to), bytes);
+    if (const auto found = co_await findDestination(m_kafka, to); !found)
+        co_return fail(found.error());
+    co_return Result<void>();
 }
 
 std::shared_ptr<ActionPreview> KafkaClient::preview()
@@ -178,7 +182,8 @@ Permission KafkaClient::addressable(const DeadLetter &letter) const
 
 Broker::PayloadCheck KafkaClient::payloadCheck() const
 {
-    return recordPayloadCheck();
+    // A value is any bytes, and each topic has its own size limit.
+    return [](QByteArrayView) { return std::optional<Refusal>(); };
 }
 
 } // namespace dlo::kafka

@@ -57,21 +57,6 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
                           .wasOvertaken = !isInOrder};
 }
 
-//! The size is left to the preview, which has the record as it is encoded.
-QCoro::Task<Result<void>> acceptsRecord(std::shared_ptr<KafkaConnection> kafka, Destination to,
-                                        [[maybe_unused]] qsizetype bytes)
-{
-    if (const auto found = co_await findDestination(kafka, to); !found)
-        co_return fail(found.error());
-    co_return Result<void>();
-}
-
-Broker::PayloadCheck recordPayloadCheck()
-{
-    // A value is any bytes, and each topic has its own size limit.
-    return [](QByteArrayView) { return std::optional<Broker::Refusal>(); };
-}
-
 CopyRules pushedCopyRules(bool keepsTimestamps)
 {
     CopyRules rules{.isFindable = true, .keepsOrder = true, .foreignHeaderType = rowtype::bytes};

@@ -19,15 +19,11 @@ inline constexpr QLatin1StringView keepTimestampsOption("keepTimestamps");
 
 //! Broker::push().
 QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kafka, PushItem item);
-//! Broker::accepts().
-QCoro::Task<Result<void>> acceptsRecord(std::shared_ptr<KafkaConnection> kafka, Destination to, qsizetype bytes);
 //! Broker::preview().
 [[nodiscard]] std::shared_ptr<ActionPreview> makePreview(std::shared_ptr<KafkaConnection> kafka,
                                                          TopicLister deadLetterTopics);
 //! Broker::copyFinder(). The client owns it.
 [[nodiscard]] std::unique_ptr<CopyFinder> makeCopyFinder(std::shared_ptr<KafkaConnection> kafka);
-//! Broker::payloadCheck().
-[[nodiscard]] Broker::PayloadCheck recordPayloadCheck();
 //! Capabilities::pushed.
 [[nodiscard]] CopyRules pushedCopyRules(bool keepsTimestamps);
 

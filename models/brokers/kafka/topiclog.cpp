@@ -5,6 +5,9 @@
 
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkaledger.h"
+#include "brokers/kafka/inbatches.h"
+
+#include <functional>
 
 namespace dlo::kafka {
 
@@ -31,16 +34,7 @@ QCoro::Task<Result<TopicLog>> openLog(std::shared_ptr<KafkaConnection> connectio
 
 QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names)
 {
-    constexpr qsizetype concurrency = 8;
-    std::vector<Result<TopicLog>> logs;
-    for (qsizetype from = 0; from < names.size(); from += concurrency) {
-        std::vector<QCoro::Task<Result<TopicLog>>> opening;
-        for (const QString &name : names.mid(from, concurrency))
-            opening.push_back(openLog(connection, name));
-        for (auto &task : opening)
-            logs.push_back(co_await std::move(task));
-    }
-    co_return logs;
+    return inBatches<Result<TopicLog>>(std::move(names), std::bind_front(&openLog, std::move(connection)));
 }
 
 QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log)

@@ -110,24 +110,19 @@ Result<RemoveReceipt> readRemove(const HttpResponse &response, const DeadLetter 
 {
     const bool success = response.status >= 200 && response.status < 300;
     const auto complaint = readComplaint(response.body);
-    if (!success || !complaint.isJson || complaint.success != true) {
-        const auto checked = accepted(response, Intent::Change);
-        const bool gone = !checked && checked.error().kind == ErrorKind::NotFound;
-        if (gone) {
-            const auto answer = JsonAnswer::read(response.body);
-            JsonMembers members(answer ? answer->root() : JsonValue());
-            // Not found, but what? A miss of another id proves nothing.
-            if (const auto other = members.text("transactionId"); other && *other != letter.transactionId)
-                return fail(wrongMember(u"transactionId"_s));
-            return RemoveReceipt{.status = RemoveStatus::Gone};
-        }
-        if (!checked)
-            return fail(checked.error());
-        const auto answer = JsonAnswer::read(response.body);
-        return fail(unknownOutcome(answer ? wrongMember(u"success"_s) : answer.error(), response.status));
-    }
     const auto answer = JsonAnswer::read(response.body);
     JsonMembers members(answer ? answer->root() : JsonValue());
+    if (!success || !complaint.isJson || complaint.success != true) {
+        const auto checked = accepted(response, Intent::Change);
+        if (checked)
+            return fail(unknownOutcome(answer ? wrongMember(u"success"_s) : answer.error(), response.status));
+        if (checked.error().kind != ErrorKind::NotFound)
+            return fail(checked.error());
+        // Not found, but what? A miss of another id proves nothing.
+        if (const auto other = members.text("transactionId"); other && *other != letter.transactionId)
+            return fail(wrongMember(u"transactionId"_s));
+        return RemoveReceipt{.status = RemoveStatus::Gone};
+    }
     if (const auto other = namesAnother(members, letter, generation))
         return fail(unknownOutcome(malformed(u"deleted-another"_s, *other), response.status));
     return RemoveReceipt{.status = RemoveStatus::Removed, .rows = members.integer("deleted")};
@@ -145,31 +140,23 @@ QByteArray writeReplay(const std::optional<Destination> &to)
 
 Result<ReplayReceipt> readReplay(const HttpResponse &response, const DeadLetter &letter)
 {
+    const auto complaint = readComplaint(response.body);
     if (response.status >= 200 && response.status < 300) {
         if (isWebPage(response.body))
             return fail(unknownOutcome(malformed(codeName(ErrorCode::Html)), response.status));
-        const auto complaint = readComplaint(response.body);
         if (complaint.success != false && complaint.error.isEmpty())
             return readReceipt(response, letter);
     }
-    const auto complaint = readComplaint(response.body);
-    const ReplayReceipt here{
-        .to = {.queue = letter.address.queue, .partition = letter.address.partition.value_or(QString())}};
+    const Destination here{.queue = letter.address.queue, .partition = letter.address.partition.value_or(QString())};
     // 1.4: the copy is pushed, and the row could not be removed (3.1).
-    if (complaint.replayed && complaint.rowRemoved == Complaint::RowRemoved::No) {
-        auto receipt = here;
-        receipt.status = ReplayStatus::CopiedNotRemoved;
-        return receipt;
-    }
+    if (complaint.replayed && complaint.rowRemoved == Complaint::RowRemoved::No)
+        return ReplayReceipt{.status = ReplayStatus::CopiedNotRemoved, .to = here};
     const auto checked = accepted(response, Intent::Change);
     if (checked)
         return fail(unknownOutcome(wrongMember(u"success"_s), response.status));
     auto error = checked.error();
-    if (error.kind == ErrorKind::NotFound) {
-        auto receipt = here;
-        receipt.status = ReplayStatus::Gone;
-        return receipt;
-    }
+    if (error.kind == ErrorKind::NotFound)
+        return ReplayReceipt{.status = ReplayStatus::Gone, .to = here};
     // 1.4, first step of two: the status is the push's own, and the letter is where it was. "Rejected": the item's fate
     // is told, and it was not stored.
     if (complaint.error.startsWith(u"Replay push")) {

@@ -19,6 +19,7 @@
 #include "brokers/queen/queentraces.h"
 #include "brokers/jsonread.h"
 #include "core/errorcode.h"
+#include "brokers/adaptererrors.h"
 
 #include <QPointer>
 
@@ -31,6 +32,8 @@ using namespace Qt::StringLiterals;
 namespace dlo::queen {
 
 namespace {
+
+using adapter::rejected;
 
 //! Long enough for 64 MiB on a slow line; a broker whose database is away does not answer at all (observed, V).
 constexpr std::chrono::seconds changeTimeout{60};
@@ -49,11 +52,6 @@ HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray bo
     if (!request.body.isEmpty())
         request.headers.emplace_back("Content-Type", "application/json");
     return request;
-}
-
-Error rejected(const QString &code, const QString &words = {})
-{
-    return {.kind = ErrorKind::Rejected, .code = code, .serverText = words, .component = Component::Program};
 }
 
 //! The payload was left out of a plan or the journal, and the broker's row should still have it.

@@ -7,18 +7,11 @@
 
 namespace dlo::rabbitmq {
 
-struct AmqpPublisher::State
-{
-    std::shared_ptr<AmqpWorker> worker;
-};
-
 AmqpPublisher::AmqpPublisher(AmqpSettings settings)
-    : m_state(std::make_shared<State>())
-{
-    m_state->worker = std::make_shared<AmqpWorker>([settings = std::move(settings)](AmqpControl &control) {
+    : m_worker(std::make_shared<AmqpWorker>([settings = std::move(settings)](AmqpControl &control) {
         return std::make_unique<AmqpPublishSession>(settings, control);
-    });
-}
+    }))
+{ }
 
 AmqpPublisher::~AmqpPublisher()
 {
@@ -28,15 +21,14 @@ AmqpPublisher::~AmqpPublisher()
 QCoro::Task<Result<void>> AmqpPublisher::publish(Publication publication)
 {
     return AmqpWorker::call<void, AmqpPublishSession>(
-        m_state->worker,
-        [publication = std::move(publication)](AmqpPublishSession &session, AmqpWorker::Reply<void> reply) {
+        m_worker, [publication = std::move(publication)](AmqpPublishSession &session, AmqpWorker::Reply<void> reply) {
             session.publish(publication, std::move(reply));
         });
 }
 
 void AmqpPublisher::close()
 {
-    m_state->worker->close();
+    m_worker->close();
 }
 
 } // namespace dlo::rabbitmq

@@ -13,6 +13,8 @@
 
 namespace dlo::rabbitmq {
 
+class AmqpWorker;
+
 struct Publication
 {
     QString exchange = {};
@@ -34,8 +36,7 @@ public:
     void close();
 
 private:
-    struct State;
-    std::shared_ptr<State> m_state;
+    std::shared_ptr<AmqpWorker> m_worker;
 };
 
 } // namespace dlo::rabbitmq

@@ -15,6 +15,7 @@
 #include "brokers/rabbitmq/rabbitpreview.h"
 #include "brokers/sourceresolver.h"
 #include "core/errorcode.h"
+#include "brokers/rabbitmq/rabbittargets.h"
 
 #include <algorithm>
 #include <utility>
@@ -156,9 +157,12 @@ QCoro::Task<Result<PushReceipt>> RabbitClient::push(PushItem item)
     return sendMessage(m_rabbit, std::move(item));
 }
 
-QCoro::Task<Result<void>> RabbitClient::accepts(Destination to, qsizetype bytes)
+QCoro::Task<Result<void>> RabbitClient::accepts(Destination to, [[maybe_unused]] qsizetype bytes)
 {
-    return acceptsMessage(m_rabbit, std::move(to), bytes);
+    const auto targets = RabbitTargets::of(m_rabbit);
+    if (const auto target = co_await targets->lookUp(m_rabbit, to.queue); !target)
+        co_return fail(target.error());
+    co_return Result<void>();
 }
 
 std::shared_ptr<ActionPreview> RabbitClient::preview()

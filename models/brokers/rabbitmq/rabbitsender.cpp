@@ -152,15 +152,6 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<RabbitConnection> r
     co_return receipt;
 }
 
-QCoro::Task<Result<void>> acceptsMessage(std::shared_ptr<RabbitConnection> rabbit, Destination to,
-                                         [[maybe_unused]] qsizetype bytes)
-{
-    const auto targets = RabbitTargets::of(rabbit);
-    if (const auto target = co_await targets->lookUp(rabbit, to.queue); !target)
-        co_return fail(target.error());
-    co_return Result<void>();
-}
-
 QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbit, QString queue, AmqpMessage message)
 {
     return publishInTurn(std::move(rabbit), std::move(queue), std::move(message));

@@ -18,8 +18,6 @@ class RabbitConnection;
 
 //! Broker::push(): to that queue alone, by the rules of rabbitcopy.h.
 QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<RabbitConnection> rabbit, PushItem item);
-//! Broker::accepts().
-QCoro::Task<Result<void>> acceptsMessage(std::shared_ptr<RabbitConnection> rabbit, Destination to, qsizetype bytes);
 /*! Publishes an equal message to the tail of \a queue, which holds the original. Refused if a length limit would drop
     another message for it. The caller acknowledges the original after a success. */
 QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbit, QString queue, AmqpMessage message);
