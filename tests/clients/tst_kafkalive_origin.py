@@ -368,7 +368,13 @@ class OriginTest(JavaClientCase):
             self.assertIn("order-after-redrive", output)
             self.assertNotIn("overtakes", output)
 
+    def hide_other_tests(self):
+        """Their error topics may look like shared DLQs."""
+        self.restrict((self.prefix, "ALL"))
+        self.call("allow", "GROUP", self.prefix, ["DESCRIBE"], "pw")
+
     def test_canary_needs_its_offset_committed(self):
+        self.hide_other_tests()
         self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(3)))
         for committed, code, sent in ((0, 6, 1), (2, 0, 3)):
             self.call("commit", self.prefix + "billing", self.source, 1, committed)
@@ -376,6 +382,7 @@ class OriginTest(JavaClientCase):
             self.assertEqual(len(self.values()), sent)
 
     def canary_returns_to(self, topic):
+        self.hide_other_tests()
         self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(2)))
         group = self.prefix + "billing"
         self.call("commit", group, self.source, 1, 0)

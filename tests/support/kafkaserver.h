@@ -55,7 +55,8 @@ public:
     [[nodiscard]] QString restrictedUser() const { return name(QStringLiteral("user")); }
     [[nodiscard]] BrokerEndpoint restrictedEndpoint() const;
     /*! Replaces what restrictedUser() may do with a "TOPIC" or "GROUP": "READ", "WRITE", "DESCRIBE",
-        "DESCRIBE_CONFIGS", "CREATE". Kafka lets READ and WRITE imply DESCRIBE. */
+        "DESCRIBE_CONFIGS", "CREATE". Kafka lets READ and WRITE imply DESCRIBE. prefix() stands for all of this test's.
+     */
     void allow(const QString &resource, const QStringList &operations, const QString &type = QStringLiteral("TOPIC"));
 
     void createTopic(const QString &topic, int partitions = 1, const kafka::TopicConfig &config = {});

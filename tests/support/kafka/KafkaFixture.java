@@ -180,7 +180,7 @@ public class KafkaFixture {
             await(user, () -> admin.describeUserScramCredentials(List.of(user)).description(user).get().credentialInfos().size() == 2);
             hasUser = true;
         }
-        var pattern = new ResourcePattern(ResourceType.fromString(type), resource, PatternType.LITERAL);
+        var pattern = new ResourcePattern(ResourceType.fromString(type), resource, resource.equals(prefix) ? PatternType.PREFIXED : PatternType.LITERAL);
         var filter = new AclBindingFilter(pattern.toFilter(), new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY));
         var bindings = operations.stream()
             .map(operation -> new AclBinding(pattern, new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW))).toList();

@@ -27,7 +27,7 @@ inline void expectRefreshToCheck(Session &session, qint64 left)
     QCOMPARE(follower.checkState(latest().id()), CheckState::Unsupported);
     QTRY_VERIFY(follower.isIdle());
     QCOMPARE(latest().run.diedAgain, 0);
-    QTRY_VERIFY(latest().checkedAt);
+    QTRY_VERIFY2(latest().checkedAt, qPrintable(follower.obstacleOf(latest().id())));
     QCOMPARE(session.counts().ofList(), left);
     QCOMPARE(session.listUpdater().newLetters(), 0);
 }

@@ -79,12 +79,16 @@ private Q_SLOTS:
         }
         m_server.produce(m_dlq, dead);
         const auto before = m_server.records(m_dlq);
-        const BrokerEndpoint endpoint = m_server.endpoint();
+        // Another test's error topic may look like a shared DLQ, which prevents a check for repeat failures.
+        m_server.allow(m_server.prefix(), {u"ALL"_s});
+        const BrokerEndpoint endpoint = m_server.restrictedEndpoint();
         QVERIFY(m_window->profiles.put({.id = u"kafka"_s,
                                         .name = u"shop"_s,
                                         .kind = endpoint.kind,
                                         .url = endpoint.url,
                                         .credentialKind = endpoint.credential.kind,
+                                        .user = endpoint.credential.user,
+                                        .caFile = endpoint.tls.caFile,
                                         .options = endpoint.options}));
         m_window->workspace.open(u"kafka"_s, endpoint.credential, false);
         m_session = m_window->workspace.session(u"kafka"_s);
