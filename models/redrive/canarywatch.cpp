@@ -111,6 +111,27 @@ bool isUsualForOtherTopics(const Error &error)
     return error.kind == ErrorKind::Forbidden || error.kind == ErrorKind::NotFound || error.code == ErrorCode::NotSeen;
 }
 
+//! Queen's lag leaves out the partitions that a group has never read, so it is unknown if a copy may be in one.
+QCoro::Task<Result<std::vector<ConsumerGroup>>> consumerGroups(QPointer<Broker> broker, bool mayBeUnread)
+{
+    const Capabilities can = broker->info().capabilities;
+    if (!can.numbersPartitions && !can.lettersHaveGroups())
+        co_return {};
+    auto groups = co_await broker->groups();
+    if (!groups || !broker)
+        co_return fail(groups.error_or(closedError()));
+    if (!mayBeUnread || !can.lettersHaveGroups())
+        co_return groups;
+    const auto queues = co_await broker->queues();
+    if (!queues)
+        co_return fail(queues.error());
+    for (ConsumerGroup &group : *groups) {
+        if (unreadPartitions(can, *queues, group) > 0)
+            group.lag = group.lagMs = std::nullopt;
+    }
+    co_return groups;
+}
+
 enum class Progress : std::uint8_t
 {
     Consumed, //!< or nothing shows otherwise
@@ -254,21 +275,14 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
 QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker, QSet<Route> routes,
                                                         std::vector<Sent> sent)
 {
+    const auto wentElsewhere = [](const Sent &each) { return each.verdict.to != each.original.home(); };
     for (const QDeadlineTimer grace(std::chrono::seconds(10));;) {
         const auto watched = co_await watchedQueues(broker, routes, failurequeues::Scope::OfDestinations);
         if (!watched || !broker)
             co_return fail(watched.error_or(closedError()));
-        Result<std::vector<ConsumerGroup>> groups;
-        if (const Capabilities &can = broker->info().capabilities; can.numbersPartitions || can.lettersHaveGroups())
-            groups = co_await broker->groups();
-        if (!groups || !broker)
-            co_return fail(groups.error_or(closedError()));
-        const auto wentElsewhere = [](const Sent &each) { return each.verdict.to != each.original.home(); };
-        for (ConsumerGroup &group : *groups) {
-            if (unreadPartitions(broker->info().capabilities, watched->all, group) > 0
-                && std::ranges::any_of(sent, wentElsewhere))
-                group.lag = group.lagMs = std::nullopt;
-        }
+        const auto groups = co_await consumerGroups(broker, std::ranges::any_of(sent, wentElsewhere));
+        if (!groups)
+            co_return fail(groups.error());
         std::pair worst(Progress::Consumed, QString());
         for (const Sent &each : sent) {
             const QString &name = each.verdict.to.queue;

@@ -81,6 +81,13 @@ class SharedServerTest(QueenCase):
         self.redrive()
         self.assertEqual(form.open(self.arrived()[-1].encode()), b'{"qty":6}')
 
+    def test_canary_in_a_partition_that_nobody_has_read(self):
+        self.queen.dead_letter("orders", "p", numbered(3))
+        self.plan("republish", "--to-queue", "orders", "--to-partition", "new")
+        paused = self.redrive("--canary", "1", "--canary-wait", "1", "--json", code=6)
+        self.assertIn("not-consumed", paused.stderr)
+        self.assertEqual(len(self.queen.dead_ids("orders")), 2)
+
     def test_preview_counts_the_numbers_that_change(self):
         rng = random.Random(1)
         long = [
