@@ -79,7 +79,7 @@ LetterSorter LetterTableModel::sorter() const
             {.column = m_sortColumn,
              .path = path >= 0 ? std::optional(payloadPaths()[size_t(path)]) : std::nullopt,
              .order = m_sortOrder},
-            m_rangeUsesSendTime};
+            m_countsOnlyReceives};
 }
 
 bool LetterTableModel::isSmall(qsizetype firstRow, bool readsPayloads) const

@@ -287,6 +287,12 @@ QString LetterTableModel::draftWords()
     return tr("This message has an unsent draft.");
 }
 
+void LetterTableModel::setCountsOnlyReceives(bool counts)
+{
+    if (std::exchange(m_countsOnlyReceives, counts) != counts)
+        Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
+}
+
 QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal || section < 0 || section >= columnCount()) {
@@ -309,7 +315,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case FailedAt:
         return tr("Failed (%1)", "a time zone").arg(DisplayTime::zoneName());
     case Error:
-        return tr("Error");
+        return m_countsOnlyReceives ? tr("Error and payload") : tr("Error");
     case Queue:
         return tr("Queue");
     case Group:
@@ -317,7 +323,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case Partition:
         return m_partitionTitle;
     case Retries:
-        return tr("Retries");
+        return m_countsOnlyReceives ? tr("Receives") : tr("Retries");
     case TransactionId:
         return tr("ID");
     case EnqueuedAt:

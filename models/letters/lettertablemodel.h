@@ -105,9 +105,9 @@ public:
     //! are.
     void setFilter(const QString &line);
     [[nodiscard]] QString filter() const { return m_filter; }
-    //! For messages without a failure time. Takes effect with the next range.
-    void setRangeUsesSendTime(bool uses) { m_rangeUsesSendTime = uses; }
-    [[nodiscard]] bool rangeUsesSendTime() const { return m_rangeUsesSendTime; }
+    //! The broker reports no error and no failure time. Renames columns, and takes effect with the next range.
+    void setCountsOnlyReceives(bool counts);
+    [[nodiscard]] bool rangeUsesSendTime() const { return m_countsOnlyReceives; }
     void setDecoding(PayloadDecoding decoding);
     void setPartitionTitle(const QString &title) { m_partitionTitle = title; }
     [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
@@ -206,7 +206,7 @@ private:
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
     PayloadDecoding m_decoding;
     QString m_partitionTitle = tr("Partition");
-    bool m_rangeUsesSendTime = false;
+    bool m_countsOnlyReceives = false;
     qsizetype m_untested = 0;
     std::optional<SearchError> m_filterError;
     FailedBetween m_failedBetween;

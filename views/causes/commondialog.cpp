@@ -7,6 +7,7 @@
 #include "views/causes/commonrows.h"
 #include "views/common/dialogparts.h"
 #include "views/common/rowtable.h"
+#include "views/common/theme.h"
 
 #include <QDialogButtonBox>
 #include <QLocale>
@@ -66,6 +67,7 @@ void CommonDialog::build(const QString &of)
         header->resizeSection(column, wide * characters);
     header->setSectionResizeMode(CommonRows::Value, QHeaderView::Stretch);
     m_filter->setObjectName(u"commonFilter"_s);
+    m_filter->setProperty(theme::primary, true);
     m_filter->setDefault(true);
     m_filter->setToolTip(tr("Show only messages that match the selected row (Enter)"));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);

@@ -66,8 +66,10 @@ void FailureStrip::setLetters(LetterTableModel *letters)
     if (m_histogram->letters())
         m_histogram->letters()->disconnect(this);
     m_histogram->setLetters(letters);
-    if (letters) // the range may be set and taken back elsewhere
+    if (letters) { // the range may be set and taken back elsewhere
         connect(letters, &LetterTableModel::orderChanged, this, &FailureStrip::reflectRange);
+        connect(letters, &LetterTableModel::headerDataChanged, this, &FailureStrip::reflectRange);
+    }
     setVisible(letters != nullptr);
     reflectRange();
 }

@@ -22,7 +22,7 @@ void apply(Choice choice);
 [[nodiscard]] QPalette darkPalette();
 [[nodiscard]] QPalette lightPalette();
 
-//! A QPushButton with this property is filled with the accent colour.
+//! Whether a QPushButton is filled with the accent colour. By default, a dialog's only accepting button is.
 inline constexpr const char *primary = "dloPrimary";
 
 } // namespace dlo::theme

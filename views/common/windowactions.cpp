@@ -75,7 +75,7 @@ WindowActions::WindowActions(QObject *parent)
                         tr("Publish messages from a file to this connection's queues")))
     , findLetters(add("actionFindLetters", "find", tr("&Find"), QKeySequence::Find,
                       tr("Filter the messages, or find text in the payload editor")))
-    , findQueue(add("actionFindQueue", "tree", tr("Find &queue or consumer group"), keys("Ctrl+K"),
+    , findQueue(add("actionFindQueue", "tree", tr("Find &queue"), keys("Ctrl+K"),
                     tr("Go to the search field of the Connections pane")))
     , unlock(add("actionUnlock", "unlock", tr("Unloc&k…"), keys("Ctrl+L"),
                  tr("Allow sending and deleting on this connection for 15 minutes")))

@@ -12,7 +12,6 @@
 #include "views/connections/connectionform.h"
 #include "views/connections/proxyform.h"
 #include "views/common/icons.h"
-#include "views/common/theme.h"
 #include "views/common/dialogparts.h"
 
 #include <QCoroTask>
@@ -153,7 +152,6 @@ void ConnectionDialog::build()
     QPushButton *cancel = buttons->addButton(QDialogButtonBox::Cancel);
     cancel->setObjectName(u"connectionCancel"_s);
     m_save = buttons->addButton(tr("&Save and connect"), QDialogButtonBox::AcceptRole);
-    m_save->setProperty(theme::primary, true);
     m_save->setObjectName(u"connectionSave"_s);
     m_save->setDefault(true);
     connect(m_test, &QPushButton::clicked, this, &ConnectionDialog::test);

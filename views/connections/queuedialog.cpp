@@ -14,6 +14,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
 #include "views/common/dialogparts.h"
+#include "views/common/theme.h"
 
 #include <QComboBox>
 #include <QCompleter>
@@ -197,9 +198,10 @@ void MarkDialog::addWarning(queuemarking::Risk risk)
     form()->addRow(warning);
     warning->show(risk == MayBeLive ? Banner::Kind::Warning : Banner::Kind::Error,
                   {what,
-                   tr("The live-queue guard does not apply to a marked queue: its messages can be read, redriven, "
-                      "deleted and purged like any other dead letters.")});
+                   tr("The live-queue guard does not apply to a marked queue: its messages are treated "
+                      "like any other dead letters.")});
     auto *cancel = findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Cancel);
+    confirmButton()->setProperty(theme::primary, false);
     (risk == MayBeLive ? confirmButton() : cancel)->setDefault(true);
 }
 

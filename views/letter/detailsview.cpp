@@ -146,6 +146,11 @@ void DetailsView::setNumbersPartitions(bool numbers)
     setTitle(u"partitionId"_s, numbers ? tr("DLQ partition") : tr("Partition ID"));
 }
 
+void DetailsView::setCountsReceives(bool counts)
+{
+    setTitle(u"retries"_s, counts ? tr("Receives") : tr("Retries"));
+}
+
 void DetailsView::showSiblings(const SiblingGroups &siblings)
 {
     QStringList names;

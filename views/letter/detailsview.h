@@ -27,6 +27,7 @@ public:
     void showLetter(const DeadLetter &letter);
     //! Capabilities::numbersPartitions: a letter has one partition in its source and another in the DLQ.
     void setNumbersPartitions(bool numbers);
+    void setCountsReceives(bool counts); //!< instead of retries
     void showSiblings(const SiblingGroups &siblings);
 
     //! For tests and copying: the value of a row as it would be copied; empty when it is not known.

@@ -385,7 +385,9 @@ void LetterPane::updateFacts()
 {
     const auto letter = m_current->whole();
     m_unwrapped->setVisible(m_current->isUnwrapped());
-    m_heading->setCountsReceives(m_current->session() && m_current->session()->policy().countsOnlyReceives());
+    const bool countsReceives = m_current->session() && m_current->session()->policy().countsOnlyReceives();
+    m_heading->setCountsReceives(countsReceives);
+    m_details->setCountsReceives(countsReceives);
     updateMasking(); // and with it the heading
     m_details->setNumbersPartitions(m_current->session()
                                     && m_current->session()->policy().partitionKind() == PartitionKind::Number);

@@ -342,7 +342,7 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::Partition;
     if (ofQueues)
         absent << LetterTableModel::TransactionId;
-    m_session->letters().setRangeUsesSendTime(m_session->policy().countsOnlyReceives());
+    m_session->letters().setCountsOnlyReceives(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
     m_table->columns().setHasHeaders(m_session->policy().hasHeaders());
     m_session->letters().setPartitionTitle(descriptorFor(m_session->profile().kind).vocabulary().partition);

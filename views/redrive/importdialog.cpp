@@ -10,6 +10,7 @@
 #include "views/common/dialogparts.h"
 #include "views/text/planfiletexts.h"
 #include "views/text/visibletext.h"
+#include "views/common/theme.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -69,6 +70,7 @@ void ImportDialog::build()
     m_lines->setReadOnly(true);
     m_lines->setTabChangesFocus(true);
     m_review->setObjectName("importReview"_L1);
+    m_review->setProperty(theme::primary, true);
     m_review->setDefault(true);
     m_fields->addRow(tr("File:"), wrappedLabel("importFile"_L1, this, visible(QFileInfo(m_file).fileName())));
     m_fields->addRow(tr("&Format:"), m_format);

@@ -15,6 +15,7 @@
 #include "views/text/preflightsentences.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "views/common/theme.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -166,6 +167,7 @@ void MoveDialog::buildLayout()
     column->addWidget(m_acceptLoss);
     column->addStretch(1);
     column->addWidget(m_why);
+    m_confirm->setProperty(theme::primary, true);
     column->addWidget(buttonRow(u"move"_s, m_confirm));
 }
 

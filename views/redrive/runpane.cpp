@@ -240,7 +240,7 @@ void RunPane::showEnding()
         message.what
             += u' ' + tr("Before the interruption: %1.").arg(runtexts::counts(m_earlier, runtexts::settlement(*m_run)));
     if (m_died > 0)
-        message.what += u' ' + tr("%1 failed again.").arg(QLocale().toString(m_died));
+        message.what += u' ' + tr("At least %1 failed again.").arg(QLocale().toString(m_died));
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
         && m_earlier.of(RowState::Done) == m_earlier.matched();
     const bool deletes = m_run->plan().action == RedriveAction::Remove;

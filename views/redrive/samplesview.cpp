@@ -110,7 +110,7 @@ void SamplesView::arrange()
                                     || (column == 2 && !policy.exists(Ability::ListGroups)));
     for (int column = 0; column < 4; ++column)
         m_list->resizeColumnToContents(column);
-    m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 200));
+    m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 320));
 }
 
 void SamplesView::setLetters(const PlannedLetters &letters)

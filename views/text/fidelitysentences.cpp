@@ -139,8 +139,7 @@ QString fateReason(FateReason why)
     case FateReason::EndOfPartition:
         return FidelityTr::tr("Appended at the end. In an ordered queue, newer messages stay ahead of it.");
     case FateReason::TimeOfArrival:
-        return FidelityTr::tr(
-            "Set when the broker receives the message. The queue's delay and retention period restart.");
+        return FidelityTr::tr("Set when the broker receives the message. Any delay or retention period restarts.");
     case FateReason::CountedAnew:
         return FidelityTr::tr("Reset to zero.");
     case FateReason::CountedByPartition:

@@ -90,9 +90,8 @@ void DepthController::reflectAlerts()
     for (const AlertRecord &alert : m_alerts->alerts()) {
         if (alert.broker != session->broker())
             continue;
-        const auto message = alerttexts::notification(alert, false);
         marks.append({.at = alert.at,
-                      .text = message.what + u": "_s + message.next,
+                      .text = alerttexts::notification(alert, false).what,
                       .kind = DepthMark::Kind::Alert,
                       .keys = {DepthKey(alert.queue, alert.group)}});
     }

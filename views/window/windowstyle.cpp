@@ -8,10 +8,25 @@
 #include "views/common/colours.h"
 #include <QPainter>
 #include <QStyleOption>
+#include <QDialogButtonBox>
+#include <QAbstractButton>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+bool isPrimary(const QWidget &button)
+{
+    const auto *box = qobject_cast<QDialogButtonBox *>(button.parentWidget());
+    auto accepting = box ? box->buttons() : QList<QAbstractButton *>();
+    accepting.removeIf([box](QAbstractButton *each) { return box->buttonRole(each) != QDialogButtonBox::AcceptRole; });
+    const QVariant chosen = button.property(theme::primary);
+    return chosen.isValid() ? chosen.toBool() : accepting.size() == 1 && accepting.first() == &button;
+}
+
+} // namespace
 
 QIcon WindowStyle::standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const
 {
@@ -44,8 +59,7 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
                               const QWidget *widget) const
 {
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    if (element != CE_PushButton || !button || !widget || !widget->isEnabled()
-        || !widget->property(theme::primary).toBool())
+    if (element != CE_PushButton || !button || !widget || !widget->isEnabled() || !isPrimary(*widget))
         return QProxyStyle::drawControl(element, option, painter, widget);
     const QColor fill
         = option->palette.color(QPalette::Active, QPalette::Highlight).darker(option->state & State_Sunken ? 150 : 120);

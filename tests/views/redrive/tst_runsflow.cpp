@@ -127,8 +127,10 @@ private Q_SLOTS:
             QVERIFY(await(m_journal->noteDiedAgain(all[size_t(which)].id, again.key(), *again.failedAt)).value());
         }
         QTRY_COMPARE(find<QLabel>("runCounts")->text(), u"5 done · 2 failed again"_s);
-        QVERIFY(std::ranges::any_of(find<QLabel>("runCounts")->window()->findChildren<QLabel *>(),
-                                    [](const QLabel *label) { return label->text().contains(u"2 failed again."); }));
+        QVERIFY(
+            std::ranges::any_of(find<QLabel>("runCounts")->window()->findChildren<QLabel *>(), [](const QLabel *label) {
+                return label->text().contains(u"At least 2 failed again.");
+            }));
         QTRY_COMPARE(cell(0, RunListModel::Repeats), u"2 failed again so far"_s);
         QCOMPARE(find<Banner>("runBanner")->kind(), Banner::Kind::Error);
         QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"At least 2 failed again"_s));

@@ -66,6 +66,8 @@ private Q_SLOTS:
         askToRepublish(std::move(sqs.client), "orders-dlq");
         QVERIFY(confirm());
         QVERIFY(label("details_partition")->isHidden() && label("details_group")->isHidden());
+        QCOMPARE(label("details_retries")->accessibleDescription(), u"Receives"_s);
+        QCOMPARE(m_fixture->find<QAbstractButton>("failureToggle")->text(), u"Messages by send time"_s);
         QCOMPARE(label("sendReason")->text(), QString());
         confirm()->click();
         QTRY_VERIFY(sqs.stub.queue(u"orders-dlq"_s).messages.empty());

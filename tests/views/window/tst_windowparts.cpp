@@ -20,6 +20,7 @@
 #include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
+#include <QDialogButtonBox>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -148,6 +149,18 @@ private Q_SLOTS:
         QVERIFY(looksLike(QStyle::SP_TitleBarNormalButton, u"float"_s));
         QVERIFY(!looksLike(QStyle::SP_MessageBoxWarning, u"clear"_s));
         QVERIFY(!style.standardIcon(QStyle::SP_MessageBoxWarning, nullptr, nullptr).isNull());
+    }
+
+    void theAcceptingButtonIsFilled()
+    {
+        WindowStyle style;
+        QDialogButtonBox box(QDialogButtonBox::Save | QDialogButtonBox::Cancel);
+        for (QAbstractButton *button : box.buttons()) {
+            button->setStyle(&style);
+            const QImage image = button->grab().toImage();
+            const QColor accent = button->palette().color(QPalette::Active, QPalette::Highlight).darker(120);
+            QCOMPARE(image.pixel(5, 5) == accent.rgb(), button == box.button(QDialogButtonBox::Save));
+        }
     }
 
     void credentialDialog()
