@@ -11319,6 +11319,10 @@ Nicht verfügbar: %2</translation>
         <source>Deduplication ID</source>
         <translation>Deduplizierungs-ID</translation>
     </message>
+    <message>
+        <source>Receives</source>
+        <translation>Empfangsvorgänge</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DiffView</name>
@@ -14519,6 +14523,14 @@ Nicht verfügbar: %2</translation>
         <source>Not in this message</source>
         <translation>Nicht in dieser Nachricht</translation>
     </message>
+    <message>
+        <source>Error and payload</source>
+        <translation>Fehler und Payload</translation>
+    </message>
+    <message>
+        <source>Receives</source>
+        <translation>Empfangsvorgänge</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterTableView</name>
@@ -14933,12 +14945,12 @@ Nicht verfügbar: %2</translation>
         <translation>Markieren Sie diese Queue nur, wenn sie ausschließlich Dead Letters enthält.</translation>
     </message>
     <message>
-        <source>The live-queue guard does not apply to a marked queue: its messages can be read, redriven, deleted and purged like any other dead letters.</source>
-        <translation>Der Schutz für Live-Queues gilt für markierte Queues nicht: Lesen, Redrive, Löschen und Leeren sind wie bei jeder anderen DLQ möglich.</translation>
-    </message>
-    <message>
         <source>This queue has its own DLQ, so it is probably live.</source>
         <translation>Diese Queue hat eine eigene DLQ und ist daher wahrscheinlich aktiv.</translation>
+    </message>
+    <message>
+        <source>The live-queue guard does not apply to a marked queue: its messages are treated like any other dead letters.</source>
+        <translation>Der Schutz für Live-Queues gilt für markierte Queues nicht: Ihre Nachrichten werden wie die jeder anderen DLQ behandelt.</translation>
     </message>
 </context>
 <context>
@@ -17198,10 +17210,6 @@ Nicht verfügbar: %2</translation>
         <translation>Vor der Unterbrechung: %1.</translation>
     </message>
     <message>
-        <source>%1 failed again.</source>
-        <translation>%1 erneut fehlgeschlagen.</translation>
-    </message>
-    <message>
         <source>No repeat failures detected.</source>
         <translation>Keine erneuten Fehlschläge erkannt.</translation>
     </message>
@@ -17235,6 +17243,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Pause</source>
         <translation>Pausieren</translation>
+    </message>
+    <message>
+        <source>At least %1 failed again.</source>
+        <translation>Mindestens %1 erneut fehlgeschlagen.</translation>
     </message>
 </context>
 <context>
@@ -19172,10 +19184,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nachrichten aus einer Datei in Queues dieser Verbindung veröffentlichen</translation>
     </message>
     <message>
-        <source>Find &amp;queue or consumer group</source>
-        <translation>&amp;Queue oder Consumer-Gruppe suchen</translation>
-    </message>
-    <message>
         <source>Go to the search field of the Connections pane</source>
         <translation>Zum Suchfeld im Bereich „Verbindungen“ wechseln</translation>
     </message>
@@ -19316,6 +19324,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Trash…</source>
         <translation>&amp;Papierkorb…</translation>
+    </message>
+    <message>
+        <source>Find &amp;queue</source>
+        <translation>&amp;Queue suchen</translation>
     </message>
 </context>
 <context>
@@ -19529,10 +19541,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wird am Ende angehängt. In einer geordneten Queue bleiben neuere Nachrichten davor.</translation>
     </message>
     <message>
-        <source>Set when the broker receives the message. The queue&apos;s delay and retention period restart.</source>
-        <translation>Wird beim Eingang im Broker gesetzt. Verzögerung und Aufbewahrungsfrist der Queue beginnen neu.</translation>
-    </message>
-    <message>
         <source>Reset to zero.</source>
         <translation>Wird auf null zurückgesetzt.</translation>
     </message>
@@ -19639,6 +19647,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>deduplication ID (FIFO)</source>
         <translation>Deduplizierungs-ID (FIFO)</translation>
+    </message>
+    <message>
+        <source>Set when the broker receives the message. Any delay or retention period restarts.</source>
+        <translation>Wird beim Eingang im Broker gesetzt. Eine Verzögerung oder Aufbewahrungsfrist beginnt neu.</translation>
     </message>
 </context>
 <context>
