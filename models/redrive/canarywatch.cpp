@@ -149,7 +149,7 @@ Progress progressIn(const Queue &queue)
     return queue.pending && *queue.pending + queue.notPending > 0 ? Progress::Waiting : Progress::Consumed;
 }
 
-//! By the offsets of the group that failed or, if that is not known, of each group that has members.
+//! By the offsets of the group that failed or, if that is not known, of each group.
 Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &sent, const QString &failedGroup)
 {
     static const QRegularExpression position(uR"((\d+)\D+(\d+)$)"_s);
@@ -163,13 +163,19 @@ Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &
         return copy.hasMatch() ? group.committed.value(copy.captured(1).toInt()) > copy.captured(2).toLongLong()
                                : group.lag == 0;
     };
-    std::erase_if(groups, [&sent](const ConsumerGroup &group) { return group.queue != sent.verdict.to.queue; });
+    std::erase_if(groups, [&sent](const ConsumerGroup &group) {
+        return group.queue != sent.verdict.to.queue || group.name.startsWith("console-consumer-"_L1);
+    });
     const auto isOther = [&failedGroup](const ConsumerGroup &group) { return !group.name.endsWith(failedGroup); };
+    const auto ownsRetryGroup
+        = [&failedGroup](const ConsumerGroup &group) { return failedGroup.startsWith(group.name); };
     if (!std::ranges::all_of(groups, isOther))
         std::erase_if(groups, isOther);
-    const auto idle
-        = std::erase_if(groups, [&](const ConsumerGroup &group) { return group.members == 0 && !hasPassed(group); });
-    if (groups.empty() && (idle > 0 || !sent.original.address.group.isEmpty()))
+    else if (!groups.empty() && sent.verdict.to.queue == sent.original.home().queue
+             && std::ranges::none_of(groups, ownsRetryGroup))
+        return Progress::NoConsumer; // its offsets may have expired
+    const auto isStopped = [&](const ConsumerGroup &group) { return group.members == 0 && !hasPassed(group); };
+    if (std::ranges::any_of(groups, isStopped) || (groups.empty() && !sent.original.address.group.isEmpty()))
         return Progress::NoConsumer;
     return std::ranges::all_of(groups, hasPassed) ? Progress::Consumed : Progress::Waiting;
 }

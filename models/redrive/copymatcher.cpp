@@ -138,6 +138,10 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
         return {};
     if (!isFromElsewhere)
         return matchContent(letter, arrival);
+    const QByteArray key = m_origins.contains(letter.address.queue) ? identityOf(letter, {}).key : QByteArray();
+    if (!key.isEmpty() && arrival == Arrival::AfterSending
+        && std::ranges::contains(std::as_const(m_identities), key, &ProducerIds::key))
+        return {Observation<Doubt>::unknown(Doubt::Rewritten)};
     const bool mayBeForwarded = !letter.sourceQueue.isEmpty() && !m_originals.contains(letter.key())
         && (arrival == Arrival::AfterSending || letter.isLogRecord() || latestSendTime(letter))
         && m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key));

@@ -381,6 +381,18 @@ class OriginTest(JavaClientCase):
             self.execute("--canary", "1", "--canary-wait", "1", code=code)
             self.assertEqual(len(self.values()), sent)
 
+    def test_canary_that_only_another_group_has_read(self):
+        self.hide_other_tests()
+        self.call("commit", self.prefix + "archiver", self.source, 1, 9)
+        canary = ("--canary", "1", "--canary-wait", "1")
+        self.fill(*(record(str(n), *connect(self.source, offset=n)) for n in (0, 1)))
+        self.assertIn("not-consumed", self.execute(*canary, code=6))
+        self.execute()
+        self.call("commit", self.prefix + "stopped", self.source, 1, 0)
+        self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in (7, 8)))
+        self.assertIn("not-consumed", self.execute(*canary, code=6))
+        self.assertEqual(self.values(), [b"0", b"1", b"7"])
+
     def canary_returns_to(self, topic):
         self.hide_other_tests()
         self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(2)))
@@ -412,6 +424,11 @@ class OriginTest(JavaClientCase):
         self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
         self.lines("list", self.dlq, *self.broker)
         self.assertIsNone(self.lines("runs")[0]["diedAgainCheckedAtMs"])
+
+    def test_canary_that_fails_downstream_with_another_payload(self):
+        failed = [record("enriched", *streams(*self.create("repartition")))]
+        self.return_copy = lambda to: self.call("produce", to, failed, "None")
+        self.assertIn("not-attributed", self.canary_returns_to(self.dlq))
 
     def test_canary_in_an_unmarked_error_topic(self):
         self.copy_fields = {"timestamp": int(time.time() - 3600) * 1000}
