@@ -106,6 +106,8 @@ QCoro::Task<ExitCode> PlanRun::run()
         m_context.out().warn(noted.error().code, u"Could not record the run's result in the journal."_s);
     if (const qsizetype count = m_runner->overtaken(); count > 0)
         m_context.out().warn(u"overtaken"_s, sentences::overtaken(count));
+    if (m_runner->finishedWithinCanary())
+        m_context.out().warn(u"canary-skipped"_s, sentences::finishedWithinCanary());
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
     if (counts().of(RowState::NotStarted) > 0)
         m_context.out().note(u"To resume: dead-letter-office resume %1"_s.arg(m_runner->run()));

@@ -36,6 +36,7 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
     });
     const auto [routes, groups] = co_await qCoro(listing).takeResult();
     m_watch.setFailedGroups(groups);
+    m_watch.setPlannedAt(plan->madeAt);
     // A broker without DLQs of their own records the failures itself, under the IDs that were sent.
     if (broker && broker->info().capabilities.deadLetterQueues)
         co_await m_watch.takeBaseline(broker, routes);

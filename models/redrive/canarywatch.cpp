@@ -115,8 +115,6 @@ bool isUsualForOtherTopics(const Error &error)
 QCoro::Task<Result<std::vector<ConsumerGroup>>> consumerGroups(QPointer<Broker> broker, bool mayBeUnread)
 {
     const Capabilities can = broker->info().capabilities;
-    if (!can.numbersPartitions && !can.lettersHaveGroups())
-        co_return {};
     auto groups = co_await broker->groups();
     if (!groups || !broker)
         co_return fail(groups.error_or(closedError()));
@@ -171,11 +169,10 @@ Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &
         = [&failedGroup](const ConsumerGroup &group) { return failedGroup.startsWith(group.name); };
     if (!std::ranges::all_of(groups, isOther))
         std::erase_if(groups, isOther);
-    else if (!groups.empty() && sent.verdict.to.queue == sent.original.home().queue
-             && std::ranges::none_of(groups, ownsRetryGroup))
+    else if (sent.verdict.to.queue == sent.original.home().queue && std::ranges::none_of(groups, ownsRetryGroup))
         return Progress::NoConsumer; // its offsets may have expired
     const auto isStopped = [&](const ConsumerGroup &group) { return group.members == 0 && !hasPassed(group); };
-    if (std::ranges::any_of(groups, isStopped) || (groups.empty() && !sent.original.address.group.isEmpty()))
+    if (groups.empty() || std::ranges::any_of(groups, isStopped))
         return Progress::NoConsumer;
     return std::ranges::all_of(groups, hasPassed) ? Progress::Consumed : Progress::Waiting;
 }
@@ -186,6 +183,7 @@ Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &
 struct CanaryWatch::Search
 {
     CopyMatcher matcher;
+    CopyMatcher beforeResume; //!< of what the run had sent by then
     QHash<QString, Contents> baselines;
     std::vector<repeatfailures::Found> found;
     int foundEarlier = 0; //!< by a window
@@ -222,6 +220,10 @@ struct CanaryWatch::Search
             unattributedIn = letter.address.queue;
             break;
         case Observed::No:
+            if (const auto earlier = beforeResume.match(letter); earlier.isCopy.value() == Observed::Yes) {
+                found.push_back({earlier.of.id, letter.key(), earlier.of.by});
+                beforeResume.remove(earlier.of.id);
+            }
             break;
         }
     }
@@ -249,8 +251,8 @@ QCoro::Task<> CanaryWatch::takeBaseline(QPointer<Broker> broker, QSet<Route> rou
 //! The journal has the hashes of the payloads that were sent.
 QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, std::vector<Sent> sent)
 {
-    const auto entries
-        = co_await repeatfailures::allFollowed(m_journal, m_brokerKey, m_beganAt - kinship::clockTolerance);
+    const EpochMs since = m_plannedAt > 0 ? std::min(m_plannedAt, m_beganAt) : m_beganAt;
+    const auto entries = co_await repeatfailures::allFollowed(m_journal, m_brokerKey, since - kinship::clockTolerance);
     if (!entries)
         co_return fail(entries.error());
     auto loading = QtConcurrent::run([search, sent, followed = *entries] {
@@ -258,7 +260,7 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
         for (const JournalEntry &entry : followed)
             byLetter.insert(entry.letter, &entry);
         for (const auto &[verdict, original, at] : sent) {
-            if (const JournalEntry *entry = byLetter.value(verdict.letter)) {
+            if (const JournalEntry *entry = byLetter.take(verdict.letter)) {
                 auto copy = SentLetters::Sent::of(*entry);
                 copy.at = 0; // so that a broker's slow clock hides no failure
                 search->matcher.add(copy, original);
@@ -271,6 +273,10 @@ QCoro::Task<Result<void>> CanaryWatch::loadSent(std::shared_ptr<Search> search, 
             if (baseline != search->baselines.end() && verdict.letterGone
                 && verdict.settlement != Settlement::MarkHandled)
                 --(*baseline)[baselineHash(original)];
+        }
+        for (const JournalEntry *entry : std::as_const(byLetter)) {
+            if (entry->run != 0 && entry->run == search->run)
+                search->beforeResume.add(SentLetters::Sent::of(*entry));
         }
     });
     co_await qCoro(loading).waitForFinished();
@@ -286,14 +292,19 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
         const auto watched = co_await watchedQueues(broker, routes, failurequeues::Scope::OfDestinations);
         if (!watched || !broker)
             co_return fail(watched.error_or(closedError()));
-        const auto groups = co_await consumerGroups(broker, std::ranges::any_of(sent, wentElsewhere));
+        const Capabilities &can = broker->info().capabilities;
+        const bool hasGroups = can.numbersPartitions || can.lettersHaveGroups();
+        Result<std::vector<ConsumerGroup>> groups;
+        if (hasGroups)
+            groups = co_await consumerGroups(broker, std::ranges::any_of(sent, wentElsewhere));
         if (!groups)
             co_return fail(groups.error());
         std::pair worst(Progress::Consumed, QString());
         for (const Sent &each : sent) {
             const QString &name = each.verdict.to.queue;
             for (const QString &group : m_failedGroups.value(name) + QSet{each.original.failedGroup()})
-                worst = std::max(worst, std::pair(progressIn(*groups, each, group), name));
+                worst = std::max(worst,
+                                 std::pair(hasGroups ? progressIn(*groups, each, group) : Progress::Consumed, name));
             if (const auto queue = std::ranges::find(watched->all, name, &Queue::name); queue != watched->all.end())
                 worst = std::max(worst, std::pair(progressIn(*queue), name));
             else if (!watched->all.empty()) // deleted or hidden
@@ -373,6 +384,7 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
         co_return fail(watched.error_or(closedError()));
     const auto search = std::make_shared<Search>();
     search->matcher.setRules(CopyMatcher::Rules::of(broker, m_journal->idKey()));
+    search->beforeResume = search->matcher;
     search->baselines = m_baselines;
     if (const auto loaded = co_await loadSent(search, sent); !loaded)
         co_return fail(loaded.error());

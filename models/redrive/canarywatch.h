@@ -36,6 +36,8 @@ public:
     //! By destination: the consumer groups whose dead letters the run sends. Each must consume the canary.
     using FailedGroups = QHash<QString, QSet<QString>>;
     void setFailedGroups(FailedGroups groups) { m_failedGroups = std::move(groups); }
+    //! What the run sent before it was resumed is no older than this, and counts too.
+    void setPlannedAt(EpochMs at) { m_plannedAt = at; }
 
     /*! Records the repeat failures in the journal. Returns 0 only with evidence. Otherwise the error is the broker's,
      * or one of "no-transaction-id", "list-too-long", "no-dead-letter-queue", "not-seen", "not-attributed",
@@ -54,6 +56,7 @@ private:
     QPointer<Journal> m_journal;
     QString m_brokerKey;
     EpochMs m_beganAt;
+    EpochMs m_plannedAt = 0;
     FailedGroups m_failedGroups;
     QHash<QString, qint64> m_depths; //!< before anything was sent
     QHash<QString, Contents> m_baselines; //!< of the queues that were read completely

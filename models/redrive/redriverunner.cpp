@@ -645,6 +645,12 @@ int RedriveRunner::canaryDied() const
     return m_canary->died();
 }
 
+bool RedriveRunner::finishedWithinCanary() const
+{
+    return m_state == State::Finished && m_canary->phase() == CanaryTrial::Phase::Sending
+        && counts().of(RowState::Done) > 0;
+}
+
 double RedriveRunner::rate() const
 {
     return m_tally->rate(m_clock->now());

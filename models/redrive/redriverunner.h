@@ -102,6 +102,7 @@ public:
     [[nodiscard]] std::chrono::milliseconds heldFor() const;
     //! How many of the canary died; of Watching and after.
     [[nodiscard]] int canaryDied() const;
+    [[nodiscard]] bool finishedWithinCanary() const; //!< so there was no wait and no check
     //! The same plan for those letters that stand so now: "retry the failed ones".
     [[nodiscard]] RedrivePlan planFor(const QList<RowState> &states) const;
 

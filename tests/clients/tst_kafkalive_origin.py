@@ -393,6 +393,18 @@ class OriginTest(JavaClientCase):
         self.assertIn("not-consumed", self.execute(*canary, code=6))
         self.assertEqual(self.values(), [b"0", b"1", b"7"])
 
+    def test_resume_finds_that_an_unchecked_canary_has_failed(self):
+        self.hide_other_tests()
+        self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(3)))
+        without_groups = self.execute("--canary", "1", "--canary-wait", "1", code=6)
+        self.assertIn("not-consumed", without_groups)
+        self.return_copy(self.dlq)
+        self.call("commit", self.prefix + "billing", self.source, 1, 9)
+        resume = partial(self.program.run, "resume", "1", "--json", *self.broker)
+        self.assertIn("canary-died", resume(exit_codes=(6,)).stdout)
+        self.assertEqual(self.values(), [b"0", b"1"])
+        self.assertIn("canary-skipped", resume().stderr)
+
     def canary_returns_to(self, topic):
         self.hide_other_tests()
         self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in range(2)))

@@ -242,7 +242,7 @@ void RunPane::showEnding()
     if (m_died > 0)
         message.what += u' ' + tr("At least %1 failed again.").arg(QLocale().toString(m_died));
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
-        && m_earlier.of(RowState::Done) == m_earlier.matched();
+        && !m_run->finishedWithinCanary() && m_earlier.of(RowState::Done) == m_earlier.matched();
     const bool deletes = m_run->plan().action == RedriveAction::Remove;
     // Sent is not yet fixed, so only a delete ends green.
     const auto good = deletes ? Banner::Kind::Success : Banner::Kind::Info;

@@ -71,6 +71,11 @@ QString destinations(const PreflightReport &report)
     return parts.isEmpty() ? QString() : Tr::tr("Destination: %1").arg(parts.join(u", "_s));
 }
 
+QString finishedWithinCanary()
+{
+    return Tr::tr("The canary was not checked, because it included every remaining message.");
+}
+
 QString overtaken(qsizetype count)
 {
     return Tr::tr("Out of order: later messages were sent ahead of %Ln unfinished message(s).", nullptr, int(count));

@@ -25,6 +25,7 @@ namespace dlo::sentences {
 
 //! RedriveLanes::overtaken()
 [[nodiscard]] QString overtaken(qsizetype count);
+[[nodiscard]] QString finishedWithinCanary();
 
 //! The start of \a payload, on one line.
 [[nodiscard]] QString payloadExcerpt(QByteArrayView payload);

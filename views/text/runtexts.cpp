@@ -344,6 +344,8 @@ sentences::Message ending(const RedriveRunner &run)
         what += u' ' + besides;
     if (run.overtaken() > 0)
         what += u' ' + sentences::overtaken(run.overtaken());
+    if (run.finishedWithinCanary())
+        what += u' ' + sentences::finishedWithinCanary();
     QStringList next;
     if (open > 0)
         next.append(Tr::tr("Resolve %Ln message(s) in “Unfinished actions”.", nullptr, int(open)));

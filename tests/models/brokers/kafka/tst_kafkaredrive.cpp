@@ -417,6 +417,7 @@ private Q_SLOTS:
         bury(1);
         const DeadLetter letter = letters().at(0);
         CanaryWatch watch(*m_journal, m_origin.broker);
+        addGroupThatHasRead(m_pay);
         if (random.bounded(4) > 0)
             takeBaseline(watch, m_pay);
         const Verdict verdict = redrive(letter);
@@ -517,6 +518,7 @@ private Q_SLOTS:
         bury(1);
         const DeadLetter letter = letters().at(0);
         CanaryWatch watch(*m_journal, m_origin.broker);
+        addGroupThatHasRead(to);
         takeBaseline(watch, to);
         const Verdict verdict
             = await(m_redriver->execute(RedriveRequest::republish(letter, letter.payload.bytes(), {to, {}}, true)));
@@ -529,6 +531,14 @@ private Q_SLOTS:
     }
 
 private:
+    void addGroupThatHasRead(const QString &topic)
+    {
+        GroupInfo group{.name = u"billing"_s, .members = 1};
+        for (int partition = 0; partition < std::ssize(m_kafka->topic(topic).partitions); ++partition)
+            group.offsets.push_back({topic, partition, 1});
+        m_kafka->state().groups.push_back(group);
+    }
+
     void connectClient(const QMap<QString, QString> &options = {})
     {
         if (m_client) {
