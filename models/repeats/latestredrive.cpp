@@ -56,7 +56,7 @@ QCoro::Task<void> LatestRedrive::read()
     const QString broker = m_broker;
     const QString queue = m_queue;
     const auto known = m_summary ? std::optional(m_summary->run) : std::nullopt;
-    auto latest = co_await redrivesummary::latest(m_journal, broker, known, queue);
+    auto latest = co_await redrivesummary::latest(m_journal, broker, known, queue, m_serverSide);
     if (!self)
         co_return;
     m_isReading = false;

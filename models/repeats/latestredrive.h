@@ -18,6 +18,7 @@ public:
     LatestRedrive(Journal &journal, QObject *parent);
 
     void setBroker(const QString &broker, const QString &queue = {}); //!< an empty broker: none
+    void includeServerSide() { m_serverSide = redrivesummary::ServerSide::Included; }
     //! Reads nothing while suspended: a run in progress needs the journal and knows its own counts.
     void setSuspended(bool suspended);
     //! For changes that Journal::changed() does not report, such as a stored check.
@@ -33,6 +34,7 @@ private:
     QPointer<Journal> m_journal;
     QString m_broker;
     QString m_queue;
+    redrivesummary::ServerSide m_serverSide = redrivesummary::ServerSide::Excluded;
     std::optional<RedriveSummary> m_summary;
     QTimer m_soon;
     QTimer m_poll; //!< for other processes

@@ -141,6 +141,11 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
                       "AND run=? AND %1 LIMIT 1"_s.arg(journalrow::isFollowed),
                       {journalrow::text(run.broker), *summary.checkedAt, sentUntil, run.id}))
         summary.checkedAt.reset();
+    if (summary.unresolved > 0 // a copy whose outcome is unknown is not followed
+        && sql.number(u"SELECT 1 FROM entries INDEXED BY one_open_entry WHERE broker=? AND run=? AND step IN %1 "
+                      "AND step IN ('sending','unknown') LIMIT 1"_s.arg(journalrow::openSteps),
+                      {journalrow::text(run.broker), run.id}))
+        summary.checkedAt.reset();
     return summary;
 }
 
@@ -185,12 +190,13 @@ bool concerns(Sql &sql, qint64 run, const QString &queue)
     return readNote(sql, {.id = run}).queues.contains(queue);
 }
 
-std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, const QString &queue)
+std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, const QString &queue, ServerSide serverSide)
 {
     auto query = sql.file.query(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
-                                "WHERE broker=? AND run=0 AND action IN ('replay','republish','push') AND NOT "
+                                "WHERE broker=? AND run=0 AND (action IN ('replay','republish','push') "
+                                "OR (? AND action='move-all' AND step='done')) AND NOT "
                                 "side_effect ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
-                                {journalrow::text(broker)});
+                                {journalrow::text(broker), serverSide == ServerSide::Included});
     sql.result = query.result();
     JournalEntry entry;
     do {
@@ -219,10 +225,11 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, cons
 }
 
 Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QString &broker,
-                                                 std::optional<RunRecord> known, const QString &queue)
+                                                 std::optional<RunRecord> known, const QString &queue,
+                                                 ServerSide serverSide)
 {
     Sql sql{file};
-    auto summary = latestSingle(sql, broker, queue);
+    auto summary = latestSingle(sql, broker, queue, serverSide);
     for (
         const auto &row : sql.rows(
             u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? ORDER BY changed_at DESC, id DESC LIMIT 50"_s,
@@ -249,9 +256,10 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
 } // namespace
 
 QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> journal, QString broker,
-                                                          std::optional<RunRecord> known, QString queue)
+                                                          std::optional<RunRecord> known, QString queue,
+                                                          ServerSide serverSide)
 {
-    co_return co_await callJournal(journal, findLatest, broker, known, queue);
+    co_return co_await callJournal(journal, findLatest, broker, known, queue, serverSide);
 }
 
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)

@@ -35,11 +35,18 @@ struct RedriveSummary
 //! Reads and writes summaries. Errors are those of Journal. GUI thread.
 namespace redrivesummary {
 
+enum class ServerSide : std::uint8_t
+{
+    Excluded,
+    Included
+};
+
 //! The most recent run or single redrive on \a broker. \a known saves counting a large run again.
 //! With a \a queue: the most recent one from or to it, among the last 50 runs and 1,000 single redrives.
 QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> journal, QString broker,
                                                           std::optional<RunRecord> known = std::nullopt,
-                                                          QString queue = {});
+                                                          QString queue = {},
+                                                          ServerSide serverSide = ServerSide::Excluded);
 //! Journal::runs(), summarised.
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal);
 //! Stores RunNote::of(\a plan), which it works out on a worker.

@@ -75,6 +75,7 @@ QueueSummary::QueueSummary(Workspace &workspace, const DepthStrip &depth, const 
     m_title->setFont(bold);
     connect(&m_tick, &QTimer::timeout, this, &QueueSummary::refresh);
     connect(&workspace, &Workspace::currentChanged, this, &QueueSummary::refresh);
+    m_latest.includeServerSide();
     connect(&m_latest, &LatestRedrive::changed, this, &QueueSummary::refresh);
     connect(&m_causes, &LetterGroupsModel::computed, this, &QueueSummary::findTimes);
 }
@@ -166,7 +167,8 @@ void QueueSummary::showLastRedrive(const QString &queue)
     m_latest.setBroker(m_session->broker(), queue);
     QStringList parts;
     if (const auto &last = m_latest.summary(); last && !isRunning) {
-        parts << DisplayTime::dateAndMinute(last->run.at) << runstatus::outcome(*last);
+        parts << DisplayTime::dateAndMinute(last->run.at)
+              << (last->run.action == RedriveAction::MoveAll ? tr("Server-side redrive") : runstatus::outcome(*last));
         if (last->run.diedAgain > 0)
             parts << tr("%Ln failed again", nullptr, int(last->run.diedAgain));
     }

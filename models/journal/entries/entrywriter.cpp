@@ -9,6 +9,7 @@
 #include "journal/entries/pendingremovals.h"
 #include "journal/journalschema.h"
 #include "core/errorcode.h"
+#include "journal/repeatfailures.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -100,6 +101,15 @@ Result<std::vector<qint64>> updateTogether(JournalFile &file, std::span<const En
     values << QString::fromUtf8(QJsonDocument(ids).toJson(QJsonDocument::Compact)) << file.owner();
     sql += " FROM (SELECT value AS ids FROM json_each(?)) WHERE id=ids->>0 AND +owner=? RETURNING id"_L1;
     auto changed = file.query(sql, values).list([](const QSqlQuery &row) { return row.value(0).toLongLong(); });
+    if (changed && step == Step::Gone && code == VerdictCode::GoneUnproven) { // there may be a copy with an unknown ID
+        for (const qint64 id : *changed) {
+            auto run = file.query(u"SELECT run FROM entries WHERE id=?"_s, {id});
+            const auto noted
+                = run.next() ? repeatfailures::noteDoubt(file, run.value(0).toLongLong(), id) : run.result();
+            if (!noted)
+                return fail(noted.error());
+        }
+    }
     if (!changed || isOpen(step) || !file.query(u"SELECT 1 FROM pending_removals"_s).hasRow().value_or(true))
         return changed;
     const bool removed = step == Step::Done ? code != VerdictCode::GoneMeanwhile : code == VerdictCode::GoneUnproven;

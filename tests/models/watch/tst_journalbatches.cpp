@@ -51,6 +51,21 @@ private Q_SLOTS:
         }
     }
 
+    void runWithAnUnknownOutcomeIsNotChecked()
+    {
+        const QTemporaryDir folder;
+        Journal journal(folder.filePath(u"journal.sqlite"_s));
+        for (const Step step : {Step::Done, Step::Unknown}) {
+            const JournalEntry entry{.broker = u"b"_s, .run = await(journal.beginRun({.broker = u"b"_s})).value()};
+            const DeadLetter letter{.rowId = QString::number(entry.run)};
+            const qint64 id = await(journal.claimAll({{&entry, &letter}})).value().front().value();
+            QVERIFY(await(journal.updateAll({{.id = id, .step = step}})));
+            QVERIFY(await(
+                redrivesummary::storeChecks(journal, {{{.run = entry.run}, QDateTime::currentMSecsSinceEpoch()}})));
+            QCOMPARE(await(redrivesummary::runs(&journal)).value().front().checkedAt.has_value(), step == Step::Done);
+        }
+    }
+
     void unverifiableSingleRedriveAcceptsNoCheck()
     {
         const QTemporaryDir folder;
