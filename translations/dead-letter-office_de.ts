@@ -8360,6 +8360,10 @@
         <source>Resolved manually in the journal: the message arrived in %1. This deletes no dead letter.</source>
         <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Dadurch wird kein Dead Letter gelöscht.</translation>
     </message>
+    <message>
+        <source>The canary was not checked, because it included every remaining message.</source>
+        <translation>Der Canary wurde nicht geprüft, weil er alle verbleibenden Nachrichten umfasste.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -16642,6 +16646,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>plus unread partitions</source>
         <translation>dazu ungelesene Partitionen</translation>
+    </message>
+    <message>
+        <source>Server-side redrive</source>
+        <translation>Serverseitiger Redrive</translation>
     </message>
 </context>
 <context>
