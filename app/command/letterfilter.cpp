@@ -161,8 +161,8 @@ void LetterFilter::report(const LetterStream &stream)
     if (m_undecoded > 0)
         out.warn(
             u"payload-not-decoded"_s,
-            u"The filter left out %1 whose payload is missing, encrypted, invalid JSON or cannot be decoded."_s.arg(
-                counted(m_undecoded, u"message", u"messages")));
+            u"The filter left out %1 whose payload is missing, encrypted, invalid JSON, or cannot be decoded or compared."_s
+                .arg(counted(m_undecoded, u"message", u"messages")));
     if (m_search.isEmpty())
         return;
     const bool isLimited = m_matched == m_limit;

@@ -62,6 +62,8 @@ GapText gapTextOf(const SurveyedDepth &depth)
         return {codeName(ErrorCode::LiveQueue), u"not known to be a DLQ; name its DLQ, or see the mark command"_s};
     case SurveyedDepth::Gap::RoleUncertain:
         return {codeName(ErrorCode::QueueRoleUnknown), u"may be a DLQ; mark it, or name the DLQs to check"_s};
+    case SurveyedDepth::Gap::NoRoute:
+        return {u"dead-letters-lost"_s, u"its failed messages reach no DLQ"_s};
     case SurveyedDepth::Gap::NoQueueList:
         return {u"discovery-incomplete"_s, u"the queues cannot be listed; name the DLQs to check"_s};
     case SurveyedDepth::Gap::NoSuchGroup:

@@ -166,7 +166,9 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         // An unread queue may be a DLQ. One that is denied is outside what these credentials monitor.
         const bool mayBeDlq = each.error && (each.error->kind != ErrorKind::Forbidden || selection.isNamed(queue.name));
         if (broker->info().capabilities.deadLetterQueues && !queue.isDeadLetterQueue() && !mayBeDlq) {
-            if (queue.isRoleUncertain && !selection.isNamed(queue.name))
+            if (queue.deadLetterFault != DeadLetterFault::None && !selection.isNamed(queue.name))
+                depths.push_back({.queue = queue.name, .gap = Gap::NoRoute});
+            else if (queue.isRoleUncertain && !selection.isNamed(queue.name))
                 depths.push_back(
                     {.queue = queue.name,
                      .gap = Gap::RoleUncertain,

@@ -91,6 +91,12 @@ class Queen(EvidenceChecks, unittest.TestCase):
             self.assertEqual(len(result.stdout.splitlines()), count)
             self.assertIn('"untested":1', result.stderr)
 
+    def test_filter_spares_a_number_in_a_string(self):
+        self.bury({"qty": "5000.00"})
+        result = self.dlo("list", "orders", "--json", "--filter", "not /qty > 100")
+        self.assertNotIn("5000.00", result.stdout)
+        self.assertIn('"untested":1', result.stderr)
+
     def test_filter_spares_what_it_cannot_see(self):
         packed = base64.b64encode(gzip.compress(b'{"qty":1}')).decode()
         self.bury(
@@ -187,6 +193,9 @@ class Queen(EvidenceChecks, unittest.TestCase):
             self.connection[1].replace("127.0.0.1", "localhost"),
         )
         self.assertIn("violates-schema", self.effects({"qty": "3"}))
+        schema.write_text('{"type":"object"}')
+        self.bury('{"qty":1}')
+        self.assertIn("violates-schema", self.effects({"qty": 3}))
         schema.write_text("{")
         self.assertIn("schema-unchecked", self.effects({"qty": 3}))
 

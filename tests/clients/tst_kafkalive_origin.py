@@ -459,6 +459,22 @@ class OriginTest(JavaClientCase):
         self.lines("list", self.dlq, *self.broker)
         self.assertIsNone(self.lines("runs")[0]["diedAgainCheckedAtMs"])
 
+    def test_topic_that_is_named_like_a_dlq_is_not_ok(self):
+        self.hide_other_tests()
+        [topic] = self.create("orders.dlq.v1")
+        check = partial(self.program.run, "check", "--critical", "1", *self.broker)
+        check()
+        self.call("produce", topic, [record("0")] * 2, "None")
+        self.assertIn(topic, check(exit_codes=(3,)).stdout)
+
+    def test_preview_says_what_the_ledger_does_not_record(self):
+        self.share_ledger()
+        self.fill(record("0", *streams(self.source)))
+        self.assertNotIn("not-in-ledger", self.execute(mode="--dry-run"))
+        self.assertIn(
+            "not-in-ledger", self.execute("--keep-original", mode="--dry-run")
+        )
+
     def share_ledger(self):
         ledger = self.prefix + "ledger"
         self.call("createTopic", ledger, 1, {"cleanup.policy": "compact"})

@@ -234,6 +234,11 @@ class Rabbit(EvidenceChecks, RabbitCase):
         )
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
+    def test_broken_dead_letter_route_is_not_ok(self):
+        self.rabbit.declare_queue("mail", arguments={"x-dead-letter-exchange": "gone"})
+        result = self.dlo("check", "--critical", "1000", "--json", codes=(3,))
+        self.assertIn("dead-letters-lost", result.stdout)
+
     def test_dlq_at_its_length_limit_is_not_ok(self):
         for limit, value in (("x-max-length", 5), ("x-max-length-bytes", 55)):
             name = f"{limit}.dlq"

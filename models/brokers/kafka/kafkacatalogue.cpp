@@ -29,6 +29,12 @@ bool soundsLikeFailures(const Queue &queue)
     return queue.isDeadLetterQueue() || queue.name.contains(words);
 }
 
+bool isNamedLikeDlq(const QString &topic)
+{
+    static const QRegularExpression words(u"(?i)dlq|(?<![a-z])dlt(?![a-z])|dead.?letter"_s);
+    return topic.contains(words);
+}
+
 QStringList deadLetterNames(const std::vector<Queue> &queues)
 {
     QStringList names;
@@ -155,7 +161,8 @@ QCoro::Task<> KafkaCatalogue::sample(QStringList topics)
             const bool told = origins && origins->has_value();
             // Each denied fetch is an entry in the broker's authorizer log.
             const bool settled = told || (!origins && origins.error().kind == ErrorKind::Forbidden);
-            const bool isUncertain = !origins && (!settled || soundsLikeFailures({.name = batch[at]}));
+            const bool isUncertain
+                = origins ? told && isNamedLikeDlq(batch[at]) : !settled || soundsLikeFailures({.name = batch[at]});
             m_samples.insert(batch[at],
                              {++m_sampleCount, QDeadlineTimer(settled ? 60min : 1min), !settled, isUncertain});
             if (told && !(*origins)->isEmpty()) {

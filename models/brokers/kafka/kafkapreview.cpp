@@ -230,6 +230,11 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
     if (!m_sources.isEmpty() && m_kafka->ledgerTopic.isEmpty())
         add(Level::Warning, "marks-local",
             tr("Handled marks are on this computer only. Set a ledger topic to share them."));
+    const auto isRedrive = [](const auto &each) { return each.second.restored < each.second.records; };
+    if (m_sources.isEmpty() && !m_kafka->ledgerTopic.isEmpty() && std::ranges::any_of(m_sends, isRedrive))
+        add(Level::Warning, "not-in-ledger",
+            tr("The shared ledger does not record this. Discard any open originals, or a colleague may send them "
+               "again."));
     for (const QString &topic : std::as_const(m_sources))
         add(Level::Info, "record-stays",
             tr("Kafka cannot delete single records. They stay in “%1” until retention removes them, and other "

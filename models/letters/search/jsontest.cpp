@@ -64,14 +64,15 @@ bool JsonTest::mayHold(QByteArrayView payload) const
         || payload.contains('\\');
 }
 
-bool JsonTest::holds(QByteArrayView payload) const
+bool JsonTest::holds(QByteArrayView payload, bool *isIncomparable) const
 {
     if (!mayHold(payload))
         return false;
     const auto document = JsonIndex::ofView(payload);
     return document && jsonplace::anyAt(*document, m_place, [&](Token value) {
                return m_is == Is::None
-                   || (document->isContainer(value) ? m_is == Is::NotEqual : fits(document->token(value)));
+                   || (document->isContainer(value) ? m_is == Is::NotEqual
+                                                    : fits(document->token(value), isIncomparable));
            });
 }
 
@@ -81,7 +82,7 @@ bool JsonTest::hasPlaceIn(QByteArrayView payload) const
     return document && jsonplace::anyAt(*document, m_place, [](Token) { return true; });
 }
 
-bool JsonTest::fits(QByteArrayView token) const
+bool JsonTest::fits(QByteArrayView token, bool *isIncomparable) const
 {
     if (m_is == Is::Like)
         return isString(token) && m_pattern && m_pattern->matches(exactstring::shown(exactstring::unescape(token)));
@@ -90,12 +91,16 @@ bool JsonTest::fits(QByteArrayView token) const
     };
     if (m_is == Is::Equal || m_is == Is::NotEqual)
         return std::ranges::any_of(m_literals, equals) == (m_is == Is::Equal);
-    if (!haveOneType(token, m_literals.front()))
-        return false;
+    const bool hasType = haveOneType(token, m_literals.front());
     if (m_is == Is::Same || m_is == Is::NotSame)
-        return equals(m_literals.front()) == (m_is == Is::Same);
+        return hasType && equals(m_literals.front()) == (m_is == Is::Same);
     if (!isString(token) && !isNumber(token))
         return false;
+    if (!hasType) {
+        if (isIncomparable)
+            *isIncomparable = true;
+        return false;
+    }
     const auto order = ordered(token, m_literals.front());
     switch (m_is) {
     case Is::Less:

@@ -31,11 +31,12 @@ public:
 
     [[nodiscard]] const Place &place() const { return m_place; }
     [[nodiscard]] bool mayHold(QByteArrayView payload) const; //!< without parsing it
-    [[nodiscard]] bool holds(QByteArrayView payload) const;
+    //! Sets \a isIncomparable if it had to order a string and a number.
+    [[nodiscard]] bool holds(QByteArrayView payload, bool *isIncomparable = nullptr) const;
     [[nodiscard]] bool hasPlaceIn(QByteArrayView payload) const;
 
 private:
-    [[nodiscard]] bool fits(QByteArrayView token) const;
+    [[nodiscard]] bool fits(QByteArrayView token, bool *isIncomparable) const;
 
     Place m_place;
     Is m_is;

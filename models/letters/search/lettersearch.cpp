@@ -160,7 +160,10 @@ public:
         // "$" alone asks whether the stored bytes are JSON.
         if (node.spelled == u'$')
             return SearchMatch(node.json->holds(stored()));
-        return !hasChain() && node.json->holds(stored()) ? SearchMatch(true) : testDecoded(node);
+        bool isIncomparable = false;
+        if (!hasChain() && node.json->holds(stored(), &isIncomparable))
+            return SearchMatch(true);
+        return testDecoded(node, isIncomparable);
     }
 
 private:
@@ -217,7 +220,7 @@ private:
                                                               : SearchMatch::unknown(SearchGap::Payload);
     }
 
-    SearchMatch testDecoded(const SearchNode &node)
+    SearchMatch testDecoded(const SearchNode &node, bool isIncomparable)
     {
         const auto mayReach = [&path = node.spelled](const QString &field) {
             return path.contains(field.section(u'/', -1)) || path.contains(u'*') || path.contains(".."_L1);
@@ -226,7 +229,7 @@ private:
         if (!read || read->text.size() > JsonIndex::maxText || std::ranges::any_of(read->encryptedFields, mayReach))
             return SearchMatch::unknown(SearchGap::Payload);
         const QByteArray &text = read->text;
-        if (isUntested(text) && node.json->holds(text))
+        if (isUntested(text) && node.json->holds(text, &isIncomparable))
             return SearchMatch(true);
         const auto holds = [&node](const QByteArray &envelope) { return node.json->holds(envelope); };
         if (std::ranges::any_of(read->envelopes, holds) && !node.json->hasPlaceIn(text))
@@ -239,7 +242,7 @@ private:
         const bool mayHaveFields = std::string_view(inner).find_first_of("{[<:=,;|\t") != std::string_view::npos;
         const bool isBroken = (isQuoted && (startsLikeJson(inner) || inner.startsWith('<')))
             || (mayHaveFields && !jsontext::validate(text));
-        return isBroken ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
+        return isBroken || isIncomparable ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
     }
 
     const LetterEntry &m_letter;

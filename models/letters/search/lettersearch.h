@@ -22,7 +22,7 @@ struct SearchNode;
 //! Why a message matches neither a condition nor its negation.
 enum class SearchGap : std::uint8_t
 {
-    Payload, //!< missing, encrypted, not decodable, or invalid JSON
+    Payload, //!< missing, encrypted, not decodable, invalid JSON, or a value of an incomparable type
     NotReported, //!< its failure time, enqueue time or retry count
 };
 

@@ -66,7 +66,8 @@ AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const
     Finding finding;
     if (schemas.isEmpty())
         return finding;
-    const auto json = readablePayload(payload, registry);
+    // JSON inside a JSON string is usually a producer's mistake, and the consumer gets the string.
+    const auto json = !registry.chain && payload.startsWith('"') ? payload : readablePayload(payload, registry);
     if (!json)
         return {Observation<Gap>::unknown(Gap::PayloadUnreadable)};
     for (const auto &schema : std::as_const(schemas)) {
