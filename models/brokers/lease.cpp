@@ -10,6 +10,11 @@
 namespace dlo {
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): overrides are coroutines
+QCoro::Task<Result<Handling>> Lease::markOf(LetterKey /*letter*/)
+{
+    co_return Handling();
+}
+
 QCoro::Task<Result<RemoveReceipt>> Lease::settleAs(DeadLetter letter, Handling /*handling*/)
 {
     return settle(std::move(letter));

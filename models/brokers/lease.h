@@ -44,6 +44,8 @@ public:
     virtual QCoro::Task<Result<RemoveReceipt>> settle(DeadLetter letter) = 0;
     //! settle(), for a broker that records the state and the reason (Settlement::MarkHandled). It adds who and when.
     virtual QCoro::Task<Result<RemoveReceipt>> settleAs(DeadLetter letter, Handling handling);
+    //! What settleAs() recorded, here or on another computer. Open if the broker records nothing.
+    virtual QCoro::Task<Result<Handling>> markOf(LetterKey letter);
 };
 
 //! Conflict "lease-lost". Nothing was settled.

@@ -96,7 +96,7 @@ QString defaultDestinationOf(const std::vector<Queue> &queues, const QString &na
 qint64 unreadPartitions(const Capabilities &can, const std::vector<Queue> &queues, const ConsumerGroup &group)
 {
     if (!can.lettersHaveGroups() || !group.members)
-        return 0;
+        return group.unreadPartitions;
     const auto queue = std::ranges::find(queues, group.queue, &Queue::name);
     return queue == queues.end() ? 0
                                  : std::max<qint64>(0, queue->partitions.value_or(0) - *group.members); // its cursors

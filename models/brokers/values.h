@@ -107,6 +107,7 @@ struct ConsumerGroup
     QString stateName = {}; //!< the broker's own word, such as "PreparingRebalance"; empty if it has none
     QString filter = {}; //!< the condition that a message must meet to reach it; empty: none
     QMap<int, qint64> committed = {}; //!< on a partitioned log: the next offset to read, by partition
+    qint64 unreadPartitions = 0; //!< on such a log: those with records but no offset, which lag leaves out
 };
 
 //! Where a dead letter lies. Names are as the broker spells them.

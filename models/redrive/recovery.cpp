@@ -25,6 +25,14 @@ bool isRemovalDue(const JournalEntry &entry)
     return entry.action == RedriveAction::Remove || entry.step == Step::Sent || entry.step == Step::Removing;
 }
 
+//! The mark of a redrive has the user's reason, or else ends with the copy's position.
+bool namesAnotherCopy(const Handling &mark, const JournalEntry &entry, const Verdict &verdict)
+{
+    const QString &copy = verdict.newMessageId.isEmpty() ? entry.newMessageId : verdict.newMessageId;
+    return mark.state == HandledState::Redriven && mark.reason != entry.reason
+        && !mark.reason.endsWith(u' ' + (copy.isEmpty() ? entry.to.queue : copy));
+}
+
 std::optional<Broker::Twins> twinsOfEntry(const Broker *broker, const JournalEntry &entry)
 {
     const bool isListed = entry.action == RedriveAction::Republish || entry.action == RedriveAction::Remove;
@@ -148,8 +156,11 @@ QCoro::Task<> Recovery::finishRemoval()
     if (!listed)
         co_return m_action.conclude(only ? Outcome::Unknown : Outcome::SentNotRemoved, {}, listed.error());
     m_verdict.letterGone = !*listed;
-    if (!*listed)
-        co_return m_action.conclude(Outcome::Done, VerdictCode::WasGone);
+    if (!*listed) {
+        const auto mark = co_await m_context.lease->markOf(m_entry.letter);
+        const bool mayBeDuplicate = !only && (!mark || namesAnotherCopy(*mark, m_entry, m_verdict));
+        co_return m_action.conclude(Outcome::Done, mayBeDuplicate ? VerdictCode::GoneMeanwhile : VerdictCode::WasGone);
+    }
     const auto left = only ? Outcome::Failed : Outcome::SentNotRemoved; // it is still there
     if (const Broker *broker = m_context.broker();
         !broker || !broker->info().capabilities.can(Ability::Remove) || !broker->addressable(m_letter))

@@ -36,7 +36,8 @@ QCoro::Task<bool> isKnownToBeDrained(QPointer<Broker> broker, Queue retryQueue)
     auto groups = (co_await broker->groups()).value_or(std::vector<ConsumerGroup>());
     std::erase_if(groups, [&](const ConsumerGroup &group) { return group.queue != retryQueue.name || !group.lag; });
     if (!broker || !groups.empty())
-        co_return broker &&std::ranges::all_of(groups, [](const ConsumerGroup &group) { return group.lag == 0; });
+        co_return broker &&std::ranges::all_of(
+            groups, [](const ConsumerGroup &group) { return group.lag == 0 && group.unreadPartitions == 0; });
     const LetterQuery query{.queue = retryQueue.name};
     for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
         const auto page = co_await reader->next();

@@ -157,7 +157,8 @@ Message ofDone(const Verdict &verdict)
     if (code == VerdictCode::WasGone)
         return {verdict.action == RedriveAction::Replay
                     ? Tr::tr("The message is no longer in the DLQ, as expected after a replay. %1").arg(sentTo(verdict))
-                    : Tr::tr("%1 The dead letter had already left the DLQ before it could be deleted.")
+                    : Tr::tr("%1 The dead letter had already left the DLQ before it could be deleted. If someone else "
+                             "redrove it, there is a duplicate.")
                           .arg(sentTo(verdict)),
                 again};
     return {sentTo(verdict), again};

@@ -81,13 +81,18 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> listGroups(std::shared_ptr<Kafka
     for (const GroupInfo &group : *groups) {
         for (const QString &topic : topicsOfGroup(group)) {
             const auto &log = logs[size_t(std::ranges::lower_bound(topics, topic) - topics.begin())];
+            const auto committed = committedOffsets(group, topic);
+            const auto isUnread = [&committed](const OffsetRange &range) {
+                return range.begin < range.end && !committed.contains(range.partition);
+            };
             rows.push_back({.name = group.name,
                             .queue = topic,
                             .members = group.members,
                             .lag = lagOnTopic(group, topic, log),
                             .state = groupStateOf(group.state),
                             .stateName = group.state,
-                            .committed = committedOffsets(group, topic)});
+                            .committed = committed,
+                            .unreadPartitions = log ? std::ranges::count_if(*log, isUnread) : 0});
         }
     }
     co_return rows;

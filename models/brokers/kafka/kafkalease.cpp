@@ -53,6 +53,16 @@ public:
         co_return RemoveReceipt{.status = *isNew ? RemoveStatus::Removed : RemoveStatus::Gone};
     }
 
+    QCoro::Task<Result<Handling>> markOf(LetterKey letter) override
+    {
+        const auto record = recordOfKey(letter);
+        if (!record)
+            co_return fail(record.error());
+        const auto marks = co_await m_ledger->marks(record->topic, std::vector<OffsetRange>());
+        co_return marks.transform(
+            [&](const TopicMarks &all) { return all.handling(record->partition, record->offset); });
+    }
+
 private:
     std::shared_ptr<Ledger> m_ledger;
 };

@@ -444,6 +444,10 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
         m_absence = absence;
         m_absenceExpiry = absence ? QDeadlineTimer(QDeadlineTimer::Forever)
                                   : QDeadlineTimer(m_context->services().limits().statisticsLag);
+        // Another client may have returned it during the wait for statistics.
+        if (const auto counted = co_await pass->recount();
+            counted && pass->hasMore(id.fingerprint) && !pass->isOverdue())
+            co_return co_await search(claimant, id);
     }
     if (pass->isLost())
         co_return Reservation::LeaseLost;
@@ -468,7 +472,7 @@ QCoro::Task<Result<Reservation>> QueueAccess::confirmGone(std::shared_ptr<QueueP
         const bool isLastTry = polls == 0 || facts->type == QueueType::Unknown;
         if (facts->unacknowledged && facts->ready) {
             // By now the statistics are newer than the start: later arrivals are ready, and a run may have gone on.
-            if (isLastTry ? *facts->unacknowledged <= presentAtStart : facts->messages() <= pass->present())
+            if (isLastTry ? *facts->unacknowledged <= presentAtStart : facts->messages() == pass->present())
                 co_return Reservation::Gone;
             if (isLastTry)
                 co_return passConflict("held-by-another"_L1);

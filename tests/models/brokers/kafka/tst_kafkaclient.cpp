@@ -151,6 +151,7 @@ private Q_SLOTS:
         QCOMPARE(groups[0].stateName, u"PreparingRebalance"_s);
         QCOMPARE(groups[0].members, 2);
         QCOMPARE(groups[0].lag, 5);
+        QCOMPARE(groups[0].unreadPartitions, 1);
         QCOMPARE(groups[1].lag, std::nullopt);
         m_fake->failNext(Call::Groups, {.kind = ErrorKind::Forbidden});
         QVERIFY(await(m_client->groups()).value().empty());

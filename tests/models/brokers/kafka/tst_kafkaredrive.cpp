@@ -378,6 +378,18 @@ private Q_SLOTS:
         QCOMPARE(redrive(letters().at(0)).outcome, Outcome::Done); // without "sent before"
     }
 
+    void resolveReportsTheMarkOfAnotherCopy()
+    {
+        for (const auto &[copy, code] :
+             {std::pair(u"→ pay@2:0"_s, u"was-gone"_s), {u"→ pay@2:9"_s, u"gone-meanwhile"_s}}) {
+            bury(1);
+            const DeadLetter letter = letters().at(0);
+            lose(letter, true);
+            QVERIFY(await(m_client->lease()->settleAs(letter, {.state = HandledState::Redriven, .reason = copy})));
+            QCOMPARE(resolveAll(), QStringList{code});
+        }
+    }
+
     void canaryThatFailsAgainStopsTheRun()
     {
         bury(3);

@@ -371,6 +371,32 @@ private Q_SLOTS:
         QCOMPARE(await(m_passes->lease()->reserve(first)), Reservation::Gone);
     }
 
+    void staleStatisticsDoNotProveAbsence()
+    {
+        m_queue->fill(3);
+        const auto first = letters().at(0);
+        m_queue->ready.pop_front();
+        m_queue->heldByOthers = 1;
+        m_queue->onFacts = [polls = 0](QueueFacts &facts) mutable {
+            if (++polls < 5)
+                facts.ready = facts.unacknowledged = 0;
+        };
+        QCOMPARE(codeOf(await(m_passes->lease()->reserve(first))), u"held-by-another"_s);
+    }
+
+    void aMessageThatReturnsDuringTheWaitIsFound()
+    {
+        m_queue->fill(3);
+        const auto first = letters().at(0);
+        m_queue->onFacts = [this, held = m_queue->ready.front(), polls = 0](QueueFacts &) mutable {
+            m_queue->heldByOthers = ++polls < 5 ? 1 : 0;
+            if (polls == 5)
+                m_queue->ready.push_front(held);
+        };
+        m_queue->ready.pop_front();
+        QCOMPARE(await(m_passes->lease()->reserve(first)), Reservation::Held);
+    }
+
     void aSettledMessageDoesNotHideOneThatAnotherClientHolds()
     {
         m_queue->fill(3);
