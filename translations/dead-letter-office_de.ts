@@ -1346,6 +1346,10 @@
         <source>Handled marks are on this computer only. Set a ledger topic to share them.</source>
         <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Legen Sie zum Teilen ein Ledger-Topic fest.</translation>
     </message>
+    <message>
+        <source>The shared ledger does not record this. Discard any open originals, or a colleague may send them again.</source>
+        <translation>Das gemeinsame Ledger erfasst dies nicht. Verwerfen Sie offene Originale, sonst könnten andere sie erneut senden.</translation>
+    </message>
 </context>
 <context>
     <name>KcatRecord</name>
@@ -5226,10 +5230,6 @@
         <translation>Die Nachricht ist nicht mehr in der DLQ, wie nach einem Replay zu erwarten. %1</translation>
     </message>
     <message>
-        <source>%1 The dead letter had already left the DLQ before it could be deleted.</source>
-        <translation>%1 Der Dead Letter war schon vor dem Löschen nicht mehr in der DLQ.</translation>
-    </message>
-    <message>
         <source> (run %1)</source>
         <translation> (Lauf %1)</translation>
     </message>
@@ -8363,6 +8363,10 @@
     <message>
         <source>The canary was not checked, because it included every remaining message.</source>
         <translation>Der Canary wurde nicht geprüft, weil er alle verbleibenden Nachrichten umfasste.</translation>
+    </message>
+    <message>
+        <source>%1 The dead letter had already left the DLQ before it could be deleted. If someone else redrove it, there is a duplicate.</source>
+        <translation>%1 Der Dead Letter war schon vor dem Löschen nicht mehr in der DLQ. Falls jemand anderes ihn erneut gesendet hat, gibt es ein Duplikat.</translation>
     </message>
 </context>
 <context>
