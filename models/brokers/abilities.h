@@ -101,7 +101,7 @@ struct CopyScan
         Removed, //!< retention or compaction may have removed a copy
     };
 
-    QHash<QString, Copy> copies = {}; //!< the latest for each transaction id
+    QHash<QString, QList<Copy>> copies = {}; //!< by transaction id, in no order
     QHash<QString, Gap> gaps = {}; //!< by partition: why a missing copy proves nothing there
 };
 

@@ -38,9 +38,11 @@ QCoro::Task<CopySearch::Finding> CopySearch::find(QPointer<Broker> broker, Push 
         const Result<CopyScan> &result = *made->result; // NOLINT(bugprone-unchecked-optional-access): it has ended
         if (!result)
             co_return Finding{.code = VerdictCode::ScanFailed, .error = result.error()};
-        const auto copy = result->copies.constFind(push.transactionId);
-        const bool hasCopy = copy != result->copies.cend();
-        if (hasCopy && copy->sentAt >= push.sentAt)
+        auto copies = result->copies.value(push.transactionId);
+        const bool hasCopy = !copies.isEmpty();
+        copies.removeIf([&push](const CopyScan::Copy &each) { return each.sentAt < push.sentAt; });
+        // The first is ours. A later one is a colleague's duplicate.
+        if (const auto copy = std::ranges::min_element(copies, {}, &CopyScan::Copy::sentAt); copy != copies.end())
             co_return Finding{.code = VerdictCode::AlreadyThere, .messageId = copy->messageId};
         // A broker that is down works off no requests, so the time counts from its first response.
         if (const auto settleTime = std::min(made->settleTime, m_settleLimit); push.endedBy + settleTime > push.askedAt)

@@ -121,6 +121,27 @@ void addUnmatchedTerms(std::vector<SurveyedDepth> &depths, const QueueSelection 
     }
 }
 
+//! Those that a redrive policy names but the listing lacks, and those of named Queen queues that are turned off.
+QCoro::Task<> addMissingDlqs(Broker *broker, const QueueSelection *selection, std::vector<SurveyedDepth> *depths)
+{
+    using Gap = SurveyedDepth::Gap;
+    QSet<QString> missing;
+    for (const Queue &queue : selection->queues) {
+        if (queue.policy && selection->terms.empty())
+            missing.insert(queue.policy->deadLetterQueue);
+    }
+    for (const Queue &queue : selection->queues)
+        missing.remove(queue.name);
+    for (const QString &name : std::as_const(missing))
+        depths->push_back({.queue = name, .gap = Gap::NotReported});
+    for (SurveyedDepth &each : *depths) {
+        if (broker->info().capabilities.deadLetterQueues || each.depth != 0 || !selection->isNamed(each.queue))
+            continue;
+        if ((co_await broker->mayDropFailures(each.queue)).value_or(false))
+            each = {.queue = each.queue, .group = each.group, .gap = Gap::NoRoute};
+    }
+}
+
 //! Fills in the groups of \a queue that the broker does not count, within the limit that the window has.
 QCoro::Task<> countMissingGroups(Broker *broker, QString queue, std::optional<qint64> depth,
                                  std::map<DepthKey, ConsumerGroup> *groups)
@@ -187,6 +208,7 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         each.isFull = queue.isFull;
         depths.push_back(std::move(each));
     }
+    co_await addMissingDlqs(broker, &selection, &depths);
     addUnmatchedTerms(depths, selection, group);
     const bool needsList
         = selection.terms.empty() || std::ranges::any_of(selection.terms, &QueueSelection::Term::isWildcard);

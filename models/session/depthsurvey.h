@@ -21,7 +21,7 @@ struct SurveyedDepth
         NoSuchGroup,
         RoleUncertain, //!< Queue::isRoleUncertain
         NoQueueList, //!< stands for the DLQs that could not be discovered
-        NoRoute, //!< of a source queue with a DeadLetterFault
+        NoRoute, //!< of a queue whose failed messages reach no DLQ
     };
     QString queue = {}; //!< the user's text, if it matches nothing
     QString group = {};

@@ -27,6 +27,8 @@ std::optional<qint64> largestLag(const Queue &queue, const std::vector<ConsumerG
 {
     std::optional<qint64> lag;
     for (const ConsumerGroup &group : groups) {
+        if (group.queue == queue.name && group.unreadPartitions > 0)
+            return std::nullopt;
         if (!group.committed.isEmpty() && group.queue == queue.name && !queue.isDeadLetterQueue())
             lag = std::max(lag, group.lag);
     }

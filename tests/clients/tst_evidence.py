@@ -93,9 +93,16 @@ class Queen(EvidenceChecks, unittest.TestCase):
 
     def test_filter_spares_a_number_in_a_string(self):
         self.bury({"qty": "5000.00"})
-        result = self.dlo("list", "orders", "--json", "--filter", "not /qty > 100")
-        self.assertNotIn("5000.00", result.stdout)
-        self.assertIn('"untested":1', result.stderr)
+        for line in ("not /qty > 100", "not $[?(@ > 100)]"):
+            result = self.dlo("list", "orders", "--json", "--filter", line)
+            self.assertNotIn("5000.00", result.stdout)
+            self.assertIn('"untested":1', result.stderr)
+
+    def test_filter_prefers_the_field_of_the_wrapped_message(self):
+        self.bury({"Type": "Notification", "TopicArn": "t", "Message": '{"Type":"a"}'})
+        for line, count in (("/Type != a", 0), ("/Type = a", 1), ("/TopicArn = t", 1)):
+            result = self.dlo("list", "orders", "--json", "--filter", line)
+            self.assertEqual(len(result.stdout.splitlines()), count, line)
 
     def test_filter_spares_what_it_cannot_see(self):
         packed = base64.b64encode(gzip.compress(b'{"qty":1}')).decode()

@@ -175,6 +175,12 @@ class Evidence(EvidenceChecks, SqsCase):
         self.create(f"{self.source}-parked").send_message(MessageBody=copy.body)
         copy.delete()
 
+    def test_dlq_that_is_not_listed_is_not_ok(self):
+        unlisted = self.create(f"dlq-{self.source}")
+        self.create(f"{self.source}-mail", RedrivePolicy=redrive_policy(unlisted))
+        check = ("check", "--critical", "99", "--option", f"queuePrefix={self.source}")
+        self.assertIn(f"dlq-{self.source}", self.dlo(*check, codes=(3,)).stdout)
+
     def test_parked_copy_prevents_a_check(self):
         self.republish()
         self.park_copy()

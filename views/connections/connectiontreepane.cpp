@@ -427,6 +427,7 @@ void ConnectionTreePane::filter(const QString &words)
         m_expandedBeforeFind.emplace();
         rememberExpanded({}, *m_expandedBeforeFind);
     }
+    m_proxy.keepVisible(m_tree->currentIndex());
     if (fieldlimit::exceeds(words)) // it may have been cut; nothing is that long
         m_proxy.setFilterRegularExpression(QRegularExpression(u"(?!)"_s));
     else

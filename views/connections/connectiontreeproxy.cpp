@@ -13,8 +13,17 @@ ConnectionTreeProxy::ConnectionTreeProxy(TreeRowDepths &depths, QObject *parent)
     , m_depths(depths)
 {
     setRecursiveFilteringEnabled(true);
-    setAutoAcceptChildRows(true);
     setFilterCaseSensitivity(Qt::CaseInsensitive);
+}
+
+bool ConnectionTreeProxy::filterAcceptsRow(int row, const QModelIndex &parent) const
+{
+    const QModelIndex index = sourceModel()->index(row, 0, parent);
+    for (QModelIndex at = index; at.isValid(); at = at.parent()) {
+        if (QSortFilterProxyModel::filterAcceptsRow(at.row(), at.parent()))
+            return true;
+    }
+    return m_kept == index;
 }
 
 QString ConnectionTreeProxy::alertsOf(const QModelIndex &index) const

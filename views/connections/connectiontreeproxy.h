@@ -32,13 +32,20 @@ public:
 
     void setAlerts(const QList<TreeAlert> &alerts) { m_alerts = alerts; } //!< the caller repaints the view
 
+    //! The next filter keeps this row. Hiding the current one would make the view open another queue.
+    void keepVisible(const QModelIndex &index) { m_kept = mapToSource(index.siblingAtColumn(0)); }
+
     QVariant data(const QModelIndex &index, int role) const override;
+
+protected:
+    bool filterAcceptsRow(int row, const QModelIndex &parent) const override;
 
 private:
     [[nodiscard]] QString alertsOf(const QModelIndex &index) const;
 
     TreeRowDepths &m_depths;
     QList<TreeAlert> m_alerts;
+    QPersistentModelIndex m_kept;
 };
 
 } // namespace dlo

@@ -103,7 +103,8 @@ std::optional<Message> ofSavedCopy(const Verdict &verdict)
         : Tr::tr("Resolve this action. If the message is missing, republish it from the trash.");
     switch (verdict.code) {
     case VerdictCode::SavedCopy:
-        return Message{Tr::tr("The dead letter is no longer in the DLQ, and its copy may not have arrived. The message "
+        return Message{Tr::tr("The dead letter is no longer in the DLQ, and its copy may not have arrived. Someone "
+                              "else may have redriven it. The message "
                               "is saved in the trash."),
                        isClosed ? restore
                                 : Tr::tr("Check the destination. If the message is missing, mark it as not sent and "

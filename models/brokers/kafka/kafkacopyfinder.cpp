@@ -93,8 +93,8 @@ void noteCopy(CopyScan &scan, const QString &topic, const Record &record)
         else if (QLatin1StringView(header.name) == redrivenAtHeader)
             sentAt = header.value.value_or(QByteArray()).toLongLong();
     }
-    if (!id.isEmpty() && sentAt >= scan.copies.value(id).sentAt)
-        scan.copies.insert(id, {sentAt, copyId(topic, record.partition, record.offset)});
+    if (!id.isEmpty())
+        scan.copies[id].append({sentAt, copyId(topic, record.partition, record.offset)});
 }
 
 QCoro::Task<Result<CopyScan>> scanForCopies(std::shared_ptr<KafkaConnection> kafka, QString topic, EpochMs since)

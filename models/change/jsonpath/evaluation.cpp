@@ -261,6 +261,9 @@ bool Evaluation::areEqual(const Value &a, const Value &b)
 
 bool Evaluation::isLess(const Value &a, const Value &b)
 {
+    if (a.type == Value::Type::Literal && b.type == a.type)
+        m_hasOrderedMixedTypes
+            |= (isString(a.literal) && isNumber(b.literal)) || (isNumber(a.literal) && isString(b.literal));
     if (a.type != Value::Type::Literal || b.type != Value::Type::Literal) {
         return false;
     }

@@ -33,6 +33,7 @@ public:
     { }
 
     [[nodiscard]] const std::optional<Stop> &stopped() const { return m_stop; }
+    [[nodiscard]] bool hasOrderedMixedTypes() const { return m_hasOrderedMixedTypes; } //!< a string and a number
     //! \a segment applied to \a node: what it selects is added to \a out.
     void apply(const Segment &segment, Token node, std::vector<Token> &out);
 
@@ -66,13 +67,14 @@ private:
     [[nodiscard]] Value value(const Expression &expression, Token current);
     [[nodiscard]] Value valueOf(Token node) const;
     [[nodiscard]] bool areEqual(const Value &a, const Value &b);
-    [[nodiscard]] static bool isLess(const Value &a, const Value &b);
+    [[nodiscard]] bool isLess(const Value &a, const Value &b);
     [[nodiscard]] Value length(const Value &value);
     [[nodiscard]] bool matches(const Expression &expression, Token current);
 
     const JsonIndex &m_document;
     Work &m_work;
     std::optional<Stop> m_stop;
+    bool m_hasOrderedMixedTypes = false;
     QHash<QByteArray, QRegularExpression> m_patterns; //!< that came from the document
 };
 

@@ -101,7 +101,8 @@ private:
 
 } // namespace
 
-std::expected<std::vector<Token>, Refusal> select(const JsonIndex &document, const Query &query, Work &work)
+std::expected<std::vector<Token>, Refusal> select(const JsonIndex &document, const Query &query, Work &work,
+                                                  bool *hasOrderedMixedTypes)
 {
     const auto refused = [&](Refusal::Code code, Token at) {
         return std::unexpected(Refusal{.code = code, .pointer = document.pointerOf(at)});
@@ -119,6 +120,8 @@ std::expected<std::vector<Token>, Refusal> select(const JsonIndex &document, con
         sortOut(next); // where the same is selected again it makes no difference, but for the time
         result = std::move(next);
     }
+    if (hasOrderedMixedTypes && evaluation.hasOrderedMixedTypes())
+        *hasOrderedMixedTypes = true;
     if (const auto found = result.empty() ? std::nullopt : Ways(document, result).ambiguous()) {
         return refused(Refusal::Code::Ambiguous, *found);
     }

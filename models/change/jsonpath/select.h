@@ -17,6 +17,7 @@ namespace dlo::jsonpath {
    numbers compared as decimals of any length (jsondecimal), and stricter in one thing: where a name is given twice in
    an object, a selector of that name, and a selected value whose way leads through it, is Ambiguous. */
 [[nodiscard]] std::expected<std::vector<JsonIndex::Token>, Refusal> select(const JsonIndex &document,
-                                                                           const Query &query, Work &work);
+                                                                           const Query &query, Work &work,
+                                                                           bool *hasOrderedMixedTypes = nullptr);
 
 } // namespace dlo::jsonpath

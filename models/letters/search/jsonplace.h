@@ -55,16 +55,19 @@ bool anyAt(const JsonIndex &document, JsonIndex::Token value, std::span<const QB
     return found;
 }
 
-//! The same for all values that \a place means, in the order of the document.
+//! The same for all values that \a place means, in the order of the document. Sets \a mayMissSome if a JSONPath could
+//! not be fully evaluated.
 template <typename Visit>
-bool anyAt(const JsonIndex &document, const JsonPlace &place, const Visit &visit)
+bool anyAt(const JsonIndex &document, const JsonPlace &place, const Visit &visit, bool *mayMissSome = nullptr)
 {
     if (document.count() == 0)
         return false;
     if (const auto *way = std::get_if<pointerpath::Segments>(&place))
         return anyAt(document, 0, *way, visit);
     Work work(workForOne);
-    const auto selected = jsonpath::select(document, std::get<jsonpath::Query>(place), work);
+    const auto selected = jsonpath::select(document, std::get<jsonpath::Query>(place), work, mayMissSome);
+    if (!selected && mayMissSome)
+        *mayMissSome = true;
     return selected && std::ranges::any_of(*selected, visit);
 }
 

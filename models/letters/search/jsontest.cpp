@@ -69,11 +69,11 @@ bool JsonTest::holds(QByteArrayView payload, bool *isIncomparable) const
     if (!mayHold(payload))
         return false;
     const auto document = JsonIndex::ofView(payload);
-    return document && jsonplace::anyAt(*document, m_place, [&](Token value) {
-               return m_is == Is::None
-                   || (document->isContainer(value) ? m_is == Is::NotEqual
-                                                    : fits(document->token(value), isIncomparable));
-           });
+    const auto isMatch = [&](Token value) {
+        return m_is == Is::None
+            || (document->isContainer(value) ? m_is == Is::NotEqual : fits(document->token(value), isIncomparable));
+    };
+    return document && jsonplace::anyAt(*document, m_place, isMatch, isIncomparable);
 }
 
 bool JsonTest::hasPlaceIn(QByteArrayView payload) const

@@ -31,7 +31,7 @@ public:
 
     [[nodiscard]] const Place &place() const { return m_place; }
     [[nodiscard]] bool mayHold(QByteArrayView payload) const; //!< without parsing it
-    //! Sets \a isIncomparable if it had to order a string and a number.
+    //! Sets \a isIncomparable if it had to order a string and a number, or could not evaluate the path.
     [[nodiscard]] bool holds(QByteArrayView payload, bool *isIncomparable = nullptr) const;
     [[nodiscard]] bool hasPlaceIn(QByteArrayView payload) const;
 

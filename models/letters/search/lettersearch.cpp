@@ -161,9 +161,12 @@ public:
         if (node.spelled == u'$')
             return SearchMatch(node.json->holds(stored()));
         bool isIncomparable = false;
-        if (!hasChain() && node.json->holds(stored(), &isIncomparable))
-            return SearchMatch(true);
-        return testDecoded(node, isIncomparable);
+        const bool isInStored = !hasChain() && node.json->holds(stored(), &isIncomparable);
+        if (isInStored || isIncomparable) { // a field of the message hides its wrapper's field of the same name
+            if (const auto &read = decoded(); read && isUntested(read->text) && node.json->hasPlaceIn(read->text))
+                return testDecoded(node, false);
+        }
+        return isInStored ? SearchMatch(true) : testDecoded(node, isIncomparable);
     }
 
 private:

@@ -138,6 +138,26 @@ private Q_SLOTS:
         QTRY_VERIFY(QApplication::focusWidget() && QApplication::focusWidget()->inherits("dlo::LetterTableView"));
     }
 
+    void typingOpensNoOtherQueue()
+    {
+        open();
+        tree()->setCurrentIndex(queueRow(0));
+        const LetterQuery shown = m_session->loader().query();
+        const QSignalSpy charted(m_fixture->window->findChild<ConnectionTreePane *>(), &ConnectionTreePane::depthOf);
+        QTest::keyClicks(m_fixture->find<QLineEdit>("findConnection"), u"emails"_s);
+        QVERIFY(shown.queue && m_session->loader().query() == shown);
+        QCOMPARE(charted.size(), 0);
+    }
+
+    void backlogWithAnUnreadPartitionIsUnknown()
+    {
+        const Queue queue{.name = u"sms"_s};
+        ConsumerGroup group{.queue = queue.name, .lag = 0, .committed = {{0, 1}}};
+        QCOMPARE(QueueNotes(queue, {group}).backlog(), 0);
+        group.unreadPartitions = 1;
+        QCOMPARE(QueueNotes(queue, {group}).backlog(), std::nullopt);
+    }
+
     void findStaysOnTheConnectionThatIsShown()
     {
         open();
@@ -155,3 +175,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestConnectionStatus)
 #include "tst_connectionstatus.moc"
+#include "session/queuenotes.h"

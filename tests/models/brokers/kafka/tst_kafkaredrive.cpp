@@ -381,10 +381,12 @@ private Q_SLOTS:
     void resolveReportsTheMarkOfAnotherCopy()
     {
         for (const auto &[copy, code] :
-             {std::pair(u"→ pay@2:0"_s, u"was-gone"_s), {u"→ pay@2:9"_s, u"gone-meanwhile"_s}}) {
+             {std::pair(u"→ pay@2:0"_s, u"was-gone"_s), {u"→ pay@2:2"_s, u"gone-meanwhile"_s}}) {
             bury(1);
             const DeadLetter letter = letters().at(0);
             lose(letter, true);
+            if (code == u"gone-meanwhile")
+                m_kafka->append(m_pay, Record(m_kafka->records(m_pay).back()));
             QVERIFY(await(m_client->lease()->settleAs(letter, {.state = HandledState::Redriven, .reason = copy})));
             QCOMPARE(resolveAll(), QStringList{code});
         }
