@@ -7197,10 +7197,6 @@
         <translation>Klären Sie diese Aktion. Falls die Nachricht fehlt, veröffentlichen Sie sie aus dem Papierkorb neu.</translation>
     </message>
     <message>
-        <source>The dead letter is no longer in the DLQ, and its copy may not have arrived. The message is saved in the trash.</source>
-        <translation>Der Dead Letter ist nicht mehr in der DLQ, und seine Kopie ist möglicherweise nicht angekommen. Die Nachricht liegt im Papierkorb.</translation>
-    </message>
-    <message>
         <source>Check the destination. If the message is missing, mark it as not sent and republish it from the trash.</source>
         <translation>Prüfen Sie das Ziel. Falls die Nachricht fehlt, markieren Sie sie als nicht gesendet und veröffentlichen Sie sie aus dem Papierkorb neu.</translation>
     </message>
@@ -8367,6 +8363,10 @@
     <message>
         <source>%1 The dead letter had already left the DLQ before it could be deleted. If someone else redrove it, there is a duplicate.</source>
         <translation>%1 Der Dead Letter war schon vor dem Löschen nicht mehr in der DLQ. Falls jemand anderes ihn erneut gesendet hat, gibt es ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>The dead letter is no longer in the DLQ, and its copy may not have arrived. Someone else may have redriven it. The message is saved in the trash.</source>
+        <translation>Der Dead Letter ist nicht mehr in der DLQ, und seine Kopie ist möglicherweise nicht angekommen. Jemand anderes hat ihn vielleicht erneut gesendet. Die Nachricht liegt im Papierkorb.</translation>
     </message>
 </context>
 <context>
