@@ -120,13 +120,15 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
         return blocks << TicketTr::tr("The journal could not be read.");
     QList<QStringList> rows{{TicketTr::tr("Started"), TicketTr::tr("Action"), TicketTr::tr("User"),
                              TicketTr::tr("Done"), TicketTr::tr("Not done"), TicketTr::tr("Unfinished"),
-                             TicketTr::tr("Failed again so far")}};
+                             TicketTr::tr("Failed again (at least)")}};
     for (const CauseAction &row : found->actions)
         rows.append(
             {ticketTime(row.at), ticketActionName(row), visible(row.who), QString::number(row.done),
              QString::number(row.notDone), QString::number(row.open),
              row.action == RedriveAction::Remove || row.isSideEffect ? u"–"_s : QString::number(row.failedAgain)});
     blocks.append(found->actions.empty() ? TicketTr::tr("None in this computer's journal.") : markdown::table(rows));
+    if (std::ranges::any_of(found->actions, [](const CauseAction &row) { return row.action != RedriveAction::Remove; }))
+        blocks.append(TicketTr::tr("Repeat failures are counted when the DLQ is read, so 0 does not confirm success."));
     if (!found->isComplete)
         blocks.append(TicketTr::tr("Older journal entries were not searched."));
     return blocks;

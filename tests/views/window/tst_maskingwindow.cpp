@@ -340,6 +340,7 @@ private Q_SLOTS:
         const auto entries = test::await(m_fixture->journal.entries());
         QVERIFY(test::await(m_fixture->journal.noteDiedAgain(entries->front().id, {.rowId = u"again"_s}, 1)));
         const QString text = ticket();
+        QVERIFY(text.contains("0 does not confirm success"_L1));
         QVERIFY2(text.contains(QRegularExpression(u"Republish \\|[^|]*\\| 1 \\| 0 \\| 0 \\| 0 \\|"_s)),
                  qPrintable(text));
         QVERIFY2(text.contains(QRegularExpression(u"Republish \\(run 1\\) \\|[^|]*\\| 2 \\| 0 \\| 0 \\| 1 \\|"_s)),
