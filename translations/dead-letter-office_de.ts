@@ -18235,10 +18235,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht abgeschlossen</translation>
     </message>
     <message>
-        <source>Failed again so far</source>
-        <translation>Bisher erneut fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>None in this computer&apos;s journal.</source>
         <translation>Keine im Journal dieses Computers.</translation>
     </message>
@@ -18277,6 +18273,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>As of %1.</source>
         <translation>Stand: %1.</translation>
+    </message>
+    <message>
+        <source>Failed again (at least)</source>
+        <translation>Erneut fehlgeschlagen (mindestens)</translation>
+    </message>
+    <message>
+        <source>Repeat failures are counted when the DLQ is read, so 0 does not confirm success.</source>
+        <translation>Erneute Fehlschläge werden beim Lesen der DLQ gezählt; 0 bestätigt daher keinen Erfolg.</translation>
     </message>
 </context>
 <context>
