@@ -161,8 +161,14 @@ void addDeathHistory(Failure &failure, const std::vector<Header> &headers)
         failure.origin = death->queue;
     if (!failure.failedAt)
         failure.failedAt = std::ranges::max(failure.history | std::views::transform(&DeadLettering::time));
-    if (!failure.attempts && death->reason == DeathReason::Rejected && death->count)
-        failure.attempts = int(std::min<qint64>(*death->count, std::numeric_limits<int>::max()));
+    if (failure.attempts || death->reason != DeathReason::Rejected || !death->count)
+        return;
+    // In a retry loop, an expiry returns it for another attempt. A first expiry may also lead to a parking queue.
+    const bool hasExpiredSince = failure.history.front().reason == DeathReason::Expired;
+    const bool isLoop = hasExpiredSince && failure.history.front().count > 1;
+    if (isLoop || !hasExpiredSince)
+        failure.attempts
+            = int(std::min<qint64>(*death->count, std::numeric_limits<int>::max() - int(isLoop))) + int(isLoop);
 }
 
 } // namespace dlo::failures
