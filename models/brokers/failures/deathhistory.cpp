@@ -163,12 +163,13 @@ void addDeathHistory(Failure &failure, const std::vector<Header> &headers)
         failure.failedAt = std::ranges::max(failure.history | std::views::transform(&DeadLettering::time));
     if (failure.attempts || death->reason != DeathReason::Rejected || !death->count)
         return;
-    // In a retry loop, an expiry returns it for another attempt. A first expiry may also lead to a parking queue.
-    const bool hasExpiredSince = failure.history.front().reason == DeathReason::Expired;
-    const bool isLoop = hasExpiredSince && failure.history.front().count > 1;
-    if (isLoop || !hasExpiredSince)
-        failure.attempts
-            = int(std::min<qint64>(*death->count, std::numeric_limits<int>::max() - int(isLoop))) + int(isLoop);
+    // Only a repeated rejection shows the broker's own retry loop. Any other expiry may hide the consumer's retries.
+    const DeadLettering &latest = failure.history.front();
+    if (std::ranges::contains(failure.history, DeathReason::Expired, &DeadLettering::reason)
+        && (*death->count == 1 || latest.count == 1))
+        return;
+    const int returns = latest.reason == DeathReason::Expired ? 1 : 0; // since the last rejection
+    failure.attempts = int(std::min<qint64>(*death->count, std::numeric_limits<int>::max() - returns)) + returns;
 }
 
 } // namespace dlo::failures

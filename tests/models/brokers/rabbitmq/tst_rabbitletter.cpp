@@ -97,10 +97,13 @@ void TestRabbitLetter::fieldsComeFromTheMessage()
     QCOMPARE(letter.enqueuedAt, 1767225000000);
     QCOMPARE(letter.failureTime(), 1767225600000);
     QCOMPARE(letter.retries, 2);
-    Header loop = deathsRow("delay:expired work:rejected");
-    QCOMPARE(letterWithRows({loop}).retries, 3);
-    loop.value = loop.value.value_or(QByteArray()).replace(":3,", ":1,");
-    QCOMPARE(letterWithRows({loop}).retries, std::nullopt);
+    for (const auto &[deaths, retries] :
+         {std::pair("delay:expired work:rejected", 3), {"work:rejected delay:expired", 2}}) {
+        Header loop = deathsRow(deaths);
+        QCOMPARE(letterWithRows({loop}).retries, retries);
+        loop.value = loop.value.value_or(QByteArray()).replace(":3,", ":1,");
+        QCOMPARE(letterWithRows({loop}).retries, std::nullopt);
+    }
     QCOMPARE(letter.redrives, 3);
     QCOMPARE(letter.copyNumber, 2);
     QCOMPARE(letter.copyCount, 3);
