@@ -9,12 +9,12 @@
 
 namespace dlo {
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): overrides are coroutines
 QCoro::Task<Result<Handling>> Lease::markOf(LetterKey /*letter*/)
 {
     co_return Handling();
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): overrides are coroutines
 QCoro::Task<Result<RemoveReceipt>> Lease::settleAs(DeadLetter letter, Handling /*handling*/)
 {
     return settle(std::move(letter));

@@ -21,8 +21,13 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
 {
     if (m_phase != Phase::Sending || !m_sent.empty() || !broker || std::ssize(plan->letters) <= m_canary.letters)
         co_return;
-    if (broker->info().capabilities.hasExchanges) // RabbitMQ counts unacknowledged messages every five seconds
+    if (broker->info().capabilities.hasExchanges) {
+        // RabbitMQ counts unacknowledged messages every five seconds, and loses transient ones when it restarts.
         m_canary.wait = std::max<std::chrono::milliseconds>(m_canary.wait, std::chrono::seconds(6));
+        m_outagePoll = std::make_unique<QTimer>();
+        m_outagePoll->callOnTimeout([this, broker] { lookForOutage(broker); });
+        m_outagePoll->start(std::chrono::seconds(2));
+    }
     auto listing = QtConcurrent::run([plan, rules = RepublishRules::of(broker, plan->ids)] {
         QSet<CanaryWatch::Route> routes;
         CanaryWatch::FailedGroups groups;
@@ -40,6 +45,16 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
     // A broker without DLQs of their own records the failures itself, under the IDs that were sent.
     if (broker && broker->info().capabilities.deadLetterQueues)
         co_await m_watch.takeBaseline(broker, routes);
+}
+
+QCoro::Task<> CanaryTrial::lookForOutage(QPointer<Broker> broker)
+{
+    if (m_phase != Phase::Waiting || m_outage || !broker)
+        co_return;
+    const auto alive = weak_from_this();
+    const auto depths = co_await broker->depth();
+    if (!alive.expired() && !depths && depths.error().kind == ErrorKind::Network)
+        m_outage = depths.error();
 }
 
 bool CanaryTrial::allowsAnother(qsizetype underWay) const
@@ -71,16 +86,19 @@ bool CanaryTrial::review(Time now)
 QCoro::Task<Result<int>> CanaryTrial::check(Broker *broker)
 {
     m_phase = Phase::Checking;
-    if (!m_canary.look)
-        return m_watch.countFailedAgain(broker, m_sent);
+    if (!m_canary.look) {
+        const auto failed = co_await m_watch.countFailedAgain(broker, m_sent);
+        co_return failed == 0 && m_outage ? fail(*m_outage) : failed;
+    }
     std::vector<Verdict> verdicts;
     std::ranges::transform(m_sent, std::back_inserter(verdicts), &CanaryWatch::Sent::verdict);
-    return m_canary.look(verdicts);
+    co_return co_await m_canary.look(verdicts);
 }
 
 void CanaryTrial::finish(int died)
 {
     m_phase = Phase::Over;
+    m_outagePoll.reset();
     m_died = died;
 }
 

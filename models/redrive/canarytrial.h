@@ -13,11 +13,12 @@
 
 #include <optional>
 #include <vector>
+#include <QTimer>
 
 namespace dlo {
 
 //! The canary of a run: sends the first letters, waits, and checks whether any failed again. GUI thread.
-class CanaryTrial
+class CanaryTrial : public std::enable_shared_from_this<CanaryTrial>
 {
 public:
     using Time = RedriveClock::Time;
@@ -49,6 +50,8 @@ public:
     void finish(int died);
 
 private:
+    QCoro::Task<> lookForOutage(QPointer<Broker> broker);
+
     Canary m_canary;
     Phase m_phase;
     CanaryWatch m_watch;
@@ -56,6 +59,8 @@ private:
     int m_failed = 0;
     int m_died = 0;
     Time m_due{0};
+    std::unique_ptr<QTimer> m_outagePoll;
+    std::optional<Error> m_outage; //!< during the wait
 };
 
 } // namespace dlo

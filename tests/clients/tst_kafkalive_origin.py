@@ -471,9 +471,9 @@ class OriginTest(JavaClientCase):
         self.share_ledger()
         self.fill(record("0", *streams(self.source)))
         self.assertNotIn("not-in-ledger", self.execute(mode="--dry-run"))
-        self.assertIn(
-            "not-in-ledger", self.execute("--keep-original", mode="--dry-run")
-        )
+        self.program.run("plan", self.dlq, "q", "--action", "push", *self.broker)
+        preview = self.program.run("redrive", "q", "--dry-run", "--json", *self.broker)
+        self.assertIn("not-in-ledger", preview.stdout + preview.stderr)
 
     def share_ledger(self):
         ledger = self.prefix + "ledger"

@@ -83,10 +83,11 @@ class SharedServerTest(QueenCase):
 
     def test_dlq_that_is_turned_off_is_not_ok(self):
         self.queen.push("orders", "p", numbered(1))
-        self.dlo("check", "orders")
+        check = ("check", "orders", "--critical", "5")
+        self.dlo(*check)
         off = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}
         self.queen.configure("orders", off)
-        self.assertIn("reach no DLQ", self.dlo("check", "orders", code=3).stdout)
+        self.assertIn("reach no DLQ", self.dlo(*check, code=3).stdout)
 
     def test_canary_in_a_partition_that_nobody_has_read(self):
         self.queen.dead_letter("orders", "p", numbered(3))

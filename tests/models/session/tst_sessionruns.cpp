@@ -153,6 +153,25 @@ private Q_SLOTS:
         QCOMPARE(broker->stored().size(), size_t(1));
     }
 
+    void anOutageDuringTheWaitLeavesTheCanaryUnchecked()
+    {
+        auto *broker = open();
+        ready();
+        BrokerInfo info = broker->info();
+        info.capabilities.hasExchanges = true;
+        broker->setInfo(info);
+        broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
+        auto wanted = plan(RedriveAction::Republish);
+        wanted.pace.canary = Canary{.letters = 1, .wait = 20ms};
+        auto *run = m_session->runs().make(wanted);
+        run->start();
+        QTRY_COMPARE(run->state(), State::Watching);
+        broker->depths.always([]() -> Result<std::vector<DepthReading>> { return fail({.kind = ErrorKind::Network}); });
+        QTRY_VERIFY(run->state() == State::Paused || run->state() == State::Finished);
+        QCOMPARE(run->haltReason(), HaltReason::CanaryUnchecked);
+        QCOMPARE(run->haltError().value_or(Error()).kind, ErrorKind::Network);
+    }
+
     void whatIsSentFirstDiesAgain_data()
     {
         QTest::addColumn<bool>("dies");
