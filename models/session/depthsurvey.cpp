@@ -121,7 +121,8 @@ void addUnmatchedTerms(std::vector<SurveyedDepth> &depths, const QueueSelection 
     }
 }
 
-//! Those that a redrive policy names but the listing lacks, and those of named Queen queues that are turned off.
+//! Those that a redrive policy or a DLQ mark names but the listing lacks, and those of named Queen queues that are
+//! turned off.
 QCoro::Task<> addMissingDlqs(Broker *broker, const QueueSelection *selection, std::vector<SurveyedDepth> *depths)
 {
     using Gap = SurveyedDepth::Gap;
@@ -129,6 +130,10 @@ QCoro::Task<> addMissingDlqs(Broker *broker, const QueueSelection *selection, st
     for (const Queue &queue : selection->queues) {
         if (queue.policy && selection->terms.empty())
             missing.insert(queue.policy->deadLetterQueue);
+    }
+    if (selection->terms.empty() && broker->info().capabilities.deadLetterQueues) {
+        for (const QString &name : broker->deadLetterMarks().keys())
+            missing.insert(broker->canonicalName(name).value_or(name));
     }
     for (const Queue &queue : selection->queues)
         missing.remove(queue.name);

@@ -234,6 +234,10 @@ class Rabbit(EvidenceChecks, RabbitCase):
         )
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
+    def test_marked_dlq_that_does_not_exist_is_not_ok(self):
+        check = ("check", "--critical", "1000", "--option", "deadLetterQueues=mrogue")
+        self.assertIn("mrogue", self.dlo(*check, codes=(3,)).stdout)
+
     def test_broken_dead_letter_route_is_not_ok(self):
         self.rabbit.declare_queue("mail", arguments={"x-dead-letter-exchange": "gone"})
         result = self.dlo("check", "--critical", "1000", "--json", codes=(3,))
