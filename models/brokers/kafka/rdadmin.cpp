@@ -212,6 +212,8 @@ Result<std::vector<TopicInfo>> RdAdmin::describe(const QStringList &names)
         for (const auto *description :
              rdArray(rd_kafka_DescribeTopics_result_topics, rd_kafka_event_DescribeTopics_result(event->get()))) {
             const TopicInfo info = rdTopicInfo(description);
+            if (!info.error)
+                m_context.noteTopic(info);
             described.insert(info.topic.name, info);
         }
     }
@@ -280,15 +282,12 @@ Result<std::vector<qint64>> RdAdmin::listOffsets(const TopicInfo &topic, qint64 
     return found;
 }
 
-Result<std::vector<OffsetRange>> RdAdmin::offsets(const QString &topic)
+Result<std::vector<OffsetRange>> RdAdmin::listRanges(const TopicInfo &topic)
 {
-    const auto info = describeOne(topic);
-    if (!info)
-        return fail(info.error());
-    const auto begins = listOffsets(*info, RD_KAFKA_OFFSET_BEGINNING);
+    const auto begins = listOffsets(topic, RD_KAFKA_OFFSET_BEGINNING);
     if (!begins)
         return fail(begins.error());
-    const auto ends = listOffsets(*info, RD_KAFKA_OFFSET_END);
+    const auto ends = listOffsets(topic, RD_KAFKA_OFFSET_END);
     if (!ends)
         return fail(ends.error());
     std::vector<OffsetRange> ranges;
@@ -298,13 +297,10 @@ Result<std::vector<OffsetRange>> RdAdmin::offsets(const QString &topic)
     return ranges;
 }
 
-Result<std::vector<qint64>> RdAdmin::highWatermarks(const QString &topic)
+Result<std::vector<qint64>> RdAdmin::listHighWatermarks(const TopicInfo &topic)
 {
-    const auto info = describeOne(topic);
-    if (!info)
-        return fail(info.error());
     // Only this form of ListOffsets can override the client's isolation level.
-    const RdPartitions list = rdPartitionsOf(*info, RD_KAFKA_OFFSET_SPEC_LATEST);
+    const RdPartitions list = rdPartitionsOf(topic, RD_KAFKA_OFFSET_SPEC_LATEST);
     const auto event = receive(send([&](auto *handle, auto *options, auto *queue) {
         rd_kafka_error_destroy(
             rd_kafka_AdminOptions_set_isolation_level(options, RD_KAFKA_ISOLATION_LEVEL_READ_UNCOMMITTED));
@@ -312,7 +308,7 @@ Result<std::vector<qint64>> RdAdmin::highWatermarks(const QString &topic)
     }));
     if (!event)
         return fail(event.error());
-    std::vector<qint64> found(std::size_t(info->partitions), -1);
+    std::vector<qint64> found(std::size_t(topic.partitions), -1);
     for (const auto *result :
          rdArray(rd_kafka_ListOffsets_result_infos, rd_kafka_event_ListOffsets_result(event->get()))) {
         const auto *element = rd_kafka_ListOffsetsResultInfo_topic_partition(result);
@@ -325,10 +321,29 @@ Result<std::vector<qint64>> RdAdmin::highWatermarks(const QString &topic)
     return found;
 }
 
-Result<std::vector<qint64>> RdAdmin::offsetsAt(const QString &topic, EpochMs time)
+template <typename Job>
+auto RdAdmin::askLeaders(RdContext &context, const QString &topic, const Job &job)
 {
-    return describeOne(topic).and_then(
-        [&](const TopicInfo &info) { return listOffsets(info, std::max<qint64>(time, 0)); });
+    const auto ask
+        = [&](RdAdmin &admin) { return admin.describeOne(topic).and_then(std::bind_front(job, std::ref(admin))); };
+    return checkTopic(context, topic).and_then([&](const TopicInfo &) { return run(context, ask, RdRole::Consumer); });
+}
+
+Result<std::vector<OffsetRange>> RdAdmin::offsets(RdContext &context, const QString &topic)
+{
+    return askLeaders(context, topic, &RdAdmin::listRanges);
+}
+
+Result<std::vector<qint64>> RdAdmin::highWatermarks(RdContext &context, const QString &topic)
+{
+    return askLeaders(context, topic, &RdAdmin::listHighWatermarks);
+}
+
+Result<std::vector<qint64>> RdAdmin::offsetsAt(RdContext &context, const QString &topic, EpochMs time)
+{
+    return askLeaders(context, topic, [time](RdAdmin &admin, const TopicInfo &info) {
+        return admin.listOffsets(info, std::max<qint64>(time, 0));
+    });
 }
 
 Result<std::vector<GroupInfo>> RdAdmin::groups()

@@ -16,23 +16,24 @@ namespace dlo::kafka {
 class RdAdmin
 {
 public:
-    RdAdmin(RdClient &client, const RdWait &wait)
-        : m_client(client)
+    RdAdmin(RdContext &context, RdClient &client, const RdWait &wait)
+        : m_context(context)
+        , m_client(client)
         , m_wait(wait)
     { }
 
     //! Calls \a job(RdAdmin &) with the shared client, and again with a new one after a transient error.
     template <typename Job>
-    static std::invoke_result_t<Job, RdAdmin &> run(RdContext &context, const Job &job)
+    static std::invoke_result_t<Job, RdAdmin &> run(RdContext &context, const Job &job, RdRole role = RdRole::Admin)
     {
         const RdWait wait(context);
         for (int attempt = 0;; ++attempt) {
-            const auto client = context.admin();
+            const auto client = context.admin(role);
             if (!client)
                 return fail(client.error());
             if (const auto authorized = context.authorize(**client); !authorized)
                 return fail(authorized.error());
-            RdAdmin admin(**client, wait);
+            RdAdmin admin(context, **client, wait);
             auto result = job(admin);
             if (result || !isClientSuspect(result.error()))
                 return result;
@@ -43,15 +44,22 @@ public:
         }
     }
 
+    //! Comes before any other client hears of \a topic: see RdRole.
+    [[nodiscard]] static Result<TopicInfo> checkTopic(RdContext &context, const QString &topic)
+    {
+        return run(context, [&](RdAdmin &admin) { return admin.describeOne(topic); });
+    }
+
+    [[nodiscard]] static Result<std::vector<OffsetRange>> offsets(RdContext &context, const QString &topic);
+    [[nodiscard]] static Result<std::vector<qint64>> highWatermarks(RdContext &context, const QString &topic);
+    [[nodiscard]] static Result<std::vector<qint64>> offsetsAt(RdContext &context, const QString &topic, EpochMs time);
+
     [[nodiscard]] Result<ClusterInfo> cluster();
     [[nodiscard]] Result<std::vector<TopicInfo>> topics();
     [[nodiscard]] Result<std::vector<TopicInfo>> describe(const QStringList &names);
     //! TopicInfo::error becomes the error.
     [[nodiscard]] Result<TopicInfo> describeOne(const QString &topic);
     [[nodiscard]] Result<TopicConfig> config(const QString &topic);
-    [[nodiscard]] Result<std::vector<OffsetRange>> offsets(const QString &topic);
-    [[nodiscard]] Result<std::vector<qint64>> highWatermarks(const QString &topic);
-    [[nodiscard]] Result<std::vector<qint64>> offsetsAt(const QString &topic, EpochMs time);
     [[nodiscard]] Result<std::vector<GroupInfo>> groups();
 
     //! Another attempt may succeed at once: a lost connection, a new leader, or stale metadata.
@@ -59,6 +67,9 @@ public:
 
 private:
     static constexpr int maxRetries = 4;
+    //! Calls \a job(RdAdmin &, TopicInfo) with a client that knows the leaders of \a topic.
+    template <typename Job>
+    [[nodiscard]] static auto askLeaders(RdContext &context, const QString &topic, const Job &job);
     [[nodiscard]] static bool isClientSuspect(const Error &error);
 
     //! Calls \a request(handle, options, queue), and returns the queue that gets the response.
@@ -73,9 +84,12 @@ private:
     [[nodiscard]] Error explained(rd_kafka_resp_err_t code, const char *text = nullptr) const;
     [[nodiscard]] Error offsetError(rd_kafka_resp_err_t code) const;
     [[nodiscard]] Result<std::vector<qint64>> listOffsets(const TopicInfo &topic, qint64 time);
+    [[nodiscard]] Result<std::vector<OffsetRange>> listRanges(const TopicInfo &topic);
+    [[nodiscard]] Result<std::vector<qint64>> listHighWatermarks(const TopicInfo &topic);
     [[nodiscard]] Result<void> addOffsets(std::span<GroupInfo> groups);
     [[nodiscard]] Result<void> addMembers(std::span<GroupInfo> groups);
 
+    RdContext &m_context;
     RdClient &m_client;
     const RdWait &m_wait;
 };

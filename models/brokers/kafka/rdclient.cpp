@@ -11,6 +11,7 @@
 #include <openssl/x509.h>
 
 #include <array>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -42,9 +43,13 @@ RdProperties rdCommonProperties(const KafkaSettings &settings)
             {"log.thread.name", "false"}};
 }
 
-RdProperties rdConsumerProperties()
+RdProperties rdConsumerProperties(RdRole role)
 {
+    if (role == RdRole::Admin)
+        return {{"topic.blacklist", ".*"}};
     return {{"isolation.level", "read_committed"},
+            {"topic.metadata.refresh.interval.ms", "-1"}, // each request describes its topic; see RdRole
+            {"metadata.max.age.ms", "60000"},
             {"check.crcs", "true"},
             {"enable.partition.eof", "true"},
             {"auto.offset.reset", "error"},
@@ -153,7 +158,7 @@ RdClient::RdClient(const KafkaSettings &settings)
     : m_health(settings)
 { }
 
-Result<std::shared_ptr<RdClient>> RdClient::create(const KafkaSettings &settings, rd_kafka_type_t type)
+Result<std::shared_ptr<RdClient>> RdClient::create(const KafkaSettings &settings, RdRole role)
 {
     if (settings.bootstrap.isEmpty())
         return rdBadSettings("no bootstrap server");
@@ -161,10 +166,11 @@ Result<std::shared_ptr<RdClient>> RdClient::create(const KafkaSettings &settings
     if (!tls)
         return fail(tls.error());
     std::array<char, 512> reason{};
+    const auto type = role == RdRole::Producer ? RD_KAFKA_PRODUCER : RD_KAFKA_CONSUMER;
     RdOwned<rd_kafka_conf_t, rd_kafka_conf_destroy> conf(rd_kafka_conf_new());
     for (const RdProperties &properties :
          {rdCommonProperties(settings), rdSaslProperties(settings), *tls,
-          type == RD_KAFKA_PRODUCER ? rdProducerProperties(settings) : rdConsumerProperties()}) {
+          type == RD_KAFKA_PRODUCER ? rdProducerProperties(settings) : rdConsumerProperties(role)}) {
         for (const auto &[name, value] : properties) {
             if (rd_kafka_conf_set(conf.get(), name, value.constData(), reason.data(), reason.size())
                 != RD_KAFKA_CONF_OK)
@@ -223,33 +229,48 @@ Result<void> RdContext::authorize(RdClient &client)
     return token ? client.useToken(*token, settings.extensions) : Result<void>();
 }
 
-Result<std::shared_ptr<RdClient>> RdContext::newClient(rd_kafka_type_t type)
+Result<std::shared_ptr<RdClient>> RdContext::newClient(RdRole role)
 {
     if (calls->isClosed())
         return fail(closedError());
-    return RdClient::create(settings, type);
+    auto client = RdClient::create(settings, role);
+    if (client)
+        (*client)->generation = m_generation;
+    return client;
 }
 
-Result<std::shared_ptr<RdClient>> RdContext::admin()
+void RdContext::noteTopic(const TopicInfo &info)
+{
+    const std::scoped_lock lock(m_mutex);
+    const std::pair shape(info.topic.id, info.partitions);
+    if (m_topics.value(info.topic.name, shape) != shape) {
+        ++m_generation;
+        m_admins.erase(RdRole::Consumer);
+        m_consumers.clear();
+    }
+    m_topics.insert(info.topic.name, shape);
+}
+
+Result<std::shared_ptr<RdClient>> RdContext::admin(RdRole role)
 {
     const std::scoped_lock creating(m_creatingAdmin);
     std::unique_lock lock(m_mutex);
     m_wasAdminUsed = true;
-    if (m_admin)
-        return m_admin;
+    if (m_admins.contains(role))
+        return m_admins[role];
     lock.unlock();
-    auto client = newClient(RD_KAFKA_CONSUMER);
+    auto client = newClient(role);
     lock.lock();
     if (client && !calls->isClosed())
-        m_admin = *client;
+        m_admins[role] = *client;
     return client;
 }
 
 void RdContext::retireAdmin(const std::shared_ptr<RdClient> &client)
 {
     const std::scoped_lock lock(m_mutex);
-    if (m_admin == client)
-        m_admin.reset();
+    if (std::ranges::contains(m_admins | std::views::values, client))
+        m_admins.clear();
 }
 
 Result<std::shared_ptr<RdClient>> RdContext::takeConsumer()
@@ -257,7 +278,7 @@ Result<std::shared_ptr<RdClient>> RdContext::takeConsumer()
     std::unique_lock lock(m_mutex);
     if (m_consumers.empty()) {
         lock.unlock();
-        return newClient(RD_KAFKA_CONSUMER);
+        return newClient(RdRole::Consumer);
     }
     auto client = std::move(m_consumers.back());
     m_consumers.pop_back();
@@ -269,7 +290,7 @@ void RdContext::returnConsumer(std::shared_ptr<RdClient> client)
     constexpr std::size_t maxIdle = 8;
     const std::scoped_lock lock(m_mutex);
     m_wasConsumerUsed = true;
-    if (!calls->isClosed() && m_consumers.size() < maxIdle)
+    if (!calls->isClosed() && isCurrent(*client) && m_consumers.size() < maxIdle)
         m_consumers.push_back(std::move(client));
 }
 
@@ -277,7 +298,7 @@ void RdContext::dropIdle()
 {
     const std::scoped_lock lock(m_mutex);
     if (!std::exchange(m_wasAdminUsed, false) || calls->isClosed())
-        m_admin.reset();
+        m_admins.clear();
     if (!std::exchange(m_wasConsumerUsed, false) || calls->isClosed())
         m_consumers.clear();
     else if (m_consumers.size() > 1)

@@ -6,8 +6,10 @@
 #include "brokers/kafka/oauthtokens.h"
 #include "brokers/kafka/rdcalls.h"
 #include "brokers/kafka/rderrors.h"
+#include "brokers/kafka/kafkavalues.h"
 
 #include <QDeadlineTimer>
+#include <map>
 
 namespace dlo::kafka {
 
@@ -25,19 +27,27 @@ using RdTopic = RdOwned<rd_kafka_topic_t, rd_kafka_topic_destroy>;
 //! How often a waiting thread checks for close() and for an outage.
 inline constexpr int rdPollMs = 20;
 
+/*! librdkafka 2.8 corrupts its cache when it sees a new ID for a cached topic (its issue 4964). So a client that caches
+    nothing describes a topic first, and the others are replaced if the topic has changed. */
+enum class RdRole : std::uint8_t
+{
+    Admin, //!< caches no topics, and therefore cannot reach a partition's leader
+    Consumer,
+    Producer,
+};
+
 //! One rd_kafka_t. Any thread but the GUI thread, which may only drop it.
 class RdClient
 {
 public:
-    [[nodiscard]] static Result<std::shared_ptr<RdClient>> create(const KafkaSettings &settings, rd_kafka_type_t type);
+    [[nodiscard]] static Result<std::shared_ptr<RdClient>> create(const KafkaSettings &settings, RdRole role);
     explicit RdClient(const KafkaSettings &settings);
 
     [[nodiscard]] rd_kafka_t *handle() const { return m_handle.get(); }
     [[nodiscard]] const BrokerHealth &health() const { return m_health; }
     [[nodiscard]] Result<void> useToken(const OAuthToken &token, const QMap<QString, QString> &extensions);
 
-    //! The ID and partition count of the topics that it has fetched. librdkafka keeps what it once learned of them.
-    QHash<QString, std::pair<QString, int>> fetchedTopics;
+    int generation = 0; //!< see RdContext::isCurrent()
 
 private:
     BrokerHealth m_health;
@@ -59,10 +69,14 @@ public:
     void setToken(OAuthToken token);
     //! Gives \a client the current token, if there is one.
     [[nodiscard]] Result<void> authorize(RdClient &client);
-    [[nodiscard]] Result<std::shared_ptr<RdClient>> newClient(rd_kafka_type_t type);
+    [[nodiscard]] Result<std::shared_ptr<RdClient>> newClient(RdRole role);
 
-    //! The client that all admin requests share.
-    [[nodiscard]] Result<std::shared_ptr<RdClient>> admin();
+    //! A new ID or partition count outdates every client that caches topics.
+    void noteTopic(const TopicInfo &info);
+    [[nodiscard]] bool isCurrent(const RdClient &client) const { return client.generation == m_generation; }
+
+    //! The client that all admin requests of this role share.
+    [[nodiscard]] Result<std::shared_ptr<RdClient>> admin(RdRole role);
     //! The next admin() is a new client, which bootstraps again and has no stale metadata.
     void retireAdmin(const std::shared_ptr<RdClient> &client);
     //! A client for one fetch at a time.
@@ -75,7 +89,9 @@ private:
     std::mutex m_creatingAdmin;
     std::mutex m_mutex;
     std::optional<OAuthToken> m_token;
-    std::shared_ptr<RdClient> m_admin;
+    QHash<QString, std::pair<QString, int>> m_topics; //!< ID and partition count
+    std::atomic_int m_generation = 0;
+    std::map<RdRole, std::shared_ptr<RdClient>> m_admins;
     bool m_wasAdminUsed = false;
     std::vector<std::shared_ptr<RdClient>> m_consumers;
     bool m_wasConsumerUsed = false;

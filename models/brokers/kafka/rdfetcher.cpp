@@ -151,13 +151,15 @@ Result<void> RdFetcher::fill(std::vector<Record> &records, qsizetype maxRecords,
 
 Result<void> RdFetcher::connect(const RdWait &wait)
 {
+    if (const auto checked = RdAdmin::checkTopic(*m_context, m_name); !checked)
+        return fail(checked.error());
     for (bool isRetry = false;; isRetry = true) {
-        auto client = isRetry ? m_context->newClient(RD_KAFKA_CONSUMER) : m_context->takeConsumer();
+        auto client = isRetry ? m_context->newClient(RdRole::Consumer) : m_context->takeConsumer();
         if (!client)
             return fail(client.error());
         m_client = std::move(*client);
-        const auto info
-            = m_context->authorize(*m_client).and_then([&] { return RdAdmin(*m_client, wait).describeOne(m_name); });
+        const auto info = m_context->authorize(*m_client).and_then(
+            [&] { return RdAdmin(*m_context, *m_client, wait).describeOne(m_name); });
         if (!info) {
             // An idle connection may have been closed without notice.
             if (isRetry || !RdAdmin::isTransient(info.error()) || wait.interruption(*m_client))
@@ -169,11 +171,8 @@ Result<void> RdFetcher::connect(const RdWait &wait)
         m_topicId = info->topic.id;
         if (m_cursors.begin()->first < 0 || m_cursors.rbegin()->first >= info->partitions)
             return fail(rdError(RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION));
-        const std::pair shape(info->topic.id, info->partitions);
-        if (m_client->fetchedTopics.value(m_name, shape) == shape) {
-            m_client->fetchedTopics.insert(m_name, shape);
+        if (isRetry || m_context->isCurrent(*m_client))
             return {};
-        }
     }
 }
 
@@ -227,7 +226,7 @@ Result<void> RdFetcher::handleEvent(const rd_kafka_message_t &event)
 
 Result<void> RdFetcher::endEarly(int partition, qint64 stableEnd)
 {
-    const auto highs = RdAdmin::run(*m_context, [this](RdAdmin &admin) { return admin.highWatermarks(m_name); });
+    const auto highs = RdAdmin::highWatermarks(*m_context, m_name);
     if (!highs)
         return fail(highs.error());
     const Cursor &cursor = m_cursors.at(partition);
@@ -240,7 +239,7 @@ Result<void> RdFetcher::endEarly(int partition, qint64 stableEnd)
 
 Result<std::vector<OffsetRange>> RdFetcher::currentOffsets()
 {
-    auto offsets = RdAdmin::run(*m_context, [this](RdAdmin &admin) { return admin.offsets(m_name); });
+    auto offsets = RdAdmin::offsets(*m_context, m_name);
     if (offsets && m_cursors.rbegin()->first >= std::ssize(*offsets))
         return fail(rdError(RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION));
     return offsets;

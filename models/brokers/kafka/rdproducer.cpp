@@ -86,8 +86,8 @@ void RdProducer::sendWaiting()
 {
     if (m_inFlight.empty())
         m_mayShareBatch = m_isAloneInFlight = false;
-    if (m_client && !m_context->authorize(*m_client))
-        m_isRetiring = true; // connect() reports it
+    if (m_client && (!m_context->isCurrent(*m_client) || !m_context->authorize(*m_client)))
+        m_isRetiring = true; // connect() reports a refused token
     while (!m_alone.empty() || !m_waiting.empty() || m_isRetiring) {
         if (!m_inFlight.empty() && (m_isRetiring || m_isAloneInFlight || !m_alone.empty()))
             return;
@@ -168,7 +168,7 @@ Result<void> RdProducer::connect()
 {
     if (m_client)
         return {};
-    auto client = m_context->newClient(RD_KAFKA_PRODUCER);
+    auto client = m_context->newClient(RdRole::Producer);
     if (!client)
         return fail(client.error());
     if (auto authorized = m_context->authorize(**client); !authorized)

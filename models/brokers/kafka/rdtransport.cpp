@@ -102,11 +102,16 @@ private:
 class RdTransport : public Transport
 {
     template <typename Job>
+    auto withContext(Job job)
+    {
+        using T = typename std::invoke_result_t<Job, RdContext &>::value_type;
+        return rdCallIn<T>(m_caller, m_adminLane,
+                           [context = m_caller.context, job = std::move(job)] { return job(*context); });
+    }
+    template <typename Job>
     auto admin(Job job)
     {
-        using T = typename std::invoke_result_t<Job, RdAdmin &>::value_type;
-        return rdCallIn<T>(m_caller, m_adminLane,
-                           [context = m_caller.context, job = std::move(job)] { return RdAdmin::run(*context, job); });
+        return withContext([job = std::move(job)](RdContext &context) { return RdAdmin::run(context, job); });
     }
 
 public:
@@ -142,15 +147,15 @@ public:
     }
     QCoro::Task<Result<std::vector<OffsetRange>>> offsets(QString topic) override
     {
-        return admin([topic](RdAdmin &rd) { return rd.offsets(topic); });
+        return withContext([topic](RdContext &context) { return RdAdmin::offsets(context, topic); });
     }
     QCoro::Task<Result<std::vector<qint64>>> highWatermarks(QString topic) override
     {
-        return admin([topic](RdAdmin &rd) { return rd.highWatermarks(topic); });
+        return withContext([topic](RdContext &context) { return RdAdmin::highWatermarks(context, topic); });
     }
     QCoro::Task<Result<std::vector<qint64>>> offsetsAt(QString topic, EpochMs time) override
     {
-        return admin([topic, time](RdAdmin &rd) { return rd.offsetsAt(topic, time); });
+        return withContext([topic, time](RdContext &context) { return RdAdmin::offsetsAt(context, topic, time); });
     }
     QCoro::Task<Result<std::vector<GroupInfo>>> groups() override
     {
