@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "letters/letterpages.h"
+#include "brokers/letterpages.h"
 #include "repeats/readcheck.h"
 #include "command/commandcontext.h"
 

@@ -42,13 +42,14 @@ Found choose(CommandContext &context, const CommandConnection &connection, Saved
         && connection.broker->info().capabilities.removal == RemovalReach::RowOnly)
         return {};
     const auto rules = RepublishRules::of(connection.broker.get(), plan.head.ids);
-    Found found{.letters = totalsOf(plan.letters, rules).ofSameMessage};
+    const PlanTotals totals = totalsOf(plan.letters, rules);
+    Found found{.letters = totals.ofSameMessage};
     if (found.letters == 0)
         return found;
     const bool copies
         = copiesEachLetter(plan.head.action, plan.head.removeOriginal, connection.broker->info().capabilities);
     if (copies && !context.arguments().has(u"all-copies"_s)) {
-        plan.letters = onePerMessage(plan.letters, rules);
+        plan.letters = totals.onePerMessage;
         found.leftOut = found.letters;
     }
     context.out().warn(u"same-message"_s, sentenceOf(found, copies));

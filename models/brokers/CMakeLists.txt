@@ -356,5 +356,13 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         blocks/spillfile.h
         blocks/spillfile.cpp
         blocks/letterentry.h
+        blocks/blockbuilder.cpp
+        blocks/blockbuilder.h
+        blocks/signaturecolumn.cpp
+        blocks/signaturecolumn.h
+        failures/errorsignature.cpp
+        failures/errorsignature.h
+        letterpages.cpp
+        letterpages.h
     LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka
         zstd::libzstd_shared)

@@ -3,6 +3,7 @@
 
 #include "brokers/letterreader.h"
 #include "brokers/blocks/letterentry.h"
+#include "brokers/blocks/blockbuilder.h"
 
 #include <QPointer>
 #include <QCoroFuture>
@@ -54,10 +55,12 @@ QCoro::Task<Result<LetterPage>> LetterReader::next()
     co_return page;
 }
 
-QCoro::Task<Result<LetterPage>> LetterReader::nextPacked()
+QCoro::Task<Result<LetterPage>> LetterReader::nextPacked(std::shared_ptr<BlockBuilder> blocks)
 {
     const auto self = shared_from_this();
     auto page = co_await fetch();
+    if (page && blocks)
+        page = co_await blocks->add(*std::move(page));
     m_atEnd = page && !page->next;
     co_return page;
 }

@@ -13,6 +13,8 @@
 
 namespace dlo {
 
+class BlockBuilder;
+
 //! How much of a list the caller expects to read.
 enum class ReadAhead : std::uint8_t
 {
@@ -39,8 +41,9 @@ public:
         reading would move letters to another queue, it is Rejected "reading-moves-letters" without a request, unless
         LetterQuery::whateverItDoes. */
     QCoro::Task<Result<LetterPage>> next();
-    //! The same, but a reader that fills blocks leaves the letters in LetterPage::packed.
-    QCoro::Task<Result<LetterPage>> nextPacked();
+    //! The same, but fills \a blocks: the new letters are in LetterPage::packed. A reader that wraps this one passes
+    //! null, and gets them in either form.
+    QCoro::Task<Result<LetterPage>> nextPacked(std::shared_ptr<BlockBuilder> blocks = nullptr);
     [[nodiscard]] bool atEnd() const { return m_atEnd; }
 
 private:

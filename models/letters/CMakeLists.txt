@@ -1,7 +1,5 @@
 dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        errorsignature.cpp
-        errorsignature.h
         expirywatch.cpp
         expirywatch.h
         groups/chunks.h
@@ -49,8 +47,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         letterloader.h
         letterordering.cpp
         letterordering.h
-        letterpages.cpp
-        letterpages.h
         lettersorter.cpp
         lettersorter.h
         letterstore.cpp

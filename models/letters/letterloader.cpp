@@ -8,10 +8,8 @@
 #include "brokers/queueroles.h"
 #include "core/errorcode.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 #include <QStandardPaths>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <utility>
@@ -27,11 +25,6 @@ using namespace std::chrono_literals;
 constexpr auto betweenShowings = 250ms;
 //! More letters than this at once would keep the table busy for longer than a frame.
 constexpr size_t mostWaiting = 5'000;
-
-Error endlessPagesError()
-{
-    return {.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::EndlessPages)};
-}
 
 } // namespace
 
@@ -54,12 +47,12 @@ LetterLoader::~LetterLoader() = default;
 
 QString LetterLoader::spillFailure() const
 {
-    return m_spill ? m_spill->failure() : QString();
+    return m_memory->spill ? m_memory->spill->failure() : QString();
 }
 
 qint64 LetterLoader::spilled() const
 {
-    return m_spill ? m_spill->size() : 0;
+    return m_memory->spill ? m_memory->spill->size() : 0;
 }
 
 void LetterLoader::setBroker(Broker *broker)
@@ -143,10 +136,12 @@ void LetterLoader::start(bool refreshing, bool followsAction)
     m_waiting.clear();
     m_showTimer.stop(); // the first page at once
     m_holes.clear();
-    m_packed = 0;
-    m_keptBeyondLimit = false;
     // A file for each run: it goes with the last of the letters that are in it.
-    m_spill = std::make_shared<SpillFile>(QStandardPaths::writableLocation(QStandardPaths::CacheLocation));
+    const auto spill = std::make_shared<SpillFile>(QStandardPaths::writableLocation(QStandardPaths::CacheLocation));
+    const auto maySpill = [self = QPointer(this), broker = m_broker](const DeadLetter &letter) {
+        return self && broker && self->m_broker == broker && self->canSpill(letter);
+    };
+    m_memory = std::make_shared<BlockMemory>(m_memory->limit, spill, maySpill);
     if (!m_broker || !m_model) {
         setState(State::Idle);
         return;
@@ -163,7 +158,7 @@ void LetterLoader::start(bool refreshing, bool followsAction)
         auto query = m_query;
         query.whateverItDoes = m_mayMove;
         m_pass = std::make_shared<Pass>(m_broker->read(query, ReadAhead::Allowed),
-                                        std::make_shared<LetterPages>(m_query), refreshing);
+                                        std::make_shared<BlockBuilder>(m_query, m_memory), refreshing);
         begin();
     }
 }
@@ -239,57 +234,12 @@ void LetterLoader::show()
 }
 
 //! Where the broker does not mark what it decrypted, only letters of queues that are known not to be encrypted.
-bool LetterLoader::canSpill(const std::vector<DeadLetter> &letters) const
+bool LetterLoader::canSpill(const DeadLetter &letter) const
 {
-    if (m_broker && m_broker->info().capabilities.marksDecrypted) {
+    if (m_broker->info().capabilities.marksDecrypted)
         return true;
-    }
-    return std::ranges::all_of(letters, [this](const DeadLetter &letter) {
-        const auto queue = std::ranges::find(m_queues, letter.address.queue, &Queue::name);
-        return queue != m_queues.end() && queue->encrypted == false;
-    });
-}
-
-//! On a worker, but for a page that is small. \a pages must be left alone meanwhile.
-QCoro::Task<LetterLoader::Packed> LetterLoader::pack(std::shared_ptr<LetterPages> pages, LetterPage page)
-{
-    constexpr qsizetype small = qsizetype(64) * 1024;
-    qsizetype bytes = 0;
-    for (const auto &letter : page.letters) {
-        bytes += LetterBlock::contentSize(letter);
-    }
-    // Rows, ids and indexes are never spilled, so room is kept for those of all letters that are known to come.
-    constexpr qint64 residentPerLetter = 256;
-    const bool isBeyond = std::max(m_read, m_total.value_or(0)) > (m_memoryLimit - m_packed) / residentPerLetter;
-    // A block is used as it is only if all of its letters are wanted.
-    if (page.packed && !isBeyond && !m_query.group && !m_query.range.since && !m_query.range.until) {
-        pages->count(std::ssize(*page.packed));
-        for (const auto &entry : *page.packed)
-            m_packed += entry.at() == 0 ? entry.block().memory() : 0;
-        co_return std::move(*page.packed);
-    }
-    const bool isPacked = page.packed != nullptr;
-    const auto spill = isBeyond && canSpill(page.letters) ? m_spill : nullptr;
-    m_keptBeyondLimit = m_keptBeyondLimit || (isBeyond && !spill);
-    auto work = [pages = std::move(pages), page = std::move(page), spill] mutable {
-        unpack(page);
-        return pages->take(page) ? Packed(LetterEntry::ofAll(std::move(page.letters), spill.get())) : std::nullopt;
-    };
-    const auto generation = m_generation;
-    const QPointer<LetterLoader> self = this;
-    Packed packed;
-    if (bytes <= small && !spill && !isPacked) {
-        packed = work();
-    } else {
-        auto future = QtConcurrent::run(std::move(work));
-        packed = co_await qCoro(future).takeResult();
-    }
-    if (packed && self && generation == m_generation) {
-        for (const auto &entry : *packed) {
-            m_packed += entry.at() == 0 ? entry.block().memory() : 0;
-        }
-    }
-    co_return packed;
+    const auto queue = std::ranges::find(m_queues, letter.address.queue, &Queue::name);
+    return queue != m_queues.end() && queue->encrypted == false;
 }
 
 //! Reads into m_waiting while the state is Loading. True: the list has ended, and this pass is still the current one.
@@ -301,7 +251,7 @@ QCoro::Task<bool> LetterLoader::readPages()
     std::optional<QCoro::Task<Result<LetterPage>>> asked;
     const auto ask = [&] {
         if (!asked && m_state == State::Loading && !pass->reader->atEnd()) {
-            asked = pass->reader->nextPacked();
+            asked = pass->reader->nextPacked(pass->blocks);
         }
         return asked.has_value();
     };
@@ -313,6 +263,7 @@ QCoro::Task<bool> LetterLoader::readPages()
         }
         if (!page || !m_model) {
             pass->running = false;
+            pass->resumable = pass->resumable && (page || page.error().code != ErrorCode::EndlessPages);
             fail(page ? Error{.kind = ErrorKind::Cancelled} : page.error());
             co_return false;
         }
@@ -321,28 +272,20 @@ QCoro::Task<bool> LetterLoader::readPages()
         m_total = page->total ? page->total : m_total;
         m_unseen = page->unseen;
         m_report = page->report;
-        ask(); // while the broker works on the next page, this one is put away
-        auto packed = co_await pack(pass->pages, std::move(*page));
-        if (isLate()) {
-            co_return false;
+        if (m_state == State::Loading) {
+            m_read = pass->blocks->pages().read();
+            m_unreadable = pass->blocks->pages().unreadable();
         }
-        if (!packed) {
-            pass->resumable = false; // the page that was asked for is lost
-            interrupt(State::Failed, endlessPagesError());
+        ask(); // the broker works on the next page while this one is shown
+        if (isLate())
             co_return false;
-        }
         // A refresh keeps the rows that are there, so it has to say where they stand now.
         const bool renumbers = pass->refreshing && m_broker && m_broker->info().capabilities.listsInQueueOrder;
-        for (LetterEntry &entry : *packed) {
+        for (LetterEntry &entry : *page->packed) {
             m_waiting.push_back(renumbers ? entry.withListPosition(quint32(m_waiting.size() + 1)) : std::move(entry));
         }
-        if (m_state != State::Loading) {
-            continue;
-        }
-        m_read = pass->pages->read();
-        m_unreadable = pass->pages->unreadable();
         const bool isDue = !m_showTimer.isActive() || (!pass->refreshing && m_waiting.size() >= mostWaiting);
-        if (asked && isDue) {
+        if (m_state == State::Loading && asked && isDue) {
             m_showTimer.start();
             show();
             Q_EMIT changed();
@@ -362,8 +305,8 @@ QCoro::Task<void> LetterLoader::run()
     if (!co_await readPages()) {
         co_return;
     }
-    m_read = m_pass->pages->read(); // the last page may have come while the pass was stopped
-    m_unreadable = m_pass->pages->unreadable();
+    m_read = m_pass->blocks->pages().read(); // the last page may have come while the pass was stopped
+    m_unreadable = m_pass->blocks->pages().unreadable();
     if (m_pass->refreshing && m_model) {
         co_await m_model->update(std::exchange(m_waiting, {}));
     } else {
@@ -392,7 +335,7 @@ QCoro::Task<void> LetterLoader::catchUp()
         co_return;
     }
     const auto reader = m_broker->read(m_query, ReadAhead::None);
-    const auto pages = std::make_shared<LetterPages>(m_query);
+    const auto blocks = std::make_shared<BlockBuilder>(m_query, m_memory);
     std::vector<LetterEntry> fresh; // shown together: a part of them would hide the rest from the next time
     for (bool more = true; more;) {
         auto page = co_await reader->next();
@@ -406,20 +349,20 @@ QCoro::Task<void> LetterLoader::catchUp()
                                        [this](const DeadLetter &letter) { return m_query.matches(letter); });
         more = !reader->atEnd() && (last == page->letters.rend() || !isKnown(*last));
         std::erase_if(page->letters, isKnown);
-        auto packed = co_await pack(pages, std::move(*page));
+        const auto added = co_await blocks->add(*std::move(page));
         if (isLate()) {
             co_return;
         }
-        if (!packed) {
-            co_return fail(endlessPagesError());
+        if (!added) {
+            co_return fail(added.error());
         }
-        std::ranges::move(*packed, std::back_inserter(fresh));
+        std::ranges::move(*added->packed, std::back_inserter(fresh));
     }
-    if (fresh.empty() && pages->unreadable() <= m_unreadable) {
+    if (fresh.empty() && blocks->pages().unreadable() <= m_unreadable) {
         co_return;
     }
     m_read += std::ssize(fresh);
-    m_unreadable = std::max(m_unreadable, pages->unreadable());
+    m_unreadable = std::max(m_unreadable, blocks->pages().unreadable());
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     m_model->append(fresh);
     Q_EMIT changed();

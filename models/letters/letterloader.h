@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "letters/letterpages.h"
+#include "brokers/blocks/blockbuilder.h"
 #include "letters/lettertablemodel.h"
 
 #include <QCoroTask>
@@ -97,10 +97,10 @@ public:
     //! Bytes that a list may have in memory; payloads and headers beyond that go into a file (SpillFile) from the next
     //! page on, but for those that came decrypted.
     static constexpr qint64 usualMemoryLimit = qint64(2048) * 1024 * 1024;
-    void setMemoryLimit(qint64 bytes) { m_memoryLimit = bytes; }
+    void setMemoryLimit(qint64 bytes) { m_memory->limit = bytes; }
     [[nodiscard]] qint64 spilled() const; //!< bytes in the file, of this run
     //! Payloads beyond the limit stay in memory, because they may have been encrypted at the broker.
-    [[nodiscard]] bool keptBeyondLimit() const { return m_keptBeyondLimit; }
+    [[nodiscard]] bool keptBeyondLimit() const { return m_memory->isExceeded; }
     //! Why that file could not take what it was given, as the system words it: it stays in memory then.
     [[nodiscard]] QString spillFailure() const;
 
@@ -112,13 +112,11 @@ private:
     struct Pass
     {
         std::shared_ptr<LetterReader> reader;
-        std::shared_ptr<LetterPages> pages;
+        std::shared_ptr<BlockBuilder> blocks;
         bool refreshing = false;
         bool resumable = false; //!< a first reading, of which a page has come
         bool running = false; //!< run() has not returned: after stop() it still keeps the page that it waits for
     };
-    //! The new letters of a page, packed; nothing for "endless-pages".
-    using Packed = std::optional<std::vector<LetterEntry>>;
 
     void start(bool refreshing, bool followsAction = false);
     void begin();
@@ -129,8 +127,7 @@ private:
     void interrupt(State state, Error error = {});
     void fail(Error error);
     void show();
-    [[nodiscard]] bool canSpill(const std::vector<DeadLetter> &letters) const;
-    QCoro::Task<Packed> pack(std::shared_ptr<LetterPages> pages, LetterPage page);
+    [[nodiscard]] bool canSpill(const DeadLetter &letter) const;
     QCoro::Task<void> run();
     QCoro::Task<bool> readPages();
 
@@ -150,10 +147,7 @@ private:
     QTimer m_showTimer;
     std::vector<qint64> m_holes;
     std::shared_ptr<Pass> m_pass;
-    qint64 m_memoryLimit = usualMemoryLimit;
-    qint64 m_packed = 0; //!< bytes of this run that are in memory
-    bool m_keptBeyondLimit = false;
-    std::shared_ptr<SpillFile> m_spill; //!< of this run; workers may have it longer
+    std::shared_ptr<BlockMemory> m_memory = std::make_shared<BlockMemory>(usualMemoryLimit); //!< of this run
     quint64 m_generation = 0;
     Held m_held = Held::Audited;
     bool m_mayRead = false; //!< at this broker, although reading has an effect

@@ -4,7 +4,7 @@
 #include "plan/changescope.h"
 
 #include "change/schemapayload.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "payload/decode/registrycodec.h"
 #include "change/chain/decoderchain.h"
 

@@ -5,7 +5,7 @@
 
 #include "brokers/queuepoller.h"
 #include "core/errorcode.h"
-#include "letters/letterpages.h"
+#include "brokers/letterpages.h"
 #include "brokers/failures/deathhistory.h"
 
 #include <QCoroFuture>

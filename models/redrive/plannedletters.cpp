@@ -45,22 +45,7 @@ struct PlannedLetters::Cache
 PlannedLetters::PlannedLetters(std::vector<DeadLetter> letters)
 {
     setSize(letters.size());
-    const auto all = sharedList(std::move(letters));
-    m_letterAt = [all](size_t at) { return (*all)[at]; };
-    m_keyAt = [all](size_t at) { return (*all)[at].key(); };
-    m_columnsAt = [all](size_t at) -> Columns {
-        const DeadLetter &letter = (*all)[at];
-        const LetterKey key = letter.key();
-        return {letter.address.queue,
-                letter.sourceQueue,
-                letter.address.group,
-                letter.address.partitionId,
-                letter.address.partition.value_or(QString()),
-                letter.failureTime(),
-                letter.payload.size(),
-                LetterBlock::hashOf(key),
-                LetterBlock::messageHashOf(key)};
-    };
+    m_storedAt = [all = sharedList(std::move(letters))](size_t at) { return &(*all)[at]; };
     m_anyKey = empty() ? LetterKey() : key(0);
 }
 
@@ -70,20 +55,7 @@ PlannedLetters PlannedLetters::of(const LetterList &letters)
     planned.setSize(letters.size());
     planned.m_isFromList = true;
     const auto listed = std::make_shared<InListedOrder>(letters);
-    planned.m_letterAt = [listed](size_t at) { return listed->at(at).letter(); };
-    planned.m_keyAt = [listed](size_t at) { return listed->at(at).key(); };
-    planned.m_columnsAt = [listed](size_t at) -> Columns {
-        const LetterEntry &entry = listed->at(at);
-        return {entry.queue(),
-                entry.sourceQueue(),
-                entry.group(),
-                entry.partitionId(),
-                entry.partition().value_or(QString()),
-                entry.failureTime(),
-                entry.payload().value_or(QByteArrayView()).size(),
-                entry.keyHash(),
-                entry.messageHash()};
-    };
+    planned.m_storedAt = [listed](size_t at) { return &listed->at(at); };
     planned.m_anyKey = letters.empty() ? LetterKey() : letters.front().key();
     return planned;
 }
@@ -94,11 +66,71 @@ PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
     some.setSize(rows.size());
     some.m_isFromList = m_isFromList;
     const auto shared = sharedList(std::move(rows));
-    some.m_letterAt = [letterAt = m_letterAt, shared](size_t at) { return letterAt((*shared)[at]); };
-    some.m_keyAt = [keyAt = m_keyAt, shared](size_t at) { return keyAt((*shared)[at]); };
-    some.m_columnsAt = [columnsAt = m_columnsAt, shared](size_t at) { return columnsAt((*shared)[at]); };
+    some.m_storedAt = [storedAt = m_storedAt, shared](size_t at) { return storedAt((*shared)[at]); };
     some.m_anyKey = some.empty() ? LetterKey() : some.key(0);
     return some;
+}
+
+template <typename OfEntry, typename OfLetter>
+auto PlannedLetters::column(size_t at, OfEntry ofEntry, OfLetter ofLetter) const
+{
+    const auto stored = m_storedAt(at);
+    if (const auto *entry = std::get_if<const LetterEntry *>(&stored))
+        return std::invoke(ofEntry, (*entry)->block(), (*entry)->at());
+    return std::invoke(ofLetter, *std::get<const DeadLetter *>(stored));
+}
+
+DeadLetter PlannedLetters::operator[](size_t at) const
+{
+    return column(at, &LetterBlock::letter, std::identity());
+}
+
+LetterKey PlannedLetters::key(size_t at) const
+{
+    return column(at, &LetterBlock::key, &DeadLetter::key);
+}
+
+quint32 PlannedLetters::keyHash(size_t at) const
+{
+    return column(at, &LetterBlock::keyHash, [](const auto &letter) { return LetterBlock::hashOf(letter.key()); });
+}
+
+quint32 PlannedLetters::messageHash(size_t at) const
+{
+    return column(at, &LetterBlock::messageHash,
+                  [](const auto &letter) { return LetterBlock::messageHashOf(letter.key()); });
+}
+
+QString PlannedLetters::sequence(size_t at) const
+{
+    return column(at, &LetterBlock::sequence, &DeadLetter::sequence);
+}
+
+PlannedLetters::Columns PlannedLetters::Columns::of(const DeadLetter &letter)
+{
+    const Address &at = letter.address;
+    return {at.queue,
+            letter.sourceQueue,
+            at.group,
+            at.partitionId,
+            at.partition.value_or(QString()),
+            letter.failureTime(),
+            letter.payload.size(),
+            !letter.sequence.isEmpty(),
+            letter.isLogRecord()};
+}
+
+PlannedLetters::Columns PlannedLetters::Columns::of(const LetterEntry &entry)
+{
+    return {entry.queue(),
+            entry.sourceQueue(),
+            entry.group(),
+            entry.partitionId(),
+            entry.partition().value_or(QString()),
+            entry.failureTime(),
+            entry.payload().value_or(QByteArrayView()).size(),
+            entry.block().hasSequence(entry.at()),
+            entry.block().isLogRecord(entry.at())};
 }
 
 void PlannedLetters::setSize(size_t size)

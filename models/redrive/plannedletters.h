@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <typeindex>
+#include <variant>
 
 namespace dlo {
 
@@ -32,9 +33,18 @@ public:
     [[nodiscard]] size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
     [[nodiscard]] bool isFromList() const { return m_isFromList; } //!< made by of()
-    [[nodiscard]] DeadLetter operator[](size_t at) const { return m_letterAt(at); }
+    [[nodiscard]] DeadLetter operator[](size_t at) const;
+    //! Calls \a read with the LetterEntry of a list, or with the DeadLetter of a file.
+    template <typename Read>
+    [[nodiscard]] auto visit(size_t at, const Read &read) const
+    {
+        return std::visit([&](const auto *stored) { return read(*stored); }, m_storedAt(at));
+    }
     //! Cheaper than making the letter.
-    [[nodiscard]] LetterKey key(size_t at) const { return m_keyAt(at); }
+    [[nodiscard]] LetterKey key(size_t at) const;
+    [[nodiscard]] quint32 keyHash(size_t at) const;
+    [[nodiscard]] quint32 messageHash(size_t at) const;
+    [[nodiscard]] QString sequence(size_t at) const;
     //! What totals and indexes need, without making the letter. The references live as long as this list.
     struct Columns
     {
@@ -45,10 +55,17 @@ public:
         QString partition;
         std::optional<EpochMs> failureTime;
         qsizetype payloadSize;
-        quint32 keyHash;
-        quint32 messageHash;
+        bool hasSequence;
+        bool isLogRecord;
+
+        [[nodiscard]] static Columns of(const DeadLetter &letter);
+        [[nodiscard]] static Columns of(const LetterEntry &entry);
+        [[nodiscard]] const QString &originQueue() const { return sourceQueue.isEmpty() ? queue : sourceQueue; }
     };
-    [[nodiscard]] Columns columns(size_t at) const { return m_columnsAt(at); }
+    [[nodiscard]] Columns columns(size_t at) const
+    {
+        return visit(at, [](const auto &stored) { return Columns::of(stored); });
+    }
     //! Of one of them, without sorting; the default key if there are none.
     [[nodiscard]] const LetterKey &anyKey() const { return m_anyKey; }
     [[nodiscard]] DeadLetter front() const { return (*this)[0]; }
@@ -71,14 +88,14 @@ private:
     using CacheKey = std::pair<std::type_index, int>;
     using Cached = std::shared_ptr<const void>;
     [[nodiscard]] Cached cached(CacheKey key, const std::function<Cached()> &make) const;
+    template <typename OfEntry, typename OfLetter>
+    [[nodiscard]] auto column(size_t at, OfEntry ofEntry, OfLetter ofLetter) const;
     void setSize(size_t size);
 
     size_t m_size = 0;
     bool m_isFromList = false;
     LetterKey m_anyKey;
-    std::function<DeadLetter(size_t)> m_letterAt;
-    std::function<LetterKey(size_t)> m_keyAt;
-    std::function<Columns(size_t)> m_columnsAt;
+    std::function<std::variant<const LetterEntry *, const DeadLetter *>(size_t)> m_storedAt;
     std::shared_ptr<const Cache> m_cache; //!< null for few letters
 };
 

@@ -3,7 +3,7 @@
 
 #include "redrive/plantotals.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/serialindex.h"
 #include "brokers/messageidentity.h"
 #include "redrive/preconditions.h"
@@ -17,6 +17,7 @@
 #include <utility>
 #include <set>
 #include <unordered_map>
+#include <ranges>
 
 namespace dlo {
 
@@ -33,11 +34,9 @@ public:
 
     [[nodiscard]] bool isFirst(const PlannedLetters::Columns &columns, size_t row)
     {
-        if (columns.group.isEmpty()) {
-            if (const DeadLetter letter = m_letters[row]; letter.isLogRecord())
-                return isFirstRecord(letter, row);
-        }
-        const quint32 hash = columns.messageHash;
+        if (columns.group.isEmpty() && columns.isLogRecord)
+            return isFirstRecord(columns, row);
+        const quint32 hash = m_letters.messageHash(row);
         if (m_seen.find(hash, [&](quint64 other) {
                 const DeadLetter earlier = m_letters[other];
                 const DeadLetter letter = m_letters[row];
@@ -50,19 +49,18 @@ public:
 
 private:
     //! Payloads are compared only where a position repeats.
-    [[nodiscard]] bool isFirstRecord(const DeadLetter &letter, size_t row)
+    [[nodiscard]] bool isFirstRecord(const PlannedLetters::Columns &columns, size_t row)
     {
-        if (letter.sequence.isEmpty() || !letter.payload.isPresent())
+        if (!columns.hasSequence || (columns.payloadSize == 0 && !m_letters[row].payload.isPresent()))
             return true;
         const auto identityOf
             = [this](const DeadLetter &each) { return recordIdentity(each, m_rules.unwrapped(each).payload.view()); };
-        const MessageOrigin origin = letter.origin();
-        const auto [first, isNew]
-            = m_firstAt.try_emplace(qHashMulti(0, origin.queue, origin.partition, origin.position), row);
+        const auto [first, isNew] = m_firstAt.try_emplace(
+            qHashMulti(0, columns.originQueue(), columns.partition, m_letters.sequence(row)), row);
         if (isNew)
             return true;
         m_records.insert(identityOf(m_letters[first->second]));
-        const QByteArray identity = identityOf(letter);
+        const QByteArray identity = identityOf(m_letters[row]);
         return m_records.insert(identity).second || identity.isEmpty();
     }
 
@@ -131,6 +129,7 @@ PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules)
     PlanTotals totals{.letters = std::ssize(letters)};
     QSet<std::pair<QString, QString>> partitions;
     QSet<QString> groups;
+    std::vector<quint32> first;
     Messages messages(letters, rules);
     for (size_t row = 0; row < letters.size(); ++row) {
         const auto letter = letters.columns(row);
@@ -140,26 +139,18 @@ PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules)
             ++totals.sources[letter.sourceQueue];
         partitions.insert({letter.queue, letter.partition});
         groups.insert(letter.group);
-        totals.ofSameMessage += messages.isFirst(letter, row) ? 0 : 1;
+        if (messages.isFirst(letter, row))
+            first.push_back(quint32(row));
         if (const auto failed = letter.failureTime) {
             totals.oldest = std::min(totals.oldest.value_or(*failed), *failed);
             totals.newest = std::max(totals.newest.value_or(*failed), *failed);
         }
     }
+    totals.ofSameMessage = totals.letters - std::ssize(first);
+    totals.onePerMessage = totals.ofSameMessage > 0 ? letters.only(std::move(first)) : letters;
     totals.partitions = partitions.size();
     totals.groups = groups.size();
     return totals;
-}
-
-PlannedLetters onePerMessage(const PlannedLetters &letters, const RepublishRules &rules)
-{
-    std::vector<quint32> first;
-    Messages messages(letters, rules);
-    for (quint32 row = 0; row < letters.size(); ++row) {
-        if (messages.isFirst(letters.columns(row), row))
-            first.push_back(row);
-    }
-    return letters.only(std::move(first));
 }
 
 bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabilities &capabilities)
@@ -218,9 +209,10 @@ bool needOrder(const Capabilities &can, const PlannedLetters &letters, const std
             standard.insert(queue.name);
     }
     return can.deadLetterQueues && !can.numbersPartitions
-        && std::ranges::any_of(letters, [&](const DeadLetter &letter) {
-               const bool hasGroup = !letter.home().partition.isEmpty();
-               return (hasGroup && !standard.contains(letter.address.queue))
+        && std::ranges::any_of(std::views::iota(size_t(0), letters.size()), [&](size_t row) {
+               const auto letter = letters.columns(row);
+               const bool hasGroup = !letter.partition.isEmpty();
+               return (hasGroup && !standard.contains(letter.queue))
                    || (to && (hasGroup || !to->partition.isEmpty()) && !standard.contains(to->queue));
            });
 }

@@ -29,12 +29,11 @@ struct PlanTotals
     std::optional<EpochMs> newest = std::nullopt;
     //! Letters whose message another one before them is of, too: dead for several consumer groups.
     qsizetype ofSameMessage = 0;
+    PlannedLetters onePerMessage = {}; //!< the first of each message, in order
 };
 
+//! \a rules unwrap records, so that their originals are compared.
 [[nodiscard]] PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules = {});
-
-//! The first of each message, in order. \a rules unwrap records, so that their originals are compared.
-[[nodiscard]] PlannedLetters onePerMessage(const PlannedLetters &letters, const RepublishRules &rules = {});
 
 /*! True when each letter makes a copy of its own, which every consumer group gets, also where letters are of one
    message. False when the first takes the others' dead letters along, so that they are gone (queen-http.md 3.1, 3.2

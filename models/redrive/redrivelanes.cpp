@@ -14,6 +14,8 @@
 #include <tuple>
 #include <QtConcurrentRun>
 #include <atomic>
+#include <ranges>
+#include <span>
 
 namespace dlo {
 
@@ -31,28 +33,49 @@ RedriveLanes::Order orderOfImported(const DeadLetter &letter)
     return !letter.sequence.isEmpty() || letter.messageId == letter.rowId ? ByReceipt : OfQueue;
 }
 
-void putOldestFirst(std::vector<RedriveLanes::Row> &rows, const PlannedLetters &letters, RedriveLanes::Order order)
+//! Returns the rows with their keys.
+template <typename KeyOf>
+auto sortRows(std::span<RedriveLanes::Row> rows, const KeyOf &keyOf)
 {
-    std::vector<std::pair<SourcePosition, RedriveLanes::Row>> placed;
+    std::vector<std::pair<decltype(keyOf(0U)), RedriveLanes::Row>> placed;
     placed.reserve(rows.size());
-    for (const auto row : rows)
-        placed.emplace_back(sourcePositionOf(letters[row], row, order), row);
-    std::ranges::reverse(placed); // most lists begin with the newest
+    for (const auto row : rows | std::views::reverse) // most lists begin with the newest
+        placed.emplace_back(keyOf(row), row);
     if (!std::ranges::is_sorted(placed))
         std::ranges::sort(placed);
-    std::ranges::transform(placed, rows.begin(), [](const auto &each) { return each.second; });
+    std::ranges::copy(placed | std::views::values, rows.begin());
+    return placed;
+}
+
+//! A SourcePosition begins with the sequence, so whole messages are needed only where that does not decide.
+void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &letters, RedriveLanes::Order order)
+{
+    const auto placed = sortRows(rows, [&](RedriveLanes::Row row) {
+        const QString sequence = letters.sequence(row);
+        return std::pair(sequence.size(), sequence);
+    });
+    for (size_t from = 0, to = 0; from < rows.size(); from = to) {
+        while (to < rows.size() && placed[to].first == placed[from].first)
+            ++to;
+        if (to - from > 1)
+            sortRows(rows.subspan(from, to - from),
+                     [&](auto row) { return sourcePositionOf(letters[row], row, order); });
+    }
+}
+
+RedriveLanes::Partition partitionIn(const PlannedLetters::Columns &at)
+{
+    if (at.isLogRecord && !at.partition.isEmpty())
+        return {at.originQueue(), at.partition};
+    const bool byName = at.partitionId.isEmpty() || (at.hasSequence && at.group.isEmpty()); // a FIFO group has no id
+    return {at.queue, byName ? at.partition : at.partitionId};
 }
 
 } // namespace
 
 RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
 {
-    const Address &at = letter.address;
-    if (letter.isLogRecord() && !letter.origin().partition.isEmpty())
-        return {letter.origin().queue, letter.origin().partition};
-    const bool byName
-        = at.partitionId.isEmpty() || (!letter.sequence.isEmpty() && at.group.isEmpty()); // a FIFO group has no id
-    return {at.queue, byName ? at.partition.value_or(QString()) : at.partitionId};
+    return partitionIn(PlannedLetters::Columns::of(letter));
 }
 
 RedriveLanes::Order RedriveLanes::orderOf(const Capabilities &can)
@@ -85,17 +108,13 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
     QHash<Partition, std::uint32_t> lanes;
     SerialIndex met;
     for (Row row = 0; row < letters.size(); ++row) {
-        const auto columns = letters.columns(row);
-        const quint32 hash = columns.keyHash;
+        const quint32 hash = letters.keyHash(row);
         if (met.find(hash, [&](quint64 earlier) { return letters.key(earlier) == letters.key(row); })) {
             m_repeated.push_back(row);
             continue;
         }
         met.insert(hash, row);
-        const bool isById = !columns.group.isEmpty() && !columns.partitionId.isEmpty();
-        auto &lane = lanes[!apart       ? Partition()
-                               : isById ? Partition(columns.queue, columns.partitionId)
-                                        : partitionOf(letters[row])];
+        auto &lane = lanes[apart ? partitionIn(letters.columns(row)) : Partition()];
         if (lane == 0) {
             m_lanes.emplace_back();
             lane = std::uint32_t(m_lanes.size()); // one more than its place

@@ -4,7 +4,7 @@
 #include "session/depthsurvey.h"
 
 #include "depth/depthpoint.h"
-#include "letters/letterpages.h"
+#include "brokers/letterpages.h"
 #include "session/queuecensus.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "session/moverules.h"
 
-#include "letters/letterpages.h"
+#include "brokers/letterpages.h"
 
 #include <QDateTime>
 

@@ -3,7 +3,7 @@
 
 #include "session/queuecensus.h"
 
-#include "letters/letterpages.h"
+#include "brokers/letterpages.h"
 #include "brokers/messageidentity.h"
 
 #include <utility>

@@ -3,7 +3,6 @@
 
 #include "watch/lettersummary.h"
 
-#include "letters/errorsignature.h"
 #include "watch/oldestletters.h"
 
 #include <QHash>
@@ -14,7 +13,6 @@ namespace dlo {
 
 std::map<DepthKey, LetterSummary> summarise(const EntryList &letters)
 {
-    QHash<QString, ErrorSignatures> signatures; // most letters died of the same few errors
     QHash<DepthKey, QHash<QString, SeenError>> collected; // then by signature
     const auto take = [&collected](const DepthKey &key, const ErrorSignatures &of, std::optional<EpochMs> failedAt) {
         SeenError &seen = collected[key][of.current];
@@ -24,14 +22,10 @@ std::map<DepthKey, LetterSummary> summarise(const EntryList &letters)
             seen.legacySignatures.insert(*of.legacy);
     };
     for (const auto &letter : letters) {
-        const QString error = letter.error();
-        auto signature = signatures.constFind(error);
-        if (signature == signatures.cend())
-            signature = signatures.insert(error, errorSignatures(error));
         // Only the broker's time: a send time or a wrong stated time could make a new error look old.
-        take({letter.queue(), {}}, *signature, letter.failedAt());
+        take({letter.queue(), {}}, letter.signatures(), letter.failedAt());
         if (!letter.group().isEmpty())
-            take({letter.queue(), letter.group()}, *signature, letter.failedAt());
+            take({letter.queue(), letter.group()}, letter.signatures(), letter.failedAt());
     }
     const OldestLetters::Table oldest = OldestLetters::of(letters, {});
     std::map<DepthKey, LetterSummary> result;

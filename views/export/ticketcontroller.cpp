@@ -3,7 +3,7 @@
 
 #include "views/export/ticketcontroller.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "masking/displaymask.h"
 #include "session/workspace.h"
 #include "views/common/icons.h"

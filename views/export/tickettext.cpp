@@ -3,7 +3,7 @@
 
 #include "views/export/tickettext.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/markdown.h"

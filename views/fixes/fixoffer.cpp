@@ -3,7 +3,7 @@
 
 #include "views/fixes/fixoffer.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/groups/similarletters.h"
 #include "plan/changescope.h"
 

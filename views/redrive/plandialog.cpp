@@ -505,11 +505,12 @@ void PlanDialog::chooseLetters(bool scopeChanged)
     if (!m_scope || !m_session)
         return;
     const RedriveAction action = m_given.head.action;
-    const bool copies = !m_scope->onePerMessage.empty()
+    const bool copies = m_scope->totals.ofSameMessage > 0
         && copiesEachLetter(action, !m_keep->isChecked(), m_session->info().capabilities);
     showLine(m_same, copies ? plantexts::sameMessage(m_scope->totals.ofSameMessage) : QString());
     m_onlyFirst->setVisible(copies);
-    const PlannedLetters &letters = copies && m_onlyFirst->isChecked() ? m_scope->onePerMessage : m_scope->letters;
+    const PlannedLetters &letters
+        = copies && m_onlyFirst->isChecked() ? m_scope->totals.onePerMessage : m_scope->letters;
     if (scopeChanged || letters.size() != m_letters.size()) {
         m_letters = letters;
         m_samples->setLetters(m_letters);

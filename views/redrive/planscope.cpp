@@ -25,9 +25,6 @@ PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> 
     if (action == RedriveAction::Republish || action == RedriveAction::Push)
         scope.decoders = DecoderUse::of(candidates, rules);
     scope.totals = totalsOf(scope.letters, rules);
-
-    if (scope.totals.ofSameMessage > 0)
-        scope.onePerMessage = onePerMessage(scope.letters, rules);
     scope.unlike = unlike.result();
     return scope;
 }

@@ -17,7 +17,6 @@ namespace dlo {
 struct PlanScope
 {
     PlannedLetters letters = {};
-    PlannedLetters onePerMessage = {}; //!< empty if no two of \c letters are dead letters of one message
     PlannedLetters leftAlone = {}; //!< the fix does not match these, so they are not part of the plan
     std::vector<quint32> leftAloneRows = {}; //!< their positions among the candidates
     PlanTotals totals = {};

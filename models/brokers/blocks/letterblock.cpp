@@ -31,6 +31,8 @@ enum Flag : quint16
     TimeIsStated = 64, //!< Row::failureTime is DeadLetter::statedFailedAt
     HasCounts = 128, //!< see appendCounts(); they follow the texts
     TimeIsCopied = 256, //!< DeadLetter::hasCopiedTimestamp()
+    HasSequence = 512,
+    IsLogRecord = 1024,
 };
 
 constexpr quint32 folded(size_t hash)
@@ -124,6 +126,7 @@ public:
         row.failureTime = letter.failureTime().value_or(notTold);
         row.flags
             = (letter.failedAt ? 0 : TimeIsStated) | (letter.hasCopiedTimestamp() ? TimeIsStated | TimeIsCopied : 0);
+        row.flags |= (letter.sequence.isEmpty() ? 0 : HasSequence) | (letter.isLogRecord() ? IsLogRecord : 0);
         row.exceptionType = name(letter.exceptionType);
         row.queue = name(letter.address.queue);
         row.sourceQueue = name(letter.sourceQueue);
@@ -424,6 +427,16 @@ QString LetterBlock::error(quint32 at) const
     for (size_t i = 0; i < ids.size(); ++i)
         packedtext::skip(m_texts, text);
     return packedtext::take(m_texts, text);
+}
+
+bool LetterBlock::hasSequence(quint32 at) const
+{
+    return (m_rows[at].flags & HasSequence) != 0;
+}
+
+bool LetterBlock::isLogRecord(quint32 at) const
+{
+    return (m_rows[at].flags & IsLogRecord) != 0;
 }
 
 Protection LetterBlock::protection(quint32 at) const

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
+#include "brokers/blocks/signaturecolumn.h"
 
 #include <QByteArray>
 #include <QString>
@@ -65,6 +66,10 @@ public:
     [[nodiscard]] QString transactionId(quint32 at) const { return id(at, 2); }
     [[nodiscard]] QString traceId(quint32 at) const { return id(at, 3); }
     [[nodiscard]] QString error(quint32 at) const;
+    [[nodiscard]] const ErrorSignatures &signatures(quint32 at) const { return m_signatures.at(*this, at); }
+    [[nodiscard]] QString sequence(quint32 at) const { return id(at, 4); }
+    [[nodiscard]] bool hasSequence(quint32 at) const;
+    [[nodiscard]] bool isLogRecord(quint32 at) const;
     [[nodiscard]] const QString &exceptionType(quint32 at) const { return m_names[m_rows[at].exceptionType]; }
     [[nodiscard]] std::optional<EpochMs> failedAt(quint32 at) const;
     [[nodiscard]] std::optional<EpochMs> failureTime(quint32 at) const { return told(m_rows[at].failureTime); }
@@ -133,6 +138,7 @@ private:
     QByteArray m_texts;
     Slice::Page m_payloads;
     std::vector<DeadLetter> m_whole;
+    mutable SignatureColumn m_signatures;
     qsizetype m_memory = 0;
 };
 

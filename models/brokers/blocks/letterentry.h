@@ -67,6 +67,7 @@ public:
     [[nodiscard]] QString transactionId() const { return m_block->transactionId(m_at); }
     [[nodiscard]] QString traceId() const { return m_block->traceId(m_at); }
     [[nodiscard]] QString error() const { return m_block->error(m_at); }
+    [[nodiscard]] const ErrorSignatures &signatures() const { return m_block->signatures(m_at); }
     [[nodiscard]] const QString &exceptionType() const { return m_block->exceptionType(m_at); }
     [[nodiscard]] std::optional<EpochMs> failedAt() const { return m_block->failedAt(m_at); }
     [[nodiscard]] std::optional<EpochMs> failureTime() const { return m_block->failureTime(m_at); }

@@ -4,7 +4,7 @@
 #include "journal/entries/causeactions.h"
 
 #include "journal/journalworker.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 

@@ -3,7 +3,7 @@
 
 #include "letters/groups/groupreader.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/groups/payloadvalue.h"
 
 #include <utility>
@@ -15,11 +15,9 @@ namespace {
 //! Nothing is there for an error whose signature stands for no message.
 GroupValue valueOfText(const GroupBy &by, const QString &text)
 {
-    if (by.kind != GroupBy::Kind::Signature)
-        return GroupValue::ofText(text);
     static const QString noMessage = errorSignature({});
-    const QString signature = errorSignature(text);
-    return signature == noMessage ? GroupValue::ofKind(GroupValue::Kind::Unknown) : GroupValue::ofText(signature);
+    return by.kind == GroupBy::Kind::Signature && text == noMessage ? GroupValue::ofKind(GroupValue::Kind::Unknown)
+                                                                    : GroupValue::ofText(text);
 }
 
 //! What \a by looks at, of all but Field.
@@ -33,7 +31,7 @@ QString textOf(const GroupBy &by, const LetterEntry &letter)
     case GroupBy::Kind::Partition: // as the search language has it
         return letter.partition().value_or(letter.partitionId());
     default:
-        return letter.error();
+        return letter.signatures().current;
     }
 }
 
@@ -73,18 +71,10 @@ GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter)
 
 quint32 GroupReader::numberOfText(const QString &text)
 {
-    // Letters that came together often share the very text.
-    const bool isLast = m_hasLast && text.size() == m_lastText.size()
-        && (text.constData() == m_lastText.constData() || text == m_lastText);
-    if (isLast)
-        return m_lastNumber;
     const auto known = m_texts.constFind(text);
     const quint32 number = known != m_texts.cend() ? *known : numberOf(valueOfText(m_by, text));
     if (known == m_texts.cend() && m_texts.size() < mostTexts)
         m_texts.insert(text, number);
-    m_lastText = text;
-    m_lastNumber = number;
-    m_hasLast = true;
     return number;
 }
 

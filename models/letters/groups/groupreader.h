@@ -13,7 +13,7 @@
 
 namespace dlo {
 
-/*! Tells of one letter after another to which group it belongs. What was found out about an error text or a name is
+/*! Tells of one letter after another to which group it belongs. What was found out about a signature or a name is
    kept, as most letters have the same few. Each thread has one of its own. */
 class GroupReader
 {
@@ -37,10 +37,7 @@ private:
     PayloadDecoding m_decoding;
     std::vector<GroupValue> m_groups;
     QHash<QByteArray, quint32> m_numbers; //!< by key
-    QHash<QString, quint32> m_texts; //!< the same by error text or name
-    QString m_lastText;
-    quint32 m_lastNumber = 0;
-    bool m_hasLast = false;
+    QHash<QString, quint32> m_texts; //!< the same by signature or name
 };
 
 } // namespace dlo

@@ -3,7 +3,6 @@
 
 #include "letters/groups/legacycauses.h"
 
-#include "letters/errorsignature.h"
 #include "letters/groups/groupby.h"
 
 namespace dlo {
@@ -11,18 +10,11 @@ namespace dlo {
 std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
                                              const std::atomic_bool &cancelled)
 {
-    constexpr qsizetype mostRemembered = 20'000;
     LegacyCauses causes;
-    QSet<QString> seen;
     for (const LetterEntry &letter : letters) {
         if (cancelled)
             return std::nullopt;
-        const QString error = letter.error();
-        if (seen.contains(error))
-            continue;
-        if (seen.size() < mostRemembered)
-            seen.insert(error);
-        const ErrorSignatures signatures = errorSignatures(error);
+        const ErrorSignatures &signatures = letter.signatures();
         if (!signatures.legacy)
             continue;
         if (const QByteArray key = GroupValue::ofText(*signatures.legacy).key; legacyKeys.contains(key))

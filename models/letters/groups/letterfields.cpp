@@ -6,7 +6,7 @@
 #include "change/exactstring.h"
 #include "json/jsonindex.h"
 #include "change/pointerpath.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 
 #include <QSet>
 

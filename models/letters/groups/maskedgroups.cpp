@@ -3,7 +3,7 @@
 
 #include "letters/groups/maskedgroups.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/payloadvalue.h"
 #include "masking/maskedmessage.h"

@@ -5,7 +5,7 @@
 
 #include "change/exactstring.h"
 #include "json/jsonwrite.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/search/jsonliteral.h"
 #include "letters/search/searchlexer.h"
 #include "letters/search/searchnode.h"

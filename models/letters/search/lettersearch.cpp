@@ -3,7 +3,6 @@
 
 #include "letters/search/lettersearch.h"
 
-#include "letters/errorsignature.h"
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
 #include "payload/decode/recordenvelope.h"
@@ -64,7 +63,7 @@ bool hasError(const LetterEntry &letter, const TextPattern &pattern)
 //! Filters that release 0.1.0 saved name the legacy signature.
 bool hasSignature(const LetterEntry &letter, const TextPattern &pattern)
 {
-    const ErrorSignatures signatures = errorSignatures(letter.error());
+    const ErrorSignatures &signatures = letter.signatures();
     return pattern.matches(signatures.current) || (signatures.legacy && pattern.matches(*signatures.legacy));
 }
 

@@ -6,7 +6,6 @@
 #include "change/exactstring.h"
 #include "json/jsonindex.h"
 #include "change/pointerpath.h"
-#include "letters/errorsignature.h"
 #include "letters/search/searchlexer.h"
 #include "masking/maskedmessage.h"
 
@@ -130,20 +129,16 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
     Tally partitions;
     Tally signatures;
     Places places(vocabulary.places);
-    QHash<QString, QString> folded; // errors repeat, and folding one takes its time
     const size_t step = std::max<size_t>(1, letters.size() / size_t(mostPayloads));
     for (size_t i = 0; i < letters.size(); ++i) {
         const LetterEntry letter = i % step == 0 || !masks.isEmpty() ? decoding.decoded(letters[i]) : letters[i];
         queues.add(letter.queue());
         groups.add(letter.failedGroup());
         partitions.add(letter.partition().value_or(letter.partitionId()));
-        const QString error = letter.error();
-        auto known = folded.constFind(error);
-        if (known == folded.cend())
-            known = folded.insert(error, errorSignature(error));
+        const QString &cause = letter.signatures().current;
         const auto masked = masks.isEmpty() ? std::nullopt : std::optional(maskedCopy(masks, letter.letter()));
-        if (!masked || !repeatsMaskedWord(*known, error, masked->error))
-            signatures.add(*known);
+        if (!masked || !repeatsMaskedWord(cause, letter.error(), masked->error))
+            signatures.add(cause);
         const auto payload = masked ? masked->payload.view() : letter.payload().value_or(QByteArrayView());
         if (i % step != 0 || places.isFull() || payload.size() > largestPayload)
             continue;

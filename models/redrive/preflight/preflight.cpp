@@ -27,7 +27,6 @@
 
 #include <algorithm>
 #include <deque>
-#include <span>
 #include <QDateTime>
 
 using namespace Qt::StringLiterals;
@@ -222,16 +221,13 @@ bool Preflight::reachesOthers() const
     return preconditions::reach(m_can, m_plan->action, m_plan->removeOriginal) != RemovalReach::RowOnly;
 }
 
-Preflight::Cases Preflight::takeBatch()
+std::vector<Preflight::Row> Preflight::takeBatch()
 {
     const std::size_t most = std::min(m_lanes.left(), m_plan->pushes() || m_plan->whole ? payloadBatchSize : batchSize);
-    auto cases = std::make_shared<std::vector<Case>>();
-    cases->reserve(most);
-    while (cases->size() < most && m_lanes.hasNext()) {
-        cases->emplace_back().row = m_lanes.next();
-        m_lanes.ended(cases->back().row); // those behind it need not wait: nothing is sent
-    }
-    return cases;
+    std::vector<Row> rows;
+    while (rows.size() < most && m_lanes.hasNext())
+        m_lanes.ended(rows.emplace_back(m_lanes.next())); // those behind it need not wait: nothing is sent
+    return rows;
 }
 
 QCoro::Task<void> Preflight::run()
@@ -248,22 +244,27 @@ QCoro::Task<void> Preflight::run()
                       bool(m_plan->payloadBySchema),
                       m_plan->hasValuePerMessage};
     std::deque<QFuture<Cases>> ahead;
+    Cases checked; // the next worker clears and reuses it
     do {
         if (!m_broker)
             co_return halt(HaltReason::NotConnected);
         while (ahead.size() < batchesAhead && m_lanes.hasNext()) {
-            ahead.push_back(QtConcurrent::run([plan = m_plan, cases = takeBatch(), rules, stop = m_stop.get_token()] {
-                for (auto each = cases->begin(); each != cases->end() && !stop.stop_requested(); ++each)
-                    each->make(*plan, rules);
-                return cases;
-            }));
+            const Cases cases = checked ? std::exchange(checked, nullptr) : std::make_shared<std::vector<Case>>();
+            ahead.push_back(
+                QtConcurrent::run([plan = m_plan, cases, rows = takeBatch(), rules, stop = m_stop.get_token()] {
+                    cases->clear();
+                    cases->reserve(rows.size());
+                    for (auto row = rows.begin(); row != rows.end() && !stop.stop_requested(); ++row)
+                        cases->emplace_back(*row).make(*plan, rules);
+                    return cases;
+                }));
         }
         if (!ahead.empty()) {
             if (ahead.front().isFinished()) // awaiting it would not let the event loop turn
                 co_await QCoro::sleepFor(std::chrono::milliseconds(0));
-            Cases cases = co_await qCoro(ahead.front()).takeResult();
+            checked = co_await qCoro(ahead.front()).takeResult();
             ahead.pop_front();
-            if (!self || !isRunning() || !co_await checkBatch(std::move(cases), rules))
+            if (!self || !isRunning() || !co_await checkBatch(checked, rules))
                 co_return;
         }
         Q_EMIT progressed(std::exchange(m_changed, {}));
@@ -284,7 +285,7 @@ QFuture<Observed> Preflight::overtakesListed()
         QtConcurrent::run([letters = m_plan->letters, listed = m_listed, order = RedriveLanes::orderOf(m_can)] {
             SerialIndex planned;
             for (size_t row = 0; row < letters.size(); ++row)
-                planned.insert(letters.columns(row).keyHash, row);
+                planned.insert(letters.keyHash(row), row);
             const auto isPlanned = [&](const LetterEntry &entry) -> bool {
                 return planned.find(entry.keyHash(), [&](quint64 row) { return letters.key(row) == entry.key(); });
             };
@@ -358,17 +359,13 @@ QCoro::Task<bool> Preflight::findRecurringCauses()
             recent.add(*listed);
         if (recent.latest())
             std::ranges::sort(rows); // the order in memory
-        const auto countAmong = [&](std::span<const Row> some, RecentFailures failures) {
-            std::pair<qsizetype, EpochMs> found;
-            for (auto row = some.begin(); row != some.end() && failures.latest() && !stop.stop_requested(); ++row) {
-                if (const auto at = failures.latestLike(plan->letters[*row]))
-                    found = {found.first + 1, std::max(found.second, *at)};
-            }
-            return found;
-        };
-        const auto other = QtConcurrent::run(countAmong, std::span(rows).first(rows.size() / 2), recent);
-        const auto half = countAmong(std::span(rows).subspan(rows.size() / 2), recent);
-        return std::pair(half.first + other.result().first, std::max(half.second, other.result().second));
+        std::pair<qsizetype, EpochMs> found;
+        for (auto row = rows.begin(); row != rows.end() && recent.latest() && !stop.stop_requested(); ++row) {
+            if (const auto at
+                = plan->letters.visit(*row, [&](const auto &letter) { return recent.latestLike(letter); }))
+                found = {found.first + 1, std::max(found.second, *at)};
+        }
+        return found;
     });
     const auto found = co_await qCoro(counting).takeResult();
     if (!self || !isRunning())

@@ -124,7 +124,7 @@ private:
 
     QFuture<Observed> overtakesListed();
     QCoro::Task<void> run();
-    [[nodiscard]] Cases takeBatch();
+    [[nodiscard]] std::vector<Row> takeBatch();
     //! These two return false when the broker or the journal has to be asked first.
     [[nodiscard]] bool lookUpAtOnce(Case &letter);
     [[nodiscard]] bool isAccepted(const Case &letter) const;

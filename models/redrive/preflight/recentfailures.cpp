@@ -4,7 +4,7 @@
 #include "redrive/preflight/recentfailures.h"
 
 #include "letters/entrylist.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 
 namespace dlo {
 
@@ -15,6 +15,11 @@ constexpr qsizetype mostErrorTexts = 20'000;
 const QString &queueOfFailure(const DeadLetter &letter)
 {
     return letter.sourceQueue.isEmpty() ? letter.address.queue : letter.sourceQueue;
+}
+
+std::pair<QString, QString> causeOfFailure(const LetterEntry &entry)
+{
+    return {entry.sourceQueue().isEmpty() ? entry.queue() : entry.sourceQueue(), entry.signatures().current};
 }
 
 } // namespace
@@ -42,8 +47,11 @@ void RecentFailures::add(const DeadLetter &letter)
 void RecentFailures::add(const EntryList &letters)
 {
     for (const auto &entry : letters) {
-        if (isRecent(entry.failureTime()))
-            add(entry.letter());
+        if (const auto at = entry.failureTime(); at && isRecent(at)) {
+            m_latest = std::max(m_latest, at);
+            EpochMs &latest = m_bySignature[causeOfFailure(entry)];
+            latest = std::max(latest, *at);
+        }
     }
 }
 
@@ -57,18 +65,26 @@ void RecentFailures::add(const RecentFailures &other)
 
 std::optional<EpochMs> RecentFailures::latestLike(const DeadLetter &letter)
 {
-    if (m_bySignature.isEmpty()) {
-        for (const auto &[error, at] : m_byError.asKeyValueRange()) {
-            EpochMs &latest = m_bySignature[{error.first, errorSignature(error.second)}];
-            latest = std::max(latest, at);
-        }
-    }
     if (m_signatures.size() == mostErrorTexts)
         m_signatures.clear();
     QString &signature = m_signatures[letter.error];
     if (signature.isEmpty())
         signature = errorSignature(letter.error);
-    const auto found = m_bySignature.constFind(Cause{queueOfFailure(letter), signature});
+    return latestOf({queueOfFailure(letter), signature});
+}
+
+std::optional<EpochMs> RecentFailures::latestLike(const LetterEntry &entry)
+{
+    return latestOf(causeOfFailure(entry));
+}
+
+std::optional<EpochMs> RecentFailures::latestOf(const Cause &cause)
+{
+    for (const auto errors = std::exchange(m_byError, {}); const auto &[error, at] : errors.asKeyValueRange()) {
+        EpochMs &latest = m_bySignature[{error.first, errorSignature(error.second)}];
+        latest = std::max(latest, at);
+    }
+    const auto found = m_bySignature.constFind(cause);
     return found == m_bySignature.cend() ? std::nullopt : std::optional(*found);
 }
 

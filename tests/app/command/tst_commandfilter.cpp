@@ -3,7 +3,7 @@
 
 #include "redrivefixture.h"
 
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/search/searchmemory.h"
 #include "session/savedfixesfile.h"
 

@@ -6,7 +6,7 @@
 #include "redrivefixture.h"
 
 #include "command/connectionchoice.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/search/searchmemory.h"
 #include "session/savedfixesfile.h"
 

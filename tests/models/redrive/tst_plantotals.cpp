@@ -69,7 +69,7 @@ void PlanTotalsTest::oneOfEachMessage()
     nameless.transactionId.clear();
     const std::vector<DeadLetter> letters{sampleLetter(1), sampleLetter(2), other, elsewhere, nameless, nameless};
     QCOMPARE(totalsOf(letters).ofSameMessage, 1);
-    const auto first = onePerMessage(letters);
+    const auto first = totalsOf(letters).onePerMessage;
     QCOMPARE(first.size(), size_t(5));
     QCOMPARE(first[0].address.group, letters[0].address.group);
     QCOMPARE(totalsOf(first).ofSameMessage, 0);

@@ -99,7 +99,7 @@ private Q_SLOTS:
         world.bury(u"T"_s, numbered(1), {u"billing"_s});
         world.bury(u"T"_s, numbered(2), {u"billing"_s});
         const auto both = world.letters();
-        QCOMPARE(onePerMessage(both).size(), 2U);
+        QCOMPARE(totalsOf(both).onePerMessage.size(), 2U);
         Operator who;
         const auto verdict
             = execute(who, *world.client, RedriveRequest::republish(both.front(), "{}", both.front().home(), true));

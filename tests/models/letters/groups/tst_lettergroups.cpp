@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "groupfixture.h"
-#include "letters/errorsignature.h"
+#include "brokers/failures/errorsignature.h"
 #include "letters/groups/groupreader.h"
 
 #include <QMap>

@@ -22,6 +22,8 @@ struct ErrorSignatures
 {
     QString current = {};
     std::optional<QString> legacy = std::nullopt; //!< only if it differs
+
+    auto operator<=>(const ErrorSignatures &) const = default;
 };
 //! Both signatures, for most errors at the cost of one. Any thread.
 [[nodiscard]] ErrorSignatures errorSignatures(QStringView error);
