@@ -24,6 +24,10 @@ function(dlo_set_up_test name)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 AWS_EC2_METADATA_DISABLED=true
         ASAN_OPTIONS=handle_sigill=1:quarantine_size_mb=64:malloc_context_size=12
         LSAN_OPTIONS=suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp)
+    if(name STREQUAL "tst_kafkalivetransport")
+        # librdkafka is not instrumented, so its use of freed memory shows only if that is overwritten.
+        set_property(TEST ${name} PROPERTY ENVIRONMENT_MODIFICATION ASAN_OPTIONS=string_append::max_free_fill_size=256)
+    endif()
     if(name MATCHES "^tst_rabbitlive")
         set(server rabbitmq_shared)
         if(name MATCHES "^tst_rabbitlivefault")

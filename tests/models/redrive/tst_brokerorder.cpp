@@ -12,6 +12,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QThreadPool>
+#include <QRandomGenerator>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -102,6 +103,40 @@ private Q_SLOTS:
         QCOMPARE(sent(model, {3, 1, 2, 0}, {}), (QList{1, 2, 3, 4}));
     }
 
+    void columnsAgreeWithWholeMessages()
+    {
+        QRandomGenerator random(32);
+        std::vector<DeadLetter> letters;
+        for (int number = 0; number < 300; ++number) {
+            DeadLetter &letter = letters.emplace_back(test::sampleLetter(number));
+            letter.retries = number;
+            letter.address = {.queue = u"orders"_s, .partition = u"0"_s, .partitionId = u"0"_s};
+            letter.messageId = (number % 2 == 0 ? u"0:%1"_s : u"id-%1"_s).arg(number);
+            letter.sequence = number % 5 == 0 ? QString() : QString::number(random.bounded(150));
+            letter.error = u"HTTP %1 for order %2"_s.arg(500 + number % 3).arg(random.bounded(40));
+            if (number % 7 == 0)
+                letter.traceId = QChar(0xd800); // the block keeps such a message whole
+        }
+        LetterTableModel model(QThreadPool::globalInstance());
+        model.append(LetterEntry::ofAll(letters));
+        std::vector<quint32> rows;
+        for (const LetterEntry &entry : model.store().entries()) {
+            const DeadLetter &letter = letters[rows.size()];
+            QCOMPARE(entry.signatures().current, u"HTTP %1 for order <n>"_s.arg(500 + rows.size() % 3));
+            QCOMPARE(entry.signatures().legacy, u"HTTP <n> for order <n>"_s);
+            QCOMPARE(PlannedLetters::Columns::of(entry).isLogRecord, letter.isLogRecord());
+            QCOMPARE(PlannedLetters::Columns::of(entry).hasSequence, !letter.sequence.isEmpty());
+            rows.push_back(quint32(rows.size()));
+        }
+        QList<int> expected(rows.begin(), rows.end());
+        std::ranges::sort(expected, {}, [&](int row) {
+            return sourcePositionOf(letters[size_t(row)], quint32(row), RedriveLanes::Order::OfPlan);
+        });
+        QCOMPARE(expected.size(), 300);
+        QCOMPARE(sent(model, rows, {}), expected);
+        QCOMPARE(sent({.action = RedriveAction::Republish, .letters = letters}, {}), expected);
+    }
+
     void anImportHasTheOrderOfItsSource_data()
     {
         QTest::addColumn<std::vector<DeadLetter>>("listed");
@@ -156,3 +191,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestBrokerOrder)
 #include "tst_brokerorder.moc"
+#include "redrive/sourceorder.h"
