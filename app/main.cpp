@@ -17,6 +17,7 @@
 #include "views/window/windowstyle.h"
 #include "views/window/mainwindow.h"
 #include "views/window/preferences.h"
+#include "views/window/treelayoutguard.h"
 
 #include <QApplication>
 #include <QFile>
@@ -177,6 +178,8 @@ int main(int argc, char **argv)
     const auto environment = wanted->open ? dlo::EnvironmentCredential::take() : dlo::EnvironmentCredential();
     QGuiApplication::setDesktopFileName(u"io.github.deadletteroffice.DeadLetterOffice"_s);
     QApplication app(argc, argv);
+    dlo::TreeLayoutGuard treeLayouts;
+    app.installEventFilter(&treeLayouts);
     QApplication::setStyle(new dlo::WindowStyle);
     QApplication::setWindowIcon(QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s));
     if (wanted->mode == CommandLine::Mode::Tour)

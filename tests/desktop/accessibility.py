@@ -116,6 +116,13 @@ class Widget:
         )
         return reply[0] if reply else None
 
+    def send(self, method, signature, *arguments):
+        """Like call(), without waiting for the reply."""
+        interface, _, member = f"org.a11y.atspi.{method}".rpartition(".")
+        call = Gio.DBusMessage.new_method_call(self.peer, self.path, interface, member)
+        call.set_body(GLib.Variant(f"({signature})", arguments))
+        self.bus.connection.send_message(call, Gio.DBusSendMessageFlags.NONE)
+
     def get(self, interface, name):
         method = "org.freedesktop.DBus.Properties.Get"
         interface = f"org.a11y.atspi.{interface}"
