@@ -5,7 +5,7 @@
 #include "letters/letterloader.h"
 #include "letters/lettertablemodel.h"
 #include "plan/lettersimport.h"
-#include "redrive/redrivelanes.h"
+#include "redrive/sourceorder.h"
 #include "support/fakebroker.h"
 
 #include <QStandardPaths>
@@ -191,4 +191,3 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestBrokerOrder)
 #include "tst_brokerorder.moc"
-#include "redrive/sourceorder.h"
