@@ -50,6 +50,11 @@ auto sortRows(std::span<RedriveLanes::Row> rows, const KeyOf &keyOf)
 //! A SourcePosition begins with the sequence, so whole messages are needed only where that does not decide.
 void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &letters, RedriveLanes::Order order)
 {
+    const auto positionOf = [&](RedriveLanes::Row row) { return sourcePositionOf(letters[row], row, order); };
+    if (!letters.columns(rows.front()).hasSequence) {
+        sortRows(rows, positionOf);
+        return;
+    }
     const auto placed = sortRows(rows, [&](RedriveLanes::Row row) {
         const QString sequence = letters.sequence(row);
         return std::pair(sequence.size(), sequence);
@@ -58,8 +63,7 @@ void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &let
         while (to < rows.size() && placed[to].first == placed[from].first)
             ++to;
         if (to - from > 1)
-            sortRows(rows.subspan(from, to - from),
-                     [&](auto row) { return sourcePositionOf(letters[row], row, order); });
+            sortRows(rows.subspan(from, to - from), positionOf);
     }
 }
 

@@ -35,7 +35,7 @@ namespace dlo {
 
 namespace {
 //! Letters that are checked between two turns of the event loop; fewer where each has a payload made or read for it.
-constexpr std::size_t batchSize = 1000;
+constexpr std::size_t batchSize = 250; //!< fits into the processor's cache
 constexpr std::size_t payloadBatchSize = 100;
 //! Batches that workers prepare while one is checked.
 constexpr std::size_t batchesAhead = 3;

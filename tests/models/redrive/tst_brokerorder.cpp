@@ -112,7 +112,7 @@ private Q_SLOTS:
             letter.retries = number;
             letter.address = {.queue = u"orders"_s, .partition = u"0"_s, .partitionId = u"0"_s};
             letter.messageId = (number % 2 == 0 ? u"0:%1"_s : u"id-%1"_s).arg(number);
-            letter.sequence = number % 5 == 0 ? QString() : QString::number(random.bounded(150));
+            letter.sequence = number % 5 == 1 ? QString() : QString::number(random.bounded(150));
             letter.error = u"HTTP %1 for order %2"_s.arg(500 + number % 3).arg(random.bounded(40));
             if (number % 7 == 0)
                 letter.traceId = QChar(0xd800); // the block keeps such a message whole
