@@ -8311,8 +8311,8 @@
         <translation>Der Nachricht fehlt das Vergleichsfeld, oder es ist kein Text.</translation>
     </message>
     <message>
-        <source>Not checked: the original order. These messages have no source offsets.</source>
-        <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Diese Nachrichten haben keine Quell-Offsets.</translation>
+        <source>Not checked: the original order. Source offsets are missing or were reused.</source>
+        <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Quell-Offsets fehlen oder wurden erneut vergeben.</translation>
     </message>
     <message>
         <source>Keeps this retry state, which may stop retries or hide the next error: %1.</source>

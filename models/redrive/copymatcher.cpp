@@ -89,15 +89,21 @@ std::optional<EpochMs> CopyMatcher::statedTime(const DeadLetter &letter) const
 }
 
 //! A topic that is created again reuses its offsets, and a record that is redriven twice reuses its redrive ID.
-bool CopyMatcher::mayPredate(const DeadLetter &letter, const SentLetters::Sent &copy) const
+bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const SentLetters::Sent &copy) const
 {
-    if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at)
-        return false;
-    if (!kinship::failedAfter(letter.statedFailedAt.value_or(0), copy.at))
+    constexpr EpochMs usualSendDelay = 1000;
+    const bool hasRedriveId = !letter.transactionId.isEmpty() && letter.transactionId == copy.transactionId;
+    if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at) {
+        if (hasRedriveId || letter.enqueuedAt <= copy.at + usualSendDelay)
+            return false;
+    } else if (!kinship::failedAfter(letter.statedFailedAt.value_or(0), copy.at)) {
         return true;
-    if (!letter.transactionId.isEmpty() && letter.transactionId == copy.transactionId)
+    } else if (hasRedriveId) {
         return letter.sourceQueue == copy.queue && SentLetters::sourceIdOf(letter) != copy.messageId
             && !kinship::failedAfter(letter.key().failedAt, copy.at);
+    } else if (letter.failureTime() && letter.enqueuedAt.value_or(copy.at) < copy.at) {
+        return true;
+    }
     const auto wrapped = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue).wrapped;
     const auto isSent
         = [&](QByteArrayView payload) { return journalrow::hashOf(payload, m_rules.key) == copy.content; };
@@ -123,7 +129,7 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     auto found = m_sent.find(ids);
     if (!found && !std::exchange(ids.sourceQueue, {}).isEmpty()) // it may have failed further downstream
         found = m_sent.find(ids);
-    if (found && hasPosition && mayPredate(letter, m_sent.sent(found->id)))
+    if (found && hasPosition && mayBeAnother(letter, m_sent.sent(found->id)))
         return m_originals.contains(letter.key()) ? Match() : Match{Observation<Doubt>::unknown(Doubt::Rewritten)};
     if (found) // a copy that is listed in its destination has not failed
         return m_sent.sent(found->id).queue == letter.address.queue ? Match() : matchOf(found);

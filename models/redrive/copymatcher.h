@@ -70,7 +70,7 @@ private:
 
     [[nodiscard]] static ProducerIds identityOf(const DeadLetter &letter, const Failure &failure);
     [[nodiscard]] std::optional<EpochMs> statedTime(const DeadLetter &letter) const;
-    [[nodiscard]] bool mayPredate(const DeadLetter &letter, const SentLetters::Sent &copy) const;
+    [[nodiscard]] bool mayBeAnother(const DeadLetter &letter, const SentLetters::Sent &copy) const;
     [[nodiscard]] Match matchContent(const DeadLetter &letter, Arrival arrival) const;
 
     Rules m_rules;

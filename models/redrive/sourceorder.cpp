@@ -54,6 +54,16 @@ int knownRedrives(const DeadLetter &letter)
     return std::max(letter.redrives, isCopy ? 1 : 0);
 }
 
+bool OffsetReuseCheck::add(const DeadLetter &letter, QByteArrayView payload)
+{
+    if (!letter.isLogRecord() || letter.sequence.isEmpty())
+        return false;
+    const auto failedAt = letter.failureTime();
+    const Record record{letter.sequence, qHash(payload), std::min(letter.enqueuedAt, failedAt)};
+    const Record last = std::exchange(m_last[{RedriveLanes::partitionOf(letter), letter.failedGroup()}], record);
+    return (last.offset == record.offset && last.payload != record.payload) || (failedAt && failedAt < last.producedAt);
+}
+
 void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row)
 {
     const bool isOrdered = m_order == RedriveLanes::Order::OfQueue || m_order == RedriveLanes::Order::OfLog
@@ -69,12 +79,14 @@ void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<Red
         lane.newestSent = std::move(position);
     else if (!isSent && (!lane.oldestLeft || position < *lane.oldestLeft))
         lane.oldestLeft = std::move(position);
-    if (m_order == RedriveLanes::Order::OfQueue && letter.enqueuedAt) {
-        if (isSent)
-            lane.latestSent = std::max(lane.latestSent, *letter.enqueuedAt);
-        else
-            lane.earliestLeft = std::min(lane.earliestLeft, *letter.enqueuedAt);
-    }
+    // A record that failed before another was produced is the older one, even if its topic was recreated since.
+    auto time = m_order == RedriveLanes::Order::OfQueue ? letter.enqueuedAt : std::nullopt;
+    if (m_order == RedriveLanes::Order::OfLog && letter.enqueuedAt && letter.failureTime() > letter.enqueuedAt)
+        time = isSent ? letter.enqueuedAt : letter.failureTime();
+    if (time && isSent)
+        lane.latestSent = std::max(lane.latestSent, *time);
+    else if (time)
+        lane.earliestLeft = std::min(lane.earliestLeft, *time);
     for (const auto &[redrives, other] : byRedrives) {
         if (&other != &lane && (isSent ? other.oldestLeft : other.newestSent))
             m_isOvertaken = Observed::Unknown;

@@ -24,6 +24,23 @@ using SourcePosition
 //! The count that the message carries, or else 1 if it has the transaction ID of a republished or replayed copy.
 [[nodiscard]] int knownRedrives(const DeadLetter &letter);
 
+//! Finds records whose source offsets do not give their order, as after their topic was recreated.
+class OffsetReuseCheck
+{
+public:
+    //! In the order of the offsets. True if \a letter contradicts the previous record of its partition.
+    [[nodiscard]] bool add(const DeadLetter &letter, QByteArrayView payload);
+
+private:
+    struct Record
+    {
+        QString offset;
+        size_t payload = 0; //!< a hash
+        std::optional<EpochMs> producedAt;
+    };
+    QHash<std::pair<RedriveLanes::Partition, QString>, Record> m_last; //!< by partition and group
+};
+
 //! Finds out whether a message is sent while an older one of its queue, partition or FIFO group stays in the DLQ.
 class OvertakeCheck
 {
@@ -42,7 +59,7 @@ private:
     {
         std::optional<SourcePosition> oldestLeft;
         std::optional<SourcePosition> newestSent;
-        // The publishers' timestamps, where positions are only the order of the failures:
+        // Timestamps, where positions can be misleading:
         EpochMs earliestLeft = std::numeric_limits<EpochMs>::max();
         EpochMs latestSent = 0;
     };

@@ -111,6 +111,14 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
 
 void ConnectionTreePane::buildTree()
 {
+    // Connected before the view, which would move on to a neighbouring queue without selecting it.
+    connect(&m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
+            [this](const QModelIndex &parent, int first, int last) {
+                for (auto at = m_proxy.mapToSource(m_tree->currentIndex()); at.parent().isValid(); at = at.parent()) {
+                    if (at.parent() == parent && at.row() >= first && at.row() <= last)
+                        return select(m_proxy.mapFromSource(parent));
+                }
+            });
     m_proxy.setSourceModel(&m_model);
     m_tree->setObjectName(u"connectionTree"_s);
     m_tree->setAccessibleName(tr("Connections, queues and consumer groups"));

@@ -143,7 +143,7 @@ QString effect(Effect effect, const PreflightReport &report)
                       int(report.stillOccurring))
             .arg(ago(report.lastOccurredAt, QDateTime::currentMSecsSinceEpoch()));
     case Effect::OrderUnchecked:
-        return Tr::tr("Not checked: the original order. These messages have no source offsets.");
+        return Tr::tr("Not checked: the original order. Source offsets are missing or were reused.");
     case Effect::MayOvertake:
         return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters cannot be read.");
     case Effect::DestinationIsDlq:

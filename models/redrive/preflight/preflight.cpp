@@ -912,6 +912,8 @@ void Preflight::countSending(const Case &letter)
     }
     m_report.count(letter.message.content, queue);
     checkOrder(request.letter, letter.verdict.to);
+    if (m_plan->pace.keepOrder && m_offsetReuse.add(request.letter, letter.message.content.unedited))
+        m_report.effects.insert(Effect::OrderUnchecked);
     m_report.mayBeRounded += letter.effects.contains(Effect::RoundsNumbers) ? 1 : 0;
     m_recent.add(request.letter);
     const bool isEdited

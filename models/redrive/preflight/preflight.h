@@ -170,6 +170,7 @@ private:
         m_partitions; //!< that something would be sent from, with its consumer group or DLQ partition
     std::shared_ptr<const EntryList> m_listed;
     RecentFailures m_recent;
+    OffsetReuseCheck m_offsetReuse;
     OvertakeCheck m_refusedOrder;
     CopyPairs m_copyPairs;
     QHash<QString, LetterKey> m_twins; //!< one of each set of identical messages, by Broker::Twins::content

@@ -103,6 +103,31 @@ private Q_SLOTS:
         QCOMPARE(sent(model, {3, 1, 2, 0}, {}), (QList{1, 2, 3, 4}));
     }
 
+    void aRecreatedSourceIsNoticed()
+    {
+        const auto record = [](int offset, EpochMs producedAt, EpochMs failedAt) {
+            DeadLetter letter;
+            letter.address = {.queue = u"orders-dlt"_s, .partition = u"0"_s, .partitionId = u"0"_s};
+            letter.messageId = u"0:%1"_s.arg(failedAt);
+            letter.sequence = QString::number(offset);
+            letter.enqueuedAt = producedAt;
+            letter.failedAt = failedAt;
+            return letter;
+        };
+        OffsetReuseCheck reuse;
+        QVERIFY(!reuse.add(record(1, 100, 120), "a"));
+        QVERIFY(!reuse.add(record(1, 100, 130), "a")); // a duplicate
+        QVERIFY(!reuse.add(record(2, 90, 110), "b")); // several producers and consumers
+        QVERIFY(reuse.add(record(2, 500, 510), "c"));
+        QVERIFY(reuse.add(record(3, 105, 140), "d"));
+        for (const EpochMs failedAt : {140, 520}) {
+            OvertakeCheck check(RedriveLanes::Order::OfLog);
+            check.add(record(0, 500, 510), true);
+            check.add(record(3, 105, failedAt), false);
+            QCOMPARE(check.isOvertaken(), failedAt < 500 ? Observed::Yes : Observed::No);
+        }
+    }
+
     void columnsAgreeWithWholeMessages()
     {
         QRandomGenerator random(32);

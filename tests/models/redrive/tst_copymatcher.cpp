@@ -41,6 +41,16 @@ private Q_SLOTS:
         QCOMPARE(isCopy("sent", sentAt - 1), Observed::Yes);
         QCOMPARE(isCopy("rewritten", sentAt), Observed::Yes);
 
+        // The source timestamp shows that the offset may have been another record's.
+        letter.enqueuedAt = sentAt - 20;
+        QCOMPARE(isCopy("sent", sentAt - 1), Observed::Unknown);
+        letter.enqueuedAt = sentAt + 5000;
+        QCOMPARE(isCopy("other", sentAt + 6000), Observed::Unknown);
+        QCOMPARE(isCopy("sent", sentAt + 6000), Observed::Yes);
+        letter.enqueuedAt = sentAt + 5;
+        QCOMPARE(isCopy("rewritten", sentAt + 6000), Observed::Yes);
+        letter.enqueuedAt.reset();
+
         // The writer may give a repeat failure an old timestamp.
         QCOMPARE(isCopy("sent", 1), Observed::Yes);
         QCOMPARE(isCopy("rewritten", 1), Observed::Unknown);

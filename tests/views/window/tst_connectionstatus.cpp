@@ -138,6 +138,18 @@ private Q_SLOTS:
         QTRY_VERIFY(QApplication::focusWidget() && QApplication::focusWidget()->inherits("dlo::LetterTableView"));
     }
 
+    void aDeletedQueueOpensNoOtherQueue()
+    {
+        open();
+        tree()->setCurrentIndex(queueRow(1));
+        QCOMPARE(m_session->loader().query().queue, u"emails"_s);
+        m_fixture->broker->setLetters(test::sampleLetters(3));
+        m_session->refresh();
+        QTRY_VERIFY(!queueRow(1).isValid());
+        QCOMPARE(tree()->selectionModel()->selectedRows(), QModelIndexList{queueRow(0).parent()});
+        QCOMPARE(m_session->loader().query().queue, std::nullopt);
+    }
+
     void typingOpensNoOtherQueue()
     {
         open();
