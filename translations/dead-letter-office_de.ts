@@ -16606,8 +16606,8 @@ Nicht verfügbar: %2</translation>
         <translation>Älteste gelistete</translation>
     </message>
     <message>
-        <source>The messages have not been read yet.</source>
-        <translation>Die Nachrichten wurden noch nicht gelesen.</translation>
+        <source>Not all messages have been read yet.</source>
+        <translation>Es wurden noch nicht alle Nachrichten gelesen.</translation>
     </message>
     <message>
         <source>Consumers</source>

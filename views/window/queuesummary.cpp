@@ -155,7 +155,7 @@ void QueueSummary::refresh()
         causes.append(u"%1 × %2"_s.arg(QLocale().toString(cause.count), text.left(120)));
     }
     setRow("summaryCauses"_L1, tr("Top listed causes"),
-           isRead || isLive ? causes.join(u'\n') : tr("The messages have not been read yet."));
+           isRead || isLive ? causes.join(u'\n') : tr("Not all messages have been read yet."));
     setRow("summaryConsumers"_L1, tr("Consumers"), consumers());
     showLastRedrive(query.queue.value_or(QString()));
 }
