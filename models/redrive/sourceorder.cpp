@@ -59,7 +59,8 @@ bool OffsetReuseCheck::add(const DeadLetter &letter, QByteArrayView payload)
     if (!letter.isLogRecord() || letter.sequence.isEmpty())
         return false;
     const auto failedAt = letter.failureTime();
-    const Record record{letter.sequence, qHash(payload), std::min(letter.enqueuedAt, failedAt)};
+    constexpr qsizetype quickToHash = 65'536;
+    const Record record{letter.sequence, qHash(payload.left(quickToHash)), std::min(letter.enqueuedAt, failedAt)};
     const Record last = std::exchange(m_last[{RedriveLanes::partitionOf(letter), letter.failedGroup()}], record);
     return (last.offset == record.offset && last.payload != record.payload) || (failedAt && failedAt < last.producedAt);
 }

@@ -7,6 +7,7 @@
 #include "brokers/values.h"
 
 #include <QSet>
+#include <unordered_set>
 
 namespace dlo {
 
@@ -18,15 +19,17 @@ public:
     void add(const DeadLetter &letter, const QString &destination, QStringView newId, const Capabilities &can)
     {
         const QStringView carriedId = letter.transactionId;
-        bool isDuplicate = false;
+        std::optional<size_t> message;
         if (can.hasExchanges && !letter.messageId.isEmpty()) { // there, the producer sets the ID
             constexpr qsizetype quickToHash = 65'536;
             const QByteArrayView payload = letter.payload.view();
-            const size_t message
-                = qHashMulti(0, destination, letter.messageId, payload.size(), payload.left(quickToHash));
-            isDuplicate = m_messages.contains(message);
-            m_messages.insert(message);
+            message = qHashMulti(0, destination, letter.messageId, payload.size(), payload.left(quickToHash));
+        } else if (letter.isLogRecord() && !letter.sequence.isEmpty()) { // a consumer may have rewritten the payload
+            const MessageOrigin from = letter.origin();
+            message
+                = qHashMulti(0, destination, from.queue, from.partition, from.position, letter.enqueuedAt.value_or(0));
         }
+        const bool isDuplicate = message && !m_messages.insert(*message).second;
         // Up to its last hyphen, an ID names the dead letter that was sent: see transactionIdPrefix().
         const auto sourceOf
             = [&destination](QStringView id) { return qHashMulti(0, destination, id.left(id.lastIndexOf(u'-'))); };
@@ -43,7 +46,7 @@ public:
     [[nodiscard]] int count() const { return m_count; }
 
 private:
-    QSet<size_t> m_messages;
+    std::unordered_set<size_t> m_messages;
     QSet<size_t> m_sent;
     QSet<size_t> m_copied;
     int m_count = 0;

@@ -5,6 +5,7 @@
 #include "letters/letterloader.h"
 #include "letters/lettertablemodel.h"
 #include "plan/lettersimport.h"
+#include "redrive/preflight/copypairs.h"
 #include "redrive/sourceorder.h"
 #include "support/fakebroker.h"
 
@@ -120,6 +121,15 @@ private Q_SLOTS:
         QVERIFY(!reuse.add(record(2, 90, 110), "b")); // several producers and consumers
         QVERIFY(reuse.add(record(2, 500, 510), "c"));
         QVERIFY(reuse.add(record(3, 105, 140), "d"));
+        CopyPairs pairs;
+        pairs.add(record(1, 100, 120), u"orders"_s, u"fix-a-1", {});
+        pairs.add(record(1, 500, 510), u"orders"_s, u"fix-b-1", {});
+        QCOMPARE(pairs.count(), 0);
+        DeadLetter rewritten = record(1, 100, 130);
+        rewritten.payload = Slice::of("{ }"_ba);
+        pairs.add(rewritten, u"orders"_s, u"fix-c-1", {});
+        QCOMPARE(pairs.count(), 1);
+
         for (const EpochMs failedAt : {140, 520}) {
             OvertakeCheck check(RedriveLanes::Order::OfLog);
             check.add(record(0, 500, 510), true);
