@@ -8323,10 +8323,10 @@
         <translation> (ID %1)</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln dead letter(s) belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <source>%Ln dead letter(s) belong to a message that is already selected. All consumer groups receive every copy.</source>
         <translation>
-            <numerusform>%Ln Dead Letter gehört zu einer bereits ausgewählten Nachricht. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
-            <numerusform>%Ln Dead Letters gehören zu bereits ausgewählten Nachrichten. Jeder Dead Letter erzeugt eine eigene Kopie, und alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+            <numerusform>%Ln Dead Letter gehört zu einer bereits ausgewählten Nachricht. Alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
+            <numerusform>%Ln Dead Letters gehören zu bereits ausgewählten Nachrichten. Alle Consumer-Gruppen erhalten jede Kopie.</numerusform>
         </translation>
     </message>
     <message>

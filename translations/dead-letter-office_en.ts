@@ -829,10 +829,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln dead letter(s) belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</source>
+        <source>%Ln dead letter(s) belong to a message that is already selected. All consumer groups receive every copy.</source>
         <translation>
-            <numerusform>%Ln dead letter belongs to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
-            <numerusform>%Ln dead letters belong to a message that is already selected. Each dead letter publishes its own copy, and all consumer groups receive every copy.</numerusform>
+            <numerusform>%Ln dead letter belongs to a message that is already selected. All consumer groups receive every copy.</numerusform>
+            <numerusform>%Ln dead letters belong to a message that is already selected. All consumer groups receive every copy.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

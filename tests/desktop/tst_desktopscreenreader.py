@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A screen reader may ask about a row at any moment."""
 
-import os
-import signal
 import unittest
 
 from layout_case import LayoutCase
@@ -24,6 +22,10 @@ class ScreenReaderTest(LayoutCase):
         tree = app.find("Connections, queues and consumer groups", "tree")
         items = {item.name: item for item in descendants(app.find(role="menu bar"))}
 
+        def choose(name):
+            app.wait(lambda: items[name].has("enabled"), f"{name} to be enabled")
+            items[name].send("Action.DoAction", "i", 0)
+
         def has_queues():
             """Keeps requests waiting, so that one arrives before the tree is laid out again."""
             row = tree.cell(0)
@@ -32,9 +34,9 @@ class ScreenReaderTest(LayoutCase):
             return tree.row_count() > 1
 
         for _ in range(10):
-            items["Disconnect"].send("Action.DoAction", "i", 0)
+            choose("Disconnect")
             app.wait(lambda: not has_queues(), "the connection to close")
-            items["Connect"].send("Action.DoAction", "i", 0)
+            choose("Connect")
             app.wait(has_queues, "the queues")
         app.quit()
 

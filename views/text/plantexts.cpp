@@ -97,8 +97,8 @@ QString sources(const PlanTotals &totals, RedriveAction action, bool hasDefaultD
 QString sameMessage(qsizetype letters)
 {
     return u"⚠ "_s
-        + Tr::tr("%Ln dead letter(s) belong to a message that is already selected. Each dead "
-                 "letter publishes its own copy, and all consumer groups receive every copy.",
+        + Tr::tr("%Ln dead letter(s) belong to a message that is already selected. "
+                 "All consumer groups receive every copy.",
                  nullptr, int(letters));
 }
 
