@@ -96,13 +96,12 @@ bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const SentLetters::Sent
     if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at) {
         if (hasRedriveId || letter.enqueuedAt <= copy.at + usualSendDelay)
             return false;
-    } else if (!kinship::failedAfter(letter.statedFailedAt.value_or(0), copy.at)) {
+    } else if (!kinship::failedAfter(letter.statedFailedAt.value_or(0), copy.at)
+               || (!hasRedriveId && letter.failureTime() && letter.enqueuedAt.value_or(copy.at) < copy.at)) {
         return true;
     } else if (hasRedriveId) {
         return letter.sourceQueue == copy.queue && SentLetters::sourceIdOf(letter) != copy.messageId
             && !kinship::failedAfter(letter.key().failedAt, copy.at);
-    } else if (letter.failureTime() && letter.enqueuedAt.value_or(copy.at) < copy.at) {
-        return true;
     }
     const auto wrapped = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue).wrapped;
     const auto isSent

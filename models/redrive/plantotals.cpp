@@ -147,7 +147,7 @@ PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules)
         }
     }
     totals.ofSameMessage = totals.letters - std::ssize(first);
-    totals.onePerMessage = totals.ofSameMessage > 0 ? letters.only(std::move(first)) : letters;
+    totals.onePerMessage = letters.only(std::move(first));
     totals.partitions = partitions.size();
     totals.groups = groups.size();
     return totals;

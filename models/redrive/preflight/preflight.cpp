@@ -249,9 +249,9 @@ QCoro::Task<void> Preflight::run()
         if (!m_broker)
             co_return halt(HaltReason::NotConnected);
         while (ahead.size() < batchesAhead && m_lanes.hasNext()) {
-            const Cases cases = checked ? std::exchange(checked, nullptr) : std::make_shared<std::vector<Case>>();
-            ahead.push_back(
-                QtConcurrent::run([plan = m_plan, cases, rows = takeBatch(), rules, stop = m_stop.get_token()] {
+            Cases cases = checked ? std::exchange(checked, nullptr) : std::make_shared<std::vector<Case>>();
+            ahead.push_back(QtConcurrent::run(
+                [plan = m_plan, cases = std::move(cases), rows = takeBatch(), rules, stop = m_stop.get_token()] {
                     cases->clear();
                     cases->reserve(rows.size());
                     for (auto row = rows.begin(); row != rows.end() && !stop.stop_requested(); ++row)
