@@ -409,8 +409,8 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     } else if (plan.head.to && !broker.info().capabilities.deadLetterQueues) {
         const auto queues = co_await broker.queues();
         if (queues && !std::ranges::contains(*queues, plan.head.to->queue, &Queue::name))
-            context->out().warn(codeName(Effect::CreatesQueue),
-                                sentences::effect(Effect::CreatesQueue, {.newQueues = {plan.head.to->queue}}));
+            context->out().warn(codeName(Effect::NewQueue),
+                                sentences::effect(Effect::NewQueue, {.newQueues = {plan.head.to->queue}}));
     }
     const Observed order = overtakes(plan.letters, std::exchange(listing.letters, {}), broker.info().capabilities);
     if (plan.head.action != RedriveAction::Remove && order != Observed::No) {

@@ -68,7 +68,7 @@ ExitCode codeOf(HaltReason halt)
     case HaltReason::Journal:
         return ExitCode::Journal;
     case HaltReason::ReadOnly:
-    case HaltReason::ServerRedrive:
+    case HaltReason::ServerRedriveRunning:
     case HaltReason::OtherAccount:
         return ExitCode::Refused;
     case HaltReason::CanaryDied:

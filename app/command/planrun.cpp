@@ -77,8 +77,8 @@ QCoro::Task<ExitCode> PlanRun::run()
 {
     if (!m_context.isInterrupted())
         co_await m_preflight.warn();
-    if (m_preflight.haltReason() == HaltReason::ServerRedrive)
-        co_return m_report.result({}, HaltReason::ServerRedrive, std::nullopt);
+    if (m_preflight.haltReason() == HaltReason::ServerRedriveRunning)
+        co_return m_report.result({}, HaltReason::ServerRedriveRunning, std::nullopt);
     // A preflight that could not finish has not found out what needs confirmation.
     if (const auto &error = m_preflight.haltError(); m_requiresConfirmation && error && m_connection.broker->preview())
         co_return m_context.out().fail(*error, m_context.journalFile());

@@ -20,7 +20,7 @@ namespace {
 QString adviceOf(Effect effect)
 {
     switch (effect) {
-    case Effect::OtherGroupsRowsGo:
+    case Effect::SideEffects:
         return u" Use --side-effects skip to skip those messages."_s;
     case Effect::Irreversible:
         return u" Use `export --decrypted` to save them first."_s;

@@ -3,24 +3,13 @@
 
 #include "core/errorcode.h"
 
-#include <QMetaEnum>
-#include <QRegularExpression>
-
-using namespace Qt::StringLiterals;
+#include "core/enumcodes.h"
 
 namespace dlo {
 
 QString errorcodes::codeName(ErrorCode code)
 {
-    static const QStringList names = [] {
-        const QRegularExpression wordStart(u"(?<=.)(?=[A-Z])"_s);
-        const auto keys = QMetaEnum::fromType<ErrorCode>();
-        QStringList all;
-        for (int i = 0; i < keys.keyCount(); ++i)
-            all += QString::fromLatin1(keys.key(i)).replace(wordStart, u"-"_s).toLower();
-        return all;
-    }();
-    return names.at(qsizetype(code));
+    return enumCodes<ErrorCode>().at(qsizetype(code));
 }
 
 ErrorCode errorcodes::errorCodeOf(const QString &name)

@@ -6,8 +6,13 @@
 #include <QString>
 
 #include <cstdint>
+#include <QObject>
 
 namespace dlo {
+
+//! The enumerators give the stored and printed codes, so they must not be renamed.
+inline namespace verdictcodes {
+Q_NAMESPACE
 
 //! Why an action ended as it did. The journal and the commands use codeName(), which must never change.
 enum class VerdictCode : std::uint8_t
@@ -26,7 +31,7 @@ enum class VerdictCode : std::uint8_t
     NoDestination,
     InvalidDestination, //!< no queue or partition can have that name
     NoSource,
-    IntoOwnDlq,
+    DestinationIsDlq,
     NoOriginal, //!< Failure::lacksOriginal
     NotAddressable,
     ReceivingMovesLetters,
@@ -89,12 +94,7 @@ enum class VerdictCode : std::uint8_t
     RescueDoubled, //!< it was renewed, but the original may still be there
     SettledByHand,
 };
-
-[[nodiscard]] constexpr bool isRescue(VerdictCode code)
-{
-    return code == VerdictCode::RescueUnknown || code == VerdictCode::RescueFailed
-        || code == VerdictCode::RescueDoubled;
-}
+Q_ENUM_NS(VerdictCode)
 
 //! Why a run or a preflight stopped by itself.
 enum class HaltReason : std::uint8_t
@@ -121,8 +121,17 @@ enum class HaltReason : std::uint8_t
     LeaseLost, //!< the broker took back the letters that the run held
     DestinationFull,
     OrderInDoubt, //!< the remaining messages would overtake one whose outcome is unknown
-    ServerRedrive, //!< the broker is redriving the same DLQ
+    ServerRedriveRunning, //!< the broker is redriving the same DLQ
 };
+Q_ENUM_NS(HaltReason)
+
+} // namespace verdictcodes
+
+[[nodiscard]] constexpr bool isRescue(VerdictCode code)
+{
+    return code == VerdictCode::RescueUnknown || code == VerdictCode::RescueFailed
+        || code == VerdictCode::RescueDoubled;
+}
 
 //! A request failed. The error tells whether at the broker, a proxy or a sign-in service.
 [[nodiscard]] constexpr bool isConnectionTrouble(HaltReason reason)

@@ -23,7 +23,7 @@ VerdictCode destinationRefusal(const RedriveRequest &request, const Broker &brok
     // Without a source its home is the dead-letter queue itself, which would be no redrive.
     if (request.action == RedriveAction::Republish && broker.info().capabilities.deadLetterQueues
         && broker.canonicalName(to.queue).value_or(to.queue) == request.letter.address.queue)
-        return request.letter.sourceQueue.isEmpty() ? VerdictCode::NoSource : VerdictCode::IntoOwnDlq;
+        return request.letter.sourceQueue.isEmpty() ? VerdictCode::NoSource : VerdictCode::DestinationIsDlq;
     return VerdictCode::None;
 }
 } // namespace

@@ -214,7 +214,7 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
     // Credentials that may never look get a warning in the preview instead.
     const ErrorKind kind = isMoving.reason().kind;
     if (isMoving.value() == Observed::Yes)
-        halt(HaltReason::ServerRedrive);
+        halt(HaltReason::ServerRedriveRunning);
     else if (isMoving.value() == Observed::Unknown && outcomeOf({.kind = kind}) == Outcome::Failed)
         halt(kind == ErrorKind::Network ? HaltReason::Network : HaltReason::Unavailable, isMoving.reason());
     else

@@ -218,7 +218,7 @@ void PreflightPanel::showReport()
 QString PreflightPanel::whyNot() const
 {
     if (m_preflight && m_preflight->state() == Preflight::State::Stopped) {
-        if (m_preflight->haltReason() == HaltReason::ServerRedrive)
+        if (m_preflight->haltReason() == HaltReason::ServerRedriveRunning)
             return tr("A server-side redrive of this DLQ is running. Wait for it to end.");
         const auto &error = m_preflight->haltError();
         const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
@@ -236,7 +236,7 @@ QString PreflightPanel::whyNot() const
     const auto isGuarded = [found](VerdictCode code) { return found->refusals.contains({code}); };
     if (found->counts.of(RowState::Done) == 0
         && (isGuarded(VerdictCode::SharedId) || isGuarded(VerdictCode::SideEffectsUnknown)
-            || isGuarded(VerdictCode::InvalidDestination) || isGuarded(VerdictCode::IntoOwnDlq)
+            || isGuarded(VerdictCode::InvalidDestination) || isGuarded(VerdictCode::DestinationIsDlq)
             || isGuarded(VerdictCode::NoOriginal)))
         return tr("No message can be processed.");
     if (!m_newQueues.isEmpty() && !m_create->isChecked())

@@ -118,25 +118,25 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, "
                       "or not provided by the broker.",
                       nullptr, int(report.irreversible));
-    case Effect::OtherGroupsRowsGo:
+    case Effect::SideEffects:
         return Tr::tr("Also deletes unselected dead letters of the same messages: %1.")
             .arg(groupCounts(report.alsoRemoved));
-    case Effect::OtherMessagesGo:
+    case Effect::OtherMessages:
         return Tr::tr("This includes %Ln different message(s) that only share the transaction ID and will not be sent.",
                       nullptr, int(report.otherMessages));
-    case Effect::CreatesQueue:
+    case Effect::NewQueue:
         return Tr::tr("The broker has no queue %1. Sending creates it, and it may have no consumers.")
             .arg(quotedNames(report.newQueues));
-    case Effect::DropsFields:
+    case Effect::UnknownFields:
         return Tr::tr("Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A "
                       "replay keeps these fields.")
             .arg(quotedNames(report.unknownFields), number(report.withUnknownFields));
-    case Effect::RoundsNumbers:
+    case Effect::NumbersMayBeRounded:
         return Tr::tr("The broker may have rounded long numbers in %Ln message(s).", nullptr, int(report.mayBeRounded))
             + u' '
             + (report.replayKeepsNumbers ? Tr::tr("A replay keeps the exact numbers.")
                                          : Tr::tr("If exact values matter, check them with the producer."));
-    case Effect::ReprintsJson:
+    case Effect::JsonReprinted:
         return Tr::tr("The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.");
     case Effect::StillOccurring:
         return Tr::tr("Cause still occurring (%1): %Ln unchanged message(s) may fail again.", nullptr,
@@ -146,7 +146,7 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("Not checked: the original order. Source offsets are missing or were reused.");
     case Effect::MayOvertake:
         return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters cannot be read.");
-    case Effect::DestinationIsDlq:
+    case Effect::DestinationIsOtherDlq:
         return Tr::tr("The destination is a DLQ, so the messages may never reach a consumer.");
     case Effect::DestinationRoleUnchecked:
         return Tr::tr("Not checked: whether the destination is itself a DLQ.");
@@ -197,7 +197,7 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr("Not checked: the plan does not specify which account it is for.");
     case Effect::PresenceUnchecked:
         return Tr::tr("Not checked: whether the messages are still in the DLQ.");
-    case Effect::AllGroupsSeeCopy:
+    case Effect::AllGroups:
         return Tr::tr("All consumer groups receive the copy.");
     case Effect::Unwrapped:
         return Tr::tr("Unwraps %Ln failure record(s): only the original message is sent.", nullptr,
@@ -207,7 +207,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::DefaultDestination:
         return Tr::tr("Messages without a source queue go to the DLQ's default destination: %1.")
             .arg(namesWithCounts(report.defaultDestinations));
-    case Effect::LiveMessageGoes:
+    case Effect::LiveMessage:
         return Tr::tr(
             "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.");
     case Effect::PermissionUnchecked:
@@ -219,9 +219,9 @@ QString effect(Effect effect, const PreflightReport &report)
         if (report.settlement == Settlement::MarkHandled)
             return Tr::tr("Publishes, then marks the original as redriven. The original stays on the broker.");
         return Tr::tr("Publishes, then deletes. If the delete fails, the original stays in the DLQ.");
-    case Effect::MayDuplicateOnRetry:
+    case Effect::MayDuplicate:
         return Tr::tr("If the response is lost, retrying may create a duplicate.");
-    case Effect::TravelsInPlainText:
+    case Effect::PlainText:
         return plainText(report);
     case Effect::EncryptedAgain:
         return Tr::tr("Edited payloads are encrypted again with their key or codec, which may also set headers.");
@@ -234,7 +234,7 @@ QString effect(Effect effect, const PreflightReport &report)
         return Tr::tr(
             "The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker's key "
             "does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.");
-    case Effect::DestinationChanged:
+    case Effect::OtherDestination:
         return Tr::tr("The destination differs from the source.");
     }
     return {};
@@ -266,7 +266,7 @@ QString ofRefusal(const LetterRefusal &refusal)
         return Tr::tr("The message belongs to a different account from the one this connection is signed in to.");
     case VerdictCode::InvalidDestination:
         return Tr::tr("The destination name has leading or trailing whitespace or contains a control character.");
-    case VerdictCode::IntoOwnDlq:
+    case VerdictCode::DestinationIsDlq:
         return Tr::tr("The destination is the DLQ itself. Choose the queue that the consumer reads.");
     case VerdictCode::NoOriginal:
         return Tr::tr("The original message cannot be taken from this failure record, or the connection does not have "
@@ -333,7 +333,7 @@ Message ofHalt(HaltReason reason, int failedAgain)
     case HaltReason::OrderInDoubt:
         return {Tr::tr("Paused: the remaining messages would overtake one whose outcome is unknown."),
                 Tr::tr("Resolve it first in “Unfinished actions”.") + u' ' + resume};
-    case HaltReason::ServerRedrive:
+    case HaltReason::ServerRedriveRunning:
         return {Tr::tr("Paused: a server-side redrive of this DLQ is running."),
                 Tr::tr("Wait for it to end. %1").arg(resume)};
     case HaltReason::FailureLimit:

@@ -85,12 +85,6 @@ QString GroupBy::id() const
     return u"field:"_s + field;
 }
 
-bool GroupBy::isSingular() const
-{
-    const auto *query = std::get_if<jsonpath::Query>(&place);
-    return kind != Kind::Field || !query || query->isSingular();
-}
-
 GroupValue GroupValue::ofText(const QString &text)
 {
     if (text.isEmpty())

@@ -36,8 +36,6 @@ struct GroupBy
     [[nodiscard]] static std::expected<GroupBy, ChangeError> ofField(const QString &field);
     //! For files: the same for the same grouping, another for every other one.
     [[nodiscard]] QString id() const;
-    //! At most one value can be at that place, but where a name is given twice.
-    [[nodiscard]] bool isSingular() const;
 };
 
 //! What the letters of a group have in common.

@@ -479,7 +479,7 @@ QCoro::Task<bool> Preflight::checkOtherRedrives()
     if (isMoving == Observed::Unknown)
         m_report.effects.insert(Effect::ServerRedriveUnchecked);
     else if (isMoving == Observed::Yes)
-        halt(HaltReason::ServerRedrive);
+        halt(HaltReason::ServerRedriveRunning);
     co_return isMoving != Observed::Yes;
 }
 
@@ -729,9 +729,9 @@ void Preflight::checkRemoval(Case &letter, const LetterLookup &found)
     letter.unknownFields = found.unknownFields;
     // The plan of a replay lacks decrypted payloads, which therefore count as rounded until the list shows them.
     constexpr qsizetype quickToScan = qsizetype(16) * 1024;
-    if (letter.effects.contains(Effect::RoundsNumbers) && found.current && found.current->payload.isPresent()
+    if (letter.effects.contains(Effect::NumbersMayBeRounded) && found.current && found.current->payload.isPresent()
         && found.current->payload.size() <= quickToScan && !mayHaveRoundedNumbers(found.current->payload.view()))
-        letter.effects.erase(Effect::RoundsNumbers);
+        letter.effects.erase(Effect::NumbersMayBeRounded);
     if (!reachesOthers())
         return;
     letter.removal = m_guard.decide(letter.request, found);
@@ -767,14 +767,14 @@ QCoro::Task<bool> Preflight::askDestination(Case *letter)
     }
     m_accepted.insert({to.queue, to.partition}, letter->message.bytes);
     if (m_can.deadLetterQueues && !m_plan->to && to.queue == letter->request.letter.address.queue)
-        m_report.effects.insert(Effect::DestinationIsDlq); // a restore that knows no source
+        m_report.effects.insert(Effect::DestinationIsOtherDlq); // a restore that knows no source
     if (!m_can.deadLetterQueues || m_plan->action != RedriveAction::Republish)
         co_return true;
     if (!co_await askRole(to.queue))
         co_return false;
     const QueueRole role = m_readings->roles.value(to.queue, QueueRole::Unknown);
     if (role == QueueRole::DeadLetter)
-        m_report.effects.insert(Effect::DestinationIsDlq);
+        m_report.effects.insert(Effect::DestinationIsOtherDlq);
     else if (role == QueueRole::Unknown && !m_plan->to)
         m_report.effects.insert(Effect::DestinationRoleUnchecked);
     co_return true;
@@ -905,7 +905,7 @@ void Preflight::countSending(const Case &letter)
         // A push creates a queue, unless dead letters have queues of their own. That of a listed letter is there.
         const bool isElsewhere = request.action == RedriveAction::Push || queue != request.letter.address.queue;
         if (isElsewhere && !exists && !m_can.deadLetterQueues) {
-            m_report.effects.insert(queues ? Effect::CreatesQueue : Effect::DestinationUnchecked);
+            m_report.effects.insert(queues ? Effect::NewQueue : Effect::DestinationUnchecked);
             if (queues)
                 m_report.newQueues.append(queue);
         }
@@ -914,7 +914,7 @@ void Preflight::countSending(const Case &letter)
     checkOrder(request.letter, letter.verdict.to);
     if (m_plan->pace.keepOrder && m_offsetReuse.add(request.letter, letter.message.content.unedited))
         m_report.effects.insert(Effect::OrderUnchecked);
-    m_report.mayBeRounded += letter.effects.contains(Effect::RoundsNumbers) ? 1 : 0;
+    m_report.mayBeRounded += letter.effects.contains(Effect::NumbersMayBeRounded) ? 1 : 0;
     m_recent.add(request.letter);
     const bool isEdited
         = (letter.isChanged && request.payload != letter.message.content.unedited) || request.headers.has_value();
@@ -936,7 +936,7 @@ void Preflight::countSending(const Case &letter)
         ++m_report.withUnknownFields;
         m_report.unknownFields.append(letter.unknownFields);
         m_report.unknownFields.removeDuplicates();
-        m_report.effects.insert(Effect::DropsFields);
+        m_report.effects.insert(Effect::UnknownFields);
     }
     if (!letter.isChanged)
         return;
@@ -1075,8 +1075,8 @@ void Preflight::countRemoval(const Case &letter)
             m_report.effects.insert(effect);
     };
     add(Effect::Irreversible, m_report.irreversible > 0);
-    add(Effect::OtherGroupsRowsGo, m_report.counts.alsoRemoved > 0);
-    add(Effect::OtherMessagesGo, m_report.otherMessages > 0);
+    add(Effect::SideEffects, m_report.counts.alsoRemoved > 0);
+    add(Effect::OtherMessages, m_report.otherMessages > 0);
     add(Effect::SideEffectsUnchecked, letter.removal.mayBeMore);
 }
 

@@ -12,8 +12,13 @@
 
 #include <set>
 #include <vector>
+#include <QObject>
 
 namespace dlo {
+
+//! The enumerators give the stored and printed codes, so they must not be renamed.
+inline namespace previewcodes {
+Q_NAMESPACE
 
 //! What an action does besides the obvious, or what could not be checked. In the order in which they are shown. How the
 //! copy differs from the dead letter is said by fidelityOf().
@@ -21,12 +26,12 @@ enum class Effect : std::uint8_t
 {
     LiveQueue, //!< no queue is known to send dead letters to the one that is acted on
     Irreversible, //!< PreflightReport::irreversible
-    OtherGroupsRowsGo, //!< PreflightReport::alsoRemoved
-    OtherMessagesGo, //!< PreflightReport::otherMessages
-    LiveMessageGoes, //!< the stored message itself is removed, also for groups that have not read it
-    CreatesQueue, //!< PreflightReport::newQueues
-    DropsFields, //!< PreflightReport::unknownFields
-    RoundsNumbers, //!< PreflightReport::mayBeRounded
+    SideEffects, //!< PreflightReport::alsoRemoved
+    OtherMessages, //!< PreflightReport::otherMessages
+    LiveMessage, //!< the stored message itself is removed, also for groups that have not read it
+    NewQueue, //!< PreflightReport::newQueues
+    UnknownFields, //!< PreflightReport::unknownFields
+    NumbersMayBeRounded, //!< PreflightReport::mayBeRounded
     ViolatesSchema, //!< PreflightReport::schemaViolations
     FillsOneValue, //!< PreflightReport::filledFields
     AlreadyConsumed, //!< PreflightReport::passedBy
@@ -36,10 +41,10 @@ enum class Effect : std::uint8_t
     MayOvertake, //!< the DLQ has rows that cannot be read
     OrderAfterRedrive, //!< a message that has failed again has lost its place among the others
     MappingFindsNothing, //!< PreflightReport::emptyMappedFields
-    DestinationIsDlq,
+    DestinationIsOtherDlq,
     DestinationRoleUnchecked,
     KeepsRetryState, //!< PreflightReport::keptRetryState
-    TravelsInPlainText, //!< was encrypted at rest; the destination queue decides whether it is again
+    PlainText, //!< was encrypted at rest; the destination queue decides whether it is again
     SentDecrypted, //!< CopyOptions::sendsPlainText
     MixedEncryption, //!< the changed messages differ in OutgoingMessage::encryptedPlaces
     MovesEnvelope, //!< the broker has not decrypted it, so a replay moves the envelope itself (queen-http.md section 9)
@@ -50,30 +55,33 @@ enum class Effect : std::uint8_t
     SchemaUnchecked, //!< PreflightReport::schemaUnchecked
     ServerRedriveUnchecked,
     AccountUnchecked, //!< the plan does not say which account it was made for
-    AllGroupsSeeCopy, //!< every consumer group of the destination receives it, also those that had succeeded
-    ReprintsJson, //!< FateReason::BrokerReprints
+    AllGroups, //!< every consumer group of the destination receives it, also those that had succeeded
+    JsonReprinted, //!< FateReason::BrokerReprints
     EncryptedAgain,
     Unwrapped, //!< PreflightReport::unwrapped
     StripsHeaders, //!< PreflightReport::strippedHeaders
     ResetsRetryState, //!< PreflightReport::resetRetryState
     DefaultDestination, //!< PreflightReport::defaultDestinations
-    MayDuplicateOnRetry, //!< repeating after a lost response may make a second copy
+    MayDuplicate, //!< repeating after a lost response may make a second copy
     PresenceUnchecked, //!< the queue was not read, so some letters may be gone
     PermissionUnchecked, //!< the broker has no request that tests the permission to send
     ReceivesOthers, //!< a removal needs a receipt, and gets others of the queue on its way
     NotAtomic, //!< push, then delete: two steps
-    DestinationChanged,
+    OtherDestination,
 };
+Q_ENUM_NS(Effect)
+
+} // namespace previewcodes
 
 //! Particular to this action and possibly harmful, unlike what every such action does.
 [[nodiscard]] constexpr bool isWarning(Effect effect)
 {
-    return effect < Effect::AllGroupsSeeCopy;
+    return effect < Effect::AllGroups;
 }
 //! The warnings, and the risks that every such action has.
 [[nodiscard]] constexpr bool mayHarm(Effect effect)
 {
-    return isWarning(effect) || effect == Effect::AllGroupsSeeCopy || effect == Effect::MayDuplicateOnRetry;
+    return isWarning(effect) || effect == Effect::AllGroups || effect == Effect::MayDuplicate;
 }
 //! In kebab-case, for the commands.
 [[nodiscard]] QString codeName(Effect effect);

@@ -60,7 +60,7 @@ QList<Effect> sorted(QList<Effect> effects)
 constexpr auto replay = RedriveAction::Replay;
 constexpr auto republish = RedriveAction::Republish;
 constexpr auto removal = RedriveAction::Remove;
-const auto copy = Effects{AllGroupsSeeCopy};
+const auto copy = Effects{AllGroups};
 
 } // namespace
 
@@ -78,24 +78,23 @@ void EffectsTest::effects_data()
     const auto plain = Protection::Plain;
     const auto opened = Protection::DecryptedByBroker;
 
-    QTest::newRow("1.4 replay") << Pg14 << replay << true << home << plain
-                                << copy + Effects{NotAtomic, MayDuplicateOnRetry};
+    QTest::newRow("1.4 replay") << Pg14 << replay << true << home << plain << copy + Effects{NotAtomic, MayDuplicate};
     QTest::newRow("1.6 replay") << Pg16 << replay << true << home << plain << copy;
     QTest::newRow("2.x replay") << Raft2 << replay << true << home << plain << copy;
     QTest::newRow("1.6 replay of an encrypted one") << Pg16 << replay << true << home << opened << copy;
     QTest::newRow("1.6 replay elsewhere")
-        << Pg16 << replay << true << elsewhere << plain << copy + Effects{DestinationChanged};
+        << Pg16 << replay << true << elsewhere << plain << copy + Effects{OtherDestination};
     QTest::newRow("1.6 replay of an encrypted one elsewhere")
-        << Pg16 << replay << true << elsewhere << opened << copy + Effects{DestinationChanged, TravelsInPlainText};
+        << Pg16 << replay << true << elsewhere << opened << copy + Effects{OtherDestination, PlainText};
     QTest::newRow("1.6 replay to a new queue")
-        << Pg16 << replay << true << other << plain << copy + Effects{DestinationChanged};
+        << Pg16 << replay << true << other << plain << copy + Effects{OtherDestination};
     QTest::newRow("1.6 republish") << Pg16 << republish << true << home << plain << copy + Effects{NotAtomic};
     QTest::newRow("1.6 republish of an encrypted one")
-        << Pg16 << republish << true << home << opened << copy + Effects{NotAtomic, TravelsInPlainText};
+        << Pg16 << republish << true << home << opened << copy + Effects{NotAtomic, PlainText};
     QTest::newRow("1.6 republish of an envelope")
         << Pg16 << republish << true << home << Protection::Envelope << copy + Effects{NotAtomic};
     QTest::newRow("0.15 push of what was opened here")
-        << Cpp015 << republish << false << home << Protection::DecryptedHere << copy + Effects{TravelsInPlainText};
+        << Cpp015 << republish << false << home << Protection::DecryptedHere << copy + Effects{PlainText};
     QTest::newRow("1.6 replay of what was opened here")
         << Pg16 << replay << true << home << Protection::DecryptedHere << copy + Effects{MovesEnvelope};
     QTest::newRow("1.6 replay of an envelope")
@@ -103,9 +102,9 @@ void EffectsTest::effects_data()
     QTest::newRow("1.6 push a copy") << Pg16 << republish << false << home << plain << copy;
     QTest::newRow("1.6 put back") << Pg16 << RedriveAction::Push << true << home << plain << copy;
     QTest::newRow("0.15 republish") << Cpp015 << republish << true << home << plain
-                                    << copy + Effects{NotAtomic, LiveMessageGoes};
+                                    << copy + Effects{NotAtomic, LiveMessage};
     QTest::newRow("0.15 push a copy") << Cpp015 << republish << false << home << plain << copy;
-    QTest::newRow("0.15 delete") << Cpp015 << removal << true << home << plain << Effects{LiveMessageGoes};
+    QTest::newRow("0.15 delete") << Cpp015 << removal << true << home << plain << Effects{LiveMessage};
     QTest::newRow("1.6 delete") << Pg16 << removal << true << home << plain << Effects{};
     QTest::newRow("1.6 delete of an encrypted one") << Pg16 << removal << true << home << opened << Effects{};
 }
@@ -129,8 +128,7 @@ void EffectsTest::effects()
 
     request.payload = "{}"; // something readable typed in the place of an envelope
     if (action == republish)
-        QCOMPARE(effectsOf(request, capabilitiesOf(generation)).contains(TravelsInPlainText),
-                 protection != Protection::Plain);
+        QCOMPARE(effectsOf(request, capabilitiesOf(generation)).contains(PlainText), protection != Protection::Plain);
 }
 
 QTEST_GUILESS_MAIN(EffectsTest)

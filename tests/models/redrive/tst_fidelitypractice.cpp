@@ -333,14 +333,14 @@ void FidelityPracticeTest::holdAgainst(const PreflightReport &said, const QStrin
     // Groups that had read it, or let it die.
     for (const auto &group : {u"search"_s, QString::fromLatin1(reads)}) {
         const auto arrived = pop(group);
-        QCOMPARE(arrived.size() == 1 && arrived.front().transactionId == copyId, says(Effect::AllGroupsSeeCopy));
+        QCOMPARE(arrived.size() == 1 && arrived.front().transactionId == copyId, says(Effect::AllGroups));
     }
     // A group that reads all of it only now: the order, and whether the original is there.
     QStringList order;
     for (const auto &message : pop(u"late"_s))
         order.append(message.transactionId);
     QStringList expected{u"first"_s, u"order-7"_s, u"later"_s};
-    if (says(Effect::LiveMessageGoes))
+    if (says(Effect::LiveMessage))
         expected.removeAt(1);
     if (!copyId.isEmpty())
         expected.append(copyId);
@@ -350,7 +350,7 @@ void FidelityPracticeTest::holdAgainst(const PreflightReport &said, const QStrin
         rows.append(row.address.group);
     rows.sort();
     QStringList left = removes ? QStringList{u"search"_s} : deadIn;
-    if (says(Effect::OtherGroupsRowsGo)) {
+    if (says(Effect::SideEffects)) {
         QCOMPARE(said.alsoRemoved.keys(), QStringList{u"search"_s});
         left.removeAll(u"search"_s);
     }

@@ -264,7 +264,7 @@ private Q_SLOTS:
         QCOMPARE(report.unknownFields, marked.unknownFields);
         QCOMPARE(report.withUnknownFields, 1);
         plan.action = RedriveAction::Replay;
-        QVERIFY(!who.preflight(plan, broker)->report().effects.contains(Effect::DropsFields));
+        QVERIFY(!who.preflight(plan, broker)->report().effects.contains(Effect::UnknownFields));
     }
 
     void secondOperatorPausesTheRun_data()

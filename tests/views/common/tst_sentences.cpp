@@ -259,13 +259,13 @@ private Q_SLOTS:
     void everyEffectIsSaid()
     {
         QSet<QString> seen;
-        for (int i = 0; i <= int(Effect::DestinationChanged); ++i) {
+        for (int i = 0; i <= int(Effect::OtherDestination); ++i) {
             const auto text = sentences::effect(Effect(i), {});
             QVERIFY(!text.isEmpty() && !seen.contains(text));
             seen.insert(text);
         }
         const PreflightReport report{.alsoRemoved = {{u"audit"_s, 24}, {u"__QUEUE_MODE__"_s, 1}}};
-        const auto text = sentences::effect(Effect::OtherGroupsRowsGo, report);
+        const auto text = sentences::effect(Effect::SideEffects, report);
         QVERIFY(text.contains(u"audit (24)"_s) && text.contains(u"no consumer group (queue mode)"_s));
     }
 

@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "core/enumcodes.h"
+#include "redrive/preflight/preflightreport.h"
+
+#include <QTest>
+
+using namespace dlo;
+
+//! Journals and scripts depend on these codes, which come from the names of enumerators.
+class TestStableCodes : public QObject
+{
+    Q_OBJECT
+
+    template <typename Enum>
+    static void compareCodes(const char *words)
+    {
+        QStringList codes;
+        for (qsizetype at = 0; at < enumCodes<Enum>().size(); ++at)
+            codes += codeName(Enum(at));
+        codes.removeAll(QString());
+        codes.sort();
+        QCOMPARE(codes, QString::fromLatin1(words).split(u' '));
+    }
+
+private Q_SLOTS:
+    void verdictCodes()
+    {
+        compareCodes<VerdictCode>(
+            "already-handled already-there ambiguous-identity body-not-kept buffered busy cancelled claimed "
+            "copy-hidden copy-unprovable destination-is-dlq does-not-apply gone-by-us gone-meanwhile "
+            "gone-unproven invalid-destination journal journal-behind known-sent move-found move-joined "
+            "no-destination no-entry no-move no-original no-payload no-source not-addressable not-connected "
+            "not-decryptable not-permitted not-stored other-account other-broker other-move other-transaction "
+            "partition-stopped payload-left-out payload-not-kept plan-file-changed plan-file-not-read "
+            "plan-outdated purge-unproven read-only receiving-moves-letters removal-deferred replay-found "
+            "rescue-doubled rescue-failed rescue-unknown row-gone same-id saved-copy scan-failed sent-before "
+            "sent-now sent-with-other settled settled-by-hand shared-id side-effects side-effects-unknown "
+            "still-there taken-along too-early too-late unresolved was-gone");
+    }
+
+    void haltReasons()
+    {
+        compareCodes<HaltReason>(
+            "auth canary-died canary-failed canary-unchecked cannot-remove destination-full failure-limit "
+            "held-by-another journal lease-lost network not-connected order-in-doubt other-account "
+            "plan-file-changed plan-file-not-read rate-limited read-only second-operator server-redrive-running "
+            "tls unavailable");
+    }
+
+    void effects()
+    {
+        compareCodes<Effect>(
+            "account-unchecked all-groups already-consumed default-destination destination-is-other-dlq "
+            "destination-role-unchecked destination-unchecked destination-unreadable encrypted-again "
+            "fills-one-value irreversible json-reprinted keeps-retry-state live-message live-queue "
+            "mapping-finds-nothing may-duplicate may-overtake mixed-encryption moves-envelope new-queue "
+            "not-atomic numbers-may-be-rounded order-after-redrive order-unchecked other-destination "
+            "other-messages overtakes permission-unchecked plain-text presence-unchecked receives-others "
+            "resets-retry-state schema-unchecked sent-decrypted server-redrive-unchecked side-effects "
+            "side-effects-unchecked still-occurring strips-headers unknown-fields unordered unwrapped "
+            "violates-schema");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestStableCodes)
+#include "tst_stablecodes.moc"
