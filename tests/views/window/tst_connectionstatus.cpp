@@ -143,7 +143,7 @@ private Q_SLOTS:
         open();
         tree()->setCurrentIndex(queueRow(1));
         QCOMPARE(m_session->loader().query().queue, u"emails"_s);
-        m_fixture->broker->setLetters(test::sampleLetters(3));
+        m_fixture->broker->setQueues({{.name = u"orders"_s}});
         m_session->refresh();
         QTRY_VERIFY(!queueRow(1).isValid());
         QCOMPARE(tree()->selectionModel()->selectedRows(), QModelIndexList{queueRow(0).parent()});
