@@ -14,6 +14,8 @@
 #include "core/errorcode.h"
 
 #include <utility>
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -132,8 +134,16 @@ QCoro::Task<Result<std::vector<Queue>>> EzghClient::queues()
 {
     const auto ezgh = m_ezgh;
     const auto listed = co_await ezgh->readDirectory();
-    if (listed)
+    constexpr size_t fewQueues = 1000;
+    if (listed && (*listed)->rows().size() <= fewQueues)
         co_return ezgh->withMarks((*listed)->queues());
+    if (listed) {
+        auto converting = QtConcurrent::run([directory = *listed] { return directory->queues(); });
+        auto queues = co_await qCoro(converting).takeResult();
+        if (ezgh->link.isClosed())
+            co_return fail(closedError());
+        co_return ezgh->withMarks(std::move(queues));
+    }
     if (!ezgh->link.isClosed() && ezgh->isUnlisted(listed.error()) && !ezgh->addedIds().isEmpty())
         co_return ezgh->withMarks(ezgh->unlisted.queues(ezgh->addedIds()));
     co_return fail(listed.error());
