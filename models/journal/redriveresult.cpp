@@ -37,37 +37,11 @@ RowState stateOf(Outcome outcome)
 
 QString nameOf(ErrorKind kind)
 {
-    switch (kind) {
-    case ErrorKind::Network:
-        return u"network"_s;
-    case ErrorKind::Timeout:
-        return u"timeout"_s;
-    case ErrorKind::Tls:
-        return u"tls"_s;
-    case ErrorKind::Auth:
-        return u"auth"_s;
-    case ErrorKind::Forbidden:
-        return u"forbidden"_s;
-    case ErrorKind::NotFound:
-        return u"not-found"_s;
-    case ErrorKind::RouteMissing:
-        return u"route-missing"_s;
-    case ErrorKind::Conflict:
-        return u"conflict"_s;
-    case ErrorKind::RateLimited:
-        return u"rate-limited"_s;
-    case ErrorKind::Unavailable:
-        return u"unavailable"_s;
-    case ErrorKind::Rejected:
-        return u"rejected"_s;
-    case ErrorKind::Malformed:
-        return u"malformed"_s;
-    case ErrorKind::TooLarge:
-        return u"too-large"_s;
-    case ErrorKind::Cancelled:
-        return u"cancelled"_s;
-    }
-    return {};
+    constexpr std::array names{"network"_L1,   "timeout"_L1,       "tls"_L1,       "auth"_L1,         "forbidden"_L1,
+                               "not-found"_L1, "route-missing"_L1, "conflict"_L1,  "rate-limited"_L1, "unavailable"_L1,
+                               "rejected"_L1,  "malformed"_L1,     "too-large"_L1, "cancelled"_L1};
+    static_assert(names.size() == size_t(ErrorKind::Cancelled) + 1);
+    return names[size_t(kind)];
 }
 
 LetterRefusal codeFor(const Verdict &verdict)

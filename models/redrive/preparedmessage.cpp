@@ -6,7 +6,7 @@
 #include "masking/maskmarker.h"
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
-#include "brokers/messageidentity.h"
+#include "journal/entries/recordorigin.h"
 #include "change/chain/decoderchain.h"
 #include "change/schemapayload.h"
 #include "redrive/changerefusal.h"
@@ -162,13 +162,12 @@ void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteAr
         all.push_back({item.to.partition, item.traceId});
         add(letter, sent, all);
     }
-    if (const QByteArray record = can.numbersPartitions && request.action == RedriveAction::Republish
-            ? recordIdentity(letter, content.unedited)
-            : QByteArray();
+    if (const QString record = can.numbersPartitions && request.action == RedriveAction::Republish
+            ? recordorigin::nameOf(letter, content.unedited)
+            : QString();
         !record.isEmpty()) {
-        const DeadLetter original{.rowId = QString::fromLatin1(record.toHex())};
-        add(original, ids.constLast().toLatin1(), std::nullopt);
-        message.originPrefix = transactionIdPrefix(original);
+        add({.rowId = record}, ids.constLast().toLatin1(), std::nullopt);
+        message.originPrefix = recordorigin::positionOf(ids.constLast());
     } else if (can.identity == Identity::Weak && request.action == RedriveAction::Republish) {
         message.originPrefix = transactionIdPrefix(letter); // its row ID is the same in every DLQ
     }

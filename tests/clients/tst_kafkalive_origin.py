@@ -281,6 +281,43 @@ class OriginTest(JavaClientCase):
             )
         self.assertEqual(self.values(), [b"{}"])
 
+    def fail_in_group(self, group, value, offset, timestamp):
+        """As Spring does, which may leave out the original timestamp."""
+        fields = {
+            "topic": self.source.encode(),
+            "partition": (1).to_bytes(4, "big"),
+            "offset": offset.to_bytes(8, "big"),
+            "consumer-group": group.encode(),
+        }
+        if timestamp:
+            fields["timestamp"] = (1_790_000_000_000 + timestamp).to_bytes(8, "big")
+        letter = record(value, ("kafka_dlt-exception-message", "boom"))
+        letter["headers"] += [
+            {"name": f"kafka_dlt-original-{name}", "value": data}
+            for name, data in fields.items()
+        ]
+        self.fill(letter)
+
+    def test_rewritten_value_is_not_sent_again_in_a_later_run(self):
+        for offset, (first, second) in enumerate(
+            [(5, 5), (5, None), (None, 5), (None, None)]
+        ):
+            self.fail_in_group("billing", f'{{"n":{offset}}}', offset, first)
+            self.fail_in_group("mailer", f'{{"n": {offset}}}', offset, second)
+        self.assertIn("Sends 4 messages twice", self.execute(mode="--dry-run"))
+        self.execute("--group", "billing")
+        for mode in ("--dry-run", "--run"):
+            self.assertIn("sent-before", self.execute(mode=mode, code=6))
+        self.assertEqual(self.values(), [b'{"n":%d}' % n for n in range(4)])
+        self.program.run("redrive", "p", "--run", "--yes-sent-before", *self.broker)
+        self.assertEqual(len(self.values()), 8)
+
+    def test_reused_or_similar_offset_is_another_record(self):
+        for value, offset, timestamp in (("a", 10, 5), ("b", 10, 6), ("c", 1, 5)):
+            self.fail_in_group("billing", value, offset, timestamp)
+            self.execute()
+        self.assertEqual(self.values(), [b"a", b"b", b"c"])
+
     def test_retry_topic_is_no_destination(self):
         [retry] = self.create("orders_retry_500")
         delayed = smallrye(retry, "delayed-retry-") + smallrye(

@@ -308,7 +308,7 @@ QString ofRefusal(const LetterRefusal &refusal, const PreflightReport &report)
     case VerdictCode::NoSource:
         return Tr::tr("The broker does not report the source queue. Specify a destination.");
     case VerdictCode::SentBefore:
-        return Tr::tr("The journal shows that this message was already sent.");
+        return Tr::tr("The journal shows that this message, or one with the same origin, was already sent.");
     default:
         return report.errors.contains(refusal) ? ofError(report.errors.value(refusal)).what : codeName(refusal);
     }

@@ -70,8 +70,8 @@ std::optional<Message> refusedHere(VerdictCode code)
     if (code == VerdictCode::Settled)
         return Message{Tr::tr("Nothing was done: the action has already been resolved."), {}};
     if (code == VerdictCode::SentBefore)
-        return Message{Tr::tr("Nothing was sent: the journal shows that this message was already sent, for this or "
-                              "another consumer group. Sending it again creates a duplicate."),
+        return Message{Tr::tr("Nothing was sent: the journal shows that this message, or one with the same origin, was "
+                              "already sent. Sending it again creates a duplicate."),
                        Tr::tr("If you want a duplicate, confirm that it should be sent again.")};
     if (code == VerdictCode::Busy)
         return Message{Tr::tr("Nothing was sent: an action on this message is already in progress."), {}};

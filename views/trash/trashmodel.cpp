@@ -57,13 +57,6 @@ void TrashModel::refresh()
     begin();
 }
 
-void TrashModel::stop()
-{
-    m_stop.request_stop();
-    if (m_state == State::Searching)
-        setState(State::More);
-}
-
 void TrashModel::begin()
 {
     m_stop = std::stop_source();

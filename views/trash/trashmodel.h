@@ -52,7 +52,6 @@ public:
     void setQuery(const TrashQuery &query);
     [[nodiscard]] const TrashQuery &query() const { return m_query; }
     void refresh(); //!< the same question again
-    void stop(); //!< searches no further, until it is scrolled
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }

@@ -4,6 +4,7 @@
 #include "journal/entries/claimcheck.h"
 
 #include "journal/entries/journalrow.h"
+#include "journal/entries/recordorigin.h"
 
 #include <algorithm>
 #include <QSet>
@@ -99,13 +100,14 @@ bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStr
 Result<bool> wasOriginSent(JournalFile &file, const JournalEntry &entry, const QString &key)
 {
     static const QString sql
-        = u"SELECT 1 FROM entries WHERE broker=? AND new_transaction_id<>'' AND new_transaction_id BETWEEN ? AND ? "
-          "AND may_have_been_sent AND letter_key<>? AND to_queue=? AND (run=0 OR run<>?)"_s;
-    return file
-        .query(
-            sql,
-            {entry.broker, entry.originPrefix, QString(entry.originPrefix + u'\x7f'), key, entry.to.queue, entry.run})
-        .hasRow();
+        = u"SELECT new_transaction_id FROM entries WHERE broker=? AND new_transaction_id<>'' AND may_have_been_sent "
+          "AND new_transaction_id BETWEEN ? AND ? AND letter_key<>? AND to_queue=? AND (run=0 OR run<>?)"_s;
+    auto rows = file.query(
+        sql, {entry.broker, entry.originPrefix, QString(entry.originPrefix + u'\x7f'), key, entry.to.queue, entry.run});
+    bool found = false;
+    while (!found && rows.next())
+        found = !recordorigin::areDifferentRecords(rows.value(0).toString(), entry.newTransactionId);
+    return rows.result(found);
 }
 
 /*! A journal of an earlier release gets the index of sent IDs with its next claim. Until then, one scan finds the

@@ -7,7 +7,7 @@
 #include "brokers/values.h"
 
 #include <QSet>
-#include <unordered_set>
+#include <unordered_map>
 
 namespace dlo {
 
@@ -26,10 +26,9 @@ public:
             message = qHashMulti(0, destination, letter.messageId, payload.size(), payload.left(quickToHash));
         } else if (letter.isLogRecord() && !letter.sequence.isEmpty()) { // a consumer may have rewritten the payload
             const MessageOrigin from = letter.origin();
-            message
-                = qHashMulti(0, destination, from.queue, from.partition, from.position, letter.enqueuedAt.value_or(0));
+            message = qHashMulti(0, destination, from.queue, from.partition, from.position);
         }
-        const bool isDuplicate = message && !m_messages.insert(*message).second;
+        const bool isDuplicate = message && repeats(*message, can.hasExchanges ? 0 : letter.enqueuedAt.value_or(0));
         // Up to its last hyphen, an ID names the dead letter that was sent: see transactionIdPrefix().
         const auto sourceOf
             = [&destination](QStringView id) { return qHashMulti(0, destination, id.left(id.lastIndexOf(u'-'))); };
@@ -46,7 +45,17 @@ public:
     [[nodiscard]] int count() const { return m_count; }
 
 private:
-    std::unordered_set<size_t> m_messages;
+    //! Only two known timestamps tell records apart. After that, any further one counts as a repeat.
+    bool repeats(size_t message, EpochMs time)
+    {
+        const auto [known, isNew] = m_timestamps.try_emplace(message, time);
+        if (isNew)
+            return false;
+        const EpochMs earlier = std::exchange(known->second, 0);
+        return earlier <= 0 || time <= 0 || earlier == time;
+    }
+
+    std::unordered_map<size_t, EpochMs> m_timestamps;
     QSet<size_t> m_sent;
     QSet<size_t> m_copied;
     int m_count = 0;
