@@ -22,7 +22,7 @@ namespace {
 
 constexpr qint64 readerMiB = qint64(1024) * 1024;
 constexpr qint64 firstWindowOffsets = 400; //!< of all partitions together, like the next
-constexpr qint64 allWindowsBytes = 40 * readerMiB;
+constexpr qint64 allWindowsBytes = 96 * readerMiB; //!< large, because each window ends with wasted prefetch
 constexpr size_t lettersInPage = 2000;
 constexpr qint64 payloadBytesInPage = 16 * readerMiB;
 

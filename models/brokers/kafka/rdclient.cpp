@@ -60,7 +60,7 @@ RdProperties rdConsumerProperties(RdRole role)
             {"fetch.queue.backoff.ms", "2"},
             {"fetch.error.backoff.ms", "50"},
             {"fetch.max.bytes", "2097152"}, // a response must arrive within the timeout on a slow link too
-            {"queued.max.messages.kbytes", "16384"},
+            {"queued.max.messages.kbytes", "6144"}, // what is prefetched beyond the end of a range is wasted
             {"queued.min.messages", "20000"},
             {"receive.message.max.bytes", "268435456"}};
 }
