@@ -4283,10 +4283,6 @@
         <translation>Der Broker meldet die Quell-Queue nicht. Geben Sie ein Ziel an.</translation>
     </message>
     <message>
-        <source>The journal shows that this message was already sent.</source>
-        <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
-    </message>
-    <message>
         <source>No dead letters from before the purge remain in %1. They were purged, or someone else deleted them.</source>
         <translation>In %1 gibt es keine Dead Letters aus der Zeit vor dem Leeren mehr. Sie wurden durch das Leeren oder von jemand anderem gelöscht.</translation>
     </message>
@@ -4914,10 +4910,6 @@
     <message>
         <source>Nothing was sent: the broker does not report the source queue.</source>
         <translation>Nicht gesendet: Der Broker meldet die Quell-Queue nicht.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent: the journal shows that this message was already sent, for this or another consumer group. Sending it again creates a duplicate.</source>
-        <translation>Nicht gesendet: Laut Journal wurde diese Nachricht bereits gesendet, für diese oder eine andere Consumer-Gruppe. Erneutes Senden erzeugt ein Duplikat.</translation>
     </message>
     <message>
         <source>If you want a duplicate, confirm that it should be sent again.</source>
@@ -8367,6 +8359,14 @@
     <message>
         <source>The dead letter is no longer in the DLQ, and its copy may not have arrived. Someone else may have redriven it. The message is saved in the trash.</source>
         <translation>Der Dead Letter ist nicht mehr in der DLQ, und seine Kopie ist möglicherweise nicht angekommen. Jemand anderes hat ihn vielleicht erneut gesendet. Die Nachricht liegt im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>The journal shows that this message, or one with the same origin, was already sent.</source>
+        <translation>Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the journal shows that this message, or one with the same origin, was already sent. Sending it again creates a duplicate.</source>
+        <translation>Nicht gesendet: Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet. Erneutes Senden erzeugt ein Duplikat.</translation>
     </message>
 </context>
 <context>
@@ -16916,16 +16916,16 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut senden?</translation>
     </message>
     <message>
-        <source>The journal shows that this message was already sent.</source>
-        <translation>Laut Journal wurde diese Nachricht bereits gesendet.</translation>
-    </message>
-    <message>
         <source>&amp;Send again</source>
         <translation>Erneut &amp;senden</translation>
     </message>
     <message>
         <source>Sending it again delivers a duplicate, unless the broker still recognises its ID.</source>
         <translation>Erneutes Senden stellt ein Duplikat zu, sofern der Broker die ID nicht mehr kennt.</translation>
+    </message>
+    <message>
+        <source>The journal shows that this message, or one with the same origin, was already sent.</source>
+        <translation>Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet.</translation>
     </message>
 </context>
 <context>
