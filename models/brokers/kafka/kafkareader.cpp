@@ -82,6 +82,7 @@ private:
     {
         TopicLog log = {};
         std::map<int, PartitionCursor> cursors = {};
+        bool isProbed = false; //!< the first window guesses the record size, so it gives up sooner
     };
     struct Pending
     {
@@ -225,8 +226,8 @@ private:
                 canShrink = canShrink || range.end - range.begin > 1;
             }
         }
-        request.mostBytes
-            = canShrink ? 2 * m_windowBytes * std::ssize(request.ranges) : std::numeric_limits<qint64>::max();
+        const qint64 limit = std::exchange(m_topics[*topic].isProbed, true) ? 2 * m_windowBytes : m_windowBytes / 2;
+        request.mostBytes = canShrink ? limit * std::ssize(request.ranges) : std::numeric_limits<qint64>::max();
         auto ranges = request.ranges;
         m_pending.emplace_back(*topic, std::move(ranges), readWindow(m_connection, std::move(request), m_pendingOwner));
         return true;
