@@ -600,6 +600,33 @@ class OriginTest(JavaClientCase):
         self.program.run("resume", "1", *self.broker)
         self.assertEqual(self.values(), [b"%d" % n for n in range(1500)])
 
+    def test_unknown_outcome_for_another_group_is_not_called_sent(self):
+        for group in ("billing", "mailer"):
+            self.fill(
+                *(
+                    record(str(n), *connect(self.source, group, offset=n))
+                    for n in range(1500)
+                )
+            )
+        self.execute("--group", "billing", mode="--dry-run")
+        run_until_power_cut(self.program, 25, "redrive", "p", "--run", *self.broker)
+        stored = len(self.values())
+        preview, run = (
+            self.execute("--group", "mailer", mode=mode, code=6)
+            for mode in ("--dry-run", "--run")
+        )
+        totals = [
+            json.loads(line)["sum"]
+            for line in (preview + run).splitlines()
+            if line.startswith('{"sum"')
+        ]
+        self.assertEqual(totals[0] | {"run": 2}, totals[1])
+        self.assertLessEqual(totals[1]["refused"], stored)
+        self.assertIn("unresolved", preview)
+        self.assertIn("overtaken", run)
+        self.program.run("resolve", "--all", *self.broker)
+        self.assertCountEqual(self.values(), [b"%d" % n for n in range(1500)])
+
     def test_plan_needs_its_mapping(self):
         self.map_wrapper("encoding = text # a comment\rkey = /Key")
         self.fill(self.wrapper(value="v", key="k"))

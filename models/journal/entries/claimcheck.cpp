@@ -52,17 +52,18 @@ enum Column : std::uint8_t
     SentAsId,
     LeftOriginal,
     Run,
-    ReopenedSince
+    ReopenedSince,
+    IsSend
 };
 
 /*! The open or sent entries that can matter: those with the letter's queue, partition and transaction id, which are one
     range of the index. A purge concerns every open entry; "+broker" makes SQLite read only those. */
 JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString &key)
 {
-    static const QString select = u"SELECT id, letter_key, step, owner, may_have_been_sent AND action<>'remove', "
+    static const QString select = u"SELECT id, letter_key, step, owner, may_have_been_sent, "
                                   "new_transaction_id, NOT removes_original OR step='duplicate', run, "
                                   "EXISTS (SELECT 1 FROM reopens WHERE reopens.letter_key=entries.letter_key "
-                                  "AND last_entry>=entries.id) FROM entries "_s;
+                                  "AND last_entry>=entries.id), action<>'remove' FROM entries "_s;
     static const QString allOpen = select + u"WHERE +broker=? AND step IN %1"_s.arg(journalrow::openSteps);
     static const QString inRange = select
         + u"INDEXED BY by_message WHERE broker=? AND %1 BETWEEN ? AND ? AND (may_have_been_sent OR step IN %2)"_s.arg(
@@ -96,18 +97,40 @@ bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStr
     return !sentAs.isEmpty() && (sentAs == entry.newTransactionId || entry.otherTransactionIds.contains(sentAs));
 }
 
+//! The open entry in \a row is in the way, unless a dead process had only planned it.
+void noteOpen(Findings &found, JournalFile &file, JournalQuery &row)
+{
+    const QString owner = row.value(Owner).toString();
+    if (found.openEntry != VerdictCode::None)
+        return;
+    if (file.isWorkedOn(owner, row.value(Id).toLongLong()))
+        found.openEntry = VerdictCode::Claimed;
+    else if (owner.isEmpty() || journalrow::stepOf(row.value(StepName).toString()) != Step::Planned)
+        found.openEntry = VerdictCode::Unresolved;
+}
+
+//! \a row sends the same message. Until its outcome is known, it counts neither as sent nor as unsent.
+void noteSend(Findings &found, JournalFile &file, JournalQuery &row)
+{
+    const Step step = journalrow::stepOf(row.value(StepName).toString());
+    if (step == Step::Planned || step == Step::Sending || step == Step::Unknown)
+        noteOpen(found, file, row);
+    found.wasSent = found.wasSent || row.value(WasSent).toBool();
+}
+
 //! Within one run, the plan has already dealt with the dead letters of one message.
-Result<bool> wasOriginSent(JournalFile &file, const JournalEntry &entry, const QString &key)
+Result<void> noteSameOrigin(Findings &found, JournalFile &file, const JournalEntry &entry, const QString &key)
 {
     static const QString sql
-        = u"SELECT new_transaction_id FROM entries WHERE broker=? AND new_transaction_id<>'' AND may_have_been_sent "
-          "AND new_transaction_id BETWEEN ? AND ? AND letter_key<>? AND to_queue=? AND (run=0 OR run<>?)"_s;
+        = u"SELECT id, letter_key, step, owner, may_have_been_sent, new_transaction_id FROM entries WHERE broker=? "
+          "AND new_transaction_id<>'' AND new_transaction_id BETWEEN ? AND ? AND letter_key<>? AND to_queue=? AND (run=0 OR run<>?)"_s;
     auto rows = file.query(
         sql, {entry.broker, entry.originPrefix, QString(entry.originPrefix + u'\x7f'), key, entry.to.queue, entry.run});
-    bool found = false;
-    while (!found && rows.next())
-        found = !recordorigin::areDifferentRecords(rows.value(0).toString(), entry.newTransactionId);
-    return rows.result(found);
+    while (rows.next()) {
+        if (!recordorigin::areDifferentRecords(rows.value(SentAsId).toString(), entry.newTransactionId))
+            noteSend(found, file, rows);
+    }
+    return rows.result();
 }
 
 /*! A journal of an earlier release gets the index of sent IDs with its next claim. Until then, one scan finds the
@@ -122,8 +145,7 @@ Result<std::optional<QSet<QString>>> unindexedSentIds(JournalFile &file, const s
         || file.query(u"SELECT 1 FROM sqlite_master WHERE name='archive_sent_as'"_s).hasRow().value_or(false))
         return std::nullopt;
     QSet<QString> prefixes;
-    auto rows = file.query(u"SELECT new_transaction_id FROM entries WHERE broker=? AND may_have_been_sent"_s,
-                           {entries.front().broker});
+    auto rows = file.query(u"SELECT new_transaction_id FROM entries WHERE broker=?"_s, {entries.front().broker});
     while (rows.next()) {
         for (const qsizetype length : std::as_const(lengths))
             prefixes.insert(rows.value(0).toString().left(length));
@@ -158,26 +180,22 @@ Result<Findings> check(JournalFile &file, const JournalEntry &entry, const QStri
     auto rows = related(file, entry, key);
     while (rows.next()) {
         const QString other = rows.value(Key).toString();
-        found.wasSent = found.wasSent || (sends && rows.value(WasSent).toBool() && repeats(rows, entry, key, other));
+        if (sends && rows.value(IsSend).toBool() && repeats(rows, entry, key, other))
+            noteSend(found, file, rows);
         const Step step = journalrow::stepOf(rows.value(StepName).toString());
         const bool isConcerned = other == key || (isOfAll(entry.action) ? isWithin(other, key) : entry.removesSiblings);
         if (!isOpen(step) || !isConcerned)
             continue;
         const QString owner = rows.value(Owner).toString();
-        const bool isWorkedOn = file.isWorkedOn(owner, rows.value(Id).toLongLong());
-        const bool isAbandoned = !isWorkedOn && !owner.isEmpty();
-        found.hasAbandonedEntry = found.hasAbandonedEntry || (isAbandoned && other == key);
-        // What a dead process had only planned was not sent.
-        if (found.openEntry == VerdictCode::None && !(isAbandoned && step == Step::Planned))
-            found.openEntry = isWorkedOn ? VerdictCode::Claimed : VerdictCode::Unresolved;
+        if (other == key && !owner.isEmpty() && !file.isWorkedOn(owner, rows.value(Id).toLongLong()))
+            found.hasAbandonedEntry = true;
+        noteOpen(found, file, rows);
     }
     if (const auto read = rows.result(); !read)
         return fail(read.error());
     if (sends && !found.wasSent && !entry.originPrefix.isEmpty()) {
-        const auto wasSent = wasOriginSent(file, entry, key);
-        if (!wasSent)
-            return fail(wasSent.error());
-        found.wasSent = *wasSent;
+        if (const auto read = noteSameOrigin(found, file, entry, key); !read)
+            return fail(read.error());
     }
     if (found.openEntry != VerdictCode::None || entry.twinPrefix.isEmpty() || entry.action == RedriveAction::Push)
         return found;

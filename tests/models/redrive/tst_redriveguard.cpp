@@ -113,7 +113,8 @@ void RedriveGuardTest::siblingUnderWay_data()
     QTest::newRow("remove, unresolved") << AllGroupsRows << RedriveAction::Remove << true << u"unresolved"_s;
     QTest::newRow("repair, unresolved") << LiveMessage << RedriveAction::Republish << true << u"unresolved"_s;
     QTest::newRow("a move takes its own row, but may make a second copy")
-        << AllGroupsRows << RedriveAction::Replay << true << u"sent-before"_s;
+        << AllGroupsRows << RedriveAction::Replay << true << u"unresolved"_s;
+    QTest::newRow("replay, under way") << RowOnly << RedriveAction::Replay << false << u"busy"_s;
     QTest::newRow("row only") << RowOnly << RedriveAction::Remove << true << QString();
 }
 
