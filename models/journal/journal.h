@@ -193,14 +193,8 @@ public:
 
     //! The ID of each entry, or why it was refused. If the file fails, nothing is written.
     using BatchResult = Result<std::vector<Result<qint64>>>;
-    //! For different messages of one broker and run.
-    //! Writes each intent with its whole letter: step Planned, or JournalEntry::step when the request goes out as
-    //! soon as this is on disk (Sending, Removing). Errors: Conflict "claimed" (code), Conflict "unresolved" (an
-    //! earlier action on it has an unknown outcome); both also for the same message's letter in another group when
-    //! JournalEntry::removesSiblings, and for a Purge when any letter of its queue (and group) is. Conflict
-    //! "sent-before" (an ended entry may have sent the same, or a copy with the letter kept; for a Push: anything of
-    //! it; or its message for another group, in another run; see JournalEntry::knowsSentBefore); a Remove sends nothing
-    //! and is not asked that. Unavailable "journal" (cannot write: then nothing may be sent).
+    //! Writes the intents for different messages of one broker and run, each with its whole dead letter.
+    //! Conflict: see claimcheck::Findings::refusal(). Unavailable "journal": nothing may be sent.
     QCoro::Task<BatchResult> claimAll(std::vector<EntryClaim> claims);
     //! Writes steps; one without an error is on disk. Conflict "claimed": the entry is not (any more) this instance's.
     QCoro::Task<BatchResult> updateAll(std::vector<EntryUpdate> updates);

@@ -71,16 +71,6 @@ void LetterStore::removeRows(const std::vector<qsizetype> &gone)
     m_letters.erase(gone);
 }
 
-bool LetterStore::replace(const DeadLetter &letter)
-{
-    const auto row = find(letter.key());
-    if (row < 0) {
-        return false;
-    }
-    replaceAt(row, Entry::of(letter));
-    return true;
-}
-
 void LetterStore::replaceAt(qsizetype row, const Entry &letter)
 {
     m_letters.set(size_t(row), letter.withListPosition(entry(row).listPosition()));

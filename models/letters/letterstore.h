@@ -34,7 +34,6 @@ public:
     qsizetype append(const std::vector<Entry> &letters);
     qsizetype append(std::vector<DeadLetter> letters) { return append(Entry::ofAll(std::move(letters))); }
     void removeRows(const std::vector<qsizetype> &gone); //!< ascending, each once
-    bool replace(const DeadLetter &letter); //!< same key
     void replaceAt(qsizetype row, const Entry &letter); //!< same key; the list position stays
     void setListPosition(qsizetype row, quint32 position);
     //! For each of \a serials, which ascend, its row, or -1 when it is gone.

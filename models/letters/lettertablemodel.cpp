@@ -129,15 +129,6 @@ void LetterTableModel::removeLettersSoon(const std::vector<LetterKey> &keys)
     m_leaving.insert(m_leaving.end(), keys.begin(), keys.end());
 }
 
-void LetterTableModel::replaceLetter(const DeadLetter &letter)
-{
-    if (m_store.replace(letter)) {
-        m_outdated = m_job != nullptr;
-        noteExpiry(letter.expiresAt && letter.handling.isOpen());
-        emitRowsChanged({m_store.find(letter.key())});
-    }
-}
-
 void LetterTableModel::setDrafts(const QSet<LetterKey> &drafts)
 {
     const auto before = std::exchange(m_drafts, drafts);

@@ -83,11 +83,8 @@ public:
 
     void append(const std::vector<LetterEntry> &letters);
     void append(std::vector<DeadLetter> letters) { append(LetterEntry::ofAll(std::move(letters))); }
-    //! Replaces the content by \a letters: rows that are in both stay where they are. What was found out of a letter
-    //! since it was listed (LetterTableModel::replaceLetter) and the newer list does not tell is kept: a decrypted
-    //! payload above all. Many letters are compared on the worker: then the rows are those of before until the task
-    //! ends, and what was done to a letter meanwhile (removeLetter, replaceLetter) stays. A later update() or clear()
-    //! supersedes it.
+    //! Replaces the content by \a letters: rows that are in both stay where they are. See compareLetters().
+    //! A long list is compared on the worker; rows removed meanwhile stay removed. A later update() or clear() wins.
     QCoro::Task<void> update(std::vector<LetterEntry> letters);
     QCoro::Task<void> update(std::vector<DeadLetter> letters) { return update(LetterEntry::ofAll(std::move(letters))); }
     void removeLetter(const LetterKey &key);
@@ -96,9 +93,6 @@ public:
     //! longList they go together, within a second.
     void removeLettersSoon(const std::vector<LetterKey> &keys);
     static constexpr qsizetype longList = 100'000;
-    //! The row stays where it is and shown, even if it no longer fits sort or filter, until the next sort, filter or
-    //! update.
-    void replaceLetter(const DeadLetter &letter);
     void clear();
 
     //! Only what LetterSearch finds with \a line; empty: all. With a line that cannot be read the rows stay as they

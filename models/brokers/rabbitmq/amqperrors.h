@@ -62,7 +62,6 @@ inline constexpr int maxNameBytes = 255; //!< of a vhost, queue, exchange or rou
 inline constexpr int maxTakeCount = 1000;
 //! RabbitMQ's default. The server may set less; a message's properties and headers must fit in one frame.
 inline constexpr int defaultFrameBytes = 131072;
-inline constexpr int frameOverheadBytes = 8;
 //! The broker exceeds the negotiated frame size when it adds x-death to large headers.
 inline constexpr int maxIncomingFrameBytes = 1024 * 1024;
 inline constexpr int heartbeatSeconds = 30;

@@ -11,7 +11,8 @@ namespace dlo::claimcheck {
 
 struct Findings
 {
-    VerdictCode openEntry = VerdictCode::None; //!< Claimed or Unresolved: an open entry is in the way
+    //! Claimed or Unresolved: an open entry sends the same message, or its dead letter would be removed too.
+    VerdictCode openEntry = VerdictCode::None;
     bool wasSent = false; //!< or may have been
     bool hasAbandonedEntry = false; //!< the letter has an open entry whose owner is gone
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "letters/expirywatch.h"
+#include "support/refreshwith.h"
 #include "letters/selectiontally.h"
 #include "models/letters/lettertable.h"
 #include "support/loopwatch.h"
@@ -138,7 +139,7 @@ private Q_SLOTS:
         QVERIFY(!m_model->knowsExpiry());
         auto letter = sampleLetter(2);
         letter.expiresAt = 5 * hour;
-        m_model->replaceLetter(letter);
+        dlo::test::refreshWith(*m_model, letter);
         QVERIFY(m_model->knowsExpiry());
         QCOMPARE(m_model->index(m_model->rowOf(letter.key()), Model::ExpiresAt).data(Model::SortRole).toLongLong(),
                  5 * hour);

@@ -71,9 +71,9 @@ void LetterStoreTest::replaces()
     store.append({sampleLetter(1)});
     auto letter = sampleLetter(1);
     letter.error = u"other"_s;
-    QVERIFY(store.replace(letter));
+    store.replaceAt(0, LetterEntry::of(letter));
     QCOMPARE(store.at(0).error, u"other"_s);
-    QVERIFY(!store.replace(sampleLetter(2)));
+    QCOMPARE(store.find(letter.key()), 0);
 }
 
 void LetterStoreTest::findsSiblings()

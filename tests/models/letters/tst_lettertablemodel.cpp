@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/letters/lettertable.h"
+#include "support/refreshwith.h"
 
 #include <QDateTime>
 #include <QItemSelectionModel>
@@ -57,7 +58,7 @@ void LetterTableModelTest::showsCells()
         QVERIFY(!m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().isEmpty());
     }
     letter.error = u"x"_s.repeated(10'000);
-    m_model->replaceLetter(letter);
+    dlo::test::refreshWith(*m_model, letter);
     QCOMPARE(cell(0, Model::Error).size(), 300);
 }
 
@@ -75,7 +76,7 @@ void LetterTableModelTest::showsUnknown()
     }
     letter.payload = Slice::of({});
     letter.retries = 0;
-    m_model->replaceLetter(letter);
+    dlo::test::refreshWith(*m_model, letter);
     QCOMPARE(cell(0, Model::Size), u"0 bytes"_s);
     QCOMPARE(cell(0, Model::Retries), u"0"_s);
 }
@@ -243,7 +244,7 @@ void LetterTableModelTest::removesAndReplaces()
     QSignalSpy changed(m_model.get(), &Model::dataChanged);
     auto letter = sampleLetter(4);
     letter.error = u"decrypted"_s;
-    m_model->replaceLetter(letter);
+    dlo::test::refreshWith(*m_model, letter);
     QCOMPARE(changed.size(), 1);
     QCOMPARE(changed[0][0].toModelIndex().row(), 5);
     QCOMPARE(cell(5, Model::Error), u"decrypted"_s);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "letters/payloadcells.h"
+#include "support/refreshwith.h"
 #include "models/letters/lettertable.h"
 #include "support/seed.h"
 
@@ -72,7 +73,7 @@ private Q_SLOTS:
         // Another payload in its place is another value.
         auto letter = *m_model->letter(0);
         letter.payload = Slice::of(R"({"a":"new"})");
-        m_model->replaceLetter(letter);
+        dlo::test::refreshWith(*m_model, letter);
         QCOMPARE(cell(0, a), u"new"_s);
     }
 
@@ -154,7 +155,7 @@ private Q_SLOTS:
         QCOMPARE(cell(0, Model::ColumnCount), u"far"_s);
         // An answer for columns that are others by now is dropped.
         list[1].payload = list[0].payload;
-        m_model->replaceLetter(list[1]);
+        dlo::test::refreshWith(*m_model, list[1]);
         changed.clear();
         holdWorker();
         QCOMPARE(cell(1, Model::ColumnCount), u"…"_s);

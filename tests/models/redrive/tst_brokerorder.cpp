@@ -78,10 +78,6 @@ private Q_SLOTS:
         QCOMPARE(sent(model, {4, 3, 2, 1, 0}, info.capabilities), (QList{1, 2, 3, 4, 5}));
         QCOMPARE(sent(model, {2, 4, 0}, info.capabilities), (QList{1, 3, 5}));
 
-        // A message that is replaced, as after a decryption, keeps its place.
-        model.replaceLetter(queued({1}).front());
-        QCOMPARE(sent(model, {1, 0}, info.capabilities), (QList{1, 2}));
-
         // One left, one has a new ID in the middle, and one was renewed and went to the end.
         broker.setLetters(queued({3, 6, 4, 5, 2}));
         loader.refresh();

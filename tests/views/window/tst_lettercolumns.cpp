@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "core/displaytime.h"
+#include "support/refreshwith.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
 #include "views/export/lettercsvcolumns.h"
@@ -333,7 +334,7 @@ private Q_SLOTS:
         QVERIFY(!menu()->actions().at(expires)->isVisible());
         auto letter = *m_letters->letter(0);
         letter.expiresAt = 5;
-        m_letters->replaceLetter(letter);
+        dlo::test::refreshWith(*m_letters, letter);
         QVERIFY(!header()->isSectionHidden(expires));
         m_letters->clear();
         QVERIFY(header()->isSectionHidden(expires));
