@@ -5,9 +5,11 @@
 import base64
 import http.server
 import json
+import sqlite3
 import threading
 import time
 import unittest
+from contextlib import closing
 from functools import partial
 
 from java_case import JavaClientCase, decoded
@@ -601,31 +603,21 @@ class OriginTest(JavaClientCase):
         self.assertEqual(self.values(), [b"%d" % n for n in range(1500)])
 
     def test_unknown_outcome_for_another_group_is_not_called_sent(self):
-        for group in ("billing", "mailer"):
-            self.fill(
-                *(
-                    record(str(n), *connect(self.source, group, offset=n))
-                    for n in range(1500)
-                )
+        self.fail_in_group("billing", "0", 0, 5)
+        self.execute()
+        # The entry that a crash before the delivery report leaves.
+        [path] = self.program.home.rglob("journal.sqlite")
+        with closing(sqlite3.connect(path)) as journal, journal:
+            journal.execute(
+                "UPDATE entries SET step='sending', may_have_been_sent=0, owner='gone'"
             )
-        self.execute("--group", "billing", mode="--dry-run")
-        run_until_power_cut(self.program, 25, "redrive", "p", "--run", *self.broker)
-        stored = len(self.values())
-        preview, run = (
-            self.execute("--group", "mailer", mode=mode, code=6)
-            for mode in ("--dry-run", "--run")
-        )
-        totals = [
-            json.loads(line)["sum"]
-            for line in (preview + run).splitlines()
-            if line.startswith('{"sum"')
-        ]
-        self.assertEqual(totals[0] | {"run": 2}, totals[1])
-        self.assertLessEqual(totals[1]["refused"], stored)
-        self.assertIn("unresolved", preview)
-        self.assertIn("overtaken", run)
-        self.program.run("resolve", "--all", *self.broker)
-        self.assertCountEqual(self.values(), [b"%d" % n for n in range(1500)])
+        for offset in range(2):
+            self.fail_in_group("mailer", str(offset), offset, 5)
+        for mode in ("--dry-run", "--run"):
+            report = self.execute(mode=mode, code=7)
+            self.assertIn('"outcome":"skipped","code":"unresolved"', report)
+        self.assertIn("overtaken", report)
+        self.assertEqual(self.values(), [b"0", b"1"])
 
     def test_plan_needs_its_mapping(self):
         self.map_wrapper("encoding = text # a comment\rkey = /Key")
