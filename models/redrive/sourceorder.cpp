@@ -71,6 +71,16 @@ void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<Red
         || !letter.address.group.isEmpty() || (!letter.sequence.isEmpty() && !letter.origin().partition.isEmpty());
     if (m_isOvertaken == Observed::Yes || !isOrdered || !letter.handling.isOpen())
         return;
+    if (!letter.address.group.isEmpty() || (letter.isLogRecord() && !letter.sequence.isEmpty())) {
+        AllGroups &all = m_partitions[RedriveLanes::partitionOf(letter)];
+        all.names.insert(letter.failedGroup());
+        const auto message = letter.sequence.isEmpty() ? std::pair(letter.enqueuedAt.value_or(0), letter.messageId)
+                                                       : std::pair(letter.sequence.toLongLong(), QString());
+        if (isSent)
+            all.left.erase(*all.sent.insert(all.sent.end(), message));
+        else if (!all.sent.contains(message))
+            all.left.insert(message);
+    }
     auto &byRedrives = m_lanes[{RedriveLanes::partitionOf(letter), letter.sourceQueue, letter.failedGroup()}];
     Lane &lane = byRedrives[knownRedrives(letter)];
     auto position = sourcePositionOf(letter, row.value_or(m_rows++), m_order);
@@ -95,6 +105,15 @@ void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<Red
     if ((lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent)
         || lane.earliestLeft < lane.latestSent)
         m_isOvertaken = Observed::Yes;
+}
+
+Observed OvertakeCheck::isOvertaken() const
+{
+    for (const auto &[partition, all] : m_partitions) {
+        if (all.names.size() > 1 && !all.left.empty() && all.sent.upper_bound(*all.left.begin()) != all.sent.end())
+            return Observed::Yes;
+    }
+    return m_isOvertaken;
 }
 
 } // namespace dlo

@@ -6,7 +6,9 @@
 #include "redrive/redrivelanes.h"
 #include "core/observation.h"
 
+#include <QSet>
 #include <map>
+#include <set>
 #include <tuple>
 #include <limits>
 
@@ -52,7 +54,9 @@ public:
     //! In the order of the broker's list, unless \a row gives the place in it.
     void add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row = std::nullopt);
     //! Unknown: one of the two has failed again after a redrive, and so has lost its original position.
-    [[nodiscard]] Observed isOvertaken() const { return m_isOvertaken; }
+    [[nodiscard]] Observed isOvertaken() const;
+    //! No further message can change the answer.
+    [[nodiscard]] bool isFinal() const { return m_isOvertaken == Observed::Yes; }
 
 private:
     struct Lane
@@ -64,6 +68,14 @@ private:
         EpochMs latestSent = 0;
     };
 
+    //! Every group gets a copy, so a message stays behind only if none of its dead letters is sent.
+    struct AllGroups
+    {
+        QSet<QString> names;
+        std::set<std::pair<qint64, QString>> sent, left; //!< by offset, or else by time and ID
+    };
+
+    std::map<RedriveLanes::Partition, AllGroups> m_partitions;
     RedriveLanes::Order m_order;
     RedriveLanes::Row m_rows = 0;
     //! By partition, source and group, then by the number of redrives.

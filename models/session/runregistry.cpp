@@ -82,8 +82,9 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
     preflight->setListed(m_session.letters().store().snapshot());
-    // A short list takes only a moment to read again.
+    // A short list takes only a moment to read again. One group's list lacks the older messages of the others.
     preflight->setListComplete(preflight->plan().letters.isFromList() && m_session.loader().tellsAll()
+                               && !m_session.loader().query().group
                                && std::cmp_greater(m_session.letters().total(), fewLetters));
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;

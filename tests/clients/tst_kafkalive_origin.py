@@ -314,6 +314,17 @@ class OriginTest(JavaClientCase):
         self.program.run("redrive", "p", "--run", "--yes-sent-before", *self.broker)
         self.assertEqual(len(self.values()), 8)
 
+    def test_older_record_of_another_group_is_overtaken(self):
+        for group in ("billing", "mailer"):
+            for offset in (8, 10):
+                self.fail_in_group(group, "{}", offset, offset)
+        self.assertNotIn(
+            "overtakes", self.execute("--group", "mailer", mode="--dry-run")
+        )
+        self.fail_in_group("billing", "{}", 9, 9)
+        for mode in ("--dry-run", "--run"):
+            self.assertIn("overtakes", self.execute("--group", "mailer", mode=mode))
+
     def test_reused_or_similar_offset_is_another_record(self):
         for value, offset, timestamp in (("a", 10, 5), ("b", 10, 6), ("c", 1, 5)):
             self.fail_in_group("billing", value, offset, timestamp)

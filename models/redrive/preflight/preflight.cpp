@@ -294,7 +294,7 @@ QFuture<Observed> Preflight::overtakesListed()
             OvertakeCheck check(order);
             for (const auto &entry : *listed) {
                 check.add(entry.letter(), isPlanned(entry), entry.listPosition());
-                if (check.isOvertaken() == Observed::Yes)
+                if (check.isFinal())
                     break;
             }
             return check.isOvertaken();

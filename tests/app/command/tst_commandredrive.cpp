@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(made["copiesLeftOut"_L1].toInt(), 1);
         QCOMPARE(object(planned.error)["warning"_L1]["code"_L1].toString(), u"same-message"_s);
         const Ended text = plan(u"replay"_s);
-        QVERIFY2(text.error.contains("only the first dead letter of each message is included"), text.error.constData());
+        QVERIFY2(text.error.contains("only one dead letter of each message is included"), text.error.constData());
 
         const Ended all = plan(u"replay"_s, {u"--json"_s, u"--all-copies"_s});
         QCOMPARE(object(all.out)["plan"_L1]["letters"_L1].toInt(), 4);

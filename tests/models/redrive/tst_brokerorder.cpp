@@ -134,6 +134,28 @@ private Q_SLOTS:
         }
     }
 
+    void anotherGroupsMessageIsOvertaken()
+    {
+        for (const bool hasOffsets : {true, false}) {
+            OvertakeCheck check;
+            const auto add = [&](int number, const QString &group, bool isSent) {
+                DeadLetter letter = test::sampleLetter(number);
+                letter.address = {.queue = u"orders"_s, .partitionId = u"p"_s, .group = group};
+                letter.sequence = hasOffsets ? QString::number(number) : QString();
+                letter.enqueuedAt = number;
+                check.add(letter, isSent);
+            };
+            for (const int number : {8, 10}) {
+                add(number, u"audit"_s, false);
+                add(number, u"billing"_s, true);
+            }
+            add(11, u"audit"_s, false);
+            QCOMPARE(check.isOvertaken(), Observed::No);
+            add(9, u"audit"_s, false);
+            QCOMPARE(check.isOvertaken(), Observed::Yes);
+        }
+    }
+
     void columnsAgreeWithWholeMessages()
     {
         QRandomGenerator random(32);

@@ -378,6 +378,30 @@ private Q_SLOTS:
         QCOMPARE(codeName(dry->row(0)), codeName(run->row(0)));
     }
 
+    void aLongListIsReadAgainOnlyIfItLacksOtherGroups()
+    {
+        auto broker = made();
+        auto info = broker->info();
+        info.capabilities.replay = ReplayKind::AtomicMove;
+        broker->setInfo(info);
+        std::vector<DeadLetter> letters{sampleLetter(0, u"orders"_s, u"audit"_s)};
+        for (int number = 1; number <= 2001; ++number)
+            letters.push_back(sampleLetter(number));
+        open(std::move(broker))->setLetters(letters);
+        for (const auto &group : {std::optional<QString>(), std::optional(u"billing"_s)}) {
+            m_session->loader().load({.queue = u"orders"_s, .group = group});
+            QTRY_VERIFY(m_session->loader().tellsAll());
+            auto *preview = m_session->runs().makePreflight(
+                {.action = RedriveAction::Replay, .letters = PlannedLetters::of({LetterEntry::of(sampleLetter(7))})},
+                m_session.get());
+            preview->setMode(Preflight::Mode::Preview);
+            preview->start();
+            QTRY_COMPARE(preview->state(), Preflight::State::Finished);
+            QVERIFY(preview->report()->effects.contains(Effect::Overtakes));
+            QCOMPARE(preview->report()->effects.contains(Effect::PresenceUnchecked), !group);
+        }
+    }
+
     void aDepthThatWasNotToldIsNotTheOneBefore()
     {
         StubbedSqs sqs(3);
