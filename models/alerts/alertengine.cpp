@@ -42,17 +42,6 @@ AlertEngine::AlertEngine(QTimeZone zone)
     : m_zone(std::move(zone))
 { }
 
-void AlertEngine::Outcome::add(Outcome &&other)
-{
-    const auto move = [](std::vector<AlertRecord> &from, std::vector<AlertRecord> &to) {
-        to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
-    };
-    move(other.raised, raised);
-    move(other.ended, ended);
-    move(other.tell, tell);
-    move(other.recovered, recovered);
-}
-
 const AlertRule *AlertEngine::rule(const QString &id) const
 {
     const auto found = std::ranges::find(m_rules, id, &AlertRule::id);

@@ -59,8 +59,6 @@ public:
         std::vector<AlertRecord> ended = {};
         std::vector<AlertRecord> tell = {}; //!< to the person, now: raised in this call, or in quiet hours before
         std::vector<AlertRecord> recovered = {}; //!< those of \c ended whose condition no longer holds
-
-        void add(Outcome &&other);
     };
 
     //! Alerts of rules that are gone, switched off, or ask something else now, end.

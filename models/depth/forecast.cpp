@@ -243,14 +243,4 @@ Forecast forecast(const DepthSeries &series, EpochMs now)
     return forecast(run, now, series.gapLimit());
 }
 
-Forecast forecast(const DepthCurve &curve, EpochMs now, EpochMs gapLimit)
-{
-    if (curve.runs.empty())
-        return {};
-    std::vector<ForecastPoint> run;
-    for (const DepthPoint &point : curve.runs.back())
-        run.push_back({.at = point.until, .depth = point.last, .ours = point.redriven > 0});
-    return forecast(run, now, gapLimit);
-}
-
 } // namespace dlo

@@ -78,7 +78,5 @@ struct ForecastPoint
                                 EpochMs gapLimit = DepthSeries::defaultGapLimit);
 //! A single reading without an answer is no gap here, unless it is the last.
 [[nodiscard]] Forecast forecast(const DepthSeries &series, EpochMs now);
-//! Of its newest run.
-[[nodiscard]] Forecast forecast(const DepthCurve &curve, EpochMs now, EpochMs gapLimit = DepthSeries::defaultGapLimit);
 
 } // namespace dlo

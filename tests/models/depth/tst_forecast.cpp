@@ -215,23 +215,6 @@ private Q_SLOTS:
         QVERIFY(std::abs(after.perHour) < 1);
     }
 
-    void readsCurves()
-    {
-        DepthCurve curve;
-        QCOMPARE(forecast(curve, now), Forecast());
-        std::vector<DepthPoint> points;
-        for (int i = 0; i <= 60; ++i) {
-            const EpochMs at = now - hour + i * minute;
-            points.push_back({.at = at - minute, .until = at, .least = i, .most = 500, .last = 100 + 3 * i});
-        }
-        curve.runs = {{{.at = 1, .until = 1, .last = 1'000'000}}, points};
-        const Forecast told = forecast(curve, now);
-        QCOMPARE(told.kind, Kind::Growing);
-        QVERIFY(std::abs(told.perHour - 180) < 5);
-        curve.runs.back().back().redriven = 1;
-        QCOMPARE(forecast(curve, now), Forecast());
-    }
-
     void errsNoMoreOftenThanItSays_data()
     {
         QTest::addColumn<int>("model");
