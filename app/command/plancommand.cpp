@@ -82,10 +82,10 @@ void markChange(SavedPlan &plan, const RepublishRules &rules)
                            use.hasQueueDecoders);
 }
 
-Observed overtakes(const PlannedLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
+Overtaking overtakes(const PlannedLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
 {
     if (listed.size() <= planned.size())
-        return Observed::No;
+        return Overtaking::No;
     const Selection selection(planned);
     OvertakeCheck check(RedriveLanes::orderOf(can));
     for (const DeadLetter &letter : listed)
@@ -327,7 +327,7 @@ CommandPage planPage()
           "Republish and push send the original message of a failure record and leave out error and retry headers. "
           "A message that names no source goes to its DLQ's default destination.\n\n"
           "A message that failed in several consumer groups has several dead letters. If each would produce its "
-          "own copy, only the first is included, because every consumer group receives every copy. --all-copies "
+          "own copy, only one is included, because every consumer group receives every copy. --all-copies "
           "includes them all.\n\n"
           "JSON: {\"plan\":{file, letters, bytes, payloadsLeftOut, ofSameMessage, copiesLeftOut, unwrapped, "
           "strippedHeaders, defaultDestinations}} on standard output, or on standard error if FILE is -."_s,
@@ -412,9 +412,9 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
             context->out().warn(codeName(Effect::NewQueue),
                                 sentences::effect(Effect::NewQueue, {.newQueues = {plan.head.to->queue}}));
     }
-    const Observed order = overtakes(plan.letters, std::exchange(listing.letters, {}), broker.info().capabilities);
-    if (plan.head.action != RedriveAction::Remove && order != Observed::No) {
-        const Effect effect = order == Observed::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive;
+    const Overtaking order = overtakes(plan.letters, std::exchange(listing.letters, {}), broker.info().capabilities);
+    if (plan.head.action != RedriveAction::Remove && order != Overtaking::No) {
+        const Effect effect = warningFor(order);
         context->out().warn(codeName(effect), sentences::effect(effect, {}));
     }
     const auto same = samemessage::choose(*context, **opened, plan);

@@ -47,7 +47,7 @@ CommandPage redrivePage()
               "or checked. Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
               "memory.\n\n"
               "A message that failed in several consumer groups has several dead letters. If each would produce its "
-              "own copy, only the first is processed, with a warning. --all-copies processes them all.\n\n"
+              "own copy, only one is processed, with a warning. --all-copies processes them all.\n\n"
               "Read-only connections never send. A production connection requires --unlock with its exact name.\n\n"
               "JSON, on standard output: one object per message with row (its position among the processed messages, "
               "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "

@@ -69,13 +69,15 @@ void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<Red
 {
     const bool isOrdered = m_order == RedriveLanes::Order::OfQueue || m_order == RedriveLanes::Order::OfLog
         || !letter.address.group.isEmpty() || (!letter.sequence.isEmpty() && !letter.origin().partition.isEmpty());
-    if (m_isOvertaken == Observed::Yes || !isOrdered || !letter.handling.isOpen())
+    if (m_isOvertaken == Overtaking::Yes || !isOrdered || !letter.handling.isOpen())
         return;
-    if (!letter.address.group.isEmpty() || (letter.isLogRecord() && !letter.sequence.isEmpty())) {
+    if (!letter.address.group.isEmpty() || letter.isLogRecord()) {
         AllGroups &all = m_partitions[RedriveLanes::partitionOf(letter)];
         all.names.insert(letter.failedGroup());
-        const auto message = letter.sequence.isEmpty() ? std::pair(letter.enqueuedAt.value_or(0), letter.messageId)
-                                                       : std::pair(letter.sequence.toLongLong(), QString());
+        all.hasPositions &= !letter.sequence.isEmpty() || (letter.enqueuedAt && !letter.isLogRecord());
+        const auto message = letter.sequence.isEmpty()
+            ? std::pair(letter.enqueuedAt.value_or(0), QString(letter.messageId + letter.transactionId))
+            : std::pair(letter.sequence.toLongLong(), QString());
         if (isSent)
             all.left.erase(*all.sent.insert(all.sent.end(), message));
         else if (!all.sent.contains(message))
@@ -100,20 +102,32 @@ void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<Red
         lane.earliestLeft = std::min(lane.earliestLeft, *time);
     for (const auto &[redrives, other] : byRedrives) {
         if (&other != &lane && (isSent ? other.oldestLeft : other.newestSent))
-            m_isOvertaken = Observed::Unknown;
+            m_isOvertaken = Overtaking::AfterRedrive;
     }
     if ((lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent)
         || lane.earliestLeft < lane.latestSent)
-        m_isOvertaken = Observed::Yes;
+        m_isOvertaken = Overtaking::Yes;
 }
 
-Observed OvertakeCheck::isOvertaken() const
+Overtaking OvertakeCheck::isOvertaken() const
 {
+    Overtaking worst = m_isOvertaken;
     for (const auto &[partition, all] : m_partitions) {
-        if (all.names.size() > 1 && !all.left.empty() && all.sent.upper_bound(*all.left.begin()) != all.sent.end())
-            return Observed::Yes;
+        if (all.names.size() < 2 || all.left.empty() || all.sent.empty())
+            continue;
+        if (!all.hasPositions)
+            worst = std::max(worst, Overtaking::Unchecked);
+        else if (*all.left.begin() < *all.sent.rbegin())
+            return Overtaking::Yes;
     }
-    return m_isOvertaken;
+    return worst;
+}
+
+Effect warningFor(Overtaking found)
+{
+    if (found == Overtaking::Unchecked)
+        return Effect::OrderUnchecked;
+    return found == Overtaking::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive;
 }
 
 } // namespace dlo

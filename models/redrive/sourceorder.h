@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/redrivelanes.h"
-#include "core/observation.h"
+#include "redrive/preflight/preflightreport.h"
 
 #include <QSet>
 #include <map>
@@ -43,6 +43,16 @@ private:
     QHash<std::pair<RedriveLanes::Partition, QString>, Record> m_last; //!< by partition and group
 };
 
+//! In ascending order of severity.
+enum class Overtaking : std::uint8_t
+{
+    No,
+    Unchecked, //!< another group's message stays, and the broker gives no positions to compare
+    AfterRedrive, //!< one of the two has failed again, and so has lost its original position
+    Yes
+};
+[[nodiscard]] Effect warningFor(Overtaking found); //!< not for No
+
 //! Finds out whether a message is sent while an older one of its queue, partition or FIFO group stays in the DLQ.
 class OvertakeCheck
 {
@@ -53,10 +63,9 @@ public:
 
     //! In the order of the broker's list, unless \a row gives the place in it.
     void add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row = std::nullopt);
-    //! Unknown: one of the two has failed again after a redrive, and so has lost its original position.
-    [[nodiscard]] Observed isOvertaken() const;
+    [[nodiscard]] Overtaking isOvertaken() const;
     //! No further message can change the answer.
-    [[nodiscard]] bool isFinal() const { return m_isOvertaken == Observed::Yes; }
+    [[nodiscard]] bool isFinal() const { return m_isOvertaken == Overtaking::Yes; }
 
 private:
     struct Lane
@@ -72,6 +81,7 @@ private:
     struct AllGroups
     {
         QSet<QString> names;
+        bool hasPositions = true;
         std::set<std::pair<qint64, QString>> sent, left; //!< by offset, or else by time and ID
     };
 
@@ -80,7 +90,7 @@ private:
     RedriveLanes::Row m_rows = 0;
     //! By partition, source and group, then by the number of redrives.
     std::map<std::tuple<RedriveLanes::Partition, QString, QString>, std::map<int, Lane>> m_lanes;
-    Observed m_isOvertaken = Observed::No;
+    Overtaking m_isOvertaken = Overtaking::No;
 };
 
 } // namespace dlo

@@ -96,6 +96,16 @@ class SharedServerTest(QueenCase):
         self.assertIn("not-consumed", paused.stderr)
         self.assertEqual(len(self.queen.dead_ids("orders")), 2)
 
+    def test_order_against_another_group_is_reported_as_unchecked(self):
+        self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
+        self.plan("republish", "--group", "billing")
+        self.assertNotIn("order-unchecked", self.preflight()["effects"])
+        self.queen.dead_letter("orders", "p", numbered(1, 2), groups=("audit",))
+        self.queen.dead_letter("orders", "p", numbered(1, 3), groups=("billing",))
+        for action in ("republish", "replay"):
+            self.plan(action, "--group", "billing")
+            self.assertIn("order-unchecked", self.preflight()["effects"])
+
     def test_preview_counts_the_numbers_that_change(self):
         rng = random.Random(1)
         long = [

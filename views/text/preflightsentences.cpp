@@ -244,7 +244,7 @@ QString ofRefusal(const LetterRefusal &refusal)
 {
     switch (refusal.code) {
     case VerdictCode::PartitionStopped:
-        return Tr::tr("Skipped: an earlier message in its partition did not succeed.");
+        return Tr::tr("Skipped: this run did not complete an earlier message in its partition.");
     case VerdictCode::AlreadyHandled:
         return whyNot(Reason::Handled);
     case VerdictCode::NoPayload:

@@ -276,7 +276,7 @@ QCoro::Task<void> Preflight::run()
         end(State::Finished);
 }
 
-QFuture<Observed> Preflight::overtakesListed()
+QFuture<Overtaking> Preflight::overtakesListed()
 {
     auto &future = m_readings->overtakesListed;
     if (future)
@@ -290,7 +290,7 @@ QFuture<Observed> Preflight::overtakesListed()
                 return planned.find(entry.keyHash(), [&](quint64 row) { return letters.key(row) == entry.key(); });
             };
             if (std::all_of(listed->begin(), listed->end(), isPlanned))
-                return Observed::No;
+                return Overtaking::No;
             OvertakeCheck check(order);
             for (const auto &entry : *listed) {
                 check.add(entry.letter(), isPlanned(entry), entry.listPosition());
@@ -307,15 +307,15 @@ QCoro::Task<bool> Preflight::findOvertaken()
     if (m_plan->action == RedriveAction::Remove || m_report.destinations.isEmpty())
         co_return true;
     const auto read = m_readings->presence->overtakes();
-    Observed listed = Observed::No;
+    Overtaking listed = Overtaking::No;
     if (!read && m_listed) {
         listed = co_await overtakesListed();
         if (!self || !isRunning())
             co_return false;
     }
-    const Observed overtakes = std::max(read.value_or(listed), m_refusedOrder.isOvertaken());
-    if (overtakes != Observed::No)
-        m_report.effects.insert(overtakes == Observed::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive);
+    const Overtaking overtakes = std::max(read.value_or(listed), m_refusedOrder.isOvertaken());
+    if (overtakes != Overtaking::No)
+        m_report.effects.insert(warningFor(overtakes));
     else if (m_readings->presence->hasUnreadableRows())
         m_report.effects.insert(Effect::MayOvertake);
     co_return true;

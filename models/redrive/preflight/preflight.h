@@ -59,7 +59,7 @@ public:
         std::optional<std::vector<Queue>> queues = std::nullopt;
         QHash<QString, QueueRole> roles = {};
         QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
-        std::optional<QFuture<Observed>> overtakesListed = std::nullopt; //!< see setListed()
+        std::optional<QFuture<Overtaking>> overtakesListed = std::nullopt; //!< see setListed()
         std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
     };
 
@@ -122,7 +122,7 @@ private:
     QCoro::Task<bool> askQueueType(QString queue);
     QCoro::Task<bool> askRole(QString queue);
 
-    QFuture<Observed> overtakesListed();
+    QFuture<Overtaking> overtakesListed();
     QCoro::Task<void> run();
     [[nodiscard]] std::vector<Row> takeBatch();
     //! These two return false when the broker or the journal has to be asked first.

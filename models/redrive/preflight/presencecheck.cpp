@@ -257,11 +257,11 @@ std::vector<RecentFailures> PresenceCheck::recentFailures() const
     return byQueue;
 }
 
-std::optional<Observed> PresenceCheck::overtakes() const
+std::optional<Overtaking> PresenceCheck::overtakes() const
 {
     if (m_whole.isEmpty())
         return std::nullopt;
-    Observed worst = Observed::No;
+    Overtaking worst = Overtaking::No;
     for (const PassPtr &pass : m_whole)
         worst = std::max(worst, pass->order.isOvertaken());
     return worst;

@@ -6,7 +6,7 @@
 #include "brokers/broker.h"
 #include "redrive/selection.h"
 #include "redrive/preflight/recentfailures.h"
-#include "core/observation.h"
+#include "redrive/sourceorder.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -72,7 +72,7 @@ public:
     //! Among all rows that lookUp() has read for the selection.
     [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
     //! The OvertakeCheck of the same rows. Empty: no queue was read.
-    [[nodiscard]] std::optional<Observed> overtakes() const;
+    [[nodiscard]] std::optional<Overtaking> overtakes() const;
     [[nodiscard]] bool hasUnreadableRows() const;
 
     //! \a letter was removed by us, and with it the dead letters of all groups for the same message: a pass begun

@@ -130,7 +130,7 @@ private Q_SLOTS:
             OvertakeCheck check(RedriveLanes::Order::OfLog);
             check.add(record(0, 500, 510), true);
             check.add(record(3, 105, failedAt), false);
-            QCOMPARE(check.isOvertaken(), failedAt < 500 ? Observed::Yes : Observed::No);
+            QCOMPARE(check.isOvertaken(), failedAt < 500 ? Overtaking::Yes : Overtaking::No);
         }
     }
 
@@ -150,9 +150,9 @@ private Q_SLOTS:
                 add(number, u"billing"_s, true);
             }
             add(11, u"audit"_s, false);
-            QCOMPARE(check.isOvertaken(), Observed::No);
+            QCOMPARE(check.isOvertaken(), Overtaking::No);
             add(9, u"audit"_s, false);
-            QCOMPARE(check.isOvertaken(), Observed::Yes);
+            QCOMPARE(check.isOvertaken(), Overtaking::Yes);
         }
     }
 

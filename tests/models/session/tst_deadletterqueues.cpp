@@ -397,8 +397,8 @@ private Q_SLOTS:
             preview->setMode(Preflight::Mode::Preview);
             preview->start();
             QTRY_COMPARE(preview->state(), Preflight::State::Finished);
-            QVERIFY(preview->report()->effects.contains(Effect::Overtakes));
-            QCOMPARE(preview->report()->effects.contains(Effect::PresenceUnchecked), !group);
+            QVERIFY(preview->report().effects.contains(Effect::Overtakes));
+            QCOMPARE(preview->report().effects.contains(Effect::PresenceUnchecked), !group);
         }
     }
 
