@@ -4231,10 +4231,6 @@
         <translation>Das Ziel weicht von der Quelle ab.</translation>
     </message>
     <message>
-        <source>Skipped: an earlier message in its partition did not succeed.</source>
-        <translation>Übersprungen: Eine frühere Nachricht derselben Partition war nicht erfolgreich.</translation>
-    </message>
-    <message>
         <source>The broker did not provide the payload.</source>
         <translation>Der Broker hat die Payload nicht geliefert.</translation>
     </message>
@@ -8367,6 +8363,10 @@
     <message>
         <source>Nothing was sent: the journal shows that this message, or one with the same origin, was already sent. Sending it again creates a duplicate.</source>
         <translation>Nicht gesendet: Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet. Erneutes Senden erzeugt ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>Skipped: this run did not complete an earlier message in its partition.</source>
+        <translation>Übersprungen: Dieser Lauf hat eine frühere Nachricht der Partition nicht abgeschlossen.</translation>
     </message>
 </context>
 <context>
