@@ -322,6 +322,9 @@ class OriginTest(JavaClientCase):
             "overtakes", self.execute("--group", "mailer", mode="--dry-run")
         )
         self.fail_in_group("billing", "{}", 9, 9)
+        self.program.run("plan", self.dlq, "push", "--action", "push", "--id", "0:4")
+        preview = self.program.run("redrive", "push", "--dry-run", "--json")
+        self.assertIn("overtakes", preview.stdout)
         for mode in ("--dry-run", "--run"):
             self.assertIn("overtakes", self.execute("--group", "mailer", mode=mode))
 

@@ -102,7 +102,7 @@ class SharedServerTest(QueenCase):
         self.assertNotIn("order-unchecked", self.preflight()["effects"])
         self.queen.dead_letter("orders", "p", numbered(1, 2), groups=("audit",))
         self.queen.dead_letter("orders", "p", numbered(1, 3), groups=("billing",))
-        for action in ("republish", "replay"):
+        for action in ("republish", "replay", "push"):
             self.plan(action, "--group", "billing")
             self.assertIn("order-unchecked", self.preflight()["effects"])
 

@@ -356,7 +356,7 @@ Message ofHalt(HaltReason reason, int failedAgain)
                 Tr::tr("Check the permissions of your credentials. %1").arg(resume)};
     case HaltReason::HeldByAnother:
         return {Tr::tr("Paused: the messages are held by another consumer or an interrupted run."),
-                Tr::tr("Wait for their visibility timeout to expire. %1").arg(resume)};
+                Tr::tr("Wait until they are released. %1").arg(resume)};
     case HaltReason::LeaseLost:
         return {Tr::tr("Paused: the broker took back the messages that this run had reserved."),
                 Tr::tr("They are still in the DLQ. %1").arg(resume)};

@@ -306,6 +306,15 @@ QCoro::Task<bool> Preflight::findOvertaken()
     const QPointer<Preflight> self(this);
     if (m_plan->action == RedriveAction::Remove || m_report.destinations.isEmpty())
         co_return true;
+    // Nothing else reads the DLQ for a push, whose messages may still be in it.
+    if (const DeadLetter first = m_plan->letters.front(); m_plan->action == RedriveAction::Push && !m_listed
+        && m_can.reading == ReadEffect::None && !first.address.partitionId.isEmpty()) {
+        const auto found = co_await m_readings->presence->lookUp(m_broker, first, readingAge, Redriver::listTimeout);
+        if (!self || !isRunning())
+            co_return false;
+        if (!found && found.error().kind != ErrorKind::NotFound)
+            m_report.effects.insert(Effect::MayOvertake);
+    }
     const auto read = m_readings->presence->overtakes();
     Overtaking listed = Overtaking::No;
     if (!read && m_listed) {
