@@ -3215,10 +3215,6 @@
         <translation>Pausiert: Die Nachrichten sind durch einen anderen Consumer oder einen unterbrochenen Lauf gesperrt.</translation>
     </message>
     <message>
-        <source>Wait for their visibility timeout to expire. %1</source>
-        <translation>Warten Sie, bis ihr Visibility Timeout abgelaufen ist. %1</translation>
-    </message>
-    <message>
         <source>Paused: could not check whether the canary failed again.</source>
         <translation>Pausiert: Ob der Canary erneut fehlgeschlagen ist, ließ sich nicht prüfen.</translation>
     </message>
@@ -8367,6 +8363,10 @@
     <message>
         <source>Skipped: this run did not complete an earlier message in its partition.</source>
         <translation>Übersprungen: Dieser Lauf hat eine frühere Nachricht der Partition nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Wait until they are released. %1</source>
+        <translation>Warten Sie, bis sie freigegeben werden. %1</translation>
     </message>
 </context>
 <context>
