@@ -21,7 +21,7 @@ QString sentenceOf(const Found &found, bool copies)
             + u"Deleting one consumer group's dead letter also deletes the others, which are reported as gone."_s;
     const QString each = u"Each dead letter produces its own copy, and every consumer group receives every copy"_s;
     return found.leftOut > 0 ? are + each
-            + u", so only one dead letter of each message is included. The others stay in the DLQ. Use "
+            + u", so only one dead letter of each message is included. The others are not sent. Use "
               "--all-copies to include them all."_s
                              : are + each + u'.';
 }

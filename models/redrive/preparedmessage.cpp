@@ -162,13 +162,12 @@ void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteAr
         all.push_back({item.to.partition, item.traceId});
         add(letter, sent, all);
     }
-    if (const QString record = can.numbersPartitions && request.action == RedriveAction::Republish
-            ? recordorigin::nameOf(letter, content.unedited)
-            : QString();
+    if (const QString record
+        = can.numbersPartitions && !item.isRestore ? recordorigin::nameOf(letter, content.unedited) : QString();
         !record.isEmpty()) {
         add({.rowId = record}, ids.constLast().toLatin1(), std::nullopt);
         message.originPrefix = recordorigin::positionOf(ids.constLast());
-    } else if (can.identity == Identity::Weak && request.action == RedriveAction::Republish) {
+    } else if (can.identity == Identity::Weak && !item.isRestore) {
         message.originPrefix = transactionIdPrefix(letter); // its row ID is the same in every DLQ
     }
     message.item.transactionId = ids.takeLast();

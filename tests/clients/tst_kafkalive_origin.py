@@ -328,6 +328,20 @@ class OriginTest(JavaClientCase):
         for mode in ("--dry-run", "--run"):
             self.assertIn("overtakes", self.execute("--group", "mailer", mode=mode))
 
+    def test_import_and_republish_know_of_each_other(self):
+        for offset, groups in enumerate([("a", "b"), ("b", "c")]):
+            for group in groups:
+                self.fail_in_group(group, str(offset), offset, 5)
+        self.execute("--group", "a")
+        self.program.run("export", self.dlq, "b.jsonl", "--group", "b")
+        self.program.run("import", "b.jsonl", "imported")
+        result = self.program.run(
+            "redrive", "imported", "--run", "--json", exit_codes=(6,)
+        )
+        self.assertIn("sent-before", result.stdout)
+        self.assertIn("sent-before", self.execute("--group", "c", code=6))
+        self.assertEqual(self.values(), [b"0", b"1"])
+
     def test_reused_or_similar_offset_is_another_record(self):
         for value, offset, timestamp in (("a", 10, 5), ("b", 10, 6), ("c", 1, 5)):
             self.fail_in_group("billing", value, offset, timestamp)

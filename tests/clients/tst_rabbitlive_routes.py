@@ -305,12 +305,11 @@ class RoutesTest(RabbitCase):
         self.rabbit.bind("all.dlq", "orders.dlx", "orders")
         self.rabbit.dead_letter("orders", "orders.dlq", [message("m")])
         self.redrive()
-        self.plan(queue="all.dlq")
-        for mode in ("--dry-run", "--run"):
-            self.assertEqual(
-                self.execute(mode=mode, exit_codes=(6,))["rows"][0]["code"],
-                "sent-before",
-            )
+        for action in ("republish", "push"):
+            self.plan(queue="all.dlq", action=action)
+            for mode in ("--dry-run", "--run"):
+                [row] = self.execute(mode=mode, exit_codes=(6,))["rows"]
+                self.assertEqual(row["code"], "sent-before")
         self.assertEqual(self.remaining("orders"), [b"m"])
 
     def test_selection_that_overtakes(self):
