@@ -32,6 +32,7 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/letterrecord.h
         entries/pendingremovals.cpp
         entries/pendingremovals.h
+        outcometable.h
         redriveresult.cpp
         redriveresult.h
         runrecord.h

@@ -7,33 +7,13 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/lease.h"
 #include "core/errorcode.h"
+#include "journal/outcometable.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
-
-RowState stateOf(Outcome outcome)
-{
-    switch (outcome) {
-    case Outcome::Done:
-        return RowState::Done;
-    case Outcome::Refused:
-        return RowState::Refused;
-    case Outcome::Failed:
-        return RowState::Failed;
-    case Outcome::Gone:
-        return RowState::Gone;
-    case Outcome::Duplicate:
-        return RowState::Duplicate;
-    case Outcome::SentNotRemoved:
-        return RowState::SentNotRemoved;
-    case Outcome::Unknown:
-        break;
-    }
-    return RowState::Unknown;
-}
 
 QString nameOf(ErrorKind kind)
 {
@@ -118,7 +98,7 @@ HaltReason troubleOf(const Error &error)
 
 RetryDecision ruleOn(const Verdict &verdict)
 {
-    RetryDecision ruling{.state = stateOf(verdict.outcome), .why = codeFor(verdict)};
+    RetryDecision ruling{.state = statesOf(verdict.outcome).row, .why = codeFor(verdict)};
     const bool nothingHappened = verdict.outcome == Outcome::Refused || verdict.outcome == Outcome::Failed;
     if (nothingHappened && verdict.code == VerdictCode::Cancelled) {
         ruling.state = RowState::NotStarted;

@@ -7,6 +7,7 @@
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "core/errorcode.h"
+#include "journal/outcometable.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -144,26 +145,9 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
 
 RowState stateOf(RedriveAction action, Step step)
 {
-    switch (step) {
-    case Step::Planned:
-    case Step::Failed:
+    if (step == Step::Planned || step == Step::Failed)
         return RowState::NotStarted;
-    case Step::Sending:
-    case Step::Unknown:
-        break;
-    case Step::Sent:
-    case Step::Removing:
-        return action == RedriveAction::Remove ? RowState::Unknown : RowState::SentNotRemoved;
-    case Step::Done:
-        return RowState::Done;
-    case Step::Refused:
-        return RowState::Refused;
-    case Step::Gone:
-        return RowState::Gone;
-    case Step::Duplicate:
-        return RowState::Duplicate;
-    }
-    return RowState::Unknown;
+    return action == RedriveAction::Remove && isOpen(step) ? RowState::Unknown : statesOf(step).row;
 }
 
 Result<qint64> begin(JournalFile &file, const RunRecord &run)

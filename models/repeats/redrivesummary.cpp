@@ -9,6 +9,7 @@
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
 #include "journal/runtable.h"
+#include "journal/outcometable.h"
 
 #include <QCoroFuture>
 #include <QJsonArray>
@@ -151,27 +152,7 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
 
 RowState rowStateOf(Step step, bool isOwned)
 {
-    switch (step) {
-    case Step::Planned:
-    case Step::Sending:
-        return isOwned ? RowState::UnderWay : RowState::Unknown;
-    case Step::Sent:
-    case Step::Removing:
-        return isOwned ? RowState::UnderWay : RowState::SentNotRemoved;
-    case Step::Done:
-        return RowState::Done;
-    case Step::Refused:
-        return RowState::Refused;
-    case Step::Failed:
-        return RowState::Failed;
-    case Step::Gone:
-        return RowState::Gone;
-    case Step::Duplicate:
-        return RowState::Duplicate;
-    case Step::Unknown:
-        break;
-    }
-    return RowState::Unknown;
+    return isOwned && isOpen(step) && step != Step::Unknown ? RowState::UnderWay : statesOf(step).row;
 }
 
 bool concerns(const JournalEntry &entry, const QString &queue)

@@ -5,31 +5,11 @@
 
 #include "journal/redriveresult.h"
 #include "redrive/outcomes.h"
+#include "journal/outcometable.h"
 
 namespace dlo {
 
 namespace {
-
-Step finalStepOf(Outcome outcome)
-{
-    switch (outcome) {
-    case Outcome::Done:
-        return Step::Done;
-    case Outcome::Refused:
-        return Step::Refused;
-    case Outcome::Failed:
-        return Step::Failed;
-    case Outcome::Gone:
-        return Step::Gone;
-    case Outcome::Duplicate:
-        return Step::Duplicate;
-    case Outcome::SentNotRemoved:
-        return Step::Sent;
-    case Outcome::Unknown:
-        break;
-    }
-    return Step::Unknown;
-}
 
 QString noteOf(const Verdict &verdict)
 {
@@ -57,7 +37,7 @@ EntryUpdate Action::finalUpdate() const
         = isCancelled || (entry.run != 0 && !isRecovery && ruleOn(verdict).state == RowState::NotStarted);
     const bool hasNewId = verdict.newTransactionId != entry.newTransactionId;
     return {.id = entry.id,
-            .step = isPutBack ? Step::Failed : finalStepOf(verdict.outcome),
+            .step = isPutBack ? Step::Failed : statesOf(verdict.outcome).step,
             .note = noteOf(verdict),
             .releases = true,
             .sent = {hasNewId ? verdict.newTransactionId : QString(),
