@@ -102,7 +102,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);
     m_window->setDepthKeeper(*m_depths);
     m_window->setAlerts(*m_alerts);
-    m_window->setDiedAgainWatch(*m_diedAgain);
+    m_window->setRepeatFailureMonitor(*m_diedAgain);
     connect(&m_alerts->webhookSecrets(), &WebhookSecrets::problemChanged, m_window.get(), [this] {
         if (const auto &problem = m_alerts->webhookSecrets().problem())
             m_window->showError(*problem);

@@ -61,18 +61,18 @@ enum class VerdictCode : std::uint8_t
     TakenAlong, //!< removed together with another letter
     GoneByUs,
     GoneMeanwhile, //!< between our push and our removal: there may be two copies
-    GoneUnproven,
+    GoneUnproven, //!< by our replay or by someone else
     WasGone,
-    RowGone,
+    RowGone, //!< someone else removed it
     // From the broker's response.
     Buffered,
     OtherTransaction,
     AlreadyThere,
-    SameId,
+    SameId, //!< AlreadyThere or SentNow; the broker does not say which
     MoveJoined,
     // From Redriver::resolve() and settle().
     KnownSent, //!< so it cannot be settled as not sent
-    SentNow,
+    SentNow, //!< the first push had not been stored
     StillThere,
     TooEarly,
     TooLate, //!< the broker may not deduplicate a second push
@@ -81,8 +81,8 @@ enum class VerdictCode : std::uint8_t
     CopyHidden, //!< an open transaction in the destination may hide the copy
     CopyUnprovable, //!< the copy is not in the destination, but may have been removed from it
     ScanFailed, //!< the destination could not be read
-    ReplayFound,
-    PurgeUnproven,
+    ReplayFound, //!< the dead letter is gone, and its copy exists
+    PurgeUnproven, //!< what is left failed at about the time of the purge
     MoveFound,
     NoMove,
     OtherMove,

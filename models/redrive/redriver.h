@@ -46,7 +46,7 @@ class Redriver : public QObject
 {
     Q_OBJECT
 public:
-    //! What the journal says of where an action was begun, see JournalEntry.
+    //! The connection that journal entries are recorded for.
     struct Origin
     {
         QString broker = {};
@@ -65,73 +65,47 @@ public:
     [[nodiscard]] const Origin &origin() const { return m_origin; }
     [[nodiscard]] std::shared_ptr<PresenceCheck> presence() const { return m_presence; }
     [[nodiscard]] std::shared_ptr<CopySearch> copySearch() const { return m_copySearch; }
-    void setOrigin(const Origin &origin) { m_origin = origin; } //!< for what is begun from now on
-    //! While locked everything is Refused "read-only" without a request; finishing what was begun (resolve()) too.
+    void setOrigin(const Origin &origin) { m_origin = origin; } //!< for new actions
+    //! While locked, every action and resolve() is Refused "read-only" without a request.
     void setLocked(bool locked) { m_locked = locked; }
-    //! Asked besides, right before anything is sent: a lock that falls due while the machine sleeps, when timers stand
-    //! still, holds at once. True: locked.
+    //! Also checked before each request, because the auto-lock timer does not run while the machine sleeps.
     void setLockCheck(std::function<bool()> isLocked) { m_lockCheck = std::move(isLocked); }
     [[nodiscard]] bool isLocked() const { return m_locked || (m_lockCheck && m_lockCheck()); }
 
-    //! How long after an action began a push may be repeated to find out what happened, with
-    //! Deduplication::Window. The queue's Broker::dedupWindow() must be known and cover that time too.
+    //! With Deduplication::Window, how long resolve() may repeat a push. Broker::dedupWindow() must cover it too.
     static constexpr std::chrono::minutes repeatWindow{5};
-    //! How long after a replay began a row that is still there tells nothing yet: the request may be under way still,
-    //! in the broker or a proxy, although its answer was given up.
+    //! How long a timed-out replay may still be running in the broker or a proxy.
     static constexpr std::chrono::minutes replaySettles{2};
 
-    //! How long the list is read at most to see whether a letter is still there; each request has its own limit
-    //! besides. A list that never ends would otherwise keep the letter claimed for ever. Then nothing is sent.
+    //! Limits a presence check, so that an endless list cannot hold a claim for ever. On timeout, nothing is sent.
     static constexpr std::chrono::minutes listTimeout{5};
     void setListTimeout(std::chrono::milliseconds limit) { m_listTimeout = limit; } //!< for tests
 
-    //! Lets both know the pushes of unknown outcome whose payload may not be written to the file, so that each can
-    //! resolve() what the other began.
+    //! Shares the UnwrittenMessages, so that each Redriver can resolve() the other's actions.
     void shareUnwritten(const Redriver &other) { m_unwritten = other.m_unwritten; }
 
-    //! What a push carries when \a edited are sent in the place of the letter's own headers; none when that is the
-    //! same.
+    //! The headers to send for \a edited, or nothing if they equal those of \a letter.
     [[nodiscard]] static std::optional<std::vector<Header>> changedHeaders(
         const HeaderRules &rules, const DeadLetter &letter, const std::optional<std::vector<Header>> &edited);
 
-    /*! Carries out \a request.
-
-        Refused without a request for what preconditions::refusal() names, what the broker's payload and header rules
-        forbid, and SentBefore (see Journal). A republish looks for its letter first, and removes it only after the
-        broker has stored the copy. Where a removal reaches other dead letters, the whole queue is read first:
-        RemovalGuard decides, and all that goes along is written to the journal. Gone TakenAlong, of one of many: it
-        went with an earlier letter. */
+    //! Sends \a request as a batch of one, unless preconditions::refusal(), the broker's payload and header rules,
+    //! the journal or the RemovalGuard refuses it. The original is removed only after the broker has stored the copy.
     QCoro::Task<Verdict> execute(RedriveRequest request);
     //! Gives each action of \a batch its message, journal entry and context, or refuses it. All of them must then go to
     //! a BatchSender.
     QCoro::Task<> prepare(std::vector<std::shared_ptr<Action>> batch, SendOptions options = {});
     void noteFinished(const Verdict &verdict); //!< for the BatchSender
-    //! Removes every dead letter of \a queue, or of one \a group of it, by the broker's own purge (Purger). The
-    //! journal is told before and after, and keeps nothing of the letters. Verdict::rowsRemoved: as the broker counted.
-    //! Refused "busy" while an action on a letter of the queue is under way, here or in another process, and
-    //! "unresolved" while one has an unknown outcome.
+    //! Purges \a queue, or one \a group of it. The journal records the purge, but not the messages. Refused while any
+    //! process has an action on that queue in progress ("busy") or with an unknown outcome ("unresolved").
     QCoro::Task<Verdict> purge(QString queue, QString group = {}, const QString &reason = {});
-    //! Has the broker itself move all dead letters of a queue (QueueMover), journalled like a purge. Done says
-    //! that it began, with Verdict::move; its code is "move-joined" when one was under way already, which may have
-    //! another destination. Of resolve(): "move-found", "no-move", "too-early".
+    //! Starts a server-side redrive, journalled like a purge. Done means started: see Verdict::move. With
+    //! "move-joined", one was already running, possibly to another destination.
     QCoro::Task<Verdict> moveAll(MoveRequest request);
-    //! For an Unknown or SentNotRemoved entry: finds out what happened by harmless means (the same push again comes
-    //! back as a duplicate; the row is looked for in the list) and finishes the removal. The verdict is what is then
-    //! known. Codes: "was-gone", "already-there", "same-id" (one of these two, the broker does not tell), "sent-now"
-    //! (the first push had not been stored); of a replay "still-there", "too-early" (replaySettles), "replay-found"
-    //! (the row is gone and the message it became is there), "gone-unproven" (Outcome::Gone: the row is gone, by that
-    //! replay or by somebody); "row-gone" (somebody removed it), "too-late" (repeatWindow), "payload-not-kept",
-    //! "settled" (nothing open any more); Refused "other-broker": it was begun at another one. Of a purge the list is
-    //! read: "was-gone" (nothing is left that failed before it), "still-there", "too-early", "purge-unproven" (what is
-    //! left failed at about the same time). With Identity::Weak an action on a dead letter stays open, without a
-    //! request: "ambiguous-identity". Where Broker::twinsOf() counts identical messages, that happens only if the count
-    //! proves nothing; "saved-copy" replaces "row-gone" there. With Broker::copyFinder() the destination is scanned:
-    //! "already-there", "sent-now", "not-stored", or still open as "copy-hidden", "copy-unprovable" or "scan-failed".
-    //! Entries that are resolved in turn share a \a pass.
+    //! Finds out what happened to an Unknown or SentNotRemoved entry, and completes a pending removal: see recovery.h.
+    //! Without proof, the entry stays open. Entries that are resolved in turn share a \a pass.
     QCoro::Task<Verdict> resolve(JournalEntry entry, std::shared_ptr<RecoveryPass> pass = nullptr);
-    //! The person's own word where resolve() cannot find out: \a happened closes the entry as sent (a Republish that is
-    //! to remove its original then awaits resolve()), otherwise as Failed, so that it can be tried again. Code
-    //! "settled-by-hand", unless the trash has the only copy: such an entry keeps its code and stays in the trash.
+    //! Records the user's answer as "settled-by-hand": sent (a pending removal then needs resolve()), or Failed, which
+    //! allows a retry. If the trash has the only copy, the entry keeps its code and stays there.
     QCoro::Task<Verdict> settle(JournalEntry entry, bool happened);
 
     [[nodiscard]] bool isBusy(const LetterKey &key) const; //!< also while its queue is being purged

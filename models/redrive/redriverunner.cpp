@@ -27,14 +27,14 @@ namespace dlo {
 
 namespace {
 
-//! The list of dead letters in which a letter is looked for before it is pushed is at most so old.
+//! The maximum age of the cached list for a presence check.
 constexpr std::chrono::seconds listAge{30};
-//! In a longer back-off the waiting letters go back: the list that they were looked for in would be old by then.
+//! A longer back-off requeues the waiting messages, because their presence checks would be stale.
 constexpr std::chrono::seconds longestHold{5};
-constexpr std::chrono::milliseconds signalPace{50};
+constexpr std::chrono::milliseconds progressInterval{50};
 constexpr std::chrono::seconds startCheck{1};
-//! Begun before the event loop turns again.
-constexpr int mostLaunches = 128;
+//! Per turn of the event loop.
+constexpr int maxLaunches = 128;
 
 RedrivePlan checked(RedrivePlan plan)
 {
@@ -118,7 +118,7 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     , m_tally(std::make_unique<RunTally>(m_plan->letters.size()))
     , m_policy(std::make_unique<HaltPolicy>(m_plan->pace.failureLimit))
     , m_canary(std::make_shared<CanaryTrial>(m_plan->pace.canary, CanaryWatch(journal, origin.broker)))
-    , m_lastTold(m_clock->now() - signalPace)
+    , m_lastProgress(m_clock->now() - progressInterval)
 {
     const auto flow = [this] {
         if (!isSending() || heldFor() > longestHold)
@@ -244,7 +244,7 @@ void RedriveRunner::resume()
     if (std::exchange(m_haltReason, HaltReason::None) == HaltReason::SecondOperator)
         tolerateDuplicates();
     m_haltError.reset();
-    // It is not the letters that were at fault: they have all their tries again.
+    // The broker was at fault, so these messages get all their attempts back.
     for (const Row row : m_scheduler ? m_scheduler->takeParked() : std::vector<Row>()) {
         m_tally->edit(row).attempts = 0;
         m_scheduler->retry(row);
@@ -295,7 +295,7 @@ void RedriveRunner::pump()
     const QPointer<RedriveRunner> self(this);
     m_pumping = true;
     while (self && std::exchange(m_pumpAgain, false)) {
-        if (mayLaunch() && m_launches < mostLaunches)
+        if (mayLaunch() && m_launches < maxLaunches)
             launch(takeBatch());
         if (self && underWay() == 0)
             onIdle();
@@ -307,7 +307,7 @@ void RedriveRunner::pump()
 }
 
 //! Enough that no request waits for its preparation, but so few that no presence check grows old.
-int RedriveRunner::mostUnsent() const
+int RedriveRunner::maxUnsent() const
 {
     return int(std::clamp(2 * m_plan->pace.perSecond.value_or(1e6), 1.0, 3.0 * m_window->batchSize()));
 }
@@ -315,7 +315,7 @@ int RedriveRunner::mostUnsent() const
 bool RedriveRunner::mayLaunch() const
 {
     return isSending() && !isHeld() && !m_isLaunching && underWay() < qsizetype(6) * m_window->batchSize()
-        && m_canary->allowsAnother(underWay()) && m_sender->unsent() <= mostUnsent() * 2 / 3;
+        && m_canary->allowsAnother(underWay()) && m_sender->unsent() <= maxUnsent() * 2 / 3;
 }
 
 Batch RedriveRunner::takeBatch()
@@ -324,7 +324,7 @@ Batch RedriveRunner::takeBatch()
     m_window->setRecoveryMode(recoveryModeOf(*m_plan, broker));
     const bool isExclusive = sharesIds(*m_plan, broker) || removesOthers(*m_plan, broker);
     Batch batch;
-    for (int left = std::min(mostLaunches, mostUnsent() - m_sender->unsent());
+    for (int left = std::min(maxLaunches, maxUnsent() - m_sender->unsent());
          left > 0 && m_canary->allowsAnother(underWay()); --left) {
         const auto row = m_scheduler->next(m_clock->now());
         if (!row)
@@ -418,34 +418,34 @@ void RedriveRunner::onFinished(const Batch &batch)
 void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
 {
     const QPointer<RedriveRunner> self(this);
-    const RetryDecision ruling = ruleOn(verdict);
+    const RetryDecision decision = ruleOn(verdict);
     m_tally->noteSideEffects(verdict);
     if (m_scheduler->lanes().isPipelined()
-        && (ruling.state == RowState::NotStarted || ruling.state == RowState::Unknown || ruling.mayTryAgain))
+        && (decision.state == RowState::NotStarted || decision.state == RowState::Unknown || decision.mayTryAgain))
         m_scheduler->lanes().noteNotSent(row);
-    if (ruling.state == RowState::NotStarted) {
-        putBack(row, ruling.why);
+    if (decision.state == RowState::NotStarted) {
+        putBack(row, decision.why);
     } else {
         m_tally->edit(row).verdict = std::make_shared<const Verdict>(verdict);
         const bool wasOutage = m_policy->trouble() > 1 || m_scheduler->parked() > 1;
-        if (m_policy->noteResponse(verdict, ruling, number, m_sender->latestNumber(), m_clock->now()))
+        if (m_policy->noteResponse(verdict, decision, number, m_sender->latestNumber(), m_clock->now()))
             failParked(wasOutage);
-        if (ruling.mayTryAgain)
-            tryAgain(row, ruling);
+        if (decision.mayTryAgain)
+            tryAgain(row, decision);
         else
-            end(row, ruling.state, ruling.why);
+            end(row, decision.state, decision.why);
     }
     if (self && m_policy->noteDuplicates(verdict, sharesIds(*m_plan, m_redriver.broker())))
         halt(HaltReason::SecondOperator);
-    if (self && ruling.halt != HaltReason::None)
-        halt(ruling.halt, verdict.error);
-    if (self && ruling.trouble != HaltReason::None && m_policy->isTroubleLasting())
-        halt(ruling.trouble, verdict.error);
+    if (self && decision.halt != HaltReason::None)
+        halt(decision.halt, verdict.error);
+    if (self && decision.trouble != HaltReason::None && m_policy->isTroubleLasting())
+        halt(decision.trouble, verdict.error);
     if (self && heldFor() > longestHold)
         m_sender->advance();
 }
 
-//! It could not be had, or there is nothing to push for it.
+//! The message could not be loaded, or has no payload to send.
 void RedriveRunner::onNotPrepared(Row row, const LetterRefusal &why)
 {
     if (const auto reason = ruleOn({.outcome = Outcome::Refused, .code = why.code}).halt; reason != HaltReason::None) {
@@ -456,7 +456,7 @@ void RedriveRunner::onNotPrepared(Row row, const LetterRefusal &why)
     end(row, RowState::Refused, why);
 }
 
-//! As if it had not been tried: it is the first to go when the run goes on.
+//! The attempt does not count, and the message goes first when the run continues.
 void RedriveRunner::putBack(Row row, const LetterRefusal &why)
 {
     --m_tally->edit(row).attempts;
@@ -464,16 +464,16 @@ void RedriveRunner::putBack(Row row, const LetterRefusal &why)
     m_scheduler->retry(row);
 }
 
-void RedriveRunner::tryAgain(Row row, const RetryDecision &ruling)
+void RedriveRunner::tryAgain(Row row, const RetryDecision &decision)
 {
     const int attempts = m_tally->row(row).attempts;
-    m_tally->put(row, RowState::NotStarted, ruling.why);
+    m_tally->put(row, RowState::NotStarted, decision.why);
     if (attempts < m_plan->pace.attempts)
-        m_scheduler->retry(row, m_clock->now() + HaltPolicy::backOff(attempts, ruling.trouble));
+        m_scheduler->retry(row, m_clock->now() + HaltPolicy::backOff(attempts, decision.trouble));
     else if (m_policy->trouble() > 0)
         m_scheduler->park(row);
     else
-        end(row, RowState::Failed, ruling.why);
+        end(row, RowState::Failed, decision.why);
 }
 
 //! A message that spent its attempts on an unreachable broker gets one more.
@@ -523,7 +523,6 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
         halt(HaltReason::FailureLimit);
 }
 
-//! What follows when nothing is under way.
 void RedriveRunner::onIdle()
 {
     const Time now = m_clock->now();
@@ -577,18 +576,18 @@ QCoro::Task<> RedriveRunner::checkCanary()
     checkBeforeSending();
 }
 
-//! The last thing a call does: whoever is told may delete this.
+//! Call this last: a slot may delete the runner.
 void RedriveRunner::report()
 {
     const QPointer<RedriveRunner> self(this);
-    const bool otherState = m_told != m_state;
+    const bool otherState = m_reportedState != m_state;
     const Time now = m_clock->now();
-    if (m_tally->hasChanges() && (otherState || now - m_lastTold >= signalPace)) {
-        m_lastTold = now;
+    if (m_tally->hasChanges() && (otherState || now - m_lastProgress >= progressInterval)) {
+        m_lastProgress = now;
         Q_EMIT progressed(m_tally->takeChanges());
     }
-    if (self && otherState && m_told != m_state) {
-        m_told = m_state;
+    if (self && otherState && m_reportedState != m_state) {
+        m_reportedState = m_state;
         Q_EMIT stateChanged();
     }
     if (self)
@@ -601,7 +600,7 @@ void RedriveRunner::setAlarm()
     std::optional<Time> next = m_alarm;
     const auto consider = [&next](std::optional<Time> at) { next = at && (!next || *at < *next) ? at : next; };
     if (m_tally->hasChanges())
-        consider(m_lastTold + signalPace);
+        consider(m_lastProgress + progressInterval);
     if (m_state == State::Watching && m_canary->phase() == CanaryTrial::Phase::Waiting)
         consider(m_canary->due());
     if (m_startsAt) // timers know nothing of what happens to the wall clock meanwhile

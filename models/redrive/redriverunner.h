@@ -30,14 +30,9 @@ class SendWindow;
    records the outcomes, and HaltPolicy and CanaryTrial decide whether the run continues. The journal's claims protect
    against other runs, windows and processes.
 
-    Where the removal of a letter takes those of other groups for the same message along, these wait for it, and are
-   Gone "taken-along" when it was removed.
-
-    It halts by itself for a HaltReason, and the letters concerned count as not started again. resume() continues; after
-   a canary that died or was not checked, without another trial. The run has one Lease while it sends, and none while it
-   is paused or waits.
-
-    GUI thread. Nothing is done while the event loop waits; no call takes longer than a few milliseconds. */
+    Where a delete cascades, the other groups' dead letters wait for it and end as Gone "taken-along". After an
+   automatic pause, the affected messages count as not started, and resume() sends no second canary. The run holds a
+   Lease only while it sends. GUI thread. */
 class RedriveRunner : public QObject
 {
     Q_OBJECT
@@ -46,10 +41,10 @@ public:
     {
         Ready,
         Running,
-        Watching, //!< the canary was sent; until it is known whether it died again nothing more is
-        Pausing, //!< nothing new is sent, some are under way still
-        Paused, //!< by pause(), or by itself: haltReason()
-        Cancelling, //!< the same as Pausing, for good
+        Watching, //!< waiting for the canary's result
+        Pausing, //!< waiting for the requests in flight
+        Paused, //!< by pause(), or automatically: see haltReason()
+        Cancelling, //!< like Pausing, but final
         Cancelled,
         Finished,
     };
@@ -57,53 +52,48 @@ public:
     //! \a clock null: the system's.
     RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, Journal &journal,
                   std::unique_ptr<RedriveClock> clock = {}, QObject *parent = nullptr);
-    //! As cancel(). What was pushed is still removed, and all that is answered later is written to the journal.
+    //! Like cancel(). Late responses are still journalled.
     ~RedriveRunner() override;
 
-    //! For its broker and lock, as for the session's. Its own call of setBroker(nullptr) makes the run halt.
+    //! Set the broker and the lock here. setBroker(nullptr) pauses the run.
     [[nodiscard]] Redriver &redriver() { return m_redriver; }
     [[nodiscard]] const Redriver &redriver() const { return m_redriver; }
     [[nodiscard]] const RedrivePlan &plan() const { return *m_plan; }
 
-    //! As what the journal knows the run (RunRecord::id), for each of its entries. Before start(); 0: it does not.
+    //! Before start(): the RunRecord::id for its journal entries, or 0.
     void setRun(qint64 id) { m_run = id; }
     [[nodiscard]] qint64 run() const { return m_run; }
-    //! Before start(): where the payloads that are not in memory are read from now.
+    //! Before start(): the source of payloads that are not in memory.
     void setWhole(RedrivePlan::LetterFor whole) { m_plan->whole = std::move(whole); }
-    //! A message that the broker has already does not pause the run: the person has seen that sign and wants to go on.
+    //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
     void start(); //!< when Ready
-    //! When Ready: start() by itself as soon as the wall clock shows \a at or later. It is looked at every second,
-    //! so that neither a machine's sleep nor a clock that is set makes it miss that or start twice. Until then it is
-    //! Ready, and start() and cancel() do what they do; what forbids sending at that time makes it halt, as later.
+    //! When Ready: schedules start(). The wall clock is polled every second, which survives sleep and clock changes.
     void startAt(EpochMs at);
-    //! Until when it waits; nothing when it does not, or no longer.
     [[nodiscard]] std::optional<EpochMs> startsAt() const { return m_startsAt; }
     void pause(); //!< when Running or Watching: nothing is sent after this
     void resume(); //!< when Paused
-    void cancel(); //!< nothing is sent after this; what was pushed is still removed
+    void cancel(); //!< nothing is sent after this; the originals of accepted copies are still removed
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] qsizetype overtaken() const; //!< RedriveLanes::overtaken()
-    //! Why it halted by itself; None otherwise.
     [[nodiscard]] HaltReason haltReason() const { return m_haltReason; }
-    //! The error that came with it.
     [[nodiscard]] const std::optional<Error> &haltError() const { return m_haltError; }
     [[nodiscard]] const RedriveCounts &counts() const;
     //! RedriveCounts::alsoRemoved by consumer group.
     [[nodiscard]] const QMap<QString, qsizetype> &alsoRemoved() const;
     //! \a index: of RedrivePlan::letters.
     [[nodiscard]] const RedriveRow &row(qsizetype index) const;
-    //! Letters a second that came to an end, over the last seconds; 0 while nothing does.
+    //! Completed messages a second, over the last few seconds.
     [[nodiscard]] double rate() const;
-    //! By rate(); nothing when that tells nothing.
+    //! Estimated from rate(); empty while that is 0.
     [[nodiscard]] std::optional<std::chrono::seconds> timeLeft() const;
-    //! Until when nothing is sent because the broker asked for it or is in trouble.
+    //! The remaining back-off, after rate limiting or a broker error.
     [[nodiscard]] std::chrono::milliseconds heldFor() const;
-    //! How many of the canary died; of Watching and after.
+    //! How many canary messages failed again.
     [[nodiscard]] int canaryDied() const;
     [[nodiscard]] bool finishedWithinCanary() const; //!< so there was no wait and no check
-    //! The same plan for those letters that stand so now: "retry the failed ones".
+    //! The same plan for the rows that are in one of \a states.
     [[nodiscard]] RedrivePlan planFor(const QList<RowState> &states) const;
 
 Q_SIGNALS:
@@ -127,7 +117,7 @@ private:
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
     void stopSending(State state);
     void pump();
-    [[nodiscard]] int mostUnsent() const;
+    [[nodiscard]] int maxUnsent() const;
     [[nodiscard]] std::vector<std::shared_ptr<Action>> takeBatch();
     QCoro::Task<> launch(std::vector<std::shared_ptr<Action>> batch);
     void releaseLane(Row row);
@@ -135,7 +125,7 @@ private:
     void onVerdict(Row row, quint64 number, const Verdict &verdict);
     void onNotPrepared(Row row, const LetterRefusal &why);
     void putBack(Row row, const LetterRefusal &why = {});
-    void tryAgain(Row row, const RetryDecision &ruling);
+    void tryAgain(Row row, const RetryDecision &decision);
     void failParked(bool afterOutage = false);
     void end(Row row, RowState state, const LetterRefusal &why);
     void onIdle();
@@ -156,11 +146,11 @@ private:
     QSet<Row> m_releasedEarly;
     qint64 m_run = 0;
     State m_state = State::Ready;
-    State m_told = State::Ready;
+    State m_reportedState = State::Ready;
     std::optional<EpochMs> m_startsAt;
     HaltReason m_haltReason = HaltReason::None;
     std::optional<Error> m_haltError;
-    Time m_lastTold;
+    Time m_lastProgress;
     std::optional<Time> m_alarm;
     bool m_isChecking = false;
     int m_launches = 0; //!< since the last alarm, which lets the event loop turn

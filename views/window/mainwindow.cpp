@@ -382,7 +382,7 @@ void MainWindow::setDepthKeeper(DepthKeeper &keeper)
     m_depthFlow->setKeeper(keeper);
 }
 
-void MainWindow::setDiedAgainWatch(RepeatFailureMonitor &watch)
+void MainWindow::setRepeatFailureMonitor(RepeatFailureMonitor &watch)
 {
     m_runCard->setWatch(watch);
 }

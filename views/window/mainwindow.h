@@ -65,7 +65,7 @@ public:
     //! Where the chart and the overview have the past from; outlives the window.
     void setDepthKeeper(DepthKeeper &keeper);
     //! Tells the verification card whether redriven messages failed again.
-    void setDiedAgainWatch(RepeatFailureMonitor &watch);
+    void setRepeatFailureMonitor(RepeatFailureMonitor &watch);
     [[nodiscard]] AlertTray *alertTray() const { return m_alertTray; } //!< null: no alerts were set
     //! A trouble of the program itself, not of one connection, above the panes.
     void showError(const Error &error);

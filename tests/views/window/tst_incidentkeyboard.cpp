@@ -28,7 +28,7 @@ class TestIncidentKeyboard : public QObject
 
     struct World : test::WindowFixture
     {
-        World() { window->setDiedAgainWatch(watch); }
+        World() { window->setRepeatFailureMonitor(watch); }
         ~World() { window.reset(); }
         Q_DISABLE_COPY_MOVE(World)
 

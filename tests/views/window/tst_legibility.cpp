@@ -238,7 +238,7 @@ private Q_SLOTS:
         QCoreApplication::installTranslator(&m_translators[1]);
         m_fixture = std::make_unique<test::FullWindow>();
         m_failedAgain = std::make_unique<RepeatFailureMonitor>(m_fixture->workspace, &m_fixture->pool);
-        window().setDiedAgainWatch(*m_failedAgain);
+        window().setRepeatFailureMonitor(*m_failedAgain);
         QCOMPARE(window().menuBar()->actions().first()->text(), firstMenu);
         m_fixture->show();
         window().showNormal();
