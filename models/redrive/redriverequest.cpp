@@ -22,15 +22,6 @@ RedriveRequest RedriveRequest::republish(DeadLetter letter, QByteArray payload, 
             .knowsSentBefore = knowsSentBefore};
 }
 
-RedriveRequest RedriveRequest::push(DeadLetter letter, QByteArray payload, Destination to, bool knowsSentBefore,
-                                    std::optional<std::vector<Header>> headers)
-{
-    auto request
-        = republish(std::move(letter), std::move(payload), std::move(to), false, knowsSentBefore, std::move(headers));
-    request.action = RedriveAction::Push;
-    return request;
-}
-
 RedriveRequest RedriveRequest::remove(DeadLetter letter, QString reason)
 {
     return {.action = RedriveAction::Remove, .letter = std::move(letter), .reason = std::move(reason)};

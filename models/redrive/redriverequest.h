@@ -62,9 +62,6 @@ struct RedriveRequest
     [[nodiscard]] static RedriveRequest republish(DeadLetter letter, QByteArray payload, Destination to,
                                                   bool removeOriginal, bool knowsSentBefore = false,
                                                   std::optional<std::vector<Header>> headers = std::nullopt);
-    [[nodiscard]] static RedriveRequest push(DeadLetter letter, QByteArray payload, Destination to,
-                                             bool knowsSentBefore = false,
-                                             std::optional<std::vector<Header>> headers = std::nullopt);
     [[nodiscard]] static RedriveRequest remove(DeadLetter letter, QString reason);
 
     [[nodiscard]] bool pushes() const { return action == RedriveAction::Republish || action == RedriveAction::Push; }

@@ -121,12 +121,6 @@ qsizetype RunTableModel::letterOf(int row) const
     return m_show == Show::All ? row : m_some[std::size_t(row)];
 }
 
-LetterKey RunTableModel::keyOf(int row) const
-{
-    return m_run && row >= 0 && row < rowCount() ? m_run->plan().letters[std::size_t(letterOf(row))].key()
-                                                 : LetterKey();
-}
-
 int RunTableModel::rowCount(const QModelIndex &parent) const
 {
     if (parent.isValid() || !m_run)

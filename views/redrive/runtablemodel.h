@@ -43,8 +43,6 @@ public:
     void setDied(QSet<LetterKey> died);
     //! Letters in trouble, whatever is shown.
     [[nodiscard]] static bool isTrouble(RowState state);
-    //! The key of the letter in \a row of this model.
-    [[nodiscard]] LetterKey keyOf(int row) const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;

@@ -8,6 +8,7 @@
 #include "journalpeek.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/pushrequest.h"
 
 #include <QTemporaryDir>
 
@@ -92,7 +93,7 @@ protected:
         case RedriveAction::Republish:
             return await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true)));
         case RedriveAction::Push:
-            return await(m_redriver->execute(RedriveRequest::push(m_letter, fixed, home)));
+            return await(m_redriver->execute(test::pushRequest(m_letter, fixed, home)));
         case RedriveAction::MoveAll:
             return await(m_redriver->moveAll({.queue = m_letter.address.queue}));
         case RedriveAction::Purge:

@@ -8,6 +8,7 @@
 #include "redrive/redriver.h"
 
 #include "models/brokers/ezgh/ezghpractice.h"
+#include "support/pushrequest.h"
 
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -115,7 +116,7 @@ bool FidelityEzghTest::act(EzghPractice &practice, Way way, const DeadLetter &le
         return await(redriver.execute(RedriveRequest::republish(letter, bytes, letter.home(), false))).outcome
             == Outcome::Done;
     case Way::Push:
-        return await(redriver.execute(RedriveRequest::push(letter, bytes, letter.home()))).outcome == Outcome::Done;
+        return await(redriver.execute(test::pushRequest(letter, bytes, letter.home()))).outcome == Outcome::Done;
     }
     return false;
 }

@@ -12,6 +12,7 @@
 #include "brokers/brokerregistry.h"
 #include "practice/practicebroker.h"
 #include "support/await.h"
+#include "support/pushrequest.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -169,7 +170,7 @@ Verdict FidelityPracticeTest::act(Way way, const DeadLetter &letter)
     case Way::Copied:
         return await(redriver.execute(RedriveRequest::republish(letter, bytes, home, false)));
     case Way::Push:
-        return await(redriver.execute(RedriveRequest::push(letter, bytes, home)));
+        return await(redriver.execute(test::pushRequest(letter, bytes, home)));
     case Way::Remove:
         break;
     }

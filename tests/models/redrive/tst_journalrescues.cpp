@@ -5,6 +5,7 @@
 
 #include "journal/trash/journalarchive.h"
 #include "runnerfixture.h"
+#include "support/pushrequest.h"
 
 #include <QTest>
 
@@ -93,8 +94,7 @@ private Q_SLOTS:
         JournalArchive archive(*m_journal);
         QCOMPARE(await(archive.trash({}))->letters.size(), 1U);
         const DeadLetter saved = await(archive.letter(id)).value_or(DeadLetter());
-        QCOMPARE(await(redriver.execute(RedriveRequest::push(saved, saved.payload.bytes(), home))).outcome,
-                 Outcome::Done);
+        QCOMPARE(await(redriver.execute(test::pushRequest(saved, saved.payload.bytes(), home))).outcome, Outcome::Done);
         QCOMPARE(m_broker->stored().at(0).payload, letter.payload.bytes());
     }
 

@@ -4,6 +4,7 @@
 #include "runnerfixture.h"
 
 #include "support/thawed.h"
+#include "support/pushrequest.h"
 
 #include <QTest>
 
@@ -33,7 +34,7 @@ private Q_SLOTS:
     void pushesTheBytesAndAsksForNothingElse()
     {
         m_broker->pages.hold();
-        const Verdict verdict = await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home)));
+        const Verdict verdict = await(m_redriver->execute(test::pushRequest(m_letter, kept, home)));
         QCOMPARE(verdict.outcome, Outcome::Done);
         QCOMPARE(verdict.action, RedriveAction::Push);
         QCOMPARE(m_broker->stored().size(), size_t(1));
@@ -61,7 +62,7 @@ private Q_SLOTS:
         QFETCH(Outcome, outcome);
         QFETCH(QString, step);
         m_broker->pushes.answer(push.result);
-        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, outcome);
+        QCOMPARE(await(m_redriver->execute(test::pushRequest(m_letter, kept, home))).outcome, outcome);
         QCOMPARE(stepOnDisk(m_file), step);
     }
 
@@ -79,11 +80,11 @@ private Q_SLOTS:
         QCOMPARE(act(RedriveAction(before)).outcome, Outcome::Done);
         const auto stored = m_broker->stored().size();
         // Edited: its id is another, so that the broker would take it.
-        const Verdict refused = await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home)));
+        const Verdict refused = await(m_redriver->execute(test::pushRequest(m_letter, kept, home)));
         QCOMPARE(refused.outcome, Outcome::Refused);
         QCOMPARE(codeName(refused), u"sent-before"_s);
         QCOMPARE(m_broker->stored().size(), stored);
-        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home, true))).outcome, Outcome::Done);
+        QCOMPARE(await(m_redriver->execute(test::pushRequest(m_letter, kept, home, true))).outcome, Outcome::Done);
         QCOMPARE(m_broker->stored().size(), stored + 1);
     }
 
@@ -104,14 +105,14 @@ private Q_SLOTS:
     {
         m_broker->setLetters({m_letter});
         QCOMPARE(act(RedriveAction::Remove).outcome, Outcome::Done);
-        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, Outcome::Done);
+        QCOMPARE(await(m_redriver->execute(test::pushRequest(m_letter, kept, home))).outcome, Outcome::Done);
     }
 
     //! A copy of a dead letter that is still there counts when that is acted on.
     void aDeadLetterThatWasPushedIsNotSentAgain()
     {
         m_broker->setLetters({m_letter});
-        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, Outcome::Done);
+        QCOMPARE(await(m_redriver->execute(test::pushRequest(m_letter, kept, home))).outcome, Outcome::Done);
         const Verdict verdict = await(m_redriver->execute(RedriveRequest::republish(m_letter, fixed, home, true)));
         QCOMPARE(codeName(verdict), u"sent-before"_s);
     }
@@ -129,7 +130,7 @@ private Q_SLOTS:
         QFETCH(bool, stored);
         QFETCH(QString, code);
         m_broker->pushes.failNext(timeout);
-        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home))).outcome, Outcome::Unknown);
+        QCOMPARE(await(m_redriver->execute(test::pushRequest(m_letter, kept, home))).outcome, Outcome::Unknown);
         const JournalEntry entry = open();
         QCOMPARE(entry.action, RedriveAction::Push);
         QVERIFY(!entry.removesOriginal);
@@ -146,7 +147,7 @@ private Q_SLOTS:
     void locked()
     {
         m_redriver->setLocked(true);
-        QCOMPARE(codeName(await(m_redriver->execute(RedriveRequest::push(m_letter, kept, home)))), u"read-only"_s);
+        QCOMPARE(codeName(await(m_redriver->execute(test::pushRequest(m_letter, kept, home)))), u"read-only"_s);
         QCOMPARE(m_broker->pushes.count(), 0);
     }
 

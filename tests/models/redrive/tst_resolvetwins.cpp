@@ -213,7 +213,7 @@ private Q_SLOTS:
         const auto trash = await(archive.trash({}));
         QCOMPARE(trash->letters.size(), 1U);
         const DeadLetter saved = await(archive.letter(trash->letters.front().entry.id)).value_or(DeadLetter());
-        QCOMPARE(await(m_redriver->execute(RedriveRequest::push(saved, saved.payload.bytes(), home))).outcome,
+        QCOMPARE(await(m_redriver->execute(test::pushRequest(saved, saved.payload.bytes(), home))).outcome,
                  Outcome::Done);
     }
 
@@ -284,3 +284,4 @@ private:
 QTEST_GUILESS_MAIN(ResolveTwinsTest)
 #include "tst_resolvetwins.moc"
 #include "redrive/send/batchsender.h"
+#include "support/pushrequest.h"

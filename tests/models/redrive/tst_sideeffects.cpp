@@ -10,6 +10,7 @@
 #include "redrive/plantotals.h"
 #include "redrive/transactionid.h"
 #include "support/fakebroker.h"
+#include "support/pushrequest.h"
 
 using namespace dlo;
 using namespace dlo::test;
@@ -383,7 +384,7 @@ private Q_SLOTS:
         signIn(u"1111"_s);
         Operator who;
         broker.pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
-        const auto request = RedriveRequest::push(sampleLetter(1), "{}", sampleLetter(1).home());
+        const auto request = test::pushRequest(sampleLetter(1), "{}", sampleLetter(1).home());
         QCOMPARE(execute(who, broker, request).outcome, Outcome::Unknown);
 
         signIn(u"2222"_s);

@@ -9,6 +9,7 @@
 #include "redrive/redriverunner.h"
 #include "redrive/preflight/preflight.h"
 #include "support/fastclock.h"
+#include "support/pushrequest.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -348,7 +349,7 @@ private Q_SLOTS:
         JournalArchive archive(*m_journal);
         const auto trashed = await(archive.letter(entry.id));
         QVERIFY(trashed);
-        QCOMPARE(await(redriver.execute(RedriveRequest::push(*trashed, "{}", letter.home(), true))).outcome,
+        QCOMPARE(await(redriver.execute(test::pushRequest(*trashed, "{}", letter.home(), true))).outcome,
                  Outcome::Done);
         QCOMPARE(sqs.stub.queue(u"orders"_s).messages.at(0).trace, trace);
     }

@@ -13,6 +13,7 @@
 #include "views/trash/retentionform.h"
 #include "views/trash/trashcontroller.h"
 #include "views/trash/trashmodel.h"
+#include "support/pushrequest.h"
 
 #include <QCheckBox>
 #include <QFile>
@@ -234,10 +235,9 @@ void TrashWindowTest::putBackTwiceIsRefused()
     const auto letter = await(m_archive->letter(kept->letters.front().entry.id));
     QVERIFY(letter);
     const Destination to{u"orders"_s, letter->address.partition.value()};
-    const auto first = await(session()->redriver().execute(RedriveRequest::push(*letter, letter->payload.bytes(), to)));
+    const auto first = await(session()->redriver().execute(test::pushRequest(*letter, letter->payload.bytes(), to)));
     QCOMPARE(first.outcome, Outcome::Done);
-    const auto second
-        = await(session()->redriver().execute(RedriveRequest::push(*letter, letter->payload.bytes(), to)));
+    const auto second = await(session()->redriver().execute(test::pushRequest(*letter, letter->payload.bytes(), to)));
     QCOMPARE(second.outcome, Outcome::Refused);
     QCOMPARE(codeName(second), u"sent-before"_s);
     QCOMPARE(m_broker->stored().size(), size_t(1));

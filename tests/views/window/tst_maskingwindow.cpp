@@ -11,6 +11,7 @@
 #include "views/letter/letterpane.h"
 #include "views/list/lettertableview.h"
 #include "views/payload/payloadeditor.h"
+#include "support/pushrequest.h"
 
 #include <QAction>
 #include <QApplication>
@@ -360,7 +361,7 @@ private Q_SLOTS:
         const std::vector<Header> headers{{.name = u"x-token"_s, .value = "***MASKED***"}};
         for (const auto &request :
              {RedriveRequest::republish(letter, pasted, letter.home(), true),
-              RedriveRequest::push(letter, pasted, letter.home()),
+              test::pushRequest(letter, pasted, letter.home()),
               RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true, false, headers)}) {
             const Verdict verdict = test::await(m_session->redriver().execute(request));
             QCOMPARE(verdict.outcome, Outcome::Refused);
