@@ -348,10 +348,8 @@ QCoro::Task<> BatchSender::request(std::shared_ptr<Action> action)
         co_await brokerrequests::send(action.get());
     const bool isDone
         = action->isOver() && action->verdict.outcome == Outcome::Done && action->verdict.code == VerdictCode::None;
-    // A FIFO queue that deletes by receipt delivers the next message only after the delete.
-    const bool isAccepted = action->stage == ActionStage::Accepted && !action->context->can.removesByReceipt;
     resume(*action);
-    if ((isDone || isAccepted) && action->onStored)
+    if (isDone && action->onStored)
         action->onStored();
 }
 

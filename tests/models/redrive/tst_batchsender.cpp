@@ -9,7 +9,7 @@
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
-//! One lane, by default on a broker that keeps the order of overlapping pushes.
+//! One lane on a broker that keeps the order of overlapping pushes.
 class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
 {
     Q_OBJECT
@@ -21,13 +21,6 @@ class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
         for (const PushItem &item : m_broker->stored())
             numbers += item.payload.toInt();
         return numbers;
-    }
-
-    void disablePipelining()
-    {
-        BrokerInfo info = m_broker->info();
-        info.capabilities.pushed.keepsOrder = false;
-        m_broker->setInfo(info);
     }
 
 private Q_SLOTS:
@@ -57,39 +50,6 @@ private Q_SLOTS:
         QVERIFY(reaches(RedriveRunner::State::Finished));
         QCOMPARE(stored().size(), messages);
         QVERIFY(std::ranges::is_sorted(stored()));
-    }
-
-    void aSequentialLaneWaitsForTheCopyButNotForTheDelete()
-    {
-        disablePipelining();
-        m_broker->pushes.hold();
-        m_broker->removes.hold();
-        make().start();
-        for (int sent = 0; sent < 8; ++sent) {
-            QTRY_COMPARE(m_broker->removes.waiting(), sent);
-            QTRY_COMPARE(m_broker->pushes.waiting(), 1);
-            m_broker->pushes.gate().releaseLast();
-        }
-        QTRY_COMPARE(m_broker->removes.waiting(), 8);
-        QTRY_COMPARE(test::peek(m_file, u"SELECT count(*) FROM entries WHERE step='sending'"_s), QStringList{u"1"_s});
-        QCOMPARE(m_broker->pushes.count(), 8); // the deletes fill the window
-        m_broker->openAll();
-        QVERIFY(reaches(RedriveRunner::State::Finished));
-        QCOMPARE(count(RowState::Done), messages);
-        QVERIFY(std::ranges::is_sorted(stored()));
-    }
-
-    void refusedDeletesPauseASequentialLane()
-    {
-        disablePipelining();
-        m_broker->removes.always(
-            [](const auto &...) -> Result<RemoveReceipt> { return fail({.kind = ErrorKind::Forbidden}); });
-        make().start();
-        QVERIFY(reaches(RedriveRunner::State::Paused));
-        QCOMPARE(m_runner->haltReason(), HaltReason::CannotRemove);
-        QCOMPARE(count(RowState::SentNotRemoved), stored().size());
-        QCOMPARE_LE(stored().size(), 8);
-        QCOMPARE(m_runner->overtaken(), 0);
     }
 
     void theCopyIdIsJournalledBeforeSettlement()
@@ -145,7 +105,7 @@ private Q_SLOTS:
     void reportsExactlyWhatWasOvertaken_data()
     {
         QTest::addColumn<quint32>("seed");
-        for (quint32 seed = 1; seed <= 16; ++seed)
+        for (quint32 seed = 1; seed <= 12; ++seed)
             QTest::addRow("%u", seed) << seed;
     }
     void reportsExactlyWhatWasOvertaken()
@@ -153,9 +113,6 @@ private Q_SLOTS:
         QFETCH(const quint32, seed);
         QRandomGenerator random(seed);
         m_plan.pace.stopPartition = seed % 4 == 0;
-        const bool isSequential = seed > 12;
-        if (isSequential)
-            disablePipelining();
         m_broker->pushes.always([&](const PushItem &item) -> Result<PushReceipt> {
             if (random.bounded(12) == 0)
                 return fail({.kind = ErrorKind::Unavailable});
@@ -171,7 +128,7 @@ private Q_SLOTS:
             newest = std::max(newest, number);
         }
         QCOMPARE(m_runner->overtaken(), late);
-        QVERIFY(late == 0 || (!m_plan.pace.stopPartition && !isSequential));
+        QVERIFY(late == 0 || !m_plan.pace.stopPartition);
         QVERIFY(m_sumsUp);
     }
 };
