@@ -4175,6 +4175,10 @@
             <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>A sent message stays in the DLQ until you republish or delete the other message with its transaction ID.</source>
+        <translation>Eine gesendete Nachricht bleibt in der DLQ, bis Sie die andere Nachricht mit ihrer Transaktions-ID neu veröffentlichen oder löschen.</translation>
+    </message>
     <message numerus="yes">
         <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
         <translation>

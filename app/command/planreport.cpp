@@ -92,10 +92,19 @@ void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow
 {
     if (m_told[std::size_t(index)] || !hasEnded(row.state))
         return;
+    m_deferred.remove(index);
+    if (row.state == RowState::SentNotRemoved && row.code == VerdictCode::RemovalDeferred)
+        m_deferred.insert(index, {letter.key(), row});
+    else
+        print(index, letter.key(), row, isDryRun);
+}
+
+void PlanReport::print(qsizetype index, const LetterKey &letter, const RedriveRow &row, bool isDryRun)
+{
     m_told[std::size_t(index)] = true;
     m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == VerdictCode::Unresolved);
     if (m_out.isJson()) {
-        m_out.record(redriverecord::ofRow(index, letter.key(), row));
+        m_out.record(redriverecord::ofRow(index, letter, row));
         return;
     }
     m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + letter.rowId + u"  "_s + sentenceOf(row, isDryRun));
@@ -124,6 +133,9 @@ void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::op
 void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, HaltReason halt,
                      const QMap<QString, qsizetype> &alsoRemoved, const PreflightReport *preflight)
 {
+    for (const auto &[index, held] : m_deferred.asKeyValueRange())
+        print(index, held.first, held.second, !run);
+    m_isDryRun = !run;
     if (m_out.isJson()) {
         JsonRecord sum;
         sum.number("run", run).number("matched", counts.matched());
@@ -170,7 +182,8 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
         code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + why,
                           error.value_or(Error{.code = codeName(halt)}));
     }
-    const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;
+    const bool open
+        = (!m_isDryRun && counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0) || m_unresolved;
     if (open)
         m_out.note(u"To resolve unknown outcomes and pending deletes: dead-letter-office resolve --all"_s);
     return open ? ExitCode::Unknown : code;

@@ -35,8 +35,13 @@ public:
     [[nodiscard]] ExitCode result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error);
 
 private:
+    void print(qsizetype index, const LetterKey &letter, const RedriveRow &row, bool isDryRun);
+
+    QMap<qsizetype, std::pair<LetterKey, RedriveRow>>
+        m_deferred; //!< may still become Done; otherwise sum() prints them
     CommandOutput &m_out;
     std::vector<bool> m_told;
+    bool m_isDryRun = false;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
 };
 

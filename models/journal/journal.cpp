@@ -74,9 +74,14 @@ QCoro::Task<Result<qsizetype>> Journal::countSentBefore(QString broker, std::vec
     return callJournal(this, claimcheck::countSentBefore, std::move(broker), std::move(letters));
 }
 
-QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong, bool isDeferred)
+QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong)
 {
-    return callJournal<JournalAccess::Write>(this, pendingremovals::prepare, id, std::move(takenAlong), isDeferred);
+    return callJournal<JournalAccess::Write>(this, pendingremovals::prepare, id, std::move(takenAlong));
+}
+
+QCoro::Task<Result<DueRemovals>> Journal::dueRemovals(QString broker, qint64 id, QStringList keys)
+{
+    return callJournal<JournalAccess::Peek>(this, pendingremovals::due, std::move(broker), id, std::move(keys));
 }
 
 QCoro::Task<Result<JournalEntry>> Journal::entry(qint64 id)

@@ -106,6 +106,9 @@ struct TakenAlong
     bool isOtherMessage = false; //!< nor was any other letter of its message: only by force
 };
 
+//! Dead letters whose delete was approved earlier: TakenAlong::isSideEffect by LetterKey::toString().
+using DueRemovals = QHash<QString, bool>;
+
 //! How far followed() has read.
 struct FollowedPlace
 {
@@ -205,9 +208,10 @@ public:
     //! meanwhile, so pass some hundreds at most.
     QCoro::Task<Result<qsizetype>> countSentBefore(QString broker, std::vector<LetterKey> letters);
     //! Before the first request of a claimed entry. The letters that its removal takes along are kept, and become
-    //! entries of the trash (wasTakenAlong()) in the transaction that closes it as removed. A deferred
-    //! removal clears JournalEntry::removesOriginal.
-    QCoro::Task<Result<void>> prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong, bool isDeferred);
+    //! entries of the trash (wasTakenAlong()) in the transaction that closes it as removed.
+    QCoro::Task<Result<void>> prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong);
+    //! Those that were sent but not removed, and those that were prepared for entry \a id. Empty \a keys: all.
+    QCoro::Task<Result<DueRemovals>> dueRemovals(QString broker, qint64 id = 0, QStringList keys = {});
     //! Takes an open entry that nobody works on, in order to resolve it, and gives it as it stands. Conflict "claimed"
     //! or "settled".
     QCoro::Task<Result<JournalEntry>> takeOver(qint64 id);

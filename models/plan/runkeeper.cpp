@@ -44,6 +44,8 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
             left.push_back(std::move(letter));
         } else if (!counted.contains(key)) {
             counted.insert(key);
+            if (state == RowState::SentNotRemoved)
+                rest.deferred.add(letter.key(), 0); // only counted
             rest.before.set(state, rest.before.of(state) + 1);
             if (rest.plan.head.pace.stopPartition && (state == RowState::Unknown || state == RowState::Refused))
                 stopped.insert(RedriveLanes::partitionOf(letter), *step);
@@ -151,6 +153,12 @@ void RunKeeper::goOn(const Rest &rest)
 {
     m_record = rest.run;
     m_before = rest.before;
+    connect(&m_run->redriver(), &Redriver::finished, this,
+            [this, deferred = rest.deferred](const Verdict &verdict) mutable {
+                for (auto rows = verdict.removed && verdict.takesOthers ? deferred.takeFor(verdict.letter).size() : 0;
+                     rows > 0; --rows)
+                    m_before.move(RowState::SentNotRemoved, RowState::Done);
+            });
     follow();
 }
 

@@ -5,6 +5,7 @@
 
 #include "plan/savedplan.h"
 #include "journal/journal.h"
+#include "redrive/deferredremovals.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -29,6 +30,7 @@ public:
         RunRecord run = {}; //!< taken over
         SavedPlan plan = {}; //!< of the letters on which nothing was done, or for certain nothing happened
         RedriveCounts before = {}; //!< of the others; those in doubt are Unknown, or SentNotRemoved
+        DeferredRemovals deferred = {};
     };
     //! What a run is that halted or was stopped.
     enum class Attended : std::uint8_t
@@ -54,6 +56,7 @@ public:
     //! The run will not be started: leaves it to be resumed, whatever becomes of the runner.
     void leave();
     [[nodiscard]] RedriveCounts counts() const; //!< of the whole, also of what had ended before goOn()
+    [[nodiscard]] const RedriveCounts &before() const { return m_before; } //!< changes when a deferred delete completes
 
     /*! Takes over an interrupted run and reads what is left of it: no letters, when nothing is; then it is Ended now
         and not held any more. Conflict "claimed" (another process works on it), "settled" (it has ended before, or

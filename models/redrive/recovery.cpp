@@ -150,7 +150,7 @@ QCoro::Task<> Recovery::finishRemoval()
     const bool reachesOthers = m_context.can.removal != RemovalReach::RowOnly;
     Result<std::optional<RemovalDecision>> decision;
     if (reachesOthers)
-        decision = co_await m_context.decideRemoval(RedriveRequest::remove(m_letter, {}));
+        decision = co_await m_context.decideRemoval(&m_action);
     const auto listed = reachesOthers ? decision.transform([](const auto &made) { return made.has_value(); })
                                       : co_await isLetterThere();
     if (!listed)
@@ -167,6 +167,8 @@ QCoro::Task<> Recovery::finishRemoval()
         co_return m_action.conclude(left, VerdictCode::NotAddressable);
     if (reachesOthers) {
         // Other dead letters may have come to this address since the first attempt.
+        if (m_entry.action == RedriveAction::Republish && (*decision)->code == VerdictCode::SharedId)
+            co_return m_action.conclude(left, VerdictCode::RemovalDeferred);
         if ((*decision)->kind != RemovalDecision::Kind::Proceed)
             co_return m_action.conclude(left, (*decision)->code);
         if (const auto prepared = co_await m_context.prepareRemoval(&m_action, **decision); !prepared)
@@ -339,14 +341,16 @@ QCoro::Task<> Recovery::pushAgain(const PushItem &message)
         co_return m_action.conclude(Outcome::Unknown, code);
     if (m_action.request.removes() && m_context.can.removal != RemovalReach::RowOnly) {
         // The removal follows the push at once, so what it would take along is checked now.
-        const auto decision = co_await m_context.decideRemoval(RedriveRequest::remove(m_letter, {}));
+        const auto decision = co_await m_context.decideRemoval(&m_action);
         if (!decision)
             co_return m_action.conclude(Outcome::Unknown, {}, decision.error());
-        if (!*decision || (*decision)->kind != RemovalDecision::Kind::Proceed)
+        m_action.isRemovalDeferred = *decision && (*decision)->code == VerdictCode::SharedId;
+        if (!*decision || ((*decision)->kind != RemovalDecision::Kind::Proceed && !m_action.isRemovalDeferred))
             co_return m_action.conclude(Outcome::Unknown, *decision ? (*decision)->code : VerdictCode::RowGone);
         if (!co_await m_context.prepareRemoval(&m_action, **decision))
             co_return m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
-        m_verdict = (*decision)->applyTo(m_verdict);
+        if (!m_action.isRemovalDeferred)
+            m_verdict = (*decision)->applyTo(m_verdict);
     }
     m_action.message = message;
     m_action.stage = Action::Stage::Checked;

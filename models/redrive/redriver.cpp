@@ -110,7 +110,6 @@ Redriver::Redriver(Origin origin, Journal &journal, QObject *parent)
         if (self)
             Q_EMIT self->awaitingCopy(wait);
     }))
-    , m_guard(std::make_shared<RemovalGuard>())
 { }
 
 Redriver::~Redriver() = default;
@@ -164,7 +163,7 @@ std::shared_ptr<const SendContext> Redriver::context(SendOptions options, std::s
         m_runLease = lease;
     return std::make_shared<const SendContext>(
         SendContext{this, &m_journal, m_broker, m_broker ? m_broker->info().capabilities : Capabilities(),
-                    std::move(options), std::move(lease), m_presence, m_guard, m_unwritten, m_listTimeout});
+                    std::move(options), std::move(lease), m_presence, m_unwritten, m_listTimeout});
 }
 
 Verdict Redriver::withSettlement(Verdict verdict) const

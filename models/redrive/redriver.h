@@ -23,7 +23,6 @@ namespace dlo {
 class CopySearch;
 class PresenceCheck;
 class RecoveryPass;
-class RemovalGuard;
 class SendWindow;
 struct Action;
 struct SendContext;
@@ -89,7 +88,7 @@ public:
         const HeaderRules &rules, const DeadLetter &letter, const std::optional<std::vector<Header>> &edited);
 
     //! Sends \a request as a batch of one, unless preconditions::refusal(), the broker's payload and header rules,
-    //! the journal or the RemovalGuard refuses it. The original is removed only after the broker has stored the copy.
+    //! the journal or guardRemoval() refuses it. The original is removed only after the broker has stored the copy.
     QCoro::Task<Verdict> execute(RedriveRequest request);
     //! Gives each action of \a batch its message, journal entry and context, or refuses it. All of them must then go to
     //! a BatchSender.
@@ -142,7 +141,6 @@ private:
     std::chrono::milliseconds m_listTimeout = listTimeout;
     bool m_locked = false;
     std::function<bool()> m_lockCheck;
-    std::shared_ptr<RemovalGuard> m_guard;
 };
 
 } // namespace dlo

@@ -419,7 +419,7 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
 {
     const QPointer<RedriveRunner> self(this);
     const RetryDecision decision = ruleOn(verdict);
-    m_tally->noteSideEffects(verdict);
+    m_tally->noteSideEffects(row, verdict);
     if (m_scheduler->lanes().isPipelined()
         && (decision.state == RowState::NotStarted || decision.state == RowState::Unknown || decision.mayTryAgain))
         m_scheduler->lanes().noteNotSent(row);
@@ -519,7 +519,7 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
         return; // nothing was tried
     if (m_canary->phase() == CanaryTrial::Phase::Sending)
         m_canary->noteEnded(m_tally->row(row), m_plan->letters[row]);
-    if (state != RowState::Skipped && m_policy->noteEnded(isFailure(state)))
+    if (state != RowState::Skipped && m_policy->noteEnded(isFailure(state) && why.code != VerdictCode::RemovalDeferred))
         halt(HaltReason::FailureLimit);
 }
 

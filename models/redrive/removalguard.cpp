@@ -28,21 +28,7 @@ Verdict RemovalDecision::applyTo(Verdict verdict) const
     return verdict;
 }
 
-void RemovalGuard::noteDeferred(const DeadLetter &letter)
-{
-    if (const auto address = addressOf(letter.key()))
-        m_deferred[*address].append(letter);
-}
-
-bool RemovalGuard::wasSent(const DeadLetter &letter) const
-{
-    const auto deferred = m_deferred.value(addressOf(letter.key()).value_or(LetterKey()));
-    return std::ranges::any_of(deferred, [&letter](const DeadLetter &sent) {
-        return sent.key() == letter.key() || isSameMessage(sent, letter);
-    });
-}
-
-RemovalDecision RemovalGuard::decide(const RedriveRequest &request, const LetterLookup &lookup) const
+RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &lookup, const DueRemovals &due)
 {
     using Kind = RemovalDecision::Kind;
     const auto refuse = [](VerdictCode code) { return RemovalDecision{.kind = Kind::Refuse, .code = code}; };
@@ -55,20 +41,28 @@ RemovalDecision RemovalGuard::decide(const RedriveRequest &request, const Letter
         || (letter.bodyNotKept && !request.letter.bodyNotKept);
     if (isOutdated && request.pushes())
         return refuse(VerdictCode::PlanOutdated);
-    const auto isUnselected = [](const LetterLookup::Other &other) { return !other.isSelected; };
+    const auto isUnselected = [&due](const LetterLookup::Other &other) {
+        return due.value(other.letter.key().toString(), !other.isSelected);
+    };
+    const auto isDue = [&](const DeadLetter &message) {
+        return due.contains(message.key().toString())
+            || std::ranges::any_of(lookup.others, [&](const LetterLookup::Other &each) {
+                   return due.contains(each.letter.key().toString()) && isSameMessage(each.letter, message);
+               });
+    };
     if (request.sideEffects == SideEffectPolicy::Skip && std::ranges::any_of(lookup.others, isUnselected))
         return refuse(VerdictCode::SideEffects);
     // A replay by address could send an unreadable row in place of this one.
     if (!lookup.isComplete && (!forced || request.action == RedriveAction::Replay))
         return refuse(VerdictCode::SideEffectsUnknown);
-    if (wasSent(letter))
+    if (request.action != RedriveAction::Remove && isDue(letter))
         return {.kind = Kind::AlreadySent, .code = VerdictCode::SentWithOther};
 
     RemovalDecision decision{.mayBeMore = !lookup.isComplete};
     bool waits = false;
     for (const LetterLookup::Other &other : lookup.others) {
-        decision.takenAlong.push_back({other.letter, !other.isSelected});
-        if (isSameMessage(letter, other.letter) || wasSent(other.letter))
+        decision.takenAlong.push_back({other.letter, isUnselected(other)});
+        if (isSameMessage(letter, other.letter) || (request.action != RedriveAction::Replay && isDue(other.letter)))
             continue;
         // The broker's replay picks one of the messages by itself and deletes the rest.
         if (request.action == RedriveAction::Replay)

@@ -7,9 +7,6 @@
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/redriverequest.h"
 
-#include <QHash>
-#include <QList>
-
 namespace dlo {
 
 //! What may be done about one letter whose removal reaches others.
@@ -32,19 +29,8 @@ struct RemovalDecision
 };
 
 /*! Queen deletes by queue, partition and transaction id, and so removes every dead letter that has them: those of other
-    consumer groups, and different messages that reused the id. This decides whether that may happen, for the letters of
-    one plan in the order in which they are carried out. The run and the preflight each have one. No request is made. */
-class RemovalGuard
-{
-public:
-    [[nodiscard]] RemovalDecision decide(const RedriveRequest &request, const LetterLookup &lookup) const;
-    //! \a letter was sent after a decision to Defer.
-    void noteDeferred(const DeadLetter &letter);
-
-private:
-    [[nodiscard]] bool wasSent(const DeadLetter &letter) const;
-
-    QHash<LetterKey, QList<DeadLetter>> m_deferred; //!< by address
-};
+    consumer groups, and different messages that reused the id. This decides whether that may happen. */
+[[nodiscard]] RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &lookup,
+                                           const DueRemovals &due);
 
 } // namespace dlo

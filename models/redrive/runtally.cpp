@@ -39,12 +39,18 @@ void RunTally::put(std::size_t row, RowState state, const LetterRefusal &why)
     }
 }
 
-void RunTally::noteSideEffects(const Verdict &verdict)
+void RunTally::noteSideEffects(quint32 row, const Verdict &verdict)
 {
+    if (verdict.code == VerdictCode::RemovalDeferred)
+        m_deferred.add(verdict.letter, row);
     if (verdict.removed) {
         m_counts.alsoRemoved += verdict.alsoRemoved.size();
         for (const QString &group : verdict.alsoRemoved)
             ++m_alsoRemoved[group];
+        for (const quint32 other : m_deferred.takeFor(verdict.letter)) {
+            m_rows.noteRemoved(other);
+            put(other, RowState::Done, {VerdictCode::RemovalDeferred});
+        }
     }
     m_counts.possibleDuplicates += verdict.code == VerdictCode::GoneMeanwhile ? 1 : 0;
 }

@@ -6,6 +6,7 @@
 #include "journal/redriveresult.h"
 #include "redrive/redriveclock.h"
 #include "redrive/redriverows.h"
+#include "redrive/deferredremovals.h"
 
 #include <QList>
 #include <QMap>
@@ -29,7 +30,7 @@ public:
     [[nodiscard]] const QMap<QString, qsizetype> &alsoRemoved() const { return m_alsoRemoved; }
 
     void put(std::size_t row, RowState state, const LetterRefusal &why = {});
-    void noteSideEffects(const Verdict &verdict);
+    void noteSideEffects(quint32 row, const Verdict &verdict);
     [[nodiscard]] bool hasChanges() const { return !m_changed.isEmpty(); }
     //! The rows that were put() since the last call.
     [[nodiscard]] QList<qsizetype> takeChanges();
@@ -41,6 +42,7 @@ public:
 
 private:
     RedriveRows m_rows;
+    DeferredRemovals m_deferred;
     RedriveCounts m_counts;
     QMap<QString, qsizetype> m_alsoRemoved;
     QList<qsizetype> m_changed;

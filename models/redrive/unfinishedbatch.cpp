@@ -107,7 +107,9 @@ QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEn
 {
     const QPointer<UnfinishedBatch> self(this);
     BatchTools tools{.redriver = m_redriver, .journal = m_journal, .pass = std::make_shared<RecoveryPass>()};
-    std::ranges::sort(entries, {}, &JournalEntry::id);
+    std::ranges::sort(entries, {}, [](const JournalEntry &entry) { // a deferred delete waits for a later entry
+        return std::pair(verdictCodeOf(entry.note) == VerdictCode::RemovalDeferred, entry.id);
+    });
     Summary summary{.notStarted = qsizetype(entries.size())};
     // Resolving may send, and two processes that shared the entries would lose their order.
     QLockFile lock(

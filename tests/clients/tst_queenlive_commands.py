@@ -96,6 +96,37 @@ class SharedServerTest(QueenCase):
         self.assertIn("not-consumed", paused.stderr)
         self.assertEqual(len(self.queen.dead_ids("orders")), 2)
 
+    def reuse_an_id(self):
+        self.queen.configure("orders", {"dedupWindowSeconds": 0})
+        for payload in ('{"n":0,"bad":1}', '{"n":1}'):
+            self.queen.dead_letter("orders", "p", [("t", payload)])
+
+    def test_shared_id_is_done_only_after_its_delete(self):
+        self.reuse_an_id()
+        (self.program.home / "fix").write_text('[{"op":"remove","path":"/bad"}]')
+        self.plan("republish", "--patch", "fix")
+        for mode, code in (("--dry-run", 6), ("--run", 7)):
+            rows = self.rows("redrive", "plan.jsonl", mode, code=code)
+            outcomes = [row["outcome"] for row in rows[:-1]]
+            self.assertEqual(outcomes, ["refused", "sent-not-removed"])
+            if mode == "--dry-run":
+                self.assertIn("removal-deferred", rows[-1]["preflight"]["effects"])
+        self.assertEqual(len(self.queen.dead_ids("orders")), 2)
+        self.plan("republish")
+        self.redrive(code=6)
+        self.assertFalse(self.queen.dead_ids("orders"))
+        self.assertEqual(self.arrived(), ['{"n":0}', '{"n":1}'])
+
+    def test_resume_between_two_messages_with_one_id(self):
+        self.reuse_an_id()
+        self.plan("republish")
+        self.redrive("--canary", "1", "--canary-wait", "1", code=7)
+        self.assertEqual(
+            self.rows("resume", "1", "--canary", "0")[-1]["sum"]["done"], 2
+        )
+        self.assertFalse(self.queen.dead_ids("orders"))
+        self.assertEqual(len(self.arrived()), 2)
+
     def test_order_against_another_group_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
         self.plan("republish", "--group", "billing")

@@ -148,6 +148,8 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
     auto *launcher = RunLauncher::create(rest, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
     auto *pane = openRun(&launcher->runner(), rest.plan);
     pane->setEarlier(rest.before);
+    connect(&launcher->runner(), &RedriveRunner::progressed, pane,
+            [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
     launch(pane, launcher, std::nullopt, std::nullopt);
 }
 

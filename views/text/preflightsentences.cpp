@@ -121,6 +121,9 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::SideEffects:
         return Tr::tr("Also deletes unselected dead letters of the same messages: %1.")
             .arg(groupCounts(report.alsoRemoved));
+    case Effect::RemovalDeferred:
+        return Tr::tr(
+            "A sent message stays in the DLQ until you republish or delete the other message with its transaction ID.");
     case Effect::OtherMessages:
         return Tr::tr("This includes %Ln different message(s) that only share the transaction ID and will not be sent.",
                       nullptr, int(report.otherMessages));

@@ -200,6 +200,8 @@ Message sentNotRemoved(const Verdict &verdict)
     const auto finish = Tr::tr("Finish deleting the dead letter. Do not send it again.");
     const auto place = placeOf(verdict);
     const auto &code = verdict.code;
+    if (code == VerdictCode::RemovalDeferred) // also in a dry run
+        return {effect(Effect::RemovalDeferred, {}), {}};
     const bool ofJournal = !verdict.error || isJournalTrouble(verdict.error->code);
     if (verdict.error && verdict.error->mayHaveHappened)
         return {Tr::tr("The message was sent to %1. It is unknown whether the dead letter was deleted.%2")

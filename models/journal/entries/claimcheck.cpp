@@ -53,7 +53,8 @@ enum Column : std::uint8_t
     LeftOriginal,
     Run,
     ReopenedSince,
-    IsSend
+    IsSend,
+    IsDeferred
 };
 
 /*! The open or sent entries that can matter: those with the letter's queue, partition and transaction id, which are one
@@ -63,7 +64,8 @@ JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString
     static const QString select = u"SELECT id, letter_key, step, owner, may_have_been_sent, "
                                   "new_transaction_id, NOT removes_original OR step='duplicate', run, "
                                   "EXISTS (SELECT 1 FROM reopens WHERE reopens.letter_key=entries.letter_key "
-                                  "AND last_entry>=entries.id), action<>'remove' FROM entries "_s;
+                                  "AND last_entry>=entries.id), action<>'remove', "
+                                  "step='sent' AND note='removal-deferred' AND owner IS NULL FROM entries "_s;
     static const QString allOpen = select + u"WHERE +broker=? AND step IN %1"_s.arg(journalrow::openSteps);
     static const QString inRange = select
         + u"INDEXED BY by_message WHERE broker=? AND %1 BETWEEN ? AND ? AND (may_have_been_sent OR step IN %2)"_s.arg(
@@ -186,6 +188,10 @@ Result<Findings> check(JournalFile &file, const JournalEntry &entry, const QStri
         const bool isConcerned = other == key || (isOfAll(entry.action) ? isWithin(other, key) : entry.removesSiblings);
         if (!isOpen(step) || !isConcerned)
             continue;
+        if (rows.value(IsDeferred).toBool() && (other != key || sends)) { // it waits for another message's delete
+            found.wasSent = found.wasSent || other == key;
+            continue;
+        }
         const QString owner = rows.value(Owner).toString();
         if (other == key && !owner.isEmpty() && !file.isWorkedOn(owner, rows.value(Id).toLongLong()))
             found.hasAbandonedEntry = true;

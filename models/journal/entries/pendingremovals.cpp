@@ -10,7 +10,14 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::pendingremovals {
 
-Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong, bool isDeferred)
+namespace {
+QString awaitsRemoval()
+{
+    return u"step IN %1 AND step IN ('sent','removing') AND action='republish'"_s.arg(journalrow::openSteps);
+}
+} // namespace
+
+Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong)
 {
     for (const TakenAlong &row : takenAlong) {
         const DeadLetter &letter = row.letter;
@@ -25,8 +32,24 @@ Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlo
         if (!added)
             return added;
     }
-    return isDeferred ? file.query(u"UPDATE entries SET removes_original=0 WHERE id=?"_s, {entry}).result()
-                      : Result<void>();
+    return {};
+}
+
+Result<DueRemovals> due(JournalFile &file, const QString &broker, qint64 entry, const QStringList &keys)
+{
+    QString sql = u"SELECT letter_key, side_effect FROM pending_removals WHERE entry=? UNION ALL "
+                  "SELECT letter_key, 0 FROM entries INDEXED BY one_open_entry WHERE broker=? AND "_s
+        + awaitsRemoval();
+    QVariantList values{entry, broker};
+    if (!keys.isEmpty()) {
+        sql += " AND letter_key IN (SELECT value FROM json_each(?))"_L1;
+        values << QString("[\""_L1 + keys.join("\",\""_L1) + "\"]"_L1); // keys are percent-encoded
+    }
+    DueRemovals found;
+    auto rows = file.query(sql, values);
+    while (rows.next())
+        found.insert(rows.value(0).toString(), rows.value(1).toBool());
+    return rows.result(std::move(found));
 }
 
 Result<void> close(JournalFile &file, qint64 entry, bool removed)
@@ -39,6 +62,10 @@ Result<void> close(JournalFile &file, qint64 entry, bool removed)
           "CASE WHEN p.side_effect THEN 'remove' ELSE e.action END, "
           "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, p.payload, "
           "p.letter_hash, p.side_effect FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
+    static const QString waiting
+        = u"(SELECT id FROM entries INDEXED BY one_open_entry WHERE owner IS NULL AND %1 "
+          "AND broker=(SELECT broker FROM entries WHERE id=?) "
+          "AND letter_key IN (SELECT letter_key FROM pending_removals WHERE entry=?))"_s.arg(awaitsRemoval());
     const auto any = file.query(u"SELECT 1 FROM pending_removals WHERE entry=?"_s, {entry}).hasRow();
     if (!any || !*any)
         return any ? Result<void>() : fail(any.error());
@@ -46,6 +73,11 @@ Result<void> close(JournalFile &file, qint64 entry, bool removed)
     auto done = file.database().run(u"PRAGMA secure_delete=ON"_s);
     if (done && removed)
         done = file.query(intoTrash, {entry}).result();
+    for (const auto closeWaiting : {"DELETE FROM pending_removals WHERE entry IN "_L1,
+                                    "UPDATE entries SET step='done', note='', removes_original=0 WHERE id IN "_L1}) {
+        if (done && removed)
+            done = file.query(closeWaiting + waiting, {entry, entry}).result();
+    }
     return done ? file.query(u"DELETE FROM pending_removals WHERE entry=?"_s, {entry}).result() : done;
 }
 

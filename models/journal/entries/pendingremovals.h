@@ -11,8 +11,8 @@
 namespace dlo::pendingremovals {
 
 //! See Journal::prepareRemoval().
-[[nodiscard]] Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong,
-                                   bool isDeferred);
+[[nodiscard]] Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong);
+[[nodiscard]] Result<DueRemovals> due(JournalFile &file, const QString &broker, qint64 entry, const QStringList &keys);
 //! \a removed: the removal took place, or may have. Otherwise the letters are forgotten.
 [[nodiscard]] Result<void> close(JournalFile &file, qint64 entry, bool removed);
 

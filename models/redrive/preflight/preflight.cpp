@@ -271,6 +271,8 @@ QCoro::Task<void> Preflight::run()
         if (!self || !isRunning())
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
+    if (!m_deferred.isEmpty())
+        m_report.effects.insert(Effect::RemovalDeferred);
     if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed()
         && co_await findLostFailures() && co_await findReturnedTwins() && co_await decodeSamples())
         end(State::Finished);
@@ -526,11 +528,11 @@ QCoro::Task<bool> Preflight::prepare()
     for (const Row row : m_lanes.repeated())
         put(row, RowState::Repeated, {});
 
-    const auto ready = co_await m_journal.ready(); // for its key
+    const auto due = co_await m_journal.dueRemovals(m_origin.broker); // which also loads its key
     if (!self || !isRunning())
         co_return false;
-    auto known = ready ? co_await journalqueries::knownMessages(&m_journal, m_origin.broker, letters.size())
-                       : fail(ready.error());
+    auto known
+        = due ? co_await journalqueries::knownMessages(&m_journal, m_origin.broker, letters.size()) : fail(due.error());
     if (!self || !isRunning())
         co_return false;
     if (!known || !m_broker) {
@@ -538,6 +540,7 @@ QCoro::Task<bool> Preflight::prepare()
              known ? std::nullopt : std::optional(known.error()));
         co_return false;
     }
+    m_due = *due;
     m_known = *std::move(known);
     if (m_plan->account.isEmpty() && !m_broker->info().account.isEmpty())
         m_report.effects.insert(Effect::AccountUnchecked);
@@ -743,7 +746,7 @@ void Preflight::checkRemoval(Case &letter, const LetterLookup &found)
         letter.effects.erase(Effect::NumbersMayBeRounded);
     if (!reachesOthers())
         return;
-    letter.removal = m_guard.decide(letter.request, found);
+    letter.removal = guardRemoval(letter.request, found, m_due);
     letter.verdict = letter.removal.applyTo(std::move(letter.verdict));
     letter.isOpen
         = letter.removal.kind == RemovalDecision::Kind::Proceed || letter.removal.kind == RemovalDecision::Kind::Defer;
@@ -870,10 +873,13 @@ void Preflight::settle(Case &letter)
         m_report.effects.insert(letter.effects.cbegin(), letter.effects.cend());
         if (letter.request.action != RedriveAction::Remove)
             countSending(letter);
-        if (letter.removal.kind == RemovalDecision::Kind::Defer)
-            m_guard.noteDeferred(letter.request.letter);
-        else if (letter.request.removes())
+        if (letter.removal.kind == RemovalDecision::Kind::Defer) {
+            letter.verdict.outcome = Outcome::SentNotRemoved;
+            m_due.insert(letter.verdict.letter.toString(), false);
+            m_deferred.add(letter.verdict.letter, letter.row);
+        } else if (letter.request.removes()) {
             countRemoval(letter);
+        }
         if (m_preview && letter.request.action != RedriveAction::Push)
             m_preview->addRemoval(letter.request.letter.address.queue);
     }
@@ -1061,6 +1067,10 @@ void Preflight::countRemoval(const Case &letter)
     const bool deletes = letter.request.action == RedriveAction::Remove;
     const auto isLost = [](const DeadLetter &row) { return journalrow::payloadKept(row) != journalrow::Kept; };
     ++m_report.removed;
+    for (const Row other : m_deferred.takeFor(letter.verdict.letter)) {
+        m_rows.noteRemoved(other);
+        put(other, RowState::Done, {VerdictCode::RemovalDeferred});
+    }
     const bool isReadLater = m_plan->payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept;
     m_report.irreversible += (deletes || letter.isChanged || letter.message.content.isUnwrapped) && !isReadLater
             && isLost(own) && (deletes || own.payload.isPresent())

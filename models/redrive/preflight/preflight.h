@@ -13,6 +13,7 @@
 #include "redrive/sourceorder.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/preflight/copypairs.h"
+#include "redrive/deferredremovals.h"
 
 #include <QObject>
 #include <QSet>
@@ -25,7 +26,7 @@ namespace dlo {
 
 /*! Works out what carrying out a plan would do, for every letter of it, and sends nothing. The previews of single
     actions and runs, the dry run and the commands all use it. It makes the run's requests and applies the run's rules
-    (preconditions, prepareMessage(), the journal's claim, RemovalGuard) in the run's order.
+    (preconditions, prepareMessage(), the journal's claim, guardRemoval()) in the run's order.
 
     Rows have the states and codes of RedriveRunner; Done means *would be done*. Not predicted: what the broker refuses
     by rules of its own, a duplicate that somebody else sent, the canary and the failure limit. Whether the connection
@@ -158,7 +159,8 @@ private:
     QHash<std::pair<QString, QString>, qsizetype> m_accepted; //!< the most bytes so far, by destination
     std::stop_source m_stop;
     RedriveLanes m_lanes;
-    RemovalGuard m_guard;
+    DueRemovals m_due;
+    DeferredRemovals m_deferred;
     State m_state = State::Ready;
     HaltReason m_haltReason = HaltReason::None;
     std::optional<Error> m_haltError;

@@ -28,6 +28,7 @@ enum class Effect : std::uint8_t
     Irreversible, //!< PreflightReport::irreversible
     SideEffects, //!< PreflightReport::alsoRemoved
     OtherMessages, //!< PreflightReport::otherMessages
+    RemovalDeferred, //!< and the plan does not complete it
     LiveMessage, //!< the stored message itself is removed, also for groups that have not read it
     NewQueue, //!< PreflightReport::newQueues
     UnknownFields, //!< PreflightReport::unknownFields

@@ -248,9 +248,6 @@ Batch BatchSender::takeFinished()
             context.lease->release(action->request.letter);
         if (action->verdict.outcome != Outcome::Unknown)
             context.unwritten->remove(action->entry.id);
-        if (action->isRemovalDeferred && action->verdict.outcome == Outcome::Done
-            && action->verdict.code == VerdictCode::None)
-            action->verdict.code = VerdictCode::RemovalDeferred;
         const auto redriver = context.redriver;
         action->context.reset(); // a single action's lease ends before its verdict is announced
         if (redriver)

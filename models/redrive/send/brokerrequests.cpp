@@ -26,8 +26,8 @@ void noteCascade(Action *action)
 void accept(Action *action)
 {
     if (action->isRemovalDeferred)
-        action->context->guard->noteDeferred(action->request.letter);
-    if (action->request.removes() && !action->isRemovalDeferred)
+        action->conclude(Outcome::SentNotRemoved, VerdictCode::RemovalDeferred);
+    else if (action->request.removes())
         action->stage = Action::Stage::Accepted;
     else
         action->conclude(Outcome::Done);

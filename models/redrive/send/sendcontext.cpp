@@ -56,24 +56,35 @@ QCoro::Task<Result<bool>> SendContext::reserve(Action *action) const
     co_return reservation.transform([](Reservation made) { return made == Reservation::Held; });
 }
 
-QCoro::Task<Result<std::optional<RemovalDecision>>> SendContext::decideRemoval(RedriveRequest request) const
+QCoro::Task<Result<std::optional<RemovalDecision>>> SendContext::decideRemoval(const Action *action) const
 {
+    const auto request = action->isRecovery ? RedriveRequest::remove(action->request.letter, {}) : action->request;
     if (!broker())
         co_return disconnected();
     const auto found = co_await presence->lookUp(connection, request.letter, options.listAge, listTimeout);
     if (!found)
         co_return fail(found.error());
-    co_return found->isListed ? std::optional(guard->decide(request, *found)) : std::nullopt;
+    if (!found->isListed)
+        co_return std::nullopt;
+    if (!journal)
+        co_return fail(noJournalError());
+    QStringList keys;
+    for (const auto &other : found->others)
+        keys += other.letter.key().toString();
+    Result<DueRemovals> due;
+    if (!keys.isEmpty())
+        due = co_await journal->dueRemovals(action->entry.broker, action->entry.id, keys);
+    co_return due.transform(
+        [&](const DueRemovals &rows) { return std::optional(guardRemoval(request, *found, rows)); });
 }
 
 QCoro::Task<Result<void>> SendContext::prepareRemoval(const Action *action, RemovalDecision decision) const
 {
-    if (decision.kind == RemovalDecision::Kind::Proceed && decision.takenAlong.empty())
+    if (decision.takenAlong.empty())
         co_return Result<void>();
     if (!journal)
         co_return fail(noJournalError());
-    co_return co_await journal->prepareRemoval(action->entry.id, decision.takenAlong,
-                                               decision.kind == RemovalDecision::Kind::Defer);
+    co_return co_await journal->prepareRemoval(action->entry.id, decision.takenAlong);
 }
 
 QCoro::Task<> SendContext::concludeGone(Action *action) const

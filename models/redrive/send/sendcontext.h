@@ -20,7 +20,6 @@ struct SendContext
     SendOptions options = {};
     std::shared_ptr<Lease> lease = nullptr;
     std::shared_ptr<PresenceCheck> presence = nullptr;
-    std::shared_ptr<RemovalGuard> guard = nullptr;
     std::shared_ptr<UnwrittenMessages> unwritten = nullptr;
     std::chrono::milliseconds listTimeout{0};
 
@@ -33,8 +32,8 @@ struct SendContext
     QCoro::Task<Result<bool>> isListed(const Action *action) const;
     //! Holds it until the action is finished. A lost lease is leaseLostError().
     QCoro::Task<Result<bool>> reserve(Action *action) const;
-    //! Reads its queue and asks the RemovalGuard. Empty: it is gone.
-    QCoro::Task<Result<std::optional<RemovalDecision>>> decideRemoval(RedriveRequest request) const;
+    //! Reads its queue and asks guardRemoval(). Empty: it is gone.
+    QCoro::Task<Result<std::optional<RemovalDecision>>> decideRemoval(const Action *action) const;
 
     //! Journals the other dead letters that the removal will delete.
     QCoro::Task<Result<void>> prepareRemoval(const Action *action, RemovalDecision decision) const;

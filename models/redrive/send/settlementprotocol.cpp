@@ -48,7 +48,7 @@ public:
         const SendContext &context = *action->context;
         Result<std::optional<RemovalDecision>> decided;
         if (action->entry.removesSiblings)
-            decided = co_await context.decideRemoval(action->request);
+            decided = co_await context.decideRemoval(action);
         else if (const auto listed = co_await context.isListed(action); !listed)
             decided = fail(listed.error());
         else if (*listed)

@@ -344,6 +344,11 @@ void PreflightPropertyTest::compareRemovals(World &world, const std::vector<Dead
     for (const Arrival &arrival : world.arrivals())
         sent.insert(numberOf(arrival.payload));
 
+    for (std::size_t row = 0; row < plan.letters.size(); ++row) {
+        if (const RedriveRow &said = preflight.row(qsizetype(row)); said.code == VerdictCode::RemovalDeferred)
+            QCOMPARE(trash.contains(plan.letters.key(row)), said.state == RowState::Done);
+    }
+
     QMap<QString, qsizetype> unselected;
     qsizetype selected = 0;
     qsizetype unrecoverable = 0;
@@ -379,7 +384,8 @@ void PreflightPropertyTest::compareArrivals(World &world, const Preflight &prefl
     const RedrivePlan &plan = preflight.plan();
     QByteArrayList expected;
     for (std::size_t row = 0; row < plan.letters.size() && plan.action != RedriveAction::Remove; ++row) {
-        if (preflight.row(qsizetype(row)).state != RowState::Done)
+        const RowState state = preflight.row(qsizetype(row)).state;
+        if (state != RowState::Done && state != RowState::SentNotRemoved)
             continue;
         const DeadLetter &letter = plan.letters[row];
         QByteArray payload = payloadOf(numberOf(letter), plan.payload ? 3 : 7);

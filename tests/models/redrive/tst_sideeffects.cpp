@@ -114,6 +114,51 @@ private Q_SLOTS:
         QCOMPARE(who.trash().size(), 2);
     }
 
+    void failedSharedDeleteCanBeResolved_data()
+    {
+        QTest::addColumn<bool>("isForced");
+        QTest::newRow("both selected") << false;
+        QTest::newRow("forced") << true;
+    }
+    void failedSharedDeleteCanBeResolved()
+    {
+        QFETCH(const bool, isForced);
+        QueenWorld world(Profile::Raft2);
+        world.bury(u"T"_s, numbered(1), {u"billing"_s});
+        world.bury(u"T"_s, numbered(2), {u"billing"_s});
+        auto letters = world.letters();
+        letters.resize(isForced ? 1 : 2);
+        RedrivePlan plan = repair(world, letters);
+        plan.sideEffects = isForced ? SideEffectPolicy::Force : SideEffectPolicy::Allow;
+        Operator who;
+        world.server.arm(Fault::DeleteFails);
+        QCOMPARE(who.run(plan, *world.client)->counts().of(RowState::SentNotRemoved), std::ssize(letters));
+        QCOMPARE(world.server.deadLetters(world.queue), 2);
+        QCOMPARE(resolveFirst(who, *world.client).outcome, Outcome::Done);
+        QCOMPARE(world.server.deadLetters(world.queue), 0);
+        QCOMPARE(world.arrived().size(), std::ssize(letters));
+        QCOMPARE(who.trash().size(), 2);
+        QVERIFY(await(who.journal.unfinished()).value().empty());
+    }
+
+    void failedDeleteWaitsForALaterMessageWithItsId()
+    {
+        QueenWorld world(Profile::Raft2);
+        world.bury(u"T"_s, numbered(1), {u"billing"_s});
+        Operator who;
+        world.server.arm(Fault::DeleteFails);
+        QCOMPARE(who.run(repair(world, world.letters()), *world.client)->row(0).state, RowState::SentNotRemoved);
+        world.bury(u"T"_s, numbered(2), {u"billing"_s});
+        QCOMPARE(resolveFirst(who, *world.client).code, VerdictCode::RemovalDeferred);
+        QCOMPARE(world.server.deadLetters(world.queue), 2);
+        const auto run = who.run(repair(world, world.letters()), *world.client);
+        QCOMPARE(run->row(0).state, RowState::Done);
+        QCOMPARE(run->row(1).code, VerdictCode::SentBefore);
+        QCOMPARE(world.arrived(), (QByteArrayList{numbered(1, 3), numbered(2, 3)}));
+        QCOMPARE(world.server.deadLetters(world.queue), 0);
+        QVERIFY(await(who.journal.unfinished()).value().empty());
+    }
+
     void unreadableRowRefusesRemoval()
     {
         QueenWorld world(Profile::Pg16);

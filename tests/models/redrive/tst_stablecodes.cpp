@@ -58,7 +58,7 @@ private Q_SLOTS:
             "mapping-finds-nothing may-duplicate may-overtake mixed-encryption moves-envelope new-queue "
             "not-atomic numbers-may-be-rounded order-after-redrive order-unchecked other-destination "
             "other-messages overtakes permission-unchecked plain-text presence-unchecked receives-others "
-            "resets-retry-state schema-unchecked sent-decrypted server-redrive-unchecked side-effects "
+            "removal-deferred resets-retry-state schema-unchecked sent-decrypted server-redrive-unchecked side-effects "
             "side-effects-unchecked still-occurring strips-headers unknown-fields unordered unwrapped "
             "violates-schema");
     }
