@@ -6198,6 +6198,10 @@
         <translation>%1 als Nebeneffekt gelöscht</translation>
     </message>
     <message>
+        <source>%1 would be sent, but not deleted</source>
+        <translation>%1 zu senden, ohne Löschung</translation>
+    </message>
+    <message>
         <source>%1 ready</source>
         <translation>%1 bereit</translation>
     </message>

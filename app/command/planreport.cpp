@@ -135,7 +135,6 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
 {
     for (const auto &[index, held] : m_deferred.asKeyValueRange())
         print(index, held.first, held.second, !run);
-    m_isDryRun = !run;
     if (m_out.isJson()) {
         JsonRecord sum;
         sum.number("run", run).number("matched", counts.matched());
@@ -182,8 +181,7 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
         code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + why,
                           error.value_or(Error{.code = codeName(halt)}));
     }
-    const bool open
-        = (!m_isDryRun && counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0) || m_unresolved;
+    const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;
     if (open)
         m_out.note(u"To resolve unknown outcomes and pending deletes: dead-letter-office resolve --all"_s);
     return open ? ExitCode::Unknown : code;

@@ -41,7 +41,6 @@ private:
         m_deferred; //!< may still become Done; otherwise sum() prints them
     CommandOutput &m_out;
     std::vector<bool> m_told;
-    bool m_isDryRun = false;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
 };
 

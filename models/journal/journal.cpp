@@ -69,7 +69,7 @@ QCoro::Task<Result<QStringList>> Journal::claimRefusals(std::vector<JournalEntry
     return callJournal(this, claimcheck::refusals, std::move(entries));
 }
 
-QCoro::Task<Result<qsizetype>> Journal::countSentBefore(QString broker, std::vector<LetterKey> letters)
+QCoro::Task<Result<qsizetype>> Journal::countSentBefore(QString broker, std::vector<DeadLetter> letters)
 {
     return callJournal(this, claimcheck::countSentBefore, std::move(broker), std::move(letters));
 }

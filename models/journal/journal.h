@@ -96,6 +96,9 @@ struct JournalEntry
     //! Journal::sentHeaders().
     std::optional<std::vector<Header>> headers = std::nullopt;
     QString reason = {}; //!< the user's. A claim also puts it into \c note.
+    //! For a claim only: the dead letter's payload, which tells apart messages that share a transaction ID.
+    Slice listedPayload = {};
+    Protection listedProtection = Protection::Plain;
 };
 
 //! A dead letter that the removal of another one takes along.
@@ -206,7 +209,7 @@ public:
     QCoro::Task<Result<QStringList>> claimRefusals(std::vector<JournalEntry> entries);
     //! How many of \a letters were sent, or may have been, themselves or through another consumer group. Writes wait
     //! meanwhile, so pass some hundreds at most.
-    QCoro::Task<Result<qsizetype>> countSentBefore(QString broker, std::vector<LetterKey> letters);
+    QCoro::Task<Result<qsizetype>> countSentBefore(QString broker, std::vector<DeadLetter> letters);
     //! Before the first request of a claimed entry. The letters that its removal takes along are kept, and become
     //! entries of the trash (wasTakenAlong()) in the transaction that closes it as removed.
     QCoro::Task<Result<void>> prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong);

@@ -109,6 +109,9 @@ JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
     entry.removesOriginal = request.removes();
     entry.removesSiblings = reach(info.capabilities, request.action, request.removeOriginal) != RemovalReach::RowOnly;
     entry.knowsSentBefore = request.knowsSentBefore;
+    if (request.action != RedriveAction::Push && !request.letter.bodyNotKept)
+        entry.listedPayload = request.letter.payload;
+    entry.listedProtection = request.letter.protection;
     return entry;
 }
 

@@ -82,7 +82,7 @@ void ListUpdater::takeOut(const Verdict &verdict)
         && m_session.loader().state() == LetterLoader::State::Complete;
     const bool mayTakeOthers = verdict.takesOthers
         || preconditions::reach(m_session.info().capabilities, verdict.action, true) != RemovalReach::RowOnly;
-    if (!others.isEmpty() || (mayTakeOthers && !listTells))
+    if (!others.isEmpty() || (mayTakeOthers && (!listTells || !verdict.otherGroups.isEmpty())))
         m_session.loader().refreshAfterAction();
 }
 

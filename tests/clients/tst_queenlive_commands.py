@@ -105,8 +105,8 @@ class SharedServerTest(QueenCase):
         self.reuse_an_id()
         (self.program.home / "fix").write_text('[{"op":"remove","path":"/bad"}]')
         self.plan("republish", "--patch", "fix")
-        for mode, code in (("--dry-run", 6), ("--run", 7)):
-            rows = self.rows("redrive", "plan.jsonl", mode, code=code)
+        for mode in ("--dry-run", "--run"):
+            rows = self.rows("redrive", "plan.jsonl", mode, code=7)
             outcomes = [row["outcome"] for row in rows[:-1]]
             self.assertEqual(outcomes, ["refused", "sent-not-removed"])
             if mode == "--dry-run":

@@ -78,6 +78,8 @@ QString ofCode(const RedriveRow &row)
     const auto code = row.code;
     if (auto known = sentences::ofRefusal({code, row.detail}); !known.isEmpty())
         return known;
+    if (code == VerdictCode::RemovalDeferred)
+        return sentences::effect(Effect::RemovalDeferred, {});
     if (code == VerdictCode::Busy)
         return Tr::tr("Skipped: another window, run or process is using this message.");
     if (code == VerdictCode::Unresolved)
@@ -215,6 +217,8 @@ QString prospects(const RedriveCounts &counts, Settlement settlement)
     return joined(
         counts, settlement,
         [](RowState state, Settlement how) {
+            if (state == RowState::SentNotRemoved)
+                return Tr::tr("%1 would be sent, but not deleted");
             return state == RowState::Done      ? Tr::tr("%1 ready")
                 : state == RowState::NotStarted ? Tr::tr("%1 not checked")
                                                 : counted(state, how);

@@ -5,6 +5,7 @@
 
 #include "journal/entries/journalrow.h"
 #include "journal/entries/recordorigin.h"
+#include "journal/entries/letterrecord.h"
 
 #include <algorithm>
 #include <QSet>
@@ -54,7 +55,9 @@ enum Column : std::uint8_t
     Run,
     ReopenedSince,
     IsSend,
-    IsDeferred
+    IsDeferred,
+    LetterRecord,
+    ListedHash
 };
 
 /*! The open or sent entries that can matter: those with the letter's queue, partition and transaction id, which are one
@@ -65,7 +68,8 @@ JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString
                                   "new_transaction_id, NOT removes_original OR step='duplicate', run, "
                                   "EXISTS (SELECT 1 FROM reopens WHERE reopens.letter_key=entries.letter_key "
                                   "AND last_entry>=entries.id), action<>'remove', "
-                                  "step='sent' AND note='removal-deferred' AND owner IS NULL FROM entries "_s;
+                                  "step='sent' AND note='removal-deferred' AND owner IS NULL, letter, "
+                                  "iif(action='push', NULL, letter_hash) FROM entries "_s;
     static const QString allOpen = select + u"WHERE +broker=? AND step IN %1"_s.arg(journalrow::openSteps);
     static const QString inRange = select
         + u"INDEXED BY by_message WHERE broker=? AND %1 BETWEEN ? AND ? AND (may_have_been_sent OR step IN %2)"_s.arg(
@@ -77,6 +81,17 @@ JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString
         return file.query(inRange, {entry.broker, own, own});
     const QString address = u"%1/%2/%3"_s.arg(part(key, QueueName), part(key, PartitionId), part(key, TransactionId));
     return file.query(inRange, {entry.broker, QString(address + u'/'), QString(address + u'0')}); // '0' follows '/'
+}
+
+//! Only two comparable payloads prove it. That of a push may come from an edited file.
+bool isOtherMessage(JournalFile &file, JournalQuery &row, const JournalEntry &entry)
+{
+    const QByteArray hash = row.value(ListedHash).toByteArray();
+    if (hash.isEmpty() || !entry.listedPayload.isPresent() || entry.listedProtection == Protection::Envelope)
+        return false;
+    const auto sent = readLetterRecord(row.value(LetterRecord).toByteArray());
+    return sent && sent->protection == entry.listedProtection
+        && hash != journalrow::hashOf(entry.listedPayload.view(), file.idKey());
 }
 
 //! Would \a entry repeat what the sent entry in \a row did?
@@ -182,7 +197,8 @@ Result<Findings> check(JournalFile &file, const JournalEntry &entry, const QStri
     auto rows = related(file, entry, key);
     while (rows.next()) {
         const QString other = rows.value(Key).toString();
-        if (sends && rows.value(IsSend).toBool() && repeats(rows, entry, key, other))
+        if (sends && rows.value(IsSend).toBool() && repeats(rows, entry, key, other)
+            && (other == key || !isOtherMessage(file, rows, entry)))
             noteSend(found, file, rows);
         const Step step = journalrow::stepOf(rows.value(StepName).toString());
         const bool isConcerned = other == key || (isOfAll(entry.action) ? isWithin(other, key) : entry.removesSiblings);
@@ -261,12 +277,14 @@ Result<QStringList> refusals(JournalFile &file, const std::vector<JournalEntry> 
     return codes;
 }
 
-Result<qsizetype> countSentBefore(JournalFile &file, const QString &broker, const std::vector<LetterKey> &letters)
+Result<qsizetype> countSentBefore(JournalFile &file, const QString &broker, const std::vector<DeadLetter> &letters)
 {
-    const JournalEntry anyCopy{.broker = broker, .action = RedriveAction::Push};
+    JournalEntry anyCopy{.broker = broker, .action = RedriveAction::Push};
     qsizetype count = 0;
-    for (const LetterKey &letter : letters) {
-        const auto found = check(file, anyCopy, letter.toString());
+    for (const DeadLetter &letter : letters) {
+        anyCopy.listedPayload = letter.payload;
+        anyCopy.listedProtection = letter.protection;
+        const auto found = check(file, anyCopy, letter.key().toString());
         if (!found)
             return fail(found.error());
         count += found->wasSent ? 1 : 0;

@@ -62,6 +62,7 @@ Result<void> close(JournalFile &file, qint64 entry, bool removed)
           "CASE WHEN p.side_effect THEN 'remove' ELSE e.action END, "
           "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, p.payload, "
           "p.letter_hash, p.side_effect FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
+    // These have entries of their own, which become their records in the trash.
     static const QString waiting
         = u"(SELECT id FROM entries INDEXED BY one_open_entry WHERE owner IS NULL AND %1 "
           "AND broker=(SELECT broker FROM entries WHERE id=?) "
@@ -72,9 +73,13 @@ Result<void> close(JournalFile &file, qint64 entry, bool removed)
     // Emptying the trash must not leave a payload behind in a free page of this table.
     auto done = file.database().run(u"PRAGMA secure_delete=ON"_s);
     if (done && removed)
-        done = file.query(intoTrash, {entry}).result();
+        done = file.query(
+                       intoTrash
+                           + u" AND p.letter_key NOT IN (SELECT letter_key FROM entries WHERE id IN %1)"_s.arg(waiting),
+                       {entry, entry, entry})
+                   .result();
     for (const auto closeWaiting : {"DELETE FROM pending_removals WHERE entry IN "_L1,
-                                    "UPDATE entries SET step='done', note='', removes_original=0 WHERE id IN "_L1}) {
+                                    "UPDATE entries SET step='done', note='' WHERE id IN "_L1}) {
         if (done && removed)
             done = file.query(closeWaiting + waiting, {entry, entry}).result();
     }

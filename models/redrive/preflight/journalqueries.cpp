@@ -99,17 +99,17 @@ QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString bro
     qsizetype count = 0;
     for (size_t from = 0; from < letters.size() && !known->isEmpty(); from += atOnce) {
         auto choosing = QtConcurrent::run([letters, known = *known, from] {
-            std::vector<LetterKey> keys;
+            std::vector<DeadLetter> candidates;
             for (size_t row = from; row < std::min(from + atOnce, letters.size()); ++row) {
-                if (LetterKey key = letters.key(row); known.mayContain(key))
-                    keys.push_back(std::move(key));
+                if (known.mayContain(letters.key(row)))
+                    candidates.push_back(letters[row]);
             }
-            return keys;
+            return candidates;
         });
-        auto keys = co_await qCoro(choosing).takeResult();
+        auto candidates = co_await qCoro(choosing).takeResult();
         if (!journal)
             break;
-        const auto counted = co_await journal->countSentBefore(broker, std::move(keys));
+        const auto counted = co_await journal->countSentBefore(broker, std::move(candidates));
         if (!counted)
             co_return counted;
         count += *counted;

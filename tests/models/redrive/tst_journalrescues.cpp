@@ -80,7 +80,7 @@ private Q_SLOTS:
         const auto open = await(m_journal->unfinished());
         QCOMPARE(open->size(), 1U);
         QCOMPARE(codeName(rescueCodeOf(open->front())), code);
-        QCOMPARE(await(m_journal->countSentBefore(origin.broker, {letter.key()})).value_or(-1), 0);
+        QCOMPARE(await(m_journal->countSentBefore(origin.broker, {letter})).value_or(-1), 0);
         QVERIFY(await(m_journal->followed(origin.broker, 0))->empty());
         const JournalEntry redrive = origin.stamp({.action = RedriveAction::Republish, .letter = letter.key()});
         QCOMPARE(await(m_journal->claimRefusals({redrive}))->front(), QString());

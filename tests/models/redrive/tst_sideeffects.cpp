@@ -112,6 +112,21 @@ private Q_SLOTS:
         QCOMPARE(world.arrived(), (QByteArrayList{numbered(1, 3), numbered(2, 3)}));
         QCOMPARE(world.server.deadLetters(world.queue), 0);
         QCOMPARE(who.trash().size(), 2);
+        QCOMPARE(await(who.journal.stepsOfRun(1)).value().values(), (QList{Step::Done, Step::Done}));
+    }
+
+    void reusedIdInAnotherGroupWasNotSentBefore()
+    {
+        QueenWorld world(Profile::Pg16);
+        world.bury(u"T"_s, numbered(1), {u"billing"_s});
+        Operator who;
+        QCOMPARE(who.run(repair(world, world.letters()), *world.client)->row(0).state, RowState::Done);
+        world.bury(u"T"_s, numbered(2), {u"audit"_s});
+        const RedrivePlan plan = repair(world, world.letters());
+        QCOMPARE(await(who.journal.countSentBefore(who.origin.broker, world.letters())).value(), 0);
+        QCOMPARE(who.preflight(plan, *world.client)->row(0).state, RowState::Done);
+        QCOMPARE(who.run(plan, *world.client)->row(0).state, RowState::Done);
+        QCOMPARE(world.arrived(), (QByteArrayList{numbered(1, 3), numbered(2, 3)}));
     }
 
     void failedSharedDeleteCanBeResolved_data()
@@ -154,6 +169,7 @@ private Q_SLOTS:
         const auto run = who.run(repair(world, world.letters()), *world.client);
         QCOMPARE(run->row(0).state, RowState::Done);
         QCOMPARE(run->row(1).code, VerdictCode::SentBefore);
+        QCOMPARE(await(who.journal.entries()).value().size(), 2U);
         QCOMPARE(world.arrived(), (QByteArrayList{numbered(1, 3), numbered(2, 3)}));
         QCOMPARE(world.server.deadLetters(world.queue), 0);
         QVERIFY(await(who.journal.unfinished()).value().empty());

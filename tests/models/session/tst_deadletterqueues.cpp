@@ -379,6 +379,25 @@ private Q_SLOTS:
         QCOMPARE(codeName(dry->row(0)), codeName(run->row(0)));
     }
 
+    void aDeleteThatTakesAnotherMessageUpdatesTheList()
+    {
+        DeadLetter other = sampleLetter(8);
+        other.transactionId = sampleLetter(1).transactionId;
+        FakeBroker *broker = open(made());
+        broker->setLetters({sampleLetter(1), other});
+        broker->removes.always([broker](const auto &...) -> Result<RemoveReceipt> {
+            broker->setLetters({});
+            return RemoveReceipt();
+        });
+        m_session->loader().load({.queue = u"orders"_s});
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        QCOMPARE(m_session->letters().total(), 2);
+        auto request = RedriveRequest::remove(sampleLetter(1), {});
+        request.sideEffects = SideEffectPolicy::Force;
+        QCOMPARE(await(m_session->redriver().execute(request)).outcome, Outcome::Done);
+        QTRY_COMPARE(m_session->letters().total(), 0);
+    }
+
     void aLongListIsReadAgainOnlyIfItLacksOtherGroups()
     {
         auto broker = made();

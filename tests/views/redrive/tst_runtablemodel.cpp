@@ -4,6 +4,7 @@
 #include "manyfixture.h"
 
 #include "views/redrive/runtablemodel.h"
+#include "views/text/runtexts.h"
 
 #include <QAbstractItemModelTester>
 
@@ -24,6 +25,17 @@ class TestRunTableModel : public test::ManyFixture
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
     void cleanup() { end(); }
+
+    void aPredictedDeferredDeleteIsExplained()
+    {
+        RedriveRow row;
+        row.state = RowState::SentNotRemoved;
+        row.code = VerdictCode::RemovalDeferred;
+        QVERIFY(runtexts::reason(row).contains(u"stays in the DLQ"));
+        RedriveCounts counts;
+        counts.set(row.state, 1);
+        QCOMPARE(runtexts::prospects(counts, Settlement::Delete), u"1 would be sent, but not deleted"_s);
+    }
 
     void rowsFollowTheRun_data()
     {
