@@ -104,7 +104,7 @@ class SharedServerTest(QueenCase):
     def test_shared_id_is_done_only_after_its_delete(self):
         self.reuse_an_id()
         (self.program.home / "fix").write_text('[{"op":"remove","path":"/bad"}]')
-        self.plan("republish", "--patch", "fix")
+        self.plan("republish", "--json-patch", "fix")
         for mode in ("--dry-run", "--run"):
             rows = self.rows("redrive", "plan.jsonl", mode, code=7)
             outcomes = [row["outcome"] for row in rows[:-1]]
