@@ -32,7 +32,7 @@ namespace {
 
 constexpr int cardBarSteps = 1000;
 
-//! Of the group that failed or, if it is not among them, of every group.
+//! Of a group that failed or, if none of them is known to read the queue, of any group.
 bool hasBacklog(const Session &session, const RedriveSummary &summary)
 {
     const auto lags
@@ -40,10 +40,9 @@ bool hasBacklog(const Session &session, const RedriveSummary &summary)
     return std::ranges::any_of(summary.note.queues, [&](const QString &queue) {
         auto groups = session.catalogue().groups()
             | std::views::filter([&queue](const ConsumerGroup &group) { return group.queue == queue; });
-        if (const auto failed = std::ranges::find(groups, summary.run.firstLetter.group, &ConsumerGroup::name);
-            failed != groups.end())
-            return lags(*failed);
-        return !groups.empty() && std::ranges::all_of(groups, lags);
+        auto failed = groups
+            | std::views::filter([&](const ConsumerGroup &group) { return summary.groups.contains(group.name); });
+        return failed.empty() ? std::ranges::any_of(groups, lags) : std::ranges::any_of(failed, lags);
     });
 }
 

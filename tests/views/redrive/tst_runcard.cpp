@@ -106,6 +106,30 @@ private Q_SLOTS:
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
     }
 
+    void anotherGroupsProgressIsNoEvidence_data()
+    {
+        QTest::addColumn<QString>("lagging");
+        QTest::newRow("the group that failed") << u"billing"_s;
+        QTest::newRow("that group is not listed") << u"shipping"_s;
+    }
+    void anotherGroupsProgressIsNoEvidence()
+    {
+        QFETCH(const QString, lagging);
+        const DeadLetter letter = threeLetters().front();
+        QCOMPARE(
+            test::await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true)))
+                .outcome,
+            Outcome::Done);
+        QTRY_COMPARE(follower().followed(), 1);
+        QTRY_VERIFY(follower().isIdle());
+        press("runCardCheck");
+        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+        m_broker->setGroups(
+            {{.name = lagging, .queue = u"orders"_s, .lag = 1}, {.name = u"audit"_s, .queue = u"orders"_s, .lag = 0}});
+        m_session->catalogue().refreshGroups();
+        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+    }
+
     void anUnreadPartitionIsABacklog()
     {
         republishAndCheck();
