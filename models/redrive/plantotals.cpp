@@ -40,7 +40,11 @@ public:
         if (m_seen.find(hash, [&](quint64 other) {
                 const DeadLetter earlier = m_letters[other];
                 const DeadLetter letter = m_letters[row];
-                return addressOf(letter.key()) && (earlier.key() == letter.key() || isSameMessage(earlier, letter));
+                // A plan file omits decrypted payloads. They were compared when it was written.
+                const bool isOmitted = letter.protection == Protection::DecryptedByBroker && !letter.payload.isPresent()
+                    && letter.messageId.isEmpty();
+                return addressOf(letter.key())
+                    && (earlier.key() == letter.key() || (!isOmitted && isSameMessage(earlier, letter)));
             }))
             return false;
         m_seen.insert(hash, row);

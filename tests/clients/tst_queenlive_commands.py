@@ -117,6 +117,21 @@ class SharedServerTest(QueenCase):
         self.assertFalse(self.queen.dead_ids("orders"))
         self.assertEqual(self.arrived(), ['{"n":0}', '{"n":1}'])
 
+    def test_omitted_payloads_are_not_taken_for_one_message(self):
+        options = {"dedupWindowSeconds": 0, "encryptionEnabled": True}
+        self.queen.configure("orders", options)
+        self.queen.dead_letter("orders", "p", [("t", '{"n":0}')])
+        self.queen.dead_letter("orders", "p", [("t", '{"n":1}')], groups=("audit",))
+        self.queen.dead_letter(
+            "orders", "p", [("u", "{}")], groups=("audit", "billing")
+        )
+        self.plan("republish", "--keep-original", "--all-copies")
+        self.assertIn("original-and-copy", str(self.preflight()["notes"]))
+        self.plan("republish", "--keep-original")
+        self.assertNotIn("original-and-copy", str(self.preflight()["notes"]))
+        self.redrive()
+        self.assertEqual(self.arrived(), ['{"n":0}', '{"n":1}', "{}"])
+
     def test_resume_between_two_messages_with_one_id(self):
         self.reuse_an_id()
         self.plan("republish")

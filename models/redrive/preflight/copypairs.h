@@ -21,7 +21,6 @@ public:
         const QStringView carriedId = letter.transactionId;
         std::optional<size_t> message;
         if (can.hasExchanges && !letter.messageId.isEmpty()) { // there, the producer sets the ID
-            constexpr qsizetype quickToHash = 65'536;
             const QByteArrayView payload = letter.payload.view();
             message = qHashMulti(0, destination, letter.messageId, payload.size(), payload.left(quickToHash));
         } else if (letter.isLogRecord() && !letter.sequence.isEmpty()) { // a consumer may have rewritten the payload
@@ -42,9 +41,20 @@ public:
         if (isCopy)
             m_copied.insert(sourceOf(carriedId));
     }
+    //! For an encrypted message, which a plan file cannot tell from another with its ID. A replay has no \a payload.
+    void addDecrypted(const DeadLetter &letter, QByteArrayView payload)
+    {
+        m_count += repeats(qHashMulti(0, letter.address.partitionId, letter.transactionId, payload.size(),
+                                      payload.left(quickToHash)),
+                           0)
+            ? 1
+            : 0;
+    }
     [[nodiscard]] int count() const { return m_count; }
 
 private:
+    static constexpr qsizetype quickToHash = 65'536;
+
     //! Only two known timestamps tell records apart. After that, any further one counts as a repeat.
     bool repeats(size_t message, EpochMs time)
     {

@@ -944,6 +944,8 @@ void Preflight::countSending(const Case &letter)
     }
     if (request.action == RedriveAction::Republish)
         m_copyPairs.add(request.letter, queue, letter.message.item.transactionId, m_can);
+    if (request.letter.protection == Protection::DecryptedByBroker && request.letter.messageId.isEmpty())
+        m_copyPairs.addDecrypted(request.letter, request.payload);
     countPayloadFindings(letter);
     if (!isEdited && !isRestore && (!m_plan->to || queue == request.letter.home().queue))
         m_sentBackUnchanged.push_back(letter.row);
