@@ -200,22 +200,9 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, cons
                            .checkedAt = readCheck(sql, {.entry = entry.id}),
                            .isInDoubt = isInDoubt(sql, {.entry = entry.id})};
     summary.run.counts.set(state, 1);
-    summary.groups = {entry.letter.group};
     if (summary.checkedAt < entry.changedAt)
         summary.checkedAt.reset();
     return summary;
-}
-
-QSet<QString> groupsOf(Sql &sql, const RunRecord &run)
-{
-    constexpr int quickToRead = 10'000;
-    QSet<QString> groups;
-    if (run.counts.matched() > quickToRead)
-        return groups;
-    for (const auto &entry :
-         sql.rows(u"SELECT letter_key FROM entries WHERE run=? AND run<>0 AND NOT side_effect"_s, {run.id}))
-        groups.insert(readLetterKey(entry.value(0).toString()).value_or(LetterKey()).group);
-    return groups;
 }
 
 Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QString &broker,
@@ -242,8 +229,6 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
             known = run == all->end() ? std::nullopt : std::optional(*run);
         }
         summary = known.transform([&sql](const RunRecord &run) { return summariseRun(sql, run, noLimit); });
-        if (summary && summary->checkedAt)
-            summary->groups = groupsOf(sql, summary->run);
         break;
     }
     return sql.result.transform([&summary] { return summary; });

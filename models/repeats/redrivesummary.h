@@ -28,7 +28,6 @@ struct RedriveSummary
     //! When the last completed check for repeat failures began, if that was after the last message was sent.
     std::optional<EpochMs> checkedAt = std::nullopt;
     bool isInDoubt = false; //!< RepeatCheck::inDoubt
-    QSet<QString> groups = {}; //!< that its messages failed in; only from latest(), and empty if unknown
 
     [[nodiscard]] RedriveId id() const { return {run.id, entry}; }
 };

@@ -32,18 +32,15 @@ namespace {
 
 constexpr int cardBarSteps = 1000;
 
-//! Of a group that failed or, if none of them is known to read the queue, of any group.
+//! Every group gets the copies and may fail them. A lag that cannot be read counts as a backlog.
 bool hasBacklog(const Session &session, const RedriveSummary &summary)
 {
+    const auto &catalogue = session.catalogue();
     const auto lags
-        = [&](const ConsumerGroup &group) { return group.lag > 0 || session.catalogue().hasUnreadPartitions(group); };
-    return std::ranges::any_of(summary.note.queues, [&](const QString &queue) {
-        auto groups = session.catalogue().groups()
-            | std::views::filter([&queue](const ConsumerGroup &group) { return group.queue == queue; });
-        auto failed = groups
-            | std::views::filter([&](const ConsumerGroup &group) { return summary.groups.contains(group.name); });
-        return failed.empty() ? std::ranges::any_of(groups, lags) : std::ranges::any_of(failed, lags);
-    });
+        = [&](const ConsumerGroup &group) { return group.lag != 0 || catalogue.hasUnreadPartitions(group); };
+    auto groups = catalogue.groups()
+        | std::views::filter([&](const ConsumerGroup &group) { return summary.note.queues.contains(group.queue); });
+    return catalogue.groupsError() || groups.empty() || std::ranges::any_of(groups, lags);
 }
 
 //! Which redrive it is, for the tooltip.
@@ -206,6 +203,13 @@ void RunCard::refresh()
 //! Only a check that began after the backlog had gone says anything about the copies.
 bool RunCard::awaitsConsumers(Session &session, const RedriveSummary &summary)
 {
+    if (m_lagReadFor != summary.run.changedAt) { // the cached lag may be older than the copies
+        if (std::exchange(m_lagRequestedFor, summary.run.changedAt) != summary.run.changedAt)
+            session.catalogue().refreshGroups();
+        if (session.catalogue().isReadingGroups())
+            return true;
+        m_lagReadFor = summary.run.changedAt;
+    }
     constexpr EpochMs shortestPause = 2000;
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
     const bool hadBacklog = std::exchange(m_hasBacklog, hasBacklog(session, summary));

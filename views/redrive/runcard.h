@@ -76,6 +76,8 @@ private:
     QToolButton *m_trash = nullptr;
     QToolButton *m_details = nullptr;
     QTimer m_tick;
+    EpochMs m_lagRequestedFor = 0; //!< RunRecord::changedAt, like the next
+    EpochMs m_lagReadFor = 0;
     bool m_hasBacklog = false;
     qint64 m_backlogAt = 0; //!< when it was last read, or ended
 };

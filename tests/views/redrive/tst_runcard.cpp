@@ -78,7 +78,7 @@ class RunCardTest : public QObject, protected WatchFixture
         QTRY_VERIFY(follower().isIdle());
         press("runCardCheck");
         QTRY_VERIFY2(text().startsWith(u"3 republished · 0 failed again · checked "_s), qPrintable(text()));
-        QCOMPARE(m_card->status().kind, Kind::Clean);
+        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
     }
 
     std::unique_ptr<QWidget> m_window;
@@ -110,7 +110,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("lagging");
         QTest::newRow("the group that failed") << u"billing"_s;
-        QTest::newRow("that group is not listed") << u"shipping"_s;
+        QTest::newRow("a third group") << u"shipping"_s;
     }
     void anotherGroupsProgressIsNoEvidence()
     {
@@ -130,6 +130,37 @@ private Q_SLOTS:
         QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
     }
 
+    void anUnknownLagIsNotGreen()
+    {
+        republishAndCheck();
+        using Groups = std::vector<ConsumerGroup>;
+        const std::array<Result<Groups>, 3> responses{fail({.kind = ErrorKind::Rejected}), Groups(),
+                                                      Groups{{.name = u"billing"_s, .queue = u"orders"_s}}};
+        for (const auto &response : responses) {
+            m_broker->groupLists.always([response] { return response; });
+            m_session->catalogue().refreshGroups();
+            QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+            m_broker->groupLists.always([] { return Groups{{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}}; });
+            m_session->catalogue().refreshGroups();
+            QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+        }
+    }
+
+    void aLagFromBeforeTheSendIsNotGreen()
+    {
+        republishAndCheck();
+        m_broker->groupLists.hold();
+        QVERIFY(sent(7, {.transactionId = u"dlq:7"_s}) > 0);
+        QTRY_COMPARE(follower().followed(), 4);
+        QTRY_COMPARE(text(), u"1 replayed · not checked yet"_s);
+        QTRY_VERIFY(follower().isIdle());
+        press("runCardCheck");
+        QTRY_VERIFY(text().contains(u"0 failed again"));
+        QCOMPARE(m_card->status().kind, Kind::Unchecked);
+        m_broker->openAll();
+        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+    }
+
     void anUnreadPartitionIsABacklog()
     {
         republishAndCheck();
@@ -143,7 +174,7 @@ private Q_SLOTS:
     {
         setUp();
         launch();
-        open(threeLetters());
+        open(threeLetters())->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
         QTRY_VERIFY(follower().isIdle());
     }
     void cleanup()
