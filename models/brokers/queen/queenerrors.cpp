@@ -221,11 +221,4 @@ std::optional<Reason> refusalReason(const Error &error)
     return std::nullopt;
 }
 
-Error unknownOutcome(Error error, int httpStatus)
-{
-    error.httpStatus = httpStatus;
-    error.mayHaveHappened = true;
-    return error;
-}
-
 } // namespace dlo::queen

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/adaptererrors.h"
 #include "brokers/capabilities.h"
 #include "core/httpmessage.h"
 #include "core/result.h"
@@ -11,12 +12,8 @@
 
 namespace dlo::queen {
 
-//! What a request is to the broker: a change that fails may have been made all the same.
-enum class Intent : std::uint8_t
-{
-    Read,
-    Change
-};
+using adapter::Intent;
+using adapter::unknownOutcome;
 
 //! The members of a body that tells why something was not done. All are optional; queen-http.md sections 3 and 5.
 struct Complaint
@@ -62,8 +59,5 @@ struct Complaint
 
 //! Why the request can never succeed here, if \a error says so.
 [[nodiscard]] std::optional<Reason> refusalReason(const Error &error);
-
-//! An answer to a change that cannot be understood: whether it was made is not known.
-[[nodiscard]] Error unknownOutcome(Error error, int httpStatus);
 
 } // namespace dlo::queen
