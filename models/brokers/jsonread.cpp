@@ -8,6 +8,7 @@
 #include "json/jsonstring.h"
 #include "core/errorcode.h"
 
+#include <QCryptographicHash>
 #include <QStringDecoder>
 
 #include <chrono>
@@ -124,6 +125,18 @@ const JsonValue *JsonMembers::find(QByteArrayView key) const
     return nullptr;
 }
 
+JsonValue JsonMembers::value(QByteArrayView key) const
+{
+    const auto *found = find(key);
+    return found ? *found : JsonValue();
+}
+
+std::optional<qint64> JsonMembers::count(QByteArrayView key) const
+{
+    const auto number = value(key).toInteger();
+    return number && *number >= 0 ? number : std::nullopt;
+}
+
 std::vector<std::pair<QString, JsonValue>> JsonMembers::inOrder() const
 {
     std::vector<std::pair<QString, JsonValue>> out;
@@ -202,6 +215,29 @@ Result<JsonAnswer> JsonAnswer::read(QByteArray body)
 Slice JsonAnswer::slice(const JsonValue &value) const
 {
     return {m_page, value.raw().data() - m_page->constData(), value.raw().size()};
+}
+
+Result<JsonList> JsonList::read(QByteArray body, QByteArrayView key)
+{
+    const auto parsed = JsonAnswer::read(std::move(body));
+    if (!parsed)
+        return fail(parsed.error());
+    JsonMembers root(parsed->root());
+    const JsonValue list = root.value(key);
+    if (!list.isArray())
+        return fail(wrongMember(QString::fromUtf8(key)));
+    return JsonList{*parsed, std::move(root), list.elements()};
+}
+
+QString textIn(const JsonMembers &members, QByteArrayView key)
+{
+    return members.value(key).toText().value_or(QString());
+}
+
+LetterKey standIn(const JsonValue &row, QHash<QByteArray, int> &counts)
+{
+    const auto digest = QCryptographicHash::hash(row.raw(), QCryptographicHash::Sha256).first(16).toHex();
+    return {.rowId = u"unreadable-%1-%2"_s.arg(QString::fromLatin1(digest)).arg(counts[digest]++)};
 }
 
 std::optional<EpochMs> parseTime(QByteArrayView text)

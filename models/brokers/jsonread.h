@@ -8,6 +8,7 @@
 #include "core/result.h"
 
 #include <QByteArrayView>
+#include <QHash>
 
 #include <memory>
 #include <optional>
@@ -69,6 +70,10 @@ public:
 
     [[nodiscard]] const JsonValue *find(QByteArrayView key) const;
     [[nodiscard]] bool has(QByteArrayView key) const { return find(key) != nullptr; }
+    //! A value of no kind when absent. This and count() leave wrong() alone.
+    [[nodiscard]] JsonValue value(QByteArrayView key) const;
+    //! A count is not negative, and anything other than an integer is unknown.
+    [[nodiscard]] std::optional<qint64> count(QByteArrayView key) const;
     //! All of them, names unescaped, as they stand there; of several with one name each.
     [[nodiscard]] std::vector<std::pair<QString, JsonValue>> inOrder() const;
     //! Names of the members that are not in \a known. Allocates nothing when there are none.
@@ -114,6 +119,23 @@ private:
     std::shared_ptr<const JsonIndex> m_index;
     JsonValue m_root;
 };
+
+//! An answer that is an object with an array of rows.
+struct JsonList
+{
+    //! The errors of JsonAnswer::read(), and wrongMember() unless \a key is an array.
+    [[nodiscard]] static Result<JsonList> read(QByteArray body, QByteArrayView key);
+
+    JsonAnswer answer;
+    JsonMembers members;
+    std::vector<JsonValue> rows;
+};
+
+//! A text, or nothing for null and for a member of another type.
+[[nodiscard]] QString textIn(const JsonMembers &members, QByteArrayView key);
+
+//! Names a row that cannot be read by its bytes; equal ones are numbered, so that each of them counts.
+[[nodiscard]] LetterKey standIn(const JsonValue &row, QHash<QByteArray, int> &counts);
 
 //! Milliseconds since the epoch of "2026-05-10T08:01:02.003Z", with up to nine digits of a second and Z, ±hh:mm or
 //! nothing (UTC).

@@ -5,8 +5,6 @@
 
 #include "brokers/jsonread.h"
 
-#include <QCryptographicHash>
-
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -94,45 +92,31 @@ std::optional<DeadLetter> readRow(const JsonValue &row, const PageContext &page)
     // A number or a text: which of them is not established.
     if (const auto *sequence = members.find("seq"); sequence && !sequence->isNull())
         letter.sequence = sequence->toText().value_or(QString::fromUtf8(sequence->raw()));
-    if (const auto *attributes = members.find("attributes"))
-        readAttributes(letter, *attributes, page);
-    const auto *body = members.find("body");
-    if (auto bytes = body ? body->toBytes() : std::nullopt)
+    readAttributes(letter, members.value("attributes"), page);
+    if (auto bytes = members.value("body").toBytes())
         letter.payload = Slice::of(std::move(*bytes));
     return letter;
-}
-
-//! Names a row that cannot be read by its bytes; equal ones are numbered, so that each of them counts.
-LetterKey standIn(const JsonValue &row, QHash<QByteArray, int> &counts)
-{
-    const auto digest = QCryptographicHash::hash(row.raw(), QCryptographicHash::Sha256).first(16).toHex();
-    return {.rowId = u"unreadable-%1-%2"_s.arg(QString::fromLatin1(digest)).arg(counts[digest]++)};
 }
 
 } // namespace
 
 Result<PeekedRows> readPeek(QByteArray body, const QString &queueId, const Directory &directory)
 {
-    const auto answer = JsonAnswer::read(std::move(body));
-    if (!answer)
-        return fail(answer.error());
-    JsonMembers members(answer->root());
-    const auto *messages = members.find("messages");
-    if (!messages || !messages->isArray())
-        return fail(wrongMember(u"messages"_s));
+    auto list = JsonList::read(std::move(body), "messages");
+    if (!list)
+        return fail(list.error());
     PeekedRows rows;
-    rows.next = members.text("nextCursor").value_or(QString());
+    rows.next = list->members.text("nextCursor").value_or(QString());
     // Left out like null: who has more to tell gives a cursor.
-    if (!members.wrong().isEmpty())
+    if (!list->members.wrong().isEmpty())
         return fail(wrongMember(u"nextCursor"_s));
     PageContext page{.queue = directory.nameOf(queueId), .queueId = queueId, .directory = &directory};
     const auto *queue = directory.find(queueId);
     if (queue && queue->retentionSeconds)
         page.retentionMs = std::min(*queue->retentionSeconds, longestSeconds) * 1000;
     QHash<QByteArray, int> standIns;
-    const auto elements = messages->elements();
-    rows.letters.reserve(elements.size());
-    for (const auto &element : elements) {
+    rows.letters.reserve(list->rows.size());
+    for (const auto &element : list->rows) {
         if (auto letter = readRow(element, page))
             rows.letters.push_back(std::move(*letter));
         else

@@ -57,15 +57,11 @@ QByteArray writeReceive(int most, int seconds, const EzghRoutes &routes)
 
 Result<std::vector<Held>> readReceived(const HttpResponse &response, const EzghRoutes &routes)
 {
-    const auto answer = JsonAnswer::read(response.body);
-    if (!answer)
-        return fail(unknownOutcome(answer.error(), response.status));
-    const JsonMembers members(answer->root());
-    const auto *messages = members.find("messages");
-    if (!messages || !messages->isArray())
-        return fail(unknownOutcome(wrongMember(u"messages"_s), response.status));
+    const auto list = JsonList::read(response.body, "messages");
+    if (!list)
+        return fail(unknownOutcome(list.error(), response.status));
     std::vector<Held> held;
-    for (const auto &element : messages->elements()) {
+    for (const auto &element : list->rows) {
         JsonMembers message(element);
         const auto id = message.text("messageId");
         const auto receipt = message.text(routes.receipt);

@@ -21,31 +21,14 @@ namespace {
 
 constexpr int mostReceives = 1000; // brokers-http.md 1.2
 
-//! A count is not negative, and anything else than a number is not told.
-std::optional<qint64> countIn(const JsonMembers &members, QByteArrayView key)
-{
-    const auto *value = members.find(key);
-    const auto count = value ? value->toInteger() : std::nullopt;
-    return count && *count >= 0 ? count : std::nullopt;
-}
-
-std::optional<QString> textIn(const JsonMembers &members, QByteArrayView key)
-{
-    const auto *value = members.find(key);
-    return value ? value->toText() : std::nullopt;
-}
-
 std::optional<QueueRow::Redrive> redriveOf(const JsonMembers &queue)
 {
-    const auto *value = queue.find("redrive");
-    if (!value || !value->isObject())
-        return std::nullopt;
-    const JsonMembers redrive(*value);
+    const JsonMembers redrive(queue.value("redrive"));
     const auto target = textIn(redrive, "deadLetterQueue");
-    if (!target || target->isEmpty())
+    if (target.isEmpty())
         return std::nullopt;
-    const auto count = countIn(redrive, "maxReceiveCount").value_or(0);
-    return QueueRow::Redrive{*target, int(std::min<qint64>(count, std::numeric_limits<int>::max()))};
+    const auto count = redrive.count("maxReceiveCount").value_or(0);
+    return QueueRow::Redrive{target, int(std::min<qint64>(count, std::numeric_limits<int>::max()))};
 }
 
 //! One number, or one for each state; a sum that lacks a part is no depth.
@@ -53,10 +36,10 @@ std::optional<qint64> messagesOf(const JsonMembers &queue, const EzghRoutes &rou
 {
     const auto *value = queue.find(routes.counts);
     if (!value || !value->isObject())
-        return countIn(queue, routes.counts);
+        return queue.count(routes.counts);
     const JsonMembers counts(*value);
-    const std::array parts{countIn(counts, routes.countVisible), countIn(counts, routes.countInFlight),
-                           countIn(counts, routes.countDelayed)};
+    const std::array parts{counts.count(routes.countVisible), counts.count(routes.countInFlight),
+                           counts.count(routes.countDelayed)};
     constexpr qint64 most = std::numeric_limits<qint64>::max() / 4;
     qint64 sum = 0;
     for (const auto &part : parts) {
@@ -71,16 +54,15 @@ std::optional<QueueRow> readQueue(const JsonValue &value, const EzghRoutes &rout
 {
     const JsonMembers members(value);
     const auto id = textIn(members, "id");
-    if (!id || id->isEmpty())
+    if (id.isEmpty())
         return std::nullopt;
-    QueueRow row{.id = *id, .name = textIn(members, routes.name).value_or(QString())};
-    if (const auto type = textIn(members, routes.type))
+    QueueRow row{.id = id, .name = textIn(members, routes.name)};
+    if (const auto type = members.value(routes.type).toText())
         row.fifo = *type == QString::fromUtf8(routes.typeFifo);
     row.redrive = redriveOf(members);
-    row.retentionSeconds = countIn(members, routes.retention);
+    row.retentionSeconds = members.count(routes.retention);
     row.messages = messagesOf(members, routes);
-    if (const auto *counts = members.find(routes.counts); counts && counts->isObject())
-        row.inFlight = countIn(JsonMembers(*counts), routes.countInFlight);
+    row.inFlight = JsonMembers(members.value(routes.counts)).count(routes.countInFlight);
     return row;
 }
 
@@ -88,16 +70,12 @@ std::optional<QueueRow> readQueue(const JsonValue &value, const EzghRoutes &rout
 
 Result<QueueRows> readQueues(QByteArray body, const EzghRoutes &routes)
 {
-    const auto answer = JsonAnswer::read(std::move(body));
-    if (!answer)
-        return fail(answer.error());
-    const JsonMembers members(answer->root());
-    const auto *queues = members.find(routes.queues);
-    if (!queues || !queues->isArray())
-        return fail(wrongMember(QString::fromUtf8(routes.queues)));
+    const auto list = JsonList::read(std::move(body), routes.queues);
+    if (!list)
+        return fail(list.error());
     QueueRows rows;
-    rows.next = textIn(members, routes.nextCursor).value_or(QString());
-    for (const auto &element : queues->elements()) {
+    rows.next = textIn(list->members, routes.nextCursor);
+    for (const auto &element : list->rows) {
         if (auto row = readQueue(element, routes))
             rows.queues.push_back(std::move(*row));
     }

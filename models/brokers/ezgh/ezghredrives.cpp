@@ -16,12 +16,6 @@ namespace {
 
 constexpr qsizetype longestWord = 100;
 
-std::optional<qint64> countOf(JsonMembers &members, QByteArrayView key)
-{
-    const auto count = members.integer(key);
-    return count && *count >= 0 ? count : std::nullopt;
-}
-
 void readStatus(MoveTask &task, const QString &status)
 {
     if (status == u"running") {
@@ -53,8 +47,8 @@ Result<MoveTask> readTask(const JsonValue &value, const QString &queueId, const 
     MoveTask task{.id = *id, .queue = directory.nameOf(queueId)};
     if (destination)
         task.destination = directory.nameOf(*destination);
-    task.moved = countOf(members, "moved");
-    task.skipped = countOf(members, "skipped");
+    task.moved = members.count("moved");
+    task.skipped = members.count("skipped");
     task.startedAt = members.time("startedAt");
     task.finishedAt = members.time("finishedAt");
     readStatus(task, *status);
@@ -83,15 +77,11 @@ Result<MoveTask> readRedrive(QByteArray body, const QString &queueId, const Dire
 Result<std::vector<MoveTask>> readRedrives(QByteArray body, const QString &queueId, const Directory &directory,
                                            const EzghRoutes &routes)
 {
-    const auto answer = JsonAnswer::read(std::move(body));
-    if (!answer)
-        return fail(answer.error());
-    const JsonMembers members(answer->root());
-    const auto *redrives = members.find(routes.redrives);
-    if (!redrives || !redrives->isArray())
-        return fail(wrongMember(QString::fromUtf8(routes.redrives)));
+    const auto list = JsonList::read(std::move(body), routes.redrives);
+    if (!list)
+        return fail(list.error());
     std::vector<MoveTask> tasks;
-    for (const auto &element : redrives->elements()) {
+    for (const auto &element : list->rows) {
         if (auto task = readTask(element, queueId, directory))
             tasks.push_back(std::move(*task));
     }

@@ -33,11 +33,6 @@ std::optional<QString> namesAnother(JsonMembers &members, const DeadLetter &lett
     return std::nullopt;
 }
 
-QString textOf(JsonMembers &members, QByteArrayView key)
-{
-    return members.text(key).value_or(QString());
-}
-
 Result<ReplayReceipt> readReceipt(const HttpResponse &response, const DeadLetter &letter)
 {
     const auto answer = JsonAnswer::read(response.body);
@@ -46,8 +41,8 @@ Result<ReplayReceipt> readReceipt(const HttpResponse &response, const DeadLetter
     JsonMembers members(answer->root());
     auto as = members.object("replayedAs");
     ReplayReceipt receipt;
-    receipt.newTransactionId = textOf(as, "transaction_id");
-    receipt.newMessageId = textOf(as, "message_id");
+    receipt.newTransactionId = as.text("transaction_id").value_or(QString());
+    receipt.newMessageId = as.text("message_id").value_or(QString());
     if (receipt.newMessageId == nilUuid)
         receipt.newMessageId.clear();
     receipt.to = {.queue = members.text("queue").value_or(letter.address.queue),
@@ -86,14 +81,11 @@ bool copyMayBeStored(const HttpResponse &response)
     JsonMembers members(answer->root());
     if (members.integer("pushStatus").value_or(response.status) < 500)
         return false;
-    const auto *result = members.find("pushResult");
-    if (!result)
-        return true;
-    if (result->isObject())
-        return JsonMembers(*result).text("error") != u"pool";
-    const auto items = result->elements();
-    const auto status = items.size() == 1 && items.front().isObject() ? JsonMembers(items.front()).text("status")
-                                                                      : std::optional<QString>();
+    const JsonValue result = members.value("pushResult");
+    if (result.isObject())
+        return JsonMembers(result).text("error") != u"pool";
+    const auto items = result.elements();
+    const auto status = items.size() == 1 ? JsonMembers(items.front()).text("status") : std::nullopt;
     return status != u"failed" && status != u"error";
 }
 

@@ -92,10 +92,8 @@ TokenRole roleInToken(QByteArrayView token)
     QStringList roles;
     if (const auto role = members.text("role"))
         roles += *role;
-    if (const auto *list = members.find("roles")) {
-        for (const auto &role : list->elements())
-            roles += role.toText().value_or(QString());
-    }
+    for (const auto &role : members.value("roles").elements())
+        roles += role.toText().value_or(QString());
     if (roles.contains(u"admin") || roles.contains(u"read-write"))
         return TokenRole::Writer;
     return roles == QStringList{u"read-only"_s} ? TokenRole::ReadOnly : TokenRole::Unknown;

@@ -6,7 +6,6 @@
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 
-#include <QCryptographicHash>
 #include <QHash>
 
 #include <algorithm>
@@ -23,13 +22,6 @@ namespace {
 constexpr auto knownRowFields = std::to_array<QByteArrayView>(
     {"id", "queue", "partition", "partitionId", "createdAt", "consumerGroup", "offset", "messageId", "transactionId",
      "data", "payload", "errorMessage", "retryCount", "failedAt", "producerSub", "isEncrypted", "traceId", "headers"});
-
-std::optional<int> retriesOf(std::optional<qint64> count)
-{
-    if (!count || *count < 0)
-        return std::nullopt;
-    return int(std::min<qint64>(*count, std::numeric_limits<int>::max()));
-}
 
 Protection protectionOf(QByteArrayView payload, bool decrypted)
 {
@@ -110,9 +102,10 @@ std::optional<DeadLetter> readRow(const JsonAnswer &answer, const JsonValue &row
     // The Rust brokers have no enqueue time in the list and repeat the time of failure.
     if (generation != Generation::Cpp015 && letter.enqueuedAt == letter.failedAt)
         letter.enqueuedAt.reset();
-    if (const auto offset = members.integer("offset"); offset && *offset >= 0) // a failed timer has -1
+    if (const auto offset = members.count("offset")) // a failed timer has -1
         letter.sequence = QString::number(*offset);
-    letter.retries = retriesOf(members.integer("retryCount"));
+    if (const auto retries = members.count("retryCount"))
+        letter.retries = int(std::min<qint64>(*retries, std::numeric_limits<int>::max()));
     letter.error = shared(members, "errorMessage").value_or(QString());
     letter.producer = shared(members, "producerSub").value_or(QString());
     letter.traceId = members.text("traceId").value_or(QString());
@@ -139,20 +132,6 @@ bool isMessageOf(const DeadLetter &letter, JsonMembers &message, const JsonValue
     return payload && letter.payload.isPresent() && payload->raw() == letter.payload.view();
 }
 
-//! Names unreadable rows by their bytes; equal ones of an answer are numbered, so that each of them counts.
-class StandIns
-{
-public:
-    LetterKey next(const JsonValue &row)
-    {
-        const auto digest = QCryptographicHash::hash(row.raw(), QCryptographicHash::Sha256).first(16).toHex();
-        return {.rowId = u"unreadable-%1-%2"_s.arg(QString::fromLatin1(digest)).arg(m_counts[digest]++)};
-    }
-
-private:
-    QHash<QByteArray, int> m_counts;
-};
-
 } // namespace
 
 Result<LetterRows> readLetters(QByteArray body, Generation generation)
@@ -160,15 +139,12 @@ Result<LetterRows> readLetters(QByteArray body, Generation generation)
     if (isUnreadablePage(body))
         return fail(malformed(u"page-unreadable"_s));
     LetterRows rows{.bytes = body.size()};
-    const auto answer = JsonAnswer::read(std::move(body));
-    if (!answer)
-        return fail(answer.error());
-    JsonMembers members(answer->root());
-    const auto *messages = members.find("messages");
     // The C++ broker's {"success":true,"value":null} is what it says to an offset (observed, E). None is ever sent to
     // it, so that here it is not "no more letters".
-    if (!messages || !messages->isArray())
-        return fail(wrongMember(u"messages"_s));
+    auto list = JsonList::read(std::move(body), "messages");
+    if (!list)
+        return fail(list.error());
+    auto &[answer, members, elements] = *list;
     rows.total = members.integer("total");
     auto pagination = members.object("pagination");
     rows.limit = pagination.integer("limit");
@@ -178,15 +154,14 @@ Result<LetterRows> readLetters(QByteArray body, Generation generation)
         return fail(wrongMember(u"pagination."_s + pagination.wrong()));
     if (rows.total && *rows.total < 0)
         rows.total.reset();
-    const auto elements = messages->elements();
     rows.letters.reserve(elements.size());
-    StandIns standIns;
+    QHash<QByteArray, int> standIns;
     SharedTexts shared;
     for (size_t at = 0; at < elements.size(); ++at) {
-        if (auto letter = readRow(*answer, elements[at], generation, shared))
+        if (auto letter = readRow(answer, elements[at], generation, shared))
             rows.letters.push_back(std::move(*letter));
         else
-            rows.unreadable.push_back({.at = at, .standIn = standIns.next(elements[at])});
+            rows.unreadable.push_back({.at = at, .standIn = standIn(elements[at], standIns)});
     }
     return rows;
 }
@@ -196,8 +171,6 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
     const auto answer = JsonAnswer::read(std::move(body));
     if (!answer)
         return fail(answer.error());
-    if (!answer->root().isObject())
-        return fail(wrongMember(u"transactionId"_s));
     JsonMembers members(answer->root());
     const auto transactionId = members.text("transactionId");
     const auto createdAt = members.time("createdAt");
@@ -250,15 +223,12 @@ bool looksLikeEnvelope(QByteArrayView payload)
         return false;
     const JsonMembers members(answer->root());
     // The broker's IV has 16 bytes in Base64. With 12, or in hex, the producer has encrypted the payload.
-    const QByteArray iv = members.has("iv") ? members.find("iv")->toBytes().value_or(QByteArray()) : QByteArray();
+    const QByteArray iv = members.value("iv").toBytes().value_or(QByteArray());
     if (!iv.endsWith('=')
         && (iv.size() == 16 || iv.size() == 32 || (iv.size() == 24 && QByteArray::fromHex(iv).size() == 12)))
         return false;
     static constexpr std::array<const char *, 3> names{"encrypted", "iv", "authTag"};
-    return std::ranges::all_of(names, [&](const char *name) {
-        const auto *value = members.find(name);
-        return value && value->isString();
-    });
+    return std::ranges::all_of(names, [&](const char *name) { return members.value(name).isString(); });
 }
 
 } // namespace dlo::queen

@@ -16,13 +16,6 @@ namespace dlo::queen {
 
 namespace {
 
-//! A count is not negative.
-std::optional<qint64> countOf(JsonMembers &members, QByteArrayView key)
-{
-    const auto count = members.integer(key);
-    return count && *count >= 0 ? count : std::nullopt;
-}
-
 //! The queues in route.\a key, with their filters. An entry that names none gives an empty name.
 QMap<QString, QString> routeEntries(JsonMembers &queue, QByteArrayView key)
 {
@@ -78,12 +71,11 @@ std::optional<Queue> readQueue(const JsonValue &value, Generation generation)
     queue.name = *name;
     queue.nameSpace = members.text("namespace").value_or(QString());
     queue.task = members.text("task").value_or(QString());
-    queue.partitions = countOf(members, "partitions");
-    queue.pending = countOf(messages, "pending");
+    queue.partitions = members.count("partitions");
+    queue.pending = messages.count("pending");
     if (generation != Generation::Cpp015)
-        queue.deadLetters = countOf(messages, "deadLetter");
-    if (const auto *options = members.find("options"); options && options->isObject())
-        queue.encrypted = JsonMembers(*options).flag("encryptionEnabled");
+        queue.deadLetters = messages.count("deadLetter");
+    queue.encrypted = members.object("options").flag("encryptionEnabled");
     queue.readsFrom = routeEntries(members, "from");
     return queue;
 }
@@ -100,9 +92,8 @@ GroupState stateOf(const QString &text)
 //! A number that may be written with a fraction (PostgreSQL's numeric); anything else, and a negative one, is unknown.
 std::optional<double> numberOf(const JsonMembers &members, QByteArrayView key)
 {
-    const auto *value = members.find(key);
     bool ok = false;
-    const double number = value ? value->raw().toDouble(&ok) : 0;
+    const double number = members.value(key).raw().toDouble(&ok);
     return ok && std::isfinite(number) && number >= 0 && number < 1e15 ? std::optional(number) : std::nullopt;
 }
 
@@ -115,14 +106,12 @@ std::optional<ConsumerGroup> readGroup(const JsonValue &value)
     ConsumerGroup group;
     auto queue = members.text("queueName");
     if (!queue) {
-        if (const auto *topics = members.find("topics")) {
-            const auto names = topics->elements();
-            queue = names.empty() ? std::nullopt : names.front().toText();
-        }
+        const auto names = members.value("topics").elements();
+        queue = names.empty() ? std::nullopt : names.front().toText();
     }
     group.name = *name;
     group.queue = queue.value_or(QString());
-    group.members = countOf(members, "members");
+    group.members = members.count("members");
     if (const auto lag = numberOf(members, "totalLag"))
         group.lag = qint64(*lag);
     // Seconds on the wire.
@@ -182,17 +171,12 @@ bool readLabels(QByteArrayView line, qsizetype &at, QHash<QByteArray, QByteArray
 
 Result<QueueRows> readQueues(const QByteArray &body, Generation generation)
 {
-    const auto answer = JsonAnswer::read(body);
-    if (!answer)
-        return fail(answer.error());
-    const JsonMembers members(answer->root());
-    const auto *queues = members.find("queues");
-    if (!queues || !queues->isArray())
-        return fail(wrongMember(u"queues"_s));
-    const auto elements = queues->elements();
+    const auto list = JsonList::read(body, "queues");
+    if (!list)
+        return fail(list.error());
     auto read = [generation](const JsonValue &value) { return readQueue(value, generation); };
-    QueueRows rows{.queues = readEach<Queue>(elements, read), .rows = qint64(elements.size())};
-    inheritEncryption(rows.queues, elements);
+    QueueRows rows{.queues = readEach<Queue>(list->rows, read), .rows = qint64(list->rows.size())};
+    inheritEncryption(rows.queues, list->rows);
     return rows;
 }
 
@@ -215,7 +199,7 @@ std::optional<std::chrono::seconds> readDedupWindow(const QByteArray &body, cons
         return std::nullopt;
     JsonMembers members(answer->root());
     auto options = members.object("options");
-    const auto seconds = countOf(options, "dedupWindowSeconds");
+    const auto seconds = options.count("dedupWindowSeconds");
     if (!seconds || members.text("name") != queue)
         return std::nullopt;
     // Longer than anybody waits, and far from where a duration overflows.
@@ -239,7 +223,7 @@ Result<qint64> readLiveDepth(const QByteArray &body, Generation /*generation*/)
     if (!answer)
         return fail(answer.error());
     auto messages = JsonMembers(answer->root()).object("totals").object("messages");
-    if (const auto depth = countOf(messages, "deadLetter"))
+    if (const auto depth = messages.count("deadLetter"))
         return *depth;
     return fail(wrongMember(u"deadLetter"_s));
 }

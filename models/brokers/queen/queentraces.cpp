@@ -20,10 +20,8 @@ TraceEvent readTraceEvent(const JsonValue &value)
     TraceEvent event{.at = members.time("created_at"),
                      .type = members.text("event_type").value_or(QString()),
                      .group = members.text("consumer_group").value_or(QString())};
-    if (const auto *names = members.find("trace_names")) {
-        for (const JsonValue &name : names->elements())
-            event.names.append(name.toText().value_or(QString()));
-    }
+    for (const JsonValue &name : members.value("trace_names").elements())
+        event.names.append(name.toText().value_or(QString()));
     if (const auto *data = members.find("data"); data && !data->isNull())
         event.data = QString::fromUtf8(data->raw().left(longestData))
             + (data->raw().size() > longestData ? u"…"_s : QString());
@@ -35,17 +33,13 @@ TraceEvent readTraceEvent(const JsonValue &value)
 Result<MessageTraces> readTraces(const QByteArray &body, Generation /*generation*/)
 {
     constexpr std::size_t mostEvents = 100;
-    const auto answer = JsonAnswer::read(body);
-    if (!answer)
-        return fail(answer.error());
-    JsonMembers members(answer->root());
-    const auto *list = members.find("traces");
-    if (!list || !list->isArray())
-        return fail(wrongMember(u"traces"_s));
+    auto list = JsonList::read(body, "traces");
+    if (!list)
+        return fail(list.error());
     MessageTraces traces;
-    std::ranges::transform(list->elements(), std::back_inserter(traces.events), readTraceEvent);
+    std::ranges::transform(list->rows, std::back_inserter(traces.events), readTraceEvent);
     std::ranges::stable_sort(traces.events, std::ranges::greater(), &TraceEvent::at);
-    const qint64 total = members.integer("total").value_or(std::ssize(traces.events));
+    const qint64 total = list->members.integer("total").value_or(std::ssize(traces.events));
     traces.events.resize(std::min(traces.events.size(), mostEvents));
     traces.hasOlder = total > std::ssize(traces.events);
     return traces;

@@ -16,35 +16,22 @@ namespace {
 
 using jsonread::JsonAnswer;
 using jsonread::JsonMembers;
-using jsonread::JsonValue;
+using jsonread::textIn;
 
 //! Attributes are texts, also those that are numbers; some servers send numbers all the same.
-std::optional<qint64> numberOf(const JsonValue *value)
-{
-    if (!value || value->isNull())
-        return std::nullopt;
-    if (!value->isString())
-        return value->toInteger();
-    bool ok = false;
-    const auto number = value->toText().value_or(QString()).trimmed().toLongLong(&ok);
-    return ok ? std::optional(number) : std::nullopt;
-}
-
 std::optional<qint64> countOf(const JsonMembers &attributes, QByteArrayView name)
 {
-    const auto number = numberOf(attributes.find(name));
-    return number && *number >= 0 ? number : std::nullopt;
-}
-
-QString textOf(const JsonMembers &attributes, QByteArrayView name)
-{
-    const auto *value = attributes.find(name);
-    return value ? value->toText().value_or(QString()) : QString();
+    const auto text = attributes.value(name).toText();
+    if (!text)
+        return attributes.count(name);
+    bool ok = false;
+    const auto number = text->trimmed().toLongLong(&ok);
+    return ok && number >= 0 ? std::optional(number) : std::nullopt;
 }
 
 bool flagOf(const JsonMembers &attributes, QByteArrayView name)
 {
-    return textOf(attributes, name).compare("true"_L1, Qt::CaseInsensitive) == 0;
+    return textIn(attributes, name).compare("true"_L1, Qt::CaseInsensitive) == 0;
 }
 
 //! A JSON text inside a text. One that cannot be read is no policy that we could speak of.
@@ -54,7 +41,7 @@ void readPolicy(const QString &text, QueueFacts &facts)
     if (!policy || !policy->root().isObject())
         return;
     const JsonMembers members(policy->root());
-    facts.deadLetterArn = textOf(members, "deadLetterTargetArn");
+    facts.deadLetterArn = textIn(members, "deadLetterTargetArn");
     if (const auto count = countOf(members, "maxReceiveCount"); count && *count <= std::numeric_limits<int>::max())
         facts.maxReceiveCount = int(*count);
 }
@@ -163,7 +150,7 @@ Result<QueueFacts> readAttributes(const QByteArray &body, const QString &url)
     const JsonMembers attributes = members.object("Attributes");
     if (!members.wrong().isEmpty())
         return fail(jsonread::wrongMember(members.wrong()));
-    QueueFacts facts{.name = nameOfUrl(url), .url = url, .arn = textOf(attributes, "QueueArn")};
+    QueueFacts facts{.name = nameOfUrl(url), .url = url, .arn = textIn(attributes, "QueueArn")};
     facts.visible = countOf(attributes, "ApproximateNumberOfMessages");
     facts.inFlight = countOf(attributes, "ApproximateNumberOfMessagesNotVisible");
     facts.delayed = countOf(attributes, "ApproximateNumberOfMessagesDelayed");
@@ -172,9 +159,9 @@ Result<QueueFacts> readAttributes(const QByteArray &body, const QString &url)
     facts.fifo = isFifoName(facts.name) || flagOf(attributes, "FifoQueue");
     if (attributes.has("ContentBasedDeduplication"))
         facts.contentDeduplication = flagOf(attributes, "ContentBasedDeduplication");
-    facts.encrypted = !textOf(attributes, "KmsMasterKeyId").isEmpty();
-    facts.hasAllowPolicy = !textOf(attributes, "RedriveAllowPolicy").isEmpty();
-    readPolicy(textOf(attributes, "RedrivePolicy"), facts);
+    facts.encrypted = !textIn(attributes, "KmsMasterKeyId").isEmpty();
+    facts.hasAllowPolicy = !textIn(attributes, "RedriveAllowPolicy").isEmpty();
+    readPolicy(textIn(attributes, "RedrivePolicy"), facts);
     return facts;
 }
 

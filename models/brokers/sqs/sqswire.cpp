@@ -21,13 +21,7 @@ namespace {
 using jsonread::JsonAnswer;
 using jsonread::JsonMembers;
 using jsonread::JsonValue;
-
-//! A text, or nothing for null and for a member of another type.
-QString textIn(const JsonMembers &members, QByteArrayView name)
-{
-    const auto *value = members.find(name);
-    return value ? value->toText().value_or(QString()) : QString();
-}
+using jsonread::textIn;
 
 //! Of system attributes: decimal digits in a text.
 std::optional<qint64> numberIn(const JsonMembers &members, QByteArrayView name)
@@ -40,13 +34,10 @@ std::optional<qint64> numberIn(const JsonMembers &members, QByteArrayView name)
 //! Empty: it is not of the form {"DataType":…, "StringValue" or "BinaryValue":…}.
 std::optional<Header> attributeIn(const QString &name, const JsonValue &value)
 {
-    if (!value.isObject())
-        return std::nullopt;
     const JsonMembers members(value);
     Header header{.name = name, .type = textIn(members, "DataType")};
     const bool binary = isBinaryType(header.type);
-    const auto *given = members.find(binary ? "BinaryValue" : "StringValue");
-    auto bytes = given ? given->toBytes() : std::nullopt;
+    auto bytes = members.value(binary ? "BinaryValue" : "StringValue").toBytes();
     if (header.type.isEmpty() || !bytes)
         return std::nullopt;
     if (!binary) {
@@ -90,8 +81,7 @@ bool matchesDigests(const JsonMembers &message, QByteArrayView body, const std::
 //! What the broker itself says of the message.
 void readSystemAttributes(const JsonMembers &message, const QueueFacts &queue, DeadLetter &letter)
 {
-    const auto *given = message.find("Attributes");
-    const JsonMembers system(given ? *given : JsonValue());
+    const JsonMembers system(message.value("Attributes"));
     letter.enqueuedAt = numberIn(system, "SentTimestamp");
     if (letter.enqueuedAt && queue.retentionSeconds)
         letter.expiresAt = *letter.enqueuedAt + *queue.retentionSeconds * 1000;
@@ -131,8 +121,7 @@ Received readMessage(const JsonAnswer &answer, const JsonValue &value, const Que
     letter.messageId = textIn(message, "MessageId");
     letter.rowId = letter.messageId;
     letter.protection = queue.encrypted ? Protection::DecryptedByBroker : Protection::Plain;
-    const auto *body = message.find("Body");
-    const auto payload = body ? payloadOf(answer, *body) : std::nullopt;
+    const auto payload = payloadOf(answer, message.value("Body"));
     const bool whole = value.isObject() && !letter.rowId.isEmpty() && !received.handle.isEmpty() && payload
         && readMessageAttributes(message, letter) && matchesDigests(message, payload->view(), letter.headers);
     if (whole) {
@@ -165,8 +154,7 @@ BatchEntry failedEntry(const JsonMembers &members)
 {
     constexpr qsizetype longestCode = 200;
     const QString code = textIn(members, "Code").left(longestCode);
-    const auto *senderFault = members.find("SenderFault");
-    const bool refused = (senderFault && senderFault->toBool().value_or(false)) || isThrottling({.type = code});
+    const bool refused = members.value("SenderFault").toBool().value_or(false) || isThrottling({.type = code});
     return {.status = refused ? BatchEntry::Status::Refused : BatchEntry::Status::Failed, .code = code};
 }
 
@@ -209,8 +197,7 @@ Result<std::vector<Received>> readReceived(QByteArray body, const QueueFacts &qu
 std::optional<Printed> readPrinted(QByteArrayView json)
 {
     const JsonMembers message{JsonValue(json)};
-    const auto *body = message.find("Body");
-    auto payload = body ? body->toBytes() : std::nullopt;
+    auto payload = message.value("Body").toBytes();
     DeadLetter letter;
     if (!payload || !payload->isValidUtf8() || !readMessageAttributes(message, letter))
         return std::nullopt;
