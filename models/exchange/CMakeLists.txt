@@ -3,7 +3,6 @@ dlo_add_library(NAME exchange ROOT ${PROJECT_SOURCE_DIR}/models
         boundedlines.cpp boundedlines.h
         csvrow.cpp csvrow.h
         exportname.cpp exportname.h
-        jsonmembers.cpp jsonmembers.h
         jsonmemberwrite.cpp jsonmemberwrite.h
         jsonobject.cpp jsonobject.h
         lettercsv.cpp lettercsv.h

@@ -22,8 +22,7 @@ void appendUtf16(QByteArray &out, QStringView text)
     out += '"';
 }
 
-} // namespace
-
+//! A string value. A byte order mark at its beginning is written as an escape: some readers would leave it out.
 void appendString(QByteArray &out, QByteArrayView utf8)
 {
     constexpr QByteArrayView mark("\xEF\xBB\xBF");
@@ -31,6 +30,14 @@ void appendString(QByteArray &out, QByteArrayView utf8)
     out += marked ? "\"\\ufeff" : "\"";
     jsonwrite::appendEscaped(out, marked ? utf8.sliced(mark.size()) : utf8);
     out += '"';
+}
+
+} // namespace
+
+void appendNull(QByteArray &out, QByteArrayView name)
+{
+    appendName(out, name);
+    out += "null";
 }
 
 void appendText(QByteArray &out, QByteArrayView name, const QString &text)
@@ -48,8 +55,7 @@ void appendText(QByteArray &out, QByteArrayView name, const std::optional<QStrin
 {
     if (text)
         return appendText(out, name, *text);
-    appendName(out, name);
-    out += "null";
+    appendNull(out, name);
 }
 
 void appendNumber(QByteArray &out, QByteArrayView name, const std::optional<qint64> &number)
@@ -81,6 +87,13 @@ void appendBytes(QByteArray &out, QByteArrayView name, QByteArrayView bytes)
         out += QByteArray::fromRawData(bytes.data(), bytes.size()).toBase64();
         out += '"';
     }
+}
+
+void appendBytesOrNull(QByteArray &out, QByteArrayView name, const std::optional<QByteArray> &bytes)
+{
+    if (bytes)
+        return appendBytes(out, name, *bytes);
+    appendNull(out, name);
 }
 
 } // namespace dlo::jsonmember

@@ -12,14 +12,13 @@
 
 namespace dlo {
 
-/*! Writes members of a JSON object so that JsonMembers reads the same values again: nothing, empty, bytes that are no
+/*! Writes members of a JSON object so that JsonObject reads the same values again: nothing, empty, bytes that are no
    text and texts that are no valid Unicode stay what they are (FORMAT.md, "What a JSON string cannot hold"). Each puts
    a comma before its member unless \a out ends with the brace that opens the object. Pure, any thread. */
 namespace jsonmember {
 
 using jsonwrite::appendName;
-//! A string value. A byte order mark at its beginning is written as an escape: some readers would leave it out.
-void appendString(QByteArray &out, QByteArrayView utf8);
+void appendNull(QByteArray &out, QByteArrayView name);
 void appendText(QByteArray &out, QByteArrayView name, const QString &text);
 void appendText(QByteArray &out, QByteArrayView name, const std::optional<QString> &text);
 void appendNumber(QByteArray &out, QByteArrayView name, const std::optional<qint64> &number);
@@ -27,6 +26,7 @@ void appendNumber(QByteArray &out, QByteArrayView name, const std::optional<qint
 void appendReal(QByteArray &out, QByteArrayView name, const std::optional<double> &number);
 void appendFlag(QByteArray &out, QByteArrayView name, bool flag);
 void appendBytes(QByteArray &out, QByteArrayView name, QByteArrayView bytes);
+void appendBytesOrNull(QByteArray &out, QByteArrayView name, const std::optional<QByteArray> &bytes);
 
 } // namespace jsonmember
 

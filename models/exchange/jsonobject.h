@@ -10,6 +10,7 @@
 #include <QString>
 
 #include <expected>
+#include <limits>
 #include <optional>
 #include <span>
 #include <vector>
@@ -17,7 +18,9 @@
 namespace dlo {
 
 /*! The members of one JSON object as the bytes they are written in; views into its text, which must live longer. No
-   number is converted before it is asked for and no text is changed. Any thread. */
+   number is converted before it is asked for and no text is changed. The typed getters read what jsonmember:: wrote,
+   and give nothing for a missing, null or invalid member. The first problem is kept, so that the caller can read all
+   members and check once. Any thread. */
 class JsonObject
 {
 public:
@@ -29,8 +32,23 @@ public:
 
     //! The value as it is written; nothing when there is no such member.
     [[nodiscard]] std::optional<QByteArrayView> find(QByteArrayView name) const;
-    //! The first member with a name that is not among \a names; nothing when there is none.
+    //! The first member that is neither one of \a names nor its "Utf16Base64" form (FORMAT.md), if there is one.
     [[nodiscard]] std::optional<QByteArray> firstBut(std::span<const QByteArrayView> names) const;
+
+    [[nodiscard]] const std::optional<LineProblem> &problem() const { return m_problem; }
+    void note(LineProblem::Code code, QByteArrayView name);
+
+    //! There and not null.
+    [[nodiscard]] std::optional<QByteArrayView> given(QByteArrayView name) const;
+    std::optional<QString> optionalText(QByteArrayView name);
+    QString text(QByteArrayView name) { return optionalText(name).value_or(QString()); }
+    std::optional<QByteArray> bytes(QByteArrayView name);
+    std::optional<qint64> integer(QByteArrayView name, qint64 least = std::numeric_limits<qint64>::min(),
+                                  qint64 most = std::numeric_limits<qint64>::max());
+    std::optional<double> real(QByteArrayView name, double least, double most);
+    std::optional<bool> flag(QByteArrayView name);
+    //! Notes a problem when neither is there.
+    void require(QByteArrayView name, QByteArrayView other = {});
 
 private:
     struct Member
@@ -39,6 +57,7 @@ private:
         QByteArrayView value;
     };
     std::vector<Member> m_members;
+    std::optional<LineProblem> m_problem;
 };
 
 //! Values of a JSON text that was checked, as written. Each gives nothing for a value of another type.
@@ -46,10 +65,6 @@ namespace jsonvalue {
 
 //! A string as UTF-8; nothing when it holds half a surrogate pair.
 [[nodiscard]] std::optional<QByteArray> bytes(QByteArrayView value);
-//! A string unit by unit: half a surrogate pair stays one, a byte order mark stays one.
-[[nodiscard]] std::optional<QString> text(QByteArrayView value);
-//! A number without fraction or exponent that fits.
-[[nodiscard]] std::optional<qint64> integer(QByteArrayView value);
 //! The elements of an array; nothing when they are more than \a most.
 [[nodiscard]] std::optional<std::vector<QByteArrayView>> elements(QByteArrayView value, size_t most);
 

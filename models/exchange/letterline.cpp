@@ -14,11 +14,9 @@ namespace dlo {
 
 using namespace jsonmember;
 
-namespace {
-
-void appendHeaders(QByteArray &out, const std::vector<Header> &headers)
+void letterline::appendHeaders(QByteArray &out, QByteArrayView name, const std::vector<Header> &headers)
 {
-    appendName(out, "headers");
+    appendName(out, name);
     out += '[';
     for (const Header &header : headers) {
         if (&header != &headers.front())
@@ -26,33 +24,11 @@ void appendHeaders(QByteArray &out, const std::vector<Header> &headers)
         out += '{';
         appendText(out, "name", header.name);
         appendText(out, "type", header.type);
-        if (header.value) {
-            appendBytes(out, "value", *header.value);
-        } else {
-            appendName(out, "value");
-            out += "null";
-        }
+        appendBytesOrNull(out, "value", header.value);
         out += '}';
     }
     out += ']';
 }
-
-QByteArrayView protectionName(Protection protection)
-{
-    switch (protection) {
-    case Protection::Plain:
-        return "plain";
-    case Protection::DecryptedByBroker:
-        return "decryptedByBroker";
-    case Protection::DecryptedHere:
-        return "decryptedHere";
-    case Protection::Envelope:
-        break;
-    }
-    return "envelope";
-}
-
-} // namespace
 
 QByteArray letterline::write(const DeadLetter &letter, PayloadUse use)
 {
@@ -103,9 +79,8 @@ void letterline::append(QByteArray &out, const DeadLetter &letter, PayloadUse us
         appendText(out, "sequence", letter.sequence);
     appendText(out, "producer", letter.producer);
     appendText(out, "traceId", letter.traceId);
-    appendHeaders(out, letter.headers);
-    appendName(out, "protection");
-    appendString(out, protectionName(letter.protection));
+    appendHeaders(out, "headers", letter.headers);
+    appendBytes(out, "protection", protectionWords[size_t(letter.protection)]);
     if (letter.protectionAssumed)
         out += R"(,"protectionAssumed":true)";
     if (letter.bodyNotKept)
@@ -113,12 +88,10 @@ void letterline::append(QByteArray &out, const DeadLetter &letter, PayloadUse us
     if (!letter.keyName.isEmpty())
         appendText(out, "keyName", letter.keyName);
     if (letter.payload.isPresent() && use == PayloadUse::Written) {
-        appendName(out, "payloadSha256");
-        appendString(out, Sha256::hexOf(letter.payload.view()));
+        appendBytes(out, "payloadSha256", Sha256::hexOf(letter.payload.view()));
         appendBytes(out, "payload", letter.payload.view());
     } else {
-        appendName(out, "payload");
-        out += "null";
+        appendNull(out, "payload");
         if (letter.payload.isPresent())
             out += R"(,"payloadLeftOut":"decrypted")";
     }
@@ -147,8 +120,7 @@ void letterline::appendSource(QByteArray &out, const LettersSource &source)
 QByteArray letterline::writeHead(const LettersHead &head)
 {
     QByteArray out("{");
-    appendName(out, "format");
-    appendString(out, lettersfile::format);
+    appendBytes(out, "format", lettersfile::format);
     appendNumber(out, "version", head.version);
     appendText(out, "program", head.program);
     appendNumber(out, "exportedAtMs", head.exportedAt);
@@ -164,8 +136,7 @@ QByteArray letterline::writeEnd(const LettersEnd &end)
 {
     QByteArray out(R"({"end":{)");
     appendNumber(out, "letters", end.letters);
-    appendName(out, "sha256");
-    appendString(out, end.sha256);
+    appendBytes(out, "sha256", end.sha256);
     out += "}}";
     return out;
 }

@@ -8,13 +8,14 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <array>
 #include <expected>
 
 class QUrl;
 
 namespace dlo {
 
-class JsonMembers;
+class JsonObject;
 
 /*! One line of a letters file (lettersfile.h) ↔ a value. Lines here have no line feed at their end. Pure, any thread.
 
@@ -27,6 +28,10 @@ class JsonMembers;
    as "<name>Utf16Base64" (its units, little-endian, in base64). */
 namespace letterline {
 
+//! In the order of Protection.
+inline constexpr std::array<QByteArrayView, 4> protectionWords{"plain", "decryptedByBroker", "decryptedHere",
+                                                               "envelope"};
+
 enum class PayloadUse : std::uint8_t
 {
     Written,
@@ -38,9 +43,10 @@ enum class PayloadUse : std::uint8_t
 void append(QByteArray &out, const DeadLetter &letter, PayloadUse use);
 //! Adds the member "decodedPayload" to the object that \a line ends with.
 void addDecoded(QByteArray &line, QByteArrayView text);
+void appendHeaders(QByteArray &out, QByteArrayView name, const std::vector<Header> &headers);
 //! The member "broker" of a head, here and in plan files.
 void appendSource(QByteArray &out, const LettersSource &source);
-[[nodiscard]] LettersSource readSource(JsonMembers &of);
+[[nodiscard]] LettersSource readSource(JsonObject &of);
 [[nodiscard]] QByteArray writeHead(const LettersHead &head);
 [[nodiscard]] QByteArray writeEnd(const LettersEnd &end);
 

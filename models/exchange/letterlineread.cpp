@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/failures/failurerules.h"
-#include "exchange/jsonmembers.h"
 #include "exchange/jsonobject.h"
 #include "exchange/letterline.h"
 #include "brokers/sha256.h"
@@ -19,50 +18,41 @@ using LineCode = LineProblem::Code;
 
 constexpr size_t mostHeaders = 1'000'000;
 
-Protection readProtection(JsonMembers &members)
+Protection readProtection(JsonObject &members)
 {
     members.require("protection");
     const auto name = members.text("protection");
-    if (name == "plain"_L1)
-        return Protection::Plain;
-    if (name == "decryptedByBroker"_L1)
-        return Protection::DecryptedByBroker;
-    if (name == "decryptedHere"_L1)
-        return Protection::DecryptedHere;
-    if (name != "envelope"_L1)
-        members.note(LineCode::WrongMember, "protection");
+    for (size_t at = 0; at < letterline::protectionWords.size(); ++at) {
+        if (name == QLatin1StringView(letterline::protectionWords[at]))
+            return Protection(at);
+    }
+    members.note(LineCode::WrongMember, "protection");
     return Protection::Envelope;
 }
 
-std::vector<Header> readHeaders(JsonMembers &members)
+std::vector<Header> readHeaders(JsonObject &members)
 {
-    std::vector<Header> headers;
-    const auto value = members.given("headers");
-    if (!value)
-        return headers;
-    const auto elements = jsonvalue::elements(*value, mostHeaders);
+    const auto elements = jsonvalue::elements(members.given("headers").value_or("[]"), mostHeaders);
     if (!elements) {
         members.note(LineCode::WrongMember, "headers");
-        return headers;
+        return {};
     }
+    std::vector<Header> headers;
     headers.reserve(elements->size());
     for (const QByteArrayView element : *elements) {
-        const auto object = JsonObject::read(element);
-        if (!object) {
+        auto header = JsonObject::read(element);
+        if (header)
+            headers.push_back(
+                {.name = header->text("name"), .type = header->text("type"), .value = header->bytes("value")});
+        if (!header || header->problem()) {
             members.note(LineCode::WrongMember, "headers");
-            return headers;
-        }
-        JsonMembers header(*object);
-        headers.push_back({.name = header.text("name"), .type = header.text("type"), .value = header.bytes("value")});
-        if (header.problem()) {
-            members.note(LineCode::WrongMember, "headers");
-            return headers;
+            break;
         }
     }
     return headers;
 }
 
-void readPayload(JsonMembers &members, ReadLetter &into, letterline::Checksum checksum)
+void readPayload(JsonObject &members, ReadLetter &into, letterline::Checksum checksum)
 {
     members.require("payload", "payloadBase64");
     auto payload = members.bytes("payload");
@@ -91,11 +81,11 @@ void readPayload(JsonMembers &members, ReadLetter &into, letterline::Checksum ch
 
 std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line, Checksum checksum)
 {
-    const auto object = JsonObject::read(line);
+    auto object = JsonObject::read(line);
     if (!object)
         return std::unexpected(object.error());
-    JsonMembers members(*object);
-    if (object->find("format") || object->find("end"))
+    JsonObject &members = *object;
+    if (members.find("format") || members.find("end"))
         members.note(LineCode::NotALetter, {});
     members.require("queue", "queueUtf16Base64");
     ReadLetter result;
@@ -141,10 +131,10 @@ std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line, Che
 
 std::expected<LettersHead, letterline::HeadFault> letterline::readHead(QByteArrayView line)
 {
-    const auto object = JsonObject::read(line);
+    auto object = JsonObject::read(line);
     if (!object)
         return std::unexpected(HeadFault::NoHead);
-    JsonMembers members(*object);
+    JsonObject &members = *object;
     const auto format = members.bytes("format");
     const auto version = members.integer("version", 1);
     if (!format || *format != lettersfile::format || !version)
@@ -158,16 +148,15 @@ std::expected<LettersHead, letterline::HeadFault> letterline::readHead(QByteArra
     head.query = {.queue = members.optionalText("queue"), .group = members.optionalText("group")};
     head.filter = members.text("filter");
     if (const auto value = members.given("broker")) {
-        const auto broker = JsonObject::read(*value);
+        auto broker = JsonObject::read(*value);
         if (!broker)
             return std::unexpected(HeadFault::NoHead);
-        JsonMembers of(*broker);
-        head.source = readSource(of);
+        head.source = readSource(*broker);
     }
     return head;
 }
 
-LettersSource letterline::readSource(JsonMembers &of)
+LettersSource letterline::readSource(JsonObject &of)
 {
     return {.connection = of.text("connection"),
             .address = of.text("address"),
@@ -188,12 +177,11 @@ std::optional<LettersEnd> letterline::readEnd(QByteArrayView line)
         return std::nullopt;
     const auto object = JsonObject::read(line);
     const auto value = object ? object->find("end") : std::nullopt;
-    const auto end = value ? JsonObject::read(*value) : std::unexpected(LineProblem());
+    auto end = value ? JsonObject::read(*value) : std::unexpected(LineProblem());
     if (!end)
         return std::nullopt;
-    JsonMembers members(*end);
-    const auto letters = members.integer("letters", 0);
-    const auto sum = members.bytes("sha256");
+    const auto letters = end->integer("letters", 0);
+    const auto sum = end->bytes("sha256");
     return letters && sum ? std::optional(LettersEnd{*letters, sum->toLower()}) : std::nullopt;
 }
 

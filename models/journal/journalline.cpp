@@ -26,54 +26,18 @@ QByteArrayView nameOf(TrashKept kept)
     return "none";
 }
 
-void appendBytesOrNull(QByteArray &out, QByteArrayView name, const std::optional<QByteArray> &bytes)
-{
-    if (bytes)
-        return jsonmember::appendBytes(out, name, *bytes);
-    jsonmember::appendName(out, name);
-    out += "null";
-}
-
-void appendHeaders(QByteArray &out, QByteArrayView name, const std::optional<std::vector<Header>> &headers)
-{
-    jsonmember::appendName(out, name);
-    if (!headers) {
-        out += "null";
-        return;
-    }
-    out += '[';
-    for (const Header &header : *headers) {
-        if (&header != &headers->front())
-            out += ',';
-        out += '{';
-        jsonmember::appendText(out, "name", header.name);
-        jsonmember::appendText(out, "type", header.type);
-        appendBytesOrNull(out, "value", header.value);
-        out += '}';
-    }
-    out += ']';
-}
-
 void appendTime(QByteArray &out, QByteArrayView name, std::optional<EpochMs> at)
 {
     jsonmember::appendNumber(out, name, at && *at > 0 ? at : std::nullopt);
-}
-
-void appendWord(QByteArray &out, QByteArrayView name, QByteArrayView word)
-{
-    jsonmember::appendName(out, name);
-    jsonmember::appendString(out, word);
 }
 
 //! What became of what was sent.
 void appendDeath(QByteArray &out, const JournalEntry &entry)
 {
     appendTime(out, "diedAgainAtMs", entry.diedAgainAt);
+    if (!entry.diedAgainAt)
+        return jsonmember::appendNull(out, "diedAs");
     jsonmember::appendName(out, "diedAs");
-    if (!entry.diedAgainAt) {
-        out += "null";
-        return;
-    }
     out += '{';
     jsonmember::appendText(out, "rowId", entry.diedAs.rowId);
     jsonmember::appendText(out, "queue", entry.diedAs.queue);
@@ -81,7 +45,7 @@ void appendDeath(QByteArray &out, const JournalEntry &entry)
     jsonmember::appendText(out, "group", entry.diedAs.group);
     jsonmember::appendText(out, "transactionId", entry.diedAs.transactionId);
     out += '}';
-    appendWord(out, "diedBy", journalrow::nameOf(entry.diedBy).toLatin1());
+    jsonmember::appendBytes(out, "diedBy", journalrow::nameOf(entry.diedBy).toLatin1());
 }
 
 } // namespace
@@ -89,7 +53,7 @@ void appendDeath(QByteArray &out, const JournalEntry &entry)
 QByteArray writeHead(const QString &program, EpochMs at)
 {
     QByteArray out("{");
-    appendWord(out, "format", QByteArrayView(format.data(), format.size()));
+    jsonmember::appendBytes(out, "format", QByteArrayView(format.data(), format.size()));
     jsonmember::appendNumber(out, "version", version);
     jsonmember::appendText(out, "program", program);
     jsonmember::appendNumber(out, "exportedAtMs", at);
@@ -108,8 +72,8 @@ QByteArray write(const ExportedEntry &row)
     jsonmember::appendText(out, "broker", entry.broker);
     jsonmember::appendText(out, "connection", entry.connection);
     jsonmember::appendText(out, "connectionName", entry.connectionName);
-    appendWord(out, "action", journalrow::nameOf(entry.action).toLatin1());
-    appendWord(out, "step", journalrow::nameOf(entry.step).toLatin1());
+    jsonmember::appendBytes(out, "action", journalrow::nameOf(entry.action).toLatin1());
+    jsonmember::appendBytes(out, "step", journalrow::nameOf(entry.step).toLatin1());
     jsonmember::appendText(out, "note", entry.note);
     jsonmember::appendFlag(out, "removesOriginal", entry.removesOriginal);
     jsonmember::appendFlag(out, "mayHaveBeenSent", row.mayHaveBeenSent);
@@ -117,12 +81,15 @@ QByteArray write(const ExportedEntry &row)
     jsonmember::appendText(out, "toPartition", entry.to.partition);
     jsonmember::appendText(out, "newTransactionId", entry.newTransactionId);
     jsonmember::appendText(out, "newMessageId", entry.newMessageId);
-    appendWord(out, "kept", nameOf(row.kept));
+    jsonmember::appendBytes(out, "kept", nameOf(row.kept));
     jsonmember::appendName(out, "letter");
     out += letterline::write(row.letter);
-    appendWord(out, "sentKept", nameOf(row.sentKept));
-    appendBytesOrNull(out, "sentPayload", row.sentPayload);
-    appendHeaders(out, "sentHeaders", row.sentHeaders);
+    jsonmember::appendBytes(out, "sentKept", nameOf(row.sentKept));
+    jsonmember::appendBytesOrNull(out, "sentPayload", row.sentPayload);
+    if (row.sentHeaders)
+        letterline::appendHeaders(out, "sentHeaders", *row.sentHeaders);
+    else
+        jsonmember::appendNull(out, "sentHeaders");
     appendDeath(out, entry);
     return out + '}';
 }
@@ -139,7 +106,7 @@ QByteArray write(const AlertRecord &alert)
     jsonmember::appendText(out, "group", alert.group);
     jsonmember::appendText(out, "rule", alert.rule);
     jsonmember::appendText(out, "ruleName", alert.ruleName);
-    appendWord(out, "kind", journalrow::nameOf(alert.kind).toLatin1());
+    jsonmember::appendBytes(out, "kind", journalrow::nameOf(alert.kind).toLatin1());
     jsonmember::appendNumber(out, "value", alert.value);
     jsonmember::appendNumber(out, "limit", alert.limit);
     jsonmember::appendText(out, "detail", alert.detail);
@@ -155,7 +122,7 @@ QByteArray writeEnd(qint64 entries, qint64 alerts, const QByteArray &sha256)
     QByteArray out(R"({"end":{)");
     jsonmember::appendNumber(out, "entries", entries);
     jsonmember::appendNumber(out, "alerts", alerts);
-    appendWord(out, "sha256", sha256);
+    jsonmember::appendBytes(out, "sha256", sha256);
     return out + "}}";
 }
 

@@ -3,7 +3,7 @@
 
 #include "plan/planhead.h"
 
-#include "exchange/jsonmembers.h"
+#include "exchange/jsonobject.h"
 #include "exchange/jsonmemberwrite.h"
 #include "exchange/letterline.h"
 #include "core/errorcode.h"
@@ -48,26 +48,11 @@ PlanFault malformed(const QString &code, const QString &member = {})
     return {.error = {.kind = ErrorKind::Malformed, .code = code, .component = Component::File}, .member = member};
 }
 
-PlanFault faultOf(const LineProblem &problem)
-{
-    switch (problem.code) {
-    case Code::MissingMember:
-        return malformed(codeName(ErrorCode::PlanMissingMember), problem.member);
-    case Code::WrongMember:
-    case Code::DuplicateMember:
-        return malformed(u"plan-wrong-member"_s, problem.member);
-    default:
-        return malformed(codeName(ErrorCode::PlanForeign));
-    }
-}
-
 void appendPlace(QByteArray &out, const std::optional<Destination> &to)
 {
+    if (!to)
+        return appendNull(out, "to");
     appendName(out, "to");
-    if (!to) {
-        out += "null";
-        return;
-    }
     out += '{';
     appendText(out, "queue", to->queue);
     appendText(out, "partition", to->partition);
@@ -100,28 +85,29 @@ QByteArray paceText(const RedrivePace &pace)
 }
 
 //! Reads an object inside the head; the first fault of all is kept.
-class Reading
+struct Reading
 {
-public:
     std::optional<PlanFault> fault = std::nullopt;
 
-    //! Calls \a take (JsonMembers &) with the object \a value. Without \a names, any member is allowed.
+    //! Calls \a take (JsonObject &) with the object \a value. Without \a names, any member is allowed.
     template <typename Take>
     void object(QByteArrayView value, QByteArrayView name, std::span<const QByteArrayView> names, Take take)
     {
-        if (const auto read = JsonObject::read(value))
+        if (auto read = JsonObject::read(value))
             members(*read, names, take);
         else
             note(malformed(u"plan-wrong-member"_s, QString::fromUtf8(name)));
     }
     template <typename Take>
-    void members(const JsonObject &read, std::span<const QByteArrayView> names, Take take)
+    void members(JsonObject &of, std::span<const QByteArrayView> names, Take take)
     {
-        JsonMembers of(read);
         take(of);
-        if (of.problem())
-            note(faultOf(*of.problem()));
-        if (const auto other = names.empty() ? std::nullopt : unknown(read, names))
+        if (const auto &problem = of.problem()) {
+            const bool isMissing = problem->code == Code::MissingMember;
+            note(malformed(isMissing ? codeName(ErrorCode::PlanMissingMember) : u"plan-wrong-member"_s,
+                           problem->member));
+        }
+        if (const auto other = names.empty() ? std::nullopt : of.firstBut(names))
             note(malformed(codeName(ErrorCode::PlanUnknownMember), QString::fromUtf8(other->left(100))));
     }
     void note(PlanFault what)
@@ -129,27 +115,12 @@ public:
         if (!fault)
             fault = std::move(what);
     }
-
-private:
-    //! Texts may stand in a member of another name (exchange/FORMAT.md).
-    static std::optional<QByteArray> unknown(const JsonObject &read, std::span<const QByteArrayView> names)
-    {
-        std::vector<QByteArray> forms;
-        std::vector<QByteArrayView> views;
-        forms.reserve(names.size());
-        for (const auto name : names) {
-            forms.push_back(name.toByteArray() + "Utf16Base64");
-            views.push_back(name);
-            views.push_back(forms.back());
-        }
-        return read.firstBut(views);
-    }
 };
 
 std::optional<Destination> readPlace(Reading &reading, QByteArrayView value)
 {
     Destination to;
-    reading.object(value, "to", placeNames, [&to](JsonMembers &of) {
+    reading.object(value, "to", placeNames, [&to](JsonObject &of) {
         of.require("queue", "queueUtf16Base64");
         of.require("partition", "partitionUtf16Base64");
         to = {of.text("queue"), of.text("partition")};
@@ -160,7 +131,7 @@ std::optional<Destination> readPlace(Reading &reading, QByteArrayView value)
 FailureLimit readLimit(Reading &reading, QByteArrayView value)
 {
     FailureLimit limit;
-    reading.object(value, "failureLimit", limitNames, [&limit](JsonMembers &of) {
+    reading.object(value, "failureLimit", limitNames, [&limit](JsonObject &of) {
         of.require("share");
         of.require("among");
         limit.share = of.real("share", 1e-9, 1).value_or(limit.share);
@@ -172,7 +143,7 @@ FailureLimit readLimit(Reading &reading, QByteArrayView value)
 Canary readCanary(Reading &reading, QByteArrayView value)
 {
     Canary canary;
-    reading.object(value, "canary", canaryNames, [&canary](JsonMembers &of) {
+    reading.object(value, "canary", canaryNames, [&canary](JsonObject &of) {
         of.require("letters");
         of.require("waitMs");
         canary.letters = int(of.integer("letters", 1, mostOfCanary).value_or(canary.letters));
@@ -185,7 +156,7 @@ Canary readCanary(Reading &reading, QByteArrayView value)
 RedrivePace readPace(Reading &reading, QByteArrayView value)
 {
     RedrivePace pace;
-    reading.object(value, "pace", paceNames, [&](JsonMembers &of) {
+    reading.object(value, "pace", paceNames, [&](JsonObject &of) {
         for (const auto name : paceNames)
             of.require(name);
         pace.atOnce = int(of.integer("atOnce", 1, RedrivePace::mostAtOnce).value_or(pace.atOnce));
@@ -202,7 +173,7 @@ RedrivePace readPace(Reading &reading, QByteArrayView value)
 }
 
 template <typename Enum>
-Enum readWord(JsonMembers &of, QByteArrayView name, std::span<const QByteArrayView> words)
+Enum readWord(JsonObject &of, QByteArrayView name, std::span<const QByteArrayView> words)
 {
     of.require(name);
     const auto word = of.bytes(name);
@@ -213,7 +184,7 @@ Enum readWord(JsonMembers &of, QByteArrayView name, std::span<const QByteArrayVi
     return {};
 }
 
-void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
+void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 {
     for (const QByteArrayView name : {"action", "to", "change", "pace", "knowsSentBefore", "removeOriginal"})
         of.require(name);
@@ -245,7 +216,7 @@ void readHead(Reading &reading, JsonMembers &of, qint64 version, PlanHead &head)
         head.ids = readWord<IdScheme>(of, "ids", idWords);
     }
     if (const auto source = of.given("broker"))
-        reading.object(*source, "broker", {}, [&head](JsonMembers &own) { head.source = letterline::readSource(own); });
+        reading.object(*source, "broker", {}, [&head](JsonObject &own) { head.source = letterline::readSource(own); });
     if (const auto to = of.given("to"))
         head.to = readPlace(reading, *to);
     if (const auto pace = of.given("pace"))
@@ -283,8 +254,7 @@ bool isLettersFile(QByteArrayView line)
 QByteArray write(const PlanHead &head)
 {
     QByteArray out("{");
-    appendName(out, "format");
-    appendString(out, planfile::format);
+    appendBytes(out, "format", planfile::format);
     appendNumber(out, "version", versionOf(head));
     appendText(out, "program", head.program);
     appendText(out, "name", head.name);
@@ -293,18 +263,15 @@ QByteArray write(const PlanHead &head)
     appendText(out, "brokerKey", head.broker);
     appendText(out, "account", head.account);
     letterline::appendSource(out, head.source);
-    appendName(out, "action");
-    appendString(out, isOfAll(head.action) ? QByteArrayView() : actionWords[std::size_t(head.action)]);
+    appendBytes(out, "action", isOfAll(head.action) ? QByteArrayView() : actionWords[std::size_t(head.action)]);
     appendPlace(out, head.to);
     appendFlag(out, "removeOriginal", head.removeOriginal);
     appendName(out, "change");
     out += head.change.toJson();
     appendText(out, "reason", head.reason);
     appendFlag(out, "knowsSentBefore", head.knowsSentBefore);
-    appendName(out, "sideEffects");
-    appendString(out, sideEffectWords[std::size_t(head.sideEffects)]);
-    appendName(out, "ids");
-    appendString(out, idWords[std::size_t(head.ids)]);
+    appendBytes(out, "sideEffects", sideEffectWords[std::size_t(head.sideEffects)]);
+    appendBytes(out, "ids", idWords[std::size_t(head.ids)]);
     if (head.payloadsAtBroker)
         appendFlag(out, "payloadsAtBroker", true);
     if (const auto &exchange = head.copy.route.exchange)
@@ -325,12 +292,11 @@ QByteArray write(const PlanHead &head)
 
 std::expected<PlanHead, PlanFault> read(QByteArrayView line)
 {
-    const auto object = JsonObject::read(line);
+    auto object = JsonObject::read(line);
     if (!object)
         return std::unexpected(malformed(codeName(ErrorCode::PlanForeign)));
-    JsonMembers start(*object);
-    const auto format = start.bytes("format");
-    const auto version = start.integer("version", 1);
+    const auto format = object->bytes("format");
+    const auto version = object->integer("version", 1);
     if (!format || *format != planfile::format || !version)
         return std::unexpected(
             malformed(isLettersFile(line) ? codeName(ErrorCode::PlanLettersFile) : codeName(ErrorCode::PlanForeign)));
@@ -339,7 +305,7 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
     PlanHead head{.statesPace = true};
     Reading reading;
     const auto names = std::span<const QByteArrayView>(headNames).first(namesOfVersion[std::size_t(*version) - 1]);
-    reading.members(*object, names, [&](JsonMembers &of) { readHead(reading, of, *version, head); });
+    reading.members(*object, names, [&](JsonObject &of) { readHead(reading, of, *version, head); });
     if (reading.fault)
         return std::unexpected(std::move(*reading.fault));
     return head;
