@@ -8,7 +8,6 @@
 #include "core/errorcode.h"
 
 #include <QBuffer>
-#include <QFileInfo>
 #include <QSaveFile>
 
 #include <utility>
@@ -33,67 +32,39 @@ void count(ExportSurvey &survey, std::optional<QByteArrayView> payload, Protecti
     survey.envelopes += payload && protection == Protection::Envelope ? 1 : 0;
 }
 
-//! What is written after one another, whatever the format.
-class Sink
+Result<void> putCsv(QIODevice &device, const QByteArray &bytes, ExportOutcome &outcome)
 {
-public:
-    Sink(QIODevice &device, const LettersExport &what, ExportOutcome &outcome)
-        : m_device(device)
-        , m_what(what)
-        , m_outcome(outcome)
-        , m_writer(device, what.longestLine)
-    { }
+    outcome.bytes += bytes.size();
+    return writeAll(device, bytes);
+}
 
-    Result<void> begin()
-    {
-        return isTable() ? put(lettercsv::header(m_what.columns.get())) : m_writer.begin(m_what.head);
-    }
-    Result<void> end()
-    {
-        auto done = isTable() ? Result<void>() : m_writer.end();
-        if (!isTable())
-            m_outcome.bytes = m_writer.bytes();
-        return done;
-    }
-    Result<void> add(const DeadLetter &letter)
-    {
-        const bool leaveOut
-            = !isTable() && letter.payload.isPresent() && isDecrypted(letter.protection) && !m_what.decrypted;
-        auto done = isTable()
-            ? addRow(letter)
-            : m_writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written,
-                           m_what.decoding.forExport(letter, m_what.decrypted));
-        if (done) {
-            count(m_outcome.written, payloadOf(letter), letter.protection);
-            m_outcome.leftOut += leaveOut ? 1 : 0;
-        } else if (done.error().code == ErrorCode::LetterTooLarge) {
-            ++m_outcome.tooLarge;
-            if (m_outcome.tooLargeIds.size() < ExportOutcome::mostIds)
-                m_outcome.tooLargeIds.append(letter.rowId);
-            return {};
-        }
-        return done;
-    }
+Result<void> exportRow(QIODevice &device, const DeadLetter &letter, const LettersExport &what, ExportOutcome &outcome)
+{
+    const auto row = lettercsv::row(letter, what.columns.get());
+    outcome.shortened += row.shortened ? 1 : 0;
+    auto done = putCsv(device, row.bytes, outcome);
+    if (done)
+        count(outcome.written, payloadOf(letter), letter.protection);
+    return done;
+}
 
-private:
-    [[nodiscard]] bool isTable() const { return m_what.format == ExportFormat::Csv; }
-    Result<void> put(const QByteArray &bytes)
-    {
-        m_outcome.bytes += bytes.size();
-        return writeAll(m_device, bytes);
+Result<void> exportLine(LettersWriter &writer, const DeadLetter &letter, const LettersExport &what,
+                        ExportOutcome &outcome)
+{
+    const bool leaveOut = letter.payload.isPresent() && isDecrypted(letter.protection) && !what.decrypted;
+    auto done = writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written,
+                           what.decoding.forExport(letter, what.decrypted));
+    if (done) {
+        count(outcome.written, payloadOf(letter), letter.protection);
+        outcome.leftOut += leaveOut ? 1 : 0;
+    } else if (done.error().code == ErrorCode::LetterTooLarge) {
+        ++outcome.tooLarge;
+        if (outcome.tooLargeIds.size() < ExportOutcome::mostIds)
+            outcome.tooLargeIds.append(letter.rowId);
+        return {};
     }
-    Result<void> addRow(const DeadLetter &letter)
-    {
-        const auto row = lettercsv::row(letter, m_what.columns.get());
-        m_outcome.shortened += row.shortened ? 1 : 0;
-        return put(row.bytes);
-    }
-
-    QIODevice &m_device;
-    const LettersExport &m_what;
-    ExportOutcome &m_outcome;
-    LettersWriter m_writer;
-};
+    return done;
+}
 
 //! Takes no more than it may.
 class LimitedBuffer final : public QBuffer
@@ -121,18 +92,21 @@ std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportO
                              const std::stop_token &stop, std::atomic<qint64> *counter)
 {
     Error stopped{.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
-    Sink sink(file, what, outcome);
-    auto done = sink.begin();
-    const LetterList letters = what.format == ExportFormat::Csv ? what.letters : what.letters.inBrokerOrder();
+    const bool isTable = what.format == ExportFormat::Csv;
+    LettersWriter writer(file, what.longestLine);
+    auto done = isTable ? putCsv(file, lettercsv::header(what.columns.get()), outcome) : writer.begin(what.head);
+    const LetterList letters = isTable ? what.letters : what.letters.inBrokerOrder();
     for (auto it = letters.begin(); done && it != letters.end(); ++it) {
         if (stop.stop_requested())
             return stopped;
-        done = sink.add(it->letter());
+        done = isTable ? exportRow(file, it->letter(), what, outcome) : exportLine(writer, it->letter(), what, outcome);
         if (counter)
             ++*counter;
     }
-    if (done)
-        done = sink.end();
+    if (done && !isTable) {
+        done = writer.end();
+        outcome.bytes = writer.bytes();
+    }
     if (!done)
         return done.error();
     return stop.stop_requested() ? std::optional(std::move(stopped)) : std::nullopt;
@@ -150,18 +124,10 @@ ExportSurvey surveyLetters(const LetterList &letters)
 
 ExportOutcome exportLetters(const LettersExport &what, const std::stop_token &stop, std::atomic<qint64> *done)
 {
-    ExportOutcome outcome;
-    outcome.error = whyNotWritable(what.file, what.replace);
-    if (outcome.error)
-        return outcome;
-    const bool isNew = !QFileInfo::exists(what.file);
     QSaveFile file(what.file); // without commit() nothing of it stays
-    if (!file.open(QIODevice::WriteOnly)) {
-        outcome.error = notWritten(file.errorString());
-        return outcome;
-    }
-    if (isNew)
-        file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    if (const auto opened = openForExport(file, what.replace); !opened)
+        return {.error = opened.error()};
+    ExportOutcome outcome;
     outcome.error = writeTo(file, what, outcome, stop, done);
     if (!outcome.error && !file.commit()) // what is in its buffers is written here
         outcome.error = notWritten(writeTrouble(file));

@@ -7,7 +7,7 @@
 
 #include <QBuffer>
 #include <QFileInfo>
-#include <QIODevice>
+#include <QSaveFile>
 
 #include <cerrno>
 
@@ -36,6 +36,17 @@ std::optional<Error> whyNotWritable(const QString &file, bool replace)
         return Error{
             .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::FileExists), .component = Component::File};
     return std::nullopt;
+}
+
+Result<void> openForExport(QSaveFile &file, bool replace)
+{
+    if (const auto error = whyNotWritable(file.fileName(), replace))
+        return fail(*error);
+    if (!file.open(QIODevice::WriteOnly))
+        return fail(notWritten(file.errorString()));
+    if (!QFileInfo::exists(file.fileName()))
+        file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    return {};
 }
 
 Error notWritten(const QString &words)

@@ -9,6 +9,7 @@
 #include "brokers/sha256.h"
 
 class QIODevice;
+class QSaveFile;
 
 namespace dlo {
 
@@ -51,6 +52,8 @@ private:
 
 //! Unavailable "file-is-folder", or Conflict "file-exists" unless \a replace.
 [[nodiscard]] std::optional<Error> whyNotWritable(const QString &file, bool replace);
+//! Fails as whyNotWritable() and notWritten() do. Only its owner may read a new file.
+[[nodiscard]] Result<void> openForExport(QSaveFile &file, bool replace);
 //! Unavailable "file-not-written", with the operating system's \a words.
 [[nodiscard]] Error notWritten(const QString &words);
 //! Writes all of \a bytes; Error Unavailable "file-not-written".

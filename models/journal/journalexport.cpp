@@ -8,8 +8,6 @@
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 
-#include <QFileInfo>
-
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -20,13 +18,9 @@ JournalExportFile::JournalExportFile(JournalExport what)
 
 Result<void> JournalExportFile::begin()
 {
-    if (const auto error = whyNotWritable(m_what.file, m_what.replace))
-        return fail(*error);
     m_file = std::make_unique<QSaveFile>(m_what.file);
-    if (!m_file->open(QIODevice::WriteOnly))
-        return fail(notWritten(m_file->errorString()));
-    if (!QFileInfo::exists(m_what.file))
-        m_file->setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    if (auto opened = openForExport(*m_file, m_what.replace); !opened)
+        return opened;
     return put(m_what.format == JournalFormat::Csv ? journalline::csvHeader()
                                                    : journalline::writeHead(m_what.program, m_what.at) + '\n');
 }

@@ -26,16 +26,6 @@ constexpr std::size_t blockLetters = 1000;
 constexpr qsizetype blockBytes = qsizetype(4) * 1024 * 1024; //!< a block ends early once it has so many
 constexpr std::size_t blocksAhead = 8;
 
-std::optional<Error> whyNotToFile(const PlanWriting &what)
-{
-    const QFileInfo there(what.file);
-    if (!what.plan.file.isEmpty() && there.exists()
-        && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
-        return Error{
-            .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::PlanFileInUse), .component = Component::File};
-    return whyNotWritable(what.file, what.replace);
-}
-
 std::optional<Error> whyNotStorable(const PlanWriting &what)
 {
     if (what.plan.head.change.specification().decrypted && !what.decrypted)
@@ -138,12 +128,16 @@ PlanWritten streamPlan(QIODevice &device, const PlanWriting &what, const std::st
 
 PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop, std::atomic<qint64> *done)
 {
-    if (auto error = whyNotToFile(what))
-        return {.error = std::move(error)};
+    const QFileInfo there(what.file);
+    if (!what.plan.file.isEmpty() && there.exists()
+        && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
+        return {.error = Error{.kind = ErrorKind::Conflict,
+                               .code = codeName(ErrorCode::PlanFileInUse),
+                               .component = Component::File}};
     QSaveFile file(what.file); // without commit() nothing of it stays
-    if (!file.open(QIODevice::WriteOnly))
-        return {.error = notWritten(file.errorString())};
-    file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    if (const auto opened = openForExport(file, what.replace); !opened)
+        return {.error = opened.error()};
+    file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner); // also if it replaces a file
     PlanWritten written = streamPlan(file, what, stop, done);
     if (written.error)
         return written;
