@@ -63,22 +63,16 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
     return !overtakes;
 }
 
-Result<void> makeFolder(const QString &folder)
-{
-    if (!QDir().mkpath(folder))
-        return fail(notWritten(folder));
-    QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
-    return {};
-}
-
 //! Gives what reads the payloads from the kept file, if the run is to read them from there: the file that the plan came
 //! from may be replaced meanwhile. Without a file name nothing is kept.
 Result<RedrivePlan::LetterFor> writeKept(const PlanWriting &what)
 {
     if (what.file.isEmpty())
         return RedrivePlan::LetterFor();
-    if (auto made = makeFolder(QFileInfo(what.file).absolutePath()); !made)
-        return fail(made.error());
+    const QString folder = QFileInfo(what.file).absolutePath();
+    if (!QDir().mkpath(folder))
+        return fail(notWritten(folder));
+    QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     const auto written = writePlan(what);
     if (written.error)
         return fail(*written.error);
@@ -237,7 +231,7 @@ QCoro::Task<Result<void>> RunKeeper::close(QPointer<Journal> journal, RunRecord 
     const auto noted = co_await journal->noteRun(record.id, state, counts);
     // As long as the journal says that something waits, the plan is needed.
     if (noted) {
-        auto forgetting = QtConcurrent::run([file = record.planFile, folder] { keptplan::forget(file, folder); });
+        auto forgetting = QtConcurrent::run(keptplan::forget, record.planFile, folder);
         co_await qCoro(forgetting).waitForFinished();
     }
     co_return noted;
@@ -302,7 +296,7 @@ QCoro::Task<void> RunKeeper::sweep(QPointer<Journal> journal)
         if (run.state == RunRecord::State::Open)
             needed << run.planFile;
     }
-    auto sweeping = QtConcurrent::run([folder, needed] { keptplan::sweep(folder, needed); });
+    auto sweeping = QtConcurrent::run(keptplan::sweep, folder, needed);
     co_await qCoro(sweeping).waitForFinished();
 }
 

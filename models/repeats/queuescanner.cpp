@@ -48,11 +48,6 @@ void QueueScanner::onDepths()
     scanNext();
 }
 
-bool QueueScanner::mayScan() const
-{
-    return canScanNow() && (!m_troubleUntil || *m_troubleUntil <= now());
-}
-
 CheckState QueueScanner::state() const
 {
     if (!m_session.isReady() || m_session.isUnreachable())
@@ -69,7 +64,7 @@ CheckState QueueScanner::state() const
 bool QueueScanner::canScanNow() const
 {
     const CheckState current = state();
-    const bool isThrottled = m_isThrottled && m_troubleUntil && *m_troubleUntil > now();
+    const bool isThrottled = m_isThrottled && m_troubleUntil > now();
     return (current == CheckState::Possible || current == CheckState::Failed) && !m_session.depth().error()
         && !isThrottled;
 }
@@ -87,7 +82,7 @@ void QueueScanner::scanNow(const QHash<QString, EpochMs> &queues)
 //! What is in the way now passes with a sampling or a change of the session's state, which both come here.
 void QueueScanner::scanNext()
 {
-    if (m_isScanning || !mayScan())
+    if (m_isScanning || !canScanNow() || m_troubleUntil > now())
         return;
     if (const auto what = m_plan.begin(now()))
         scan(*what);

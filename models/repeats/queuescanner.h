@@ -54,7 +54,6 @@ Q_SIGNALS:
 private:
     void onDepths();
     void onState();
-    [[nodiscard]] bool mayScan() const;
     QCoro::Task<void> scan(ScanSchedule::Scan what);
     void noteError(const Error &error);
     [[nodiscard]] ScanSchedule::Time now() const { return ScanSchedule::Time(m_clock.elapsed()); }

@@ -135,17 +135,17 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
               .value_or(0);
     summary.unresolved = sql.number(u"SELECT count(*) FROM entries INDEXED BY one_open_entry "
                                     "WHERE broker=? AND run=? AND step IN %1"_s.arg(journalrow::openSteps),
-                                    {journalrow::text(run.broker), run.id})
+                                    {run.broker, run.id})
                              .value_or(0);
     if (summary.checkedAt
         && sql.number(u"SELECT 1 FROM entries INDEXED BY followed WHERE broker=? AND changed_at>? AND changed_at<=? "
                       "AND run=? AND %1 LIMIT 1"_s.arg(journalrow::isFollowed),
-                      {journalrow::text(run.broker), *summary.checkedAt, sentUntil, run.id}))
+                      {run.broker, *summary.checkedAt, sentUntil, run.id}))
         summary.checkedAt.reset();
     if (summary.unresolved > 0 // a copy whose outcome is unknown is not followed
         && sql.number(u"SELECT 1 FROM entries INDEXED BY one_open_entry WHERE broker=? AND run=? AND step IN %1 "
                       "AND step IN ('sending','unknown') LIMIT 1"_s.arg(journalrow::openSteps),
-                      {journalrow::text(run.broker), run.id}))
+                      {run.broker, run.id}))
         summary.checkedAt.reset();
     return summary;
 }
@@ -177,7 +177,7 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, cons
                                 "WHERE broker=? AND run=0 AND (action IN ('replay','republish','push') "
                                 "OR (? AND action='move-all' AND step='done')) AND NOT "
                                 "side_effect ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
-                                {journalrow::text(broker), serverSide == ServerSide::Included});
+                                {broker, serverSide == ServerSide::Included});
     sql.result = query.result();
     JournalEntry entry;
     do {
@@ -272,7 +272,7 @@ QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, Saved
         co_return fail(closedError());
     const QJsonDocument queues(QJsonArray::fromStringList(note.queues));
     const QVariantList values{run, QString::fromUtf8(queues.toJson(QJsonDocument::Compact)), note.mayHaveMoreQueues,
-                              QString(changeNames[size_t(*note.change)]), journalrow::text(note.patch)};
+                              QString(changeNames[size_t(*note.change)]), note.patch};
     const auto write = [&values](JournalFile &file) {
         return file.query(u"INSERT OR REPLACE INTO run_notes VALUES (?,?,?,?,?)"_s, values).result();
     };
