@@ -83,6 +83,8 @@ struct EzghRoutes
     //! with the option's name: an unknown one that begins with "route.", "parameter.", "field." or "confirmed.", a
     //! route that is none, lacks a place of its ids, or would make a read a change.
     [[nodiscard]] static Result<EzghRoutes> from(const QMap<QString, QString> &options);
+    //! Every name that from() knows.
+    [[nodiscard]] static QStringList optionNames();
 };
 
 //! The documented calls.

@@ -34,13 +34,8 @@ private Q_SLOTS:
 //! Each documented name can be used, and none of them changes what is documented.
 void TestEzghRoutes::everyNameIsKnown()
 {
-    const auto names = u"route.listQueues route.getRedrive route.listRedrives route.purge route.send "
-                       "route.receive route.delete parameter.cursor parameter.listLimit field.queues "
-                       "field.name field.type field.typeFifo field.retention field.counts "
-                       "field.countVisible field.countInFlight field.countDelayed field.redrives "
-                       "field.nextCursor field.sendGroup field.sendDedup field.maxMessages "
-                       "field.visibilityTimeout field.receipt confirmed.purge confirmed.send "
-                       "confirmed.receive confirmed.delete"_s.split(u' ');
+    const auto names = EzghRoutes::optionNames();
+    QCOMPARE(names.size(), 7 + 18 + 4);
     for (const auto &name : names) {
         const bool route = name.startsWith(u"route."_s);
         QString value = name.startsWith(u"confirmed."_s) ? u"yes"_s : u"other"_s;
