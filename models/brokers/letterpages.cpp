@@ -14,26 +14,35 @@ namespace {
 //! A broker that goes on and on without a new letter is broken: its pages would never end.
 constexpr int mostPagesWithoutNews = 100;
 
+std::pair<size_t, size_t> keyDigest(const LetterKey &key)
+{
+    static const auto seed = size_t(QRandomGenerator::system()->generate64()); // so that nobody can make keys collide
+    return {qHash(key, seed), qHash(key, ~seed)};
+}
+
 } // namespace
 
-LetterPages::Digest LetterPages::digestOf(const LetterKey &key)
+bool KeySet::insert(const LetterKey &key)
 {
-    static const quint64 seed = QRandomGenerator::system()->generate64(); // nobody can choose keys that look the same
-    return {.first = quint64(qHash(key, size_t(seed))), .second = quint64(qHash(key, size_t(~seed)))};
+    const auto digest = keyDigest(key);
+    auto &part = m_parts[digest.second % m_parts.size()];
+    const auto before = part.size();
+    part.insert(digest);
+    m_size += size_t(part.size() - before);
+    return part.size() > before;
+}
+
+bool KeySet::contains(const LetterKey &key) const
+{
+    const auto digest = keyDigest(key);
+    return m_parts[digest.second % m_parts.size()].contains(digest);
 }
 
 bool LetterPages::take(LetterPage &page)
 {
     // Rows that brokers send although nobody asked for them, and rows seen before, go.
     std::erase_if(page.letters, [this](const DeadLetter &letter) {
-        if (!m_query.matches(letter)) {
-            return true;
-        }
-        const Digest digest = digestOf(letter.key());
-        auto &seen = m_seen[digest.second % m_seen.size()];
-        const auto before = seen.size();
-        seen.insert(digest);
-        return seen.size() == before;
+        return !m_query.matches(letter) || !m_seen.insert(letter.key());
     });
     m_read += std::ssize(page.letters);
     const auto unreadableBefore = m_unreadable.size();

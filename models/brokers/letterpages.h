@@ -11,6 +11,19 @@
 
 namespace dlo {
 
+//! Keeps 128 bits of each key, since a key takes as much memory as a payload.
+class KeySet
+{
+public:
+    bool insert(const LetterKey &key); //!< false if it was there
+    [[nodiscard]] bool contains(const LetterKey &key) const;
+    [[nodiscard]] size_t size() const { return m_size; }
+
+private:
+    std::array<QSet<std::pair<size_t, size_t>>, 256> m_parts; //!< rehashing a million at once would stall the window
+    size_t m_size = 0;
+};
+
 /*! What has come of a list that is read page by page: each letter once, only those that were asked for, and an end.
    Plain C++. */
 class LetterPages
@@ -27,20 +40,8 @@ public:
     [[nodiscard]] qint64 unreadable() const { return m_unreadable.size(); } //!< rows that cannot be read
 
 private:
-    //! Of a key: for a million letters the keys themselves would take as much as a payload each. That two keys have the
-    //! same 128 bits does not happen.
-    struct Digest
-    {
-        quint64 first = 0;
-        quint64 second = 0;
-
-        bool operator==(const Digest &) const = default;
-        friend size_t qHash(const Digest &digest, size_t seed) noexcept { return size_t(digest.first ^ seed); }
-    };
-    [[nodiscard]] static Digest digestOf(const LetterKey &key);
-
     LetterQuery m_query;
-    std::array<QSet<Digest>, 256> m_seen; //!< in parts: one set of a million stops the window when it grows
+    KeySet m_seen;
     qint64 m_read = 0;
     QSet<LetterKey> m_unreadable;
     int m_withoutNews = 0; //!< pages in a row

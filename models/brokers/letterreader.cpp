@@ -58,10 +58,16 @@ QCoro::Task<Result<LetterPage>> LetterReader::next()
 QCoro::Task<Result<LetterPage>> LetterReader::nextPacked(std::shared_ptr<BlockBuilder> blocks)
 {
     const auto self = shared_from_this();
+    auto page = co_await fill(std::move(blocks));
+    m_atEnd = page && !page->next;
+    co_return page;
+}
+
+QCoro::Task<Result<LetterPage>> LetterReader::fill(std::shared_ptr<BlockBuilder> blocks)
+{
     auto page = co_await fetch();
     if (page && blocks)
         page = co_await blocks->add(*std::move(page));
-    m_atEnd = page && !page->next;
     co_return page;
 }
 

@@ -49,6 +49,8 @@ public:
 private:
     //! LetterPage::next is empty on the last page.
     virtual QCoro::Task<Result<LetterPage>> fetch() = 0;
+    //! The default adds the result of fetch() to \a blocks, which may be null.
+    virtual QCoro::Task<Result<LetterPage>> fill(std::shared_ptr<BlockBuilder> blocks);
 
     bool m_atEnd = false;
 };

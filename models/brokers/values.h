@@ -236,7 +236,7 @@ struct DeadLetter
     //! Told by the list already, because whatever is pushed in the letter's place carries them along.
     std::vector<Header> headers = {};
     //! Fields of the broker's row that this version does not know, and so cannot carry in a republish. Set by
-    //! Broker::letters() only; no store or file keeps them.
+    //! Broker::letters() only; no file keeps them.
     QStringList unknownFields = {};
     //! Exactly the bytes of the answer. Not present: the broker told none.
     Slice payload = {};

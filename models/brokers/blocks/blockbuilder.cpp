@@ -18,7 +18,7 @@ BlockBuilder::BlockBuilder(const LetterQuery &query, std::shared_ptr<BlockMemory
     , m_isFiltered(query.group || query.range.since || query.range.until)
 { }
 
-QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page)
+QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page, std::function<void(LetterPage &)> prepare)
 {
     constexpr qsizetype small = qsizetype(64) * 1024; // a larger page is packed on a worker
     qsizetype bytes = 0;
@@ -32,13 +32,15 @@ QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page)
     m_memory->isExceeded = m_memory->isExceeded || (isBeyond && !spill);
     const auto pack = [&] {
         unpack(page);
+        if (prepare)
+            prepare(page);
         if (m_pages.take(page))
             page.packed = std::make_shared<std::vector<LetterEntry>>(
                 LetterEntry::ofAll(std::exchange(page.letters, {}), spill.get()));
     };
     if (page.packed && !isBeyond && !m_isFiltered)
         m_pages.count(std::ssize(*page.packed));
-    else if (bytes <= small && !spill && !page.packed)
+    else if (bytes <= small && !spill && !page.packed && !prepare)
         pack();
     else
         co_await QtConcurrent::run(pack);

@@ -31,7 +31,8 @@ public:
     BlockBuilder(const LetterQuery &query, std::shared_ptr<BlockMemory> memory);
 
     //! Returns \a page with its letters in LetterPage::packed. The caller keeps the builder alive.
-    QCoro::Task<Result<LetterPage>> add(LetterPage page);
+    //! \a prepare runs on the worker that then packs the page. It must not change what may be spilled.
+    QCoro::Task<Result<LetterPage>> add(LetterPage page, std::function<void(LetterPage &)> prepare = {});
     [[nodiscard]] const LetterPages &pages() const { return m_pages; } //!< not during add()
 
 private:

@@ -133,6 +133,7 @@ public:
         row.partitionId = name(letter.address.partitionId);
         row.group = name(letter.address.group);
         row.statedGroup = name(letter.statedGroup);
+        row.producer = name(letter.producer);
         m_canSpill = m_canSpill && canSpill(letter);
         if (letter.handling != Handling())
             keepHandling(letter.handling);
@@ -198,9 +199,14 @@ private:
         row.expiresAt = letter.expiresAt.value_or(notTold);
         row.retries = letter.retries.value_or(noRetries);
         row.protection = letter.protection;
-        row.producer = name(letter.producer);
         row.keyName = name(letter.keyName);
         row.state = letter.state;
+        if (auto &fields = m_block.m_unknownFields; !letter.unknownFields.isEmpty()) {
+            const bool repeats = !fields.empty() && fields.back() == letter.unknownFields;
+            const QStringList shared = repeats ? fields.back() : letter.unknownFields;
+            fields.resize(m_block.m_rows.size());
+            fields.push_back(shared);
+        }
         if (letter.address.partition) {
             row.flags |= HasPartition;
             row.partition = name(*letter.address.partition);
@@ -340,6 +346,8 @@ DeadLetter LetterBlock::letter(quint32 at) const
     letter.producer = m_names[row.producer];
     letter.sourceQueue = m_names[row.sourceQueue];
     letter.state = row.state;
+    if (at < m_unknownFields.size())
+        letter.unknownFields = m_unknownFields[at];
     letter.protection = row.protection;
     letter.keyName = m_names[row.keyName];
     letter.bodyNotKept = (row.flags & BodyNotKept) != 0;

@@ -65,6 +65,7 @@ public:
     [[nodiscard]] QString messageId(quint32 at) const { return id(at, 1); }
     [[nodiscard]] QString transactionId(quint32 at) const { return id(at, 2); }
     [[nodiscard]] QString traceId(quint32 at) const { return id(at, 3); }
+    [[nodiscard]] bool hasProducer(quint32 at) const { return m_rows[at].producer != 0; }
     [[nodiscard]] QString error(quint32 at) const;
     [[nodiscard]] const ErrorSignatures &signatures(quint32 at) const { return m_signatures.at(*this, at); }
     [[nodiscard]] QString sequence(quint32 at) const { return id(at, 4); }
@@ -135,6 +136,7 @@ private:
     std::vector<QString> m_names; //!< the first is empty
     std::vector<std::pair<QString, QString>> m_headerNames; //!< name and type
     std::vector<Handling> m_handlings; //!< by row; empty or shorter where the rest is open
+    std::vector<QStringList> m_unknownFields; //!< by row; empty or shorter where the rest has none
     QByteArray m_texts;
     Slice::Page m_payloads;
     std::vector<DeadLetter> m_whole;

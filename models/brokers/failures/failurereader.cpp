@@ -44,8 +44,6 @@ QString localQueueName(const Broker &broker, const QString &stated)
 //! A message cannot override the broker's source queue, or name a queue outside this connection.
 void takeStatedSources(const Broker &broker, AnnotatedLetters &annotated)
 {
-    if (!broker.info().capabilities.deadLetterQueues)
-        return;
     QHash<QString, QString> names;
     qsizetype index = 0;
     for (DeadLetter &letter : annotated.letters) {

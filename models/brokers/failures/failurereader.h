@@ -9,7 +9,7 @@ namespace dlo {
 
 class Broker;
 
-//! Annotates the letters of \a reader with the FailureRules of \a broker. Every Broker::read() returns one.
+//! Annotates the letters of \a reader with the FailureRules of \a broker.
 [[nodiscard]] std::shared_ptr<LetterReader> withFailureReasons(std::shared_ptr<LetterReader> reader,
                                                                const Broker *broker);
 

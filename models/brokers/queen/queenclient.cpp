@@ -4,7 +4,6 @@
 #include "brokers/queen/queenclient.h"
 
 #include "brokers/curlcommand.h"
-#include "brokers/failures/failurereader.h"
 #include "brokers/queen/queenchange.h"
 #include "brokers/queen/queencounts.h"
 #include "brokers/queen/queenheaders.h"
@@ -151,8 +150,8 @@ QCoro::Task<Result<bool>> QueenClient::mayDropFailures(QString queue)
 
 std::shared_ptr<LetterReader> QueenClient::read(LetterQuery query, ReadAhead ahead)
 {
-    return withFailureReasons(
-        std::make_shared<QueenReader>(&m_link, &m_encryption, std::move(query), m_pageSize, ahead), this);
+    return std::make_shared<QueenReader>(&m_link, &m_encryption, std::move(query), m_pageSize, ahead, LetterCursor(),
+                                         failureRules());
 }
 
 QCoro::Task<Result<LetterPage>> QueenClient::letters(LetterQuery query, LetterCursor cursor)

@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenoptions.h"
 #include "brokers/queen/queenunlisted.h"
+#include "brokers/blocks/blockbuilder.h"
 
 #include <utility>
 
@@ -30,31 +31,34 @@ bool mayBeCausedByRow(const Error &error)
 } // namespace
 
 QueenReader::QueenReader(QueenLink *link, QueueEncryption *encryption, LetterQuery query, PageSize size,
-                         ReadAhead ahead, LetterCursor cursor)
+                         ReadAhead ahead, LetterCursor cursor, FailureRules rules)
     : m_link(link)
     , m_encryption(encryption)
     , m_query(std::move(query))
     , m_size(size)
     , m_cursor(std::move(cursor))
+    , m_rules(std::move(rules))
     , m_prefetcher(link, m_query, ahead)
 { }
 
-QCoro::Task<Result<LetterPage>> QueenReader::fetch()
+QCoro::Task<Result<LetterPage>> QueenReader::fill(std::shared_ptr<BlockBuilder> blocks)
 {
     PageSize size = m_cursor.rows > 0 ? m_size.narrowedTo(m_cursor.rows) : m_size;
-    auto page = co_await readPage(m_cursor, size);
+    auto page = co_await readPage(m_cursor, size, blocks.get());
     // The C++ broker always sends all.
     while (!page && mayBeCausedByRow(page.error()) && m_link && m_link->generation() != Generation::Cpp015) {
         m_checksPosition = m_checksPosition || isUnparsed(page.error());
         if (size.rows == 1) {
             page = co_await pastHole(page.error());
+            if (page && blocks)
+                page = co_await blocks->add(*std::move(page));
             break;
         }
         size = m_size.narrowedTo(size.rows / 2);
-        page = co_await readPage(m_cursor, size);
+        page = co_await readPage(m_cursor, size, blocks.get());
     }
     if (page)
-        noteUnreadable(*page);
+        m_unreadable += QSet(page->unreadable.begin(), page->unreadable.end());
     if (!page || !page->next) {
         m_prefetcher.finish();
         if (page && m_hasUnparsedRows && !m_mayHaveGap && m_query.queue && !m_query.group) {
@@ -78,20 +82,19 @@ QCoro::Task<Result<LetterPage>> QueenReader::fetch()
     co_return page;
 }
 
-void QueenReader::addExpiry(LetterPage &page) const
+void QueenReader::addExpiry(LetterRows &rows) const
 {
     const std::chrono::milliseconds age = maxAgeOf(m_link->options());
     if (age.count() == 0 || !isAtLeast27(m_link->info()))
         return;
-    for (DeadLetter &letter : page.letters)
+    for (DeadLetter &letter : rows.letters)
         letter.expiresAt = letter.failedAt.transform([age](EpochMs at) { return at + age.count(); });
 }
 
-void QueenReader::noteUnreadable(const LetterPage &page)
+void QueenReader::annotate(LetterPage &page)
 {
-    for (const LetterKey &key : page.unreadable)
-        m_unreadable.insert(key);
-    for (const DeadLetter &letter : page.letters) {
+    for (DeadLetter &letter : page.letters) {
+        m_rules.annotate(letter);
         if (letter.payload.view() == "null")
             m_listedAsNull.insert(letter.transactionId);
     }
@@ -132,7 +135,7 @@ QCoro::Task<bool> QueenReader::isLastRowInPlace()
     co_return rows &&m_lastRow && !rows->letters.empty() && rows->letters.front().key() == m_lastRow->second;
 }
 
-QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageSize size)
+QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageSize size, BlockBuilder *blocks)
 {
     if (!m_link)
         co_return fail(closedError());
@@ -147,21 +150,30 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
             m_mayHaveGap = !co_await isLastRowInPlace();
         if (!rows->letters.empty())
             m_lastRow = {m_offset + std::ssize(rows->letters) - 1, rows->letters.back().key()};
-        std::optional<LetterPage> page;
-        if (rows->bytes <= smallPage) {
-            page = pager.take(std::move(*rows));
-        } else {
-            auto future = QtConcurrent::run([&] { return pager.take(std::move(*rows)); });
-            page = co_await qCoro(future).takeResult();
-        }
         if (!QueenLink::isOpen(m_link))
             co_return fail(closedError());
-        if (page) {
-            addExpiry(*page);
-            if (const auto marked = co_await m_encryption->mark(page->letters); !marked)
-                co_return fail(marked.error());
-            co_return std::move(*page);
-        }
+        addExpiry(*rows);
+        if (const auto marked = co_await m_encryption->mark(rows->letters); !marked)
+            co_return fail(marked.error());
+        bool joins = false;
+        std::function<void(LetterPage &)> select = [&](LetterPage &all) {
+            rows->letters = std::move(all.letters);
+            auto taken = pager.take(*std::move(rows));
+            joins = taken.has_value();
+            all = std::move(taken).value_or(LetterPage());
+            annotate(all);
+        };
+        Result<LetterPage> page = LetterPage{.letters = std::move(rows->letters), .total = rows->total};
+        if (rows->bytes <= smallPage && std::ranges::none_of(page->letters, FailureRules::needsAnnotation))
+            std::exchange(select, nullptr)(*page);
+        if (blocks)
+            page = co_await blocks->add(*std::move(page), select);
+        else if (select)
+            co_await QtConcurrent::run([&] { select(*page); });
+        if (!QueenLink::isOpen(m_link))
+            co_return fail(closedError());
+        if (joins || !page)
+            co_return page;
         m_prefetcher.reset();
     }
 }

@@ -7,6 +7,7 @@
 #include "brokers/queen/queenencryption.h"
 #include "brokers/queen/queenpager.h"
 #include "brokers/queen/queenprefetcher.h"
+#include "brokers/failures/failurerules.h"
 #include <QSet>
 
 namespace dlo::queen {
@@ -18,22 +19,24 @@ class QueenReader final : public LetterReader
 public:
     //! \a encryption lives as long as \a link. The pass starts at \a cursor.
     QueenReader(QueenLink *link, QueueEncryption *encryption, LetterQuery query, PageSize size, ReadAhead ahead,
-                LetterCursor cursor = {});
+                LetterCursor cursor = {}, FailureRules rules = {});
 
 private:
-    QCoro::Task<Result<LetterPage>> fetch() override;
+    QCoro::Task<Result<LetterPage>> fetch() override { return fill(nullptr); }
+    QCoro::Task<Result<LetterPage>> fill(std::shared_ptr<BlockBuilder> blocks) override;
     //! Sets m_offset to the offset of its last request.
-    QCoro::Task<Result<LetterPage>> readPage(LetterCursor cursor, PageSize size);
+    QCoro::Task<Result<LetterPage>> readPage(LetterCursor cursor, PageSize size, BlockBuilder *blocks = nullptr);
     QCoro::Task<Result<LetterPage>> pastHole(Error error);
     QCoro::Task<bool> isLastRowInPlace();
-    void addExpiry(LetterPage &page) const;
-    void noteUnreadable(const LetterPage &page);
+    void addExpiry(LetterRows &rows) const;
+    void annotate(LetterPage &page);
 
     QPointer<QueenLink> m_link;
     QueueEncryption *m_encryption;
     LetterQuery m_query;
     PageSize m_size;
     LetterCursor m_cursor;
+    FailureRules m_rules;
     qint64 m_offset = 0;
     QSet<LetterKey> m_unreadable;
     QSet<QString> m_listedAsNull; //!< transaction IDs

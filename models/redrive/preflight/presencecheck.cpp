@@ -8,10 +8,10 @@
 #include "brokers/messageidentity.h"
 #include "redrive/sourceorder.h"
 #include "core/errorcode.h"
+#include "brokers/letterpages.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
-#include <QRandomGenerator>
 #include <QSet>
 
 #include <array>
@@ -32,29 +32,13 @@ struct PresenceCheck::Pass
     ~Pass()
     {
         auto *pool = QThreadPool::globalInstance();
-        if (pool && std::size_t(met.front().size()) * met.size() > fewLetters) // freeing them takes its time
-            pool->start([rows = std::move(kept), marks = std::move(met), lanes = std::move(order)] { });
-    }
-
-    //! Of a key, under seeds nobody can know: that two rows have the same is as good as impossible.
-    using Mark = std::pair<quint64, quint64>;
-    [[nodiscard]] Mark markOf(const LetterKey &key) const
-    {
-        return {qHash(key, seeds.first), qHash(key, seeds.second)};
+        if (pool && seen.size() > fewLetters) // freeing them takes its time
+            pool->start([rows = std::move(kept), keys = std::move(seen), lanes = std::move(order)] { });
     }
 
     [[nodiscard]] std::size_t partOf(const LetterKey &address) const
     {
         return qHash(address.transactionId) % kept.size();
-    }
-    [[nodiscard]] bool hasMet(const Mark &mark) const { return met[mark.first % met.size()].contains(mark); }
-    //! False when it was met before.
-    bool meet(const Mark &mark)
-    {
-        QSet<Mark> &part = met[mark.first % met.size()];
-        const auto before = part.size();
-        part.insert(mark);
-        return part.size() > before;
     }
 
     [[nodiscard]] bool isCompleteFor(const LetterKey &letter) const
@@ -76,7 +60,7 @@ struct PresenceCheck::Pass
         recent.add(row);
         order.add(row, selection->contains(key));
         if (!row.unknownFields.isEmpty() && selection->contains(key)) {
-            withUnknownFields.insert(markOf(key));
+            withUnknownFields.insert(key);
             unknownFields.append(row.unknownFields);
             unknownFields.removeDuplicates();
         }
@@ -91,9 +75,8 @@ struct PresenceCheck::Pass
 
     [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
     {
-        const Mark mark = markOf(letter);
-        LetterLookup found{.isListed = hasMet(mark), .isComplete = isCompleteFor(letter)};
-        if (withUnknownFields.contains(mark))
+        LetterLookup found{.isListed = seen.contains(letter), .isComplete = isCompleteFor(letter)};
+        if (withUnknownFields.contains(letter))
             found.unknownFields = unknownFields;
         const LetterKey address = addressOf(letter).value_or(letter);
         const auto rows = kept[partOf(address)].value(address);
@@ -107,8 +90,8 @@ struct PresenceCheck::Pass
     }
 
     std::shared_ptr<const Selection> selection = nullptr; //!< of a pass through a whole queue
-    std::array<QHash<LetterKey, QList<DeadLetter>>, 64> kept = {}; //!< by address, in parts like met
-    QSet<Mark> withUnknownFields = {};
+    std::array<QHash<LetterKey, QList<DeadLetter>>, 64> kept = {}; //!< by address, in parts like a KeySet
+    KeySet withUnknownFields;
     QStringList unknownFields = {};
     Clock clock = {};
     EpochMs ended = 0;
@@ -117,9 +100,7 @@ struct PresenceCheck::Pass
     std::shared_ptr<LetterReader> reader = nullptr; //!< null once the pass has ended
     EpochMs begun = 0;
     QDeadlineTimer limit = {};
-    std::pair<size_t, size_t> seeds
-        = {size_t(QRandomGenerator::global()->generate64()), size_t(QRandomGenerator::global()->generate64())};
-    std::array<QSet<Mark>, 64> met = {}; //!< in parts, because rehashing a million at once stops the window
+    KeySet seen;
     bool allRead = true;
     QStringList unreadableIds = {};
     RecentFailures recent = {};
@@ -158,7 +139,7 @@ bool PresenceCheck::hasSeen(const QPointer<Broker> &broker, const DeadLetter &le
     if (maxAge.count() <= 0 || wasTakenAlong(letter.key()))
         return false;
     const PassPtr pass = latest(broker, letter, maxAge);
-    return pass && pass->hasMet(pass->markOf(letter.key()));
+    return pass && pass->seen.contains(letter.key());
 }
 
 QCoro::Task<Result<bool>> PresenceCheck::isListed(const QPointer<Broker> &broker, DeadLetter letter,
@@ -286,8 +267,7 @@ bool PresenceCheck::wasTakenAlong(const LetterKey &letter) const
 
 QCoro::Task<Result<bool>> PresenceCheck::ask(PassPtr pass, DeadLetter letter)
 {
-    const auto mark = pass->markOf(letter.key());
-    while (!pass->hasMet(mark)) {
+    while (!pass->seen.contains(letter.key())) {
         if (pass->error)
             co_return fail(*pass->error);
         if (const auto gap = pass->gap(letter.key()); pass->atEnd)
@@ -320,7 +300,7 @@ void PresenceCheck::take(Pass &pass, const Result<LetterPage> &page)
     }
     for (const DeadLetter &row : page->letters) {
         const LetterKey key = row.key();
-        if (pass.meet(pass.markOf(key)) && pass.selection)
+        if (pass.seen.insert(key) && pass.selection)
             pass.keep(row, key);
     }
     pass.ended = pass.clock();

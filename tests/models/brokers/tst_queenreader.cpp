@@ -6,6 +6,8 @@
 #include "support/seed.h"
 
 #include "brokers/queen/queenreader.h"
+#include "brokers/blocks/blockbuilder.h"
+#include "brokers/blocks/letterentry.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>
@@ -177,6 +179,24 @@ private Q_SLOTS:
         QCOMPARE(list.got.size(), 19);
         QCOMPARE(list.offsets, QList{0});
         QCOMPARE(list.link->http().inFlight(), 0);
+    }
+
+    void fillsBlocksWithEachRowOnceAfterSteppingBack()
+    {
+        ShuffledList list(100);
+        const QList<int> all = list.rows;
+        const auto blocks = std::make_shared<BlockBuilder>(LetterQuery(), std::make_shared<BlockMemory>(1'000'000));
+        QList<int> packed;
+        for (const auto reader = list.read(ReadAhead::None); !reader->atEnd();) {
+            const auto page = await(reader->nextPacked(blocks));
+            QVERIFY(page && page->packed && page->letters.empty());
+            for (const LetterEntry &entry : *page->packed)
+                packed += entry.rowId().toInt();
+            if (list.offsets.size() == 3)
+                list.rows.remove(0, 30);
+        }
+        QVERIFY(!std::ranges::is_sorted(list.offsets));
+        QCOMPARE(packed, all);
     }
 
     void prefetchesOnlyWhenAllowed()
