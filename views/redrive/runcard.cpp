@@ -38,9 +38,13 @@ bool hasBacklog(const Session &session, const RedriveSummary &summary)
     const auto &catalogue = session.catalogue();
     const auto lags
         = [&](const ConsumerGroup &group) { return group.lag != 0 || catalogue.hasUnreadPartitions(group); };
-    auto groups = catalogue.groups()
-        | std::views::filter([&](const ConsumerGroup &group) { return summary.note.queues.contains(group.queue); });
-    return catalogue.groupsError() || groups.empty() || std::ranges::any_of(groups, lags);
+    const auto isBehind = [&](const QString &queue) {
+        auto groups = catalogue.groups() | std::views::filter([&](const auto &group) { return group.queue == queue; });
+        return groups.empty() || std::ranges::any_of(groups, lags);
+    };
+    const RunNote &note = summary.note;
+    return catalogue.groupsError() || note.queues.isEmpty() || std::ranges::any_of(note.queues, isBehind)
+        || (note.mayHaveMoreQueues && std::ranges::any_of(catalogue.queues(), isBehind, &Queue::name));
 }
 
 //! Which redrive it is, for the tooltip.

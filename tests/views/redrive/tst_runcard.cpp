@@ -55,7 +55,7 @@ class RunCardTest : public QObject, protected WatchFixture
     void start(const PlanHead &head)
     {
         auto *question = new QuestionDialog({.name = u"start"_s}, m_session, m_window.get());
-        m_flow->confirm(question, [head] { return SavedPlan{.head = head, .letters = threeLetters()}; });
+        m_flow->confirm(question, [this, head] { return SavedPlan{.head = head, .letters = m_planned}; });
         question->findChild<QPushButton *>(u"startConfirm"_s)->click();
     }
     [[nodiscard]] QString text() const { return m_card->findChild<PlainLabel *>(u"runCardText"_s)->fullText(); }
@@ -84,6 +84,7 @@ class RunCardTest : public QObject, protected WatchFixture
     std::unique_ptr<QWidget> m_window;
     BulkRedriveController *m_flow = nullptr;
     RunCard *m_card = nullptr;
+    std::vector<DeadLetter> m_planned;
 
 private Q_SLOTS:
     void aCheckFromBeforeTheBacklogEndedIsNotGreen()
@@ -161,6 +162,18 @@ private Q_SLOTS:
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
     }
 
+    void everyDestinationNeedsAConsumerGroup()
+    {
+        const ConsumerGroup billing{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0};
+        m_planned.back() = test::sampleLetter(3, u"emails"_s);
+        m_broker->setLetters(m_planned);
+        m_broker->setGroups({billing, {.name = u"billing"_s, .queue = u"emails"_s, .lag = 0}});
+        republishAndCheck();
+        m_broker->setGroups({billing});
+        m_session->catalogue().refreshGroups();
+        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+    }
+
     void anUnreadPartitionIsABacklog()
     {
         republishAndCheck();
@@ -173,6 +186,7 @@ private Q_SLOTS:
     void init()
     {
         setUp();
+        m_planned = threeLetters();
         launch();
         open(threeLetters())->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
         QTRY_VERIFY(follower().isIdle());
