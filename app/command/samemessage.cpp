@@ -42,7 +42,7 @@ Found choose(CommandContext &context, const CommandConnection &connection, Saved
         && connection.broker->info().capabilities.removal == RemovalReach::RowOnly)
         return {};
     const auto rules = RepublishRules::of(connection.broker.get(), plan.head.ids);
-    const PlanTotals totals = totalsOf(plan.letters, rules);
+    const PlanTotals totals = totalsOf(plan.letters, rules, plan.whole);
     Found found{.letters = totals.ofSameMessage};
     if (found.letters == 0)
         return found;

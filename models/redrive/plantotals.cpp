@@ -27,9 +27,10 @@ namespace {
 class Messages
 {
 public:
-    Messages(PlannedLetters letters, const RepublishRules &rules)
+    Messages(PlannedLetters letters, const RepublishRules &rules, const RedrivePlan::LetterFor &whole)
         : m_letters(std::move(letters))
         , m_rules(rules)
+        , m_whole(whole)
     { }
 
     [[nodiscard]] bool isFirst(const PlannedLetters::Columns &columns, size_t row)
@@ -38,8 +39,8 @@ public:
             return isFirstRecord(columns, row);
         const quint32 hash = m_letters.messageHash(row);
         if (m_seen.find(hash, [&](quint64 other) {
-                const DeadLetter earlier = m_letters[other];
-                const DeadLetter letter = m_letters[row];
+                const DeadLetter earlier = load(other);
+                const DeadLetter letter = load(row);
                 // A plan file omits decrypted payloads. They were compared when it was written.
                 const bool isOmitted = letter.protection == Protection::DecryptedByBroker && !letter.payload.isPresent()
                     && letter.messageId.isEmpty();
@@ -52,24 +53,34 @@ public:
     }
 
 private:
+    [[nodiscard]] DeadLetter load(size_t row) const
+    {
+        const DeadLetter held = m_letters[row];
+        return m_whole && !held.payload.isPresent() ? m_whole(held).value_or(held) : held;
+    }
+
     //! Payloads are compared only where a position repeats.
     [[nodiscard]] bool isFirstRecord(const PlannedLetters::Columns &columns, size_t row)
     {
-        if (!columns.hasSequence || (columns.payloadSize == 0 && !m_letters[row].payload.isPresent()))
+        if (!columns.hasSequence)
             return true;
-        const auto identityOf
-            = [this](const DeadLetter &each) { return recordIdentity(each, m_rules.unwrapped(each).payload.view()); };
+        const auto identityOf = [this](size_t at) {
+            const DeadLetter each = load(at);
+            return each.payload.isPresent() ? recordIdentity(each, m_rules.unwrapped(each).payload.view())
+                                            : QByteArray();
+        };
         const auto [first, isNew] = m_firstAt.try_emplace(
             qHashMulti(0, columns.originQueue(), columns.partition, m_letters.sequence(row)), row);
         if (isNew)
             return true;
-        m_records.insert(identityOf(m_letters[first->second]));
-        const QByteArray identity = identityOf(m_letters[row]);
+        m_records.insert(identityOf(first->second));
+        const QByteArray identity = identityOf(row);
         return m_records.insert(identity).second || identity.isEmpty();
     }
 
     PlannedLetters m_letters;
     const RepublishRules &m_rules;
+    const RedrivePlan::LetterFor &m_whole;
     std::unordered_map<size_t, size_t> m_firstAt; //!< rows, by the hash of a position
     std::set<QByteArray> m_records;
     SerialIndex m_seen; //!< rows
@@ -128,13 +139,13 @@ std::vector<Kind> kindsOf(const PlannedLetters &letters, qsizetype most)
 
 } // namespace
 
-PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules)
+PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules, const RedrivePlan::LetterFor &whole)
 {
     PlanTotals totals{.letters = std::ssize(letters)};
     QSet<std::pair<QString, QString>> partitions;
     QSet<QString> groups;
     std::vector<quint32> first;
-    Messages messages(letters, rules);
+    Messages messages(letters, rules, whole);
     for (size_t row = 0; row < letters.size(); ++row) {
         const auto letter = letters.columns(row);
         totals.bytes += letter.payloadSize;

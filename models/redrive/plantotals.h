@@ -6,7 +6,7 @@
 #include "brokers/capabilities.h"
 #include "brokers/values.h"
 #include "journal/verdict.h"
-#include "redrive/plannedletters.h"
+#include "redrive/redriveplan.h"
 #include "redrive/republishrules.h"
 
 #include <QHash>
@@ -32,8 +32,9 @@ struct PlanTotals
     PlannedLetters onePerMessage = {}; //!< the first of each message, in order
 };
 
-//! \a rules unwrap records, so that their originals are compared.
-[[nodiscard]] PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules = {});
+//! \a rules unwrap records, so that their originals are compared. \a whole reads payloads that are not in memory.
+[[nodiscard]] PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules = {},
+                                  const RedrivePlan::LetterFor &whole = {});
 
 /*! True when each letter makes a copy of its own, which every consumer group gets, also where letters are of one
    message. False when the first takes the others' dead letters along, so that they are gone (queen-http.md 3.1, 3.2

@@ -415,11 +415,12 @@ void PlanDialog::findScope()
         return;
     m_isScopeStale = true;
     const auto request = ++m_scopeRequest;
-    const auto find = [all = m_given.letters, fix = m_fix ? m_change : std::nullopt, action = m_given.head.action,
-                       can = m_session->info().capabilities,
-                       rules = RepublishRules::of(m_session->client(), m_given.head.ids), queues = m_session->queues(),
-                       to = m_given.head.to] { return scopeOf(all, fix, action, can, rules, queues, to); };
-    if (!m_fix && m_given.letters.size() <= fewLetters)
+    const auto find
+        = [all = m_given.letters, fix = m_fix ? m_change : std::nullopt, action = m_given.head.action,
+           can = m_session->info().capabilities, rules = RepublishRules::of(m_session->client(), m_given.head.ids),
+           queues = m_session->queues(), to = m_given.head.to,
+           whole = m_given.whole] { return scopeOf(all, fix, action, can, rules, queues, to, whole); };
+    if (!m_fix && !m_given.whole && m_given.letters.size() <= fewLetters)
         return takeScope(find());
     onWorker(find).then(this, [this, request](const PlanScope &scope) {
         if (request == m_scopeRequest && m_session)

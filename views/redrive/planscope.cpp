@@ -11,7 +11,7 @@ namespace dlo {
 
 PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> &fix, RedriveAction action,
                   const Capabilities &can, const RepublishRules &rules, const std::vector<Queue> &queues,
-                  const std::optional<Destination> &to)
+                  const std::optional<Destination> &to, const RedrivePlan::LetterFor &whole)
 {
     PlanScope scope{.letters = candidates, .pace = defaultPace(action, can, candidates, queues, to)};
     if (fix) {
@@ -24,7 +24,7 @@ PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> 
     const auto unlike = QtConcurrent::run(unlikeInFidelity, scope.letters, can.headers);
     if (action == RedriveAction::Republish || action == RedriveAction::Push)
         scope.decoders = DecoderUse::of(candidates, rules);
-    scope.totals = totalsOf(scope.letters, rules);
+    scope.totals = totalsOf(scope.letters, rules, whole);
     scope.unlike = unlike.result();
     return scope;
 }

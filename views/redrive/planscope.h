@@ -26,9 +26,10 @@ struct PlanScope
 };
 
 /*! With a \a fix, leaves out the \a candidates that it does not match, so that they neither count towards the error
-   rate nor stop a partition. For a worker, unless there is no fix and the candidates are few. */
+   rate nor stop a partition. For a worker, unless there is no fix and the candidates are few and in memory. */
 [[nodiscard]] PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> &fix,
                                 RedriveAction action, const Capabilities &can, const RepublishRules &rules,
-                                const std::vector<Queue> &queues, const std::optional<Destination> &to = std::nullopt);
+                                const std::vector<Queue> &queues, const std::optional<Destination> &to,
+                                const RedrivePlan::LetterFor &whole);
 
 } // namespace dlo
