@@ -4207,8 +4207,8 @@
         <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
     </message>
     <message>
-        <source>Not checked: whether the messages are still in the DLQ.</source>
-        <translation>Nicht geprüft: ob die Nachrichten noch in der DLQ sind.</translation>
+        <source>Not checked: whether the DLQ has changed since it was read.</source>
+        <translation>Nicht geprüft: ob sich die DLQ seit dem Lesen geändert hat.</translation>
     </message>
     <message>
         <source>Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.</source>
@@ -7991,8 +7991,8 @@
         </translation>
     </message>
     <message>
-        <source>Not checked: whether this overtakes an older message. Some dead letters cannot be read.</source>
-        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Einige Dead Letters sind nicht lesbar.</translation>
+        <source>Not checked: whether this overtakes an older message. Some dead letters are not loaded or cannot be read.</source>
+        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Einige Dead Letters sind nicht geladen oder nicht lesbar.</translation>
     </message>
     <message>
         <source>The destination is a DLQ, so the messages may never reach a consumer.</source>
@@ -11794,16 +11794,16 @@ Nicht verfügbar: %2</translation>
         <translation>Probelauf gestoppt.</translation>
     </message>
     <message>
-        <source>Check that the messages are still in the DLQ</source>
-        <translation>Prüfen, ob die Nachrichten noch in der DLQ sind</translation>
+        <source>Read the DLQ again</source>
+        <translation>DLQ erneut lesen</translation>
     </message>
     <message>
         <source>Nothing was sent. The broker may still reject messages in the real run.</source>
         <translation>Es wurde nichts gesendet. Im echten Lauf kann der Broker Nachrichten trotzdem ablehnen.</translation>
     </message>
     <message>
-        <source>Reads the DLQ. On this broker, reading is audited or counts as receiving.</source>
-        <translation>Liest die DLQ. Bei diesem Broker wird das Lesen protokolliert oder zählt als Empfang.</translation>
+        <source>On some brokers, reading is audited or counts as receiving.</source>
+        <translation>Bei manchen Brokern wird das Lesen protokolliert oder zählt als Empfang.</translation>
     </message>
     <message>
         <source>Messages that are left out</source>

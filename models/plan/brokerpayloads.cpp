@@ -4,7 +4,6 @@
 #include "plan/brokerpayloads.h"
 
 #include "letters/manyletters.h"
-#include "letters/serialindex.h"
 #include "brokers/blocks/spillfile.h"
 #include "redrive/plantotals.h"
 #include "redrive/selection.h"
@@ -19,31 +18,29 @@ namespace dlo::brokerpayloads {
 namespace {
 struct Listed
 {
-    std::vector<LetterEntry> entries = {};
-    SerialIndex index = {}; //!< into entries, by key
+    Selection selection;
+    std::vector<LetterEntry> entries; //!< by row of the plan; null if not listed
     bool isComplete = true;
 
     [[nodiscard]] std::size_t size() const { return entries.size(); }
 
-    void add(LetterPage page, const Selection &selection, SpillFile &spill)
+    void add(LetterPage page, SpillFile &spill)
     {
         isComplete = isComplete && page.tellsAll();
         std::erase_if(page.letters, [&](const DeadLetter &letter) { return !selection.contains(letter.key()); });
         for (LetterEntry &entry : LetterEntry::ofAll(std::move(page.letters), &spill)) {
-            index.insert(entry.keyHash(), entries.size());
-            entries.push_back(std::move(entry));
+            if (const auto row = selection.rowOf(entry.key()))
+                entries[*row] = std::move(entry);
         }
     }
 
     [[nodiscard]] std::expected<DeadLetter, LetterRefusal> whole(const DeadLetter &held) const
     {
-        const LetterKey key = held.key();
-        const LetterEntry *entry = nullptr;
-        const bool found
-            = index.find(LetterBlock::hashOf(key), [&](quint64 at) { return (entry = &entries[at])->key() == key; });
+        const auto row = selection.rowOf(held.key());
+        const LetterEntry found = row ? entries[*row] : LetterEntry();
         // A payload that may now be a decrypted one would not reach the trash, although the preview said so.
-        if (found && entry->protection() == Protection::Plain)
-            return entry->letter();
+        if (found && found.protection() == Protection::Plain)
+            return found.letter();
         if (!found && isComplete)
             return held; // the run finds it gone
         return std::unexpected(LetterRefusal{VerdictCode::PayloadLeftOut});
@@ -61,11 +58,11 @@ bool mayLeaveOut(const SavedPlan &plan, const Capabilities &can)
 QCoro::Task<Result<RedrivePlan::LetterFor>> read(QPointer<Broker> broker, RedrivePlan plan, QString folder,
                                                  std::function<bool()> isWanted)
 {
-    auto surveying
-        = QtConcurrent::run([all = plan.letters] { return std::pair(Selection(all), totalsOf(all).queues.keys()); });
-    const auto [selection, queues] = co_await qCoro(surveying).takeResult();
+    auto surveying = QtConcurrent::run([all = plan.letters] {
+        return std::pair(Listed{Selection(all), std::vector<LetterEntry>(all.size())}, totalsOf(all).queues.keys());
+    });
+    auto [listed, queues] = co_await qCoro(surveying).takeResult();
     SpillFile spill(folder);
-    Listed listed;
     for (const QString &queue : queues) {
         const auto reader = broker ? broker->read({.queue = queue}, ReadAhead::Allowed) : nullptr;
         do {
@@ -74,7 +71,7 @@ QCoro::Task<Result<RedrivePlan::LetterFor>> read(QPointer<Broker> broker, Redriv
             auto page = co_await reader->next();
             if (!page)
                 co_return fail(page.error());
-            auto packing = QtConcurrent::run([&] { listed.add(*std::move(page), selection, spill); });
+            auto packing = QtConcurrent::run([&] { listed.add(*std::move(page), spill); });
             co_await qCoro(packing).waitForFinished();
         } while (!reader->atEnd());
     }

@@ -17,9 +17,9 @@ namespace {
 
 using Rule = CopyRules::Rule;
 
-bool wasListedEncrypted(const DeadLetter &letter)
+bool wasListedEncrypted(Protection protection)
 {
-    return letter.protection == Protection::DecryptedHere || letter.protection == Protection::Envelope;
+    return protection == Protection::DecryptedHere || protection == Protection::Envelope;
 }
 
 Rule payloadRule(const FidelityQuestion &question, Rule rule)
@@ -94,7 +94,7 @@ CopyRules::Rule payloadRuleOf(const DeadLetter &letter, RedriveAction action, co
     const Rule rule = can.pushed.of(Trait::Payload);
     // The broker has not printed a payload that was imported from elsewhere, or that it could not decrypt.
     const bool isImported = action == RedriveAction::Push && letter.address.group.isEmpty();
-    const bool isExact = isImported || wasListedEncrypted(letter);
+    const bool isExact = isImported || wasListedEncrypted(letter.protection);
     return rule.why == FateReason::BrokerReprints && isExact ? Rule{Fate::Kept, FateReason::BytesKept} : rule;
 }
 
@@ -151,12 +151,21 @@ std::vector<DeadLetter> unlikeInFidelity(const PlannedLetters &letters, const He
 {
     std::vector<DeadLetter> unlike;
     std::set<std::array<bool, 6>> seen; // all that fidelityOf() asks of a letter
-    for (DeadLetter letter : letters) {
-        const bool leavesOut = headerrules::toSend(rules, letter.headers).size() < letter.headers.size();
-        if (seen.insert({letter.traceId.isEmpty(), letter.producer.isEmpty(), letter.headers.empty(), leavesOut,
-                         letter.address.group.isEmpty(), wasListedEncrypted(letter)})
-                .second)
-            unlike.push_back(std::move(letter));
+    const auto kindOf = [&rules]<typename Stored>(const Stored &of) -> std::array<bool, 6> {
+        const auto leavesOut
+            = [&rules](const auto &all) { return headerrules::toSend(rules, all).size() < all.size(); };
+        if constexpr (std::is_same_v<Stored, LetterEntry>) {
+            const auto headers = of.headers();
+            return {of.traceId().isEmpty(), !of.block().hasProducer(of.at()),   headers.empty(), leavesOut(headers),
+                    of.group().isEmpty(),   wasListedEncrypted(of.protection())};
+        } else {
+            return {of.traceId.isEmpty(),  of.producer.isEmpty(),      of.headers.empty(),
+                    leavesOut(of.headers), of.address.group.isEmpty(), wasListedEncrypted(of.protection)};
+        }
+    };
+    for (size_t row = 0; row < letters.size(); ++row) {
+        if (seen.insert(letters.visit(row, kindOf)).second)
+            unlike.push_back(letters[row]);
     }
     return unlike;
 }

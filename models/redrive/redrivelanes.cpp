@@ -3,7 +3,7 @@
 
 #include "redrive/redrivelanes.h"
 
-#include "letters/serialindex.h"
+#include "redrive/selection.h"
 #include "redrive/sourceorder.h"
 #include "letters/manyletters.h"
 
@@ -47,10 +47,12 @@ auto sortRows(std::span<RedriveLanes::Row> rows, const KeyOf &keyOf)
     return placed;
 }
 
-//! A SourcePosition begins with the sequence, so whole messages are needed only where that does not decide.
+//! A SourcePosition begins with the sequence, so the other columns are needed only where that does not decide.
 void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &letters, RedriveLanes::Order order)
 {
-    const auto positionOf = [&](RedriveLanes::Row row) { return sourcePositionOf(letters[row], row, order); };
+    const auto positionOf = [&](RedriveLanes::Row row) {
+        return letters.visit(row, [&](const auto &stored) { return sourcePositionOf(stored, row, order); });
+    };
     if (!letters.columns(rows.front()).hasSequence) {
         sortRows(rows, positionOf);
         return;
@@ -67,7 +69,9 @@ void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &let
     }
 }
 
-RedriveLanes::Partition partitionIn(const PlannedLetters::Columns &at)
+} // namespace
+
+RedriveLanes::Partition RedriveLanes::partitionOf(const PlannedLetters::Columns &at)
 {
     if (at.isLogRecord && !at.partition.isEmpty())
         return {at.originQueue(), at.partition};
@@ -75,11 +79,9 @@ RedriveLanes::Partition partitionIn(const PlannedLetters::Columns &at)
     return {at.queue, byName ? at.partition : at.partitionId};
 }
 
-} // namespace
-
 RedriveLanes::Partition RedriveLanes::partitionOf(const DeadLetter &letter)
 {
-    return partitionIn(PlannedLetters::Columns::of(letter));
+    return partitionOf(PlannedLetters::Columns::of(letter));
 }
 
 RedriveLanes::Order RedriveLanes::orderOf(const Capabilities &can)
@@ -110,15 +112,11 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
     m_laneOf.resize(letters.size());
     m_placeOf.resize(letters.size());
     QHash<Partition, std::uint32_t> lanes;
-    SerialIndex met;
+    m_repeated = Selection(letters).repeated();
     for (Row row = 0; row < letters.size(); ++row) {
-        const quint32 hash = letters.keyHash(row);
-        if (met.find(hash, [&](quint64 earlier) { return letters.key(earlier) == letters.key(row); })) {
-            m_repeated.push_back(row);
+        if (std::ranges::binary_search(m_repeated, row))
             continue;
-        }
-        met.insert(hash, row);
-        auto &lane = lanes[apart ? partitionIn(letters.columns(row)) : Partition()];
+        auto &lane = lanes[apart ? partitionOf(letters.columns(row)) : Partition()];
         if (lane == 0) {
             m_lanes.emplace_back();
             lane = std::uint32_t(m_lanes.size()); // one more than its place

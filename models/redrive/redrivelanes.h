@@ -22,6 +22,7 @@ public:
     using Partition = std::pair<QString, QString>;
     //! What came from one partition or FIFO group is in one lane wherever it goes.
     [[nodiscard]] static Partition partitionOf(const DeadLetter &letter);
+    [[nodiscard]] static Partition partitionOf(const PlannedLetters::Columns &at);
 
     enum class Order : std::uint8_t
     {

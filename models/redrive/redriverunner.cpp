@@ -70,11 +70,6 @@ SendWindow::RecoveryMode recoveryModeOf(const RedrivePlan &plan, const Broker *b
     return resolvable ? SendWindow::RecoveryMode::OneByOne : SendWindow::RecoveryMode::Manual;
 }
 
-QCoro::Task<> setSelection(QFuture<std::shared_ptr<const Selection>> made, std::shared_ptr<PresenceCheck> presence)
-{
-    presence->setSelection(co_await made);
-}
-
 //! Any thread.
 void makeRequest(Action &action, const RedrivePlan &plan, const RepublishRules &rules)
 {
@@ -168,22 +163,18 @@ void RedriveRunner::startAt(EpochMs at)
         pump();
 }
 
-//! The lanes and the selection each go through all letters, on workers and side by side.
 QCoro::Task<> RedriveRunner::prepare()
 {
     const QPointer<RedriveRunner> self(this);
     const Broker *broker = m_redriver.broker();
     const auto order = broker ? RedriveLanes::orderOf(broker->info().capabilities) : RedriveLanes::Order::OfPlan;
-    // Only these look letters up in the selection: the others need not wait for it.
-    const bool needsSelection = !broker || m_plan->pushes() || removesOthers(*m_plan, broker);
-    auto ordering = QtConcurrent::run([plan = m_plan, order] { return RedriveLanes(*plan, order); });
-    auto selecting = QtConcurrent::run([plan = m_plan] { return std::make_shared<const Selection>(plan->letters); });
-    auto selected = setSelection(selecting, m_redriver.presence());
-    auto lanes = co_await qCoro(ordering).takeResult();
-    if (needsSelection)
-        co_await selected;
+    auto ordering = QtConcurrent::run([plan = m_plan, order] {
+        return std::pair(RedriveLanes(*plan, order), std::make_shared<const Selection>(plan->letters));
+    });
+    auto [lanes, selection] = co_await qCoro(ordering).takeResult();
     if (!self)
         co_return;
+    m_redriver.presence()->setSelection(selection);
     for (const Row row : lanes.repeated())
         m_tally->put(row, RowState::Repeated);
     broker = m_redriver.broker();

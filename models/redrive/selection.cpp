@@ -5,49 +5,58 @@
 
 #include "brokers/messageidentity.h"
 
-#include <QRandomGenerator>
-
 namespace dlo {
 
-Selection::Selection(const PlannedLetters &letters)
-    : Selection(letters.derived(0, [&letters] { return of(letters); }))
+Selection::Index::Index(const PlannedLetters &letters)
+{
+    for (quint32 row = 0; row < letters.size(); ++row) {
+        const quint32 hash = letters.keyHash(row);
+        if (byKey.find(hash, [&](quint64 earlier) { return letters.key(earlier) == letters.key(row); })) {
+            repeated.push_back(row);
+            continue;
+        }
+        byKey.insert(hash, row);
+        int known = 0;
+        const auto isSecond
+            = [&](quint64 earlier) { return shareAddress(letters.key(earlier), letters.key(row)) && ++known == 2; };
+        if (const quint32 address = letters.messageHash(row); !byAddress.find(address, isSecond))
+            byAddress.insert(address, row);
+    }
+}
+
+Selection::Selection(PlannedLetters letters)
+    : m_letters(std::move(letters))
+    , m_index(m_letters.derived(0, [this] { return std::make_shared<const Index>(m_letters); }))
 { }
 
-Selection Selection::of(const PlannedLetters &letters)
+std::optional<size_t> Selection::rowOf(const LetterKey &key) const
 {
-    Selection made;
-    made.m_seed = size_t(QRandomGenerator::global()->generate64());
-    made.m_rows.reserve(qsizetype(letters.size()));
-    made.m_addresses.reserve(qsizetype(letters.size()));
-    for (const DeadLetter &letter : letters) {
-        const LetterKey key = letter.key();
-        const size_t hash = qHash(key, made.m_seed);
-        if (made.m_rows.contains(hash))
-            continue;
-        made.m_rows.insert(hash);
-        if (!letter.payload.isPresent() && letter.protection != Protection::Plain)
-            made.m_withoutPayload.insert(hash);
-        if (!letter.headers.empty())
-            made.m_withHeaders.insert(hash);
-        if (const auto address = addressOf(key)) {
-            const size_t addressHash = qHash(*address, made.m_seed);
-            made.m_addresses.insert(addressHash, made.m_addresses.contains(addressHash));
-        }
-    }
-    return made;
+    size_t last = 0;
+    const auto matches = [&](quint64 row) { return m_letters.key(last = row) == key; };
+    return m_index->byKey.find(LetterBlock::hashOf(key), matches) ? std::optional(last) : std::nullopt;
+}
+
+bool Selection::contains(const LetterEntry &entry) const
+{
+    return m_index->byKey.find(entry.keyHash(), [&](quint64 row) { return m_letters.key(row) == entry.key(); });
 }
 
 bool Selection::needs(const DeadLetter &row) const
 {
     const LetterKey key = row.key();
-    const size_t hash = qHash(key, m_seed);
-    const bool isSelected = m_rows.contains(hash);
-    const bool lacksHeaders = !row.headers.empty() && !m_withHeaders.contains(hash);
-    if (isSelected && (m_withoutPayload.contains(hash) || lacksHeaders || row.bodyNotKept))
+    const auto own = rowOf(key);
+    const auto isPartial = [&]<typename Stored>(const Stored &planned) {
+        if constexpr (std::is_same_v<Stored, LetterEntry>)
+            return !planned.payload() && planned.protection() != Protection::Plain;
+        else // an older plan file has no headers
+            return (!planned.payload.isPresent() && planned.protection != Protection::Plain)
+                || (planned.headers.empty() && !row.headers.empty());
+    };
+    if (own && (row.bodyNotKept || m_letters.visit(*own, isPartial)))
         return true;
-    const auto address = addressOf(key);
-    const auto found = address ? m_addresses.constFind(qHash(*address, m_seed)) : m_addresses.cend();
-    return found != m_addresses.cend() && (*found || !isSelected);
+    return m_index->byAddress.find(LetterBlock::messageHashOf(key), [&](quint64 other) {
+        return other != own && shareAddress(m_letters.key(other), key);
+    });
 }
 
 } // namespace dlo

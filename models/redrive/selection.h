@@ -4,32 +4,37 @@
 #pragma once
 
 #include "redrive/plannedletters.h"
-
-#include <QHash>
-#include <QSet>
+#include "letters/serialindex.h"
 
 namespace dlo {
 
-//! Which dead letters a plan acts on, as hashes. Immutable; any thread. Making it goes through all letters.
+//! Finds the dead letters of a plan by key. Immutable; any thread. The first one made of many letters needs a worker.
 class Selection
 {
 public:
-    explicit Selection(const PlannedLetters &letters);
+    explicit Selection(PlannedLetters letters);
 
-    [[nodiscard]] bool contains(const LetterKey &row) const { return m_rows.contains(qHash(row, m_seed)); }
+    [[nodiscard]] std::optional<size_t> rowOf(const LetterKey &key) const; //!< the first with that key
+    [[nodiscard]] bool contains(const LetterKey &key) const { return rowOf(key).has_value(); }
+    [[nodiscard]] bool contains(const LetterEntry &entry) const;
+    //! Rows with the key of an earlier one, in ascending order.
+    [[nodiscard]] const std::vector<quint32> &repeated() const { return m_index->repeated; }
     //! A reading of the queue has to keep \a row whole: the removal of a selected letter would take it along, or the
     //! plan lacks a part of it.
     [[nodiscard]] bool needs(const DeadLetter &row) const;
 
 private:
-    Selection() = default;
-    [[nodiscard]] static Selection of(const PlannedLetters &letters);
+    struct Index
+    {
+        explicit Index(const PlannedLetters &letters);
 
-    size_t m_seed = 0; //!< random, so that no message can be made to collide
-    QSet<size_t> m_rows;
-    QSet<size_t> m_withoutPayload;
-    QSet<size_t> m_withHeaders;
-    QHash<size_t, bool> m_addresses; //!< true: several selected letters have it
+        SerialIndex byKey;
+        SerialIndex byAddress; //!< at most two rows of each address
+        std::vector<quint32> repeated;
+    };
+
+    PlannedLetters m_letters;
+    std::shared_ptr<const Index> m_index;
 };
 
 } // namespace dlo

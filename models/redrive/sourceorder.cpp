@@ -15,18 +15,22 @@ QString timeOrdered(const QString &id)
     return id.size() == length && id[versionAt] == u'7' && id[versionAt - 1] == u'-' ? id : QString();
 }
 
-} // namespace
+struct OrderColumns
+{
+    QString sequence, partitionId, messageId, rowId;
+    std::optional<EpochMs> enqueuedAt, failedAt;
+};
 
 /*! A sequence is a decimal number of any length. Messages that were sent or failed in one batch have equal times: then
     their IDs decide, and at last their place in a list that begins with the newest. */
-SourcePosition sourcePositionOf(const DeadLetter &letter, RedriveLanes::Row row, RedriveLanes::Order order)
+SourcePosition positionFrom(const OrderColumns &letter, RedriveLanes::Row row, RedriveLanes::Order order)
 {
     using enum RedriveLanes::Order;
     constexpr qsizetype millisecondDigits = 13;
     if (order == OfQueue)
         return {0, {}, {}, {}, {}, {}, {}, row};
     if (order == OfLog) {
-        const QString &partition = letter.address.partitionId;
+        const QString &partition = letter.partitionId;
         return {letter.sequence.size(),
                 letter.sequence,
                 {},
@@ -46,6 +50,21 @@ SourcePosition sourcePositionOf(const DeadLetter &letter, RedriveLanes::Row row,
             message,
             timeOrdered(letter.rowId),
             failedAt ? -qint64(row) : qint64(row)};
+}
+
+} // namespace
+
+SourcePosition sourcePositionOf(const DeadLetter &of, RedriveLanes::Row row, RedriveLanes::Order order)
+{
+    return positionFrom({of.sequence, of.address.partitionId, of.messageId, of.rowId, of.enqueuedAt, of.failedAt}, row,
+                        order);
+}
+
+SourcePosition sourcePositionOf(const LetterEntry &of, RedriveLanes::Row row, RedriveLanes::Order order)
+{
+    return positionFrom(
+        {of.block().sequence(of.at()), of.partitionId(), of.messageId(), of.rowId(), of.enqueuedAt(), of.failedAt()},
+        row, order);
 }
 
 int knownRedrives(const DeadLetter &letter)

@@ -20,8 +20,8 @@ using SourcePosition
     = std::tuple<qsizetype, QString, std::optional<EpochMs>, QString, std::optional<EpochMs>, QString, QString, qint64>;
 
 //! \a row: its place in the broker's list.
-[[nodiscard]] SourcePosition sourcePositionOf(const DeadLetter &letter, RedriveLanes::Row row,
-                                              RedriveLanes::Order order);
+[[nodiscard]] SourcePosition sourcePositionOf(const DeadLetter &of, RedriveLanes::Row row, RedriveLanes::Order order);
+[[nodiscard]] SourcePosition sourcePositionOf(const LetterEntry &of, RedriveLanes::Row row, RedriveLanes::Order order);
 
 //! The count that the message carries, or else 1 if it has the transaction ID of a republished or replayed copy.
 [[nodiscard]] int knownRedrives(const DeadLetter &letter);

@@ -193,7 +193,7 @@ bool ActionPolicy::marksHandled(const LetterKey &letter) const
 bool ActionPolicy::previewReadsOnRequest() const
 {
     const Capabilities &can = capabilities();
-    return can.reading != ReadEffect::None && can.settlement != Settlement::Acknowledge;
+    return can.reading == ReadEffect::None || can.settlement != Settlement::Acknowledge;
 }
 
 bool ActionPolicy::countsOnlyReceives() const

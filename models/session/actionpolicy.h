@@ -45,7 +45,7 @@ public:
     [[nodiscard]] RedriveAction preferredRedrive() const;
     //! A message stays on the broker and is marked instead of deleted; without \a letter, as a rule.
     [[nodiscard]] bool marksHandled(const LetterKey &letter = {}) const;
-    //! A preview does not read the queue, but the user may ask for that.
+    //! The user may have a preview read the queue.
     [[nodiscard]] bool previewReadsOnRequest() const;
     //! The broker reports no failure time, and a receive count that includes our reads in place of retries.
     [[nodiscard]] bool countsOnlyReceives() const;

@@ -8,7 +8,6 @@
 #include "session/session.h"
 #include "session/schemastore.h"
 #include "journal/journal.h"
-#include "letters/manyletters.h"
 
 #include <algorithm>
 #include <utility>
@@ -54,6 +53,20 @@ bool isOpen(const RedriveRunner &run)
     return false;
 }
 
+Preflight::Coverage listCoverage(Session &session, const RedrivePlan &plan)
+{
+    const LetterKey &key = plan.letters.anyKey();
+    if ((!plan.letters.isFromList() && !plan.isAddressed) || session.letters().store().find(key) < 0)
+        return Preflight::Coverage::None;
+    const LetterQuery &query = session.loader().query();
+    // One group's list lacks the older messages of the others, if they have any.
+    const bool hasAllGroups = !query.group
+        || (query.queue && query.range.isDefault() && session.counts().of(key.queue) == session.letters().total());
+    const bool isComplete
+        = hasAllGroups && session.loader().hasWholeRange() && !query.range.since && !query.range.until;
+    return isComplete ? Preflight::Coverage::Queues : Preflight::Coverage::Plan;
+}
+
 } // namespace
 
 RedriveRunner *RunRegistry::make(RedrivePlan plan)
@@ -82,10 +95,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
     preflight->setListed(m_session.letters().store().snapshot());
-    // A short list takes only a moment to read again. One group's list lacks the older messages of the others.
-    preflight->setListComplete(preflight->plan().letters.isFromList() && m_session.loader().tellsAll()
-                               && !m_session.loader().query().group
-                               && std::cmp_greater(m_session.letters().total(), fewLetters));
+    preflight->setCoverage(listCoverage(m_session, preflight->plan()));
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
 }

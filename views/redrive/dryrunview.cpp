@@ -77,13 +77,13 @@ QStringList dryRunReasons(const PreflightReport &report)
 
 } // namespace
 
-DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
+DryRunView::DryRunView(bool readsOnRequest, QWidget *parent)
     : QWidget(parent)
-    , m_readingHasEffects(readingHasEffects)
+    , m_readsOnRequest(readsOnRequest)
     , m_leftOut(new LeftOutModel(this))
     , m_result(wrappedLabel("dryRunResult"_L1, this))
     , m_destinations(wrappedLabel("planDestinations"_L1, this))
-    , m_readQueue(plainButton("dryRunReadQueue"_L1, tr("Check that the messages are still in the DLQ"), this))
+    , m_readQueue(plainButton("dryRunReadQueue"_L1, tr("Read the DLQ again"), this))
     , m_reasons(wrappedLabel("planRefusals"_L1, this))
     , m_table(new QTreeView(this))
 {
@@ -94,7 +94,7 @@ DryRunView::DryRunView(bool readingHasEffects, QWidget *parent)
     m_destinations->setAutoFillBackground(true);
     m_destinations->setMargin(6);
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
-    m_readQueue->setToolTip(tr("Reads the DLQ. On this broker, reading is audited or counts as receiving."));
+    m_readQueue->setToolTip(tr("On some brokers, reading is audited or counts as receiving."));
     m_table->setObjectName("dryRunTable"_L1);
     m_table->setAccessibleName(tr("Messages that are left out"));
     m_table->setModel(m_leftOut);
@@ -130,7 +130,7 @@ void DryRunView::showDryRun(const Preflight *dryRun, const PlannedLetters &leftA
 
     const Preflight *finished = dryRun && dryRun->state() == Preflight::State::Finished ? dryRun : nullptr;
     m_destinations->setText(finished ? sentences::destinations(finished->report()) : QString());
-    m_readQueue->setVisible(m_readingHasEffects && finished
+    m_readQueue->setVisible(m_readsOnRequest && finished
                             && finished->report().effects.contains(Effect::PresenceUnchecked));
     QStringList reasons = finished ? dryRunReasons(finished->report()) : QStringList();
     if (!leftAlone.empty())

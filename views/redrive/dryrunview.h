@@ -23,8 +23,8 @@ class DryRunView final : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a readingHasEffects: the dry run reads the DLQ only on request.
-    DryRunView(bool readingHasEffects, QWidget *parent);
+    //! \a readsOnRequest: the dry run can read the DLQ again.
+    DryRunView(bool readsOnRequest, QWidget *parent);
 
     //! Call whenever the state of \a dryRun changes; null: none is running. \a leftAlone: not matched by the fix.
     void showDryRun(const Preflight *dryRun, const PlannedLetters &leftAlone);
@@ -38,7 +38,7 @@ protected:
 private:
     void showResult();
 
-    bool m_readingHasEffects;
+    bool m_readsOnRequest;
     QPointer<const Preflight> m_dryRun;
     LeftOutModel *m_leftOut;
     PlainLabel *m_result;

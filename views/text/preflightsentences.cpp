@@ -148,7 +148,8 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::OrderUnchecked:
         return Tr::tr("Not checked: the original order. Source offsets are missing or were reused.");
     case Effect::MayOvertake:
-        return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters cannot be read.");
+        return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters are not loaded or "
+                      "cannot be read.");
     case Effect::DestinationIsOtherDlq:
         return Tr::tr("The destination is a DLQ, so the messages may never reach a consumer.");
     case Effect::DestinationRoleUnchecked:
@@ -199,7 +200,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::AccountUnchecked:
         return Tr::tr("Not checked: the plan does not specify which account it is for.");
     case Effect::PresenceUnchecked:
-        return Tr::tr("Not checked: whether the messages are still in the DLQ.");
+        return Tr::tr("Not checked: whether the DLQ has changed since it was read.");
     case Effect::AllGroups:
         return Tr::tr("All consumer groups receive the copy.");
     case Effect::Unwrapped:

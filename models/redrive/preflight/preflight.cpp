@@ -14,7 +14,6 @@
 #include "letters/entrylist.h"
 #include "redrive/serverredrivecheck.h"
 #include "journal/repeatfailures.h"
-#include "letters/serialindex.h"
 #include "change/chain/decoderchain.h"
 #include "change/readablepayload.h"
 #include "journal/entries/twinremovals.h"
@@ -209,11 +208,10 @@ bool Preflight::mayRead() const
     return isWorthIt || m_can.reading == ReadEffect::None;
 }
 
-//! Only the broker's own list has the fields that a republish on Queen would drop.
 bool Preflight::usesLoadedList() const
 {
-    return m_mode == Mode::Preview && m_isListComplete && !reachesOthers()
-        && (m_can.deadLetterQueues || !m_plan->pushes());
+    return m_mode == Mode::Preview && m_coverage != Coverage::None && m_can.reading == ReadEffect::None
+        && !reachesOthers();
 }
 
 bool Preflight::reachesOthers() const
@@ -281,21 +279,21 @@ QCoro::Task<void> Preflight::run()
 QFuture<Overtaking> Preflight::overtakesListed()
 {
     auto &future = m_readings->overtakesListed;
-    if (future)
+    if (std::exchange(m_readings->coverage, m_coverage) == m_coverage && future)
         return *future;
     return future.emplace(
         QtConcurrent::run([letters = m_plan->letters, listed = m_listed, order = RedriveLanes::orderOf(m_can)] {
-            SerialIndex planned;
-            for (size_t row = 0; row < letters.size(); ++row)
-                planned.insert(letters.keyHash(row), row);
-            const auto isPlanned = [&](const LetterEntry &entry) -> bool {
-                return planned.find(entry.keyHash(), [&](quint64 row) { return letters.key(row) == entry.key(); });
-            };
+            const Selection planned(letters);
+            const auto isPlanned = [&planned](const LetterEntry &entry) { return planned.contains(entry); };
             if (std::all_of(listed->begin(), listed->end(), isPlanned))
                 return Overtaking::No;
+            QSet<RedriveLanes::Partition> partitions;
+            for (size_t row = 0; row < letters.size(); ++row)
+                partitions.insert(RedriveLanes::partitionOf(letters.columns(row)));
             OvertakeCheck check(order);
             for (const auto &entry : *listed) {
-                check.add(entry.letter(), isPlanned(entry), entry.listPosition());
+                if (partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry))))
+                    check.add(entry.letter(), isPlanned(entry), entry.listPosition());
                 if (check.isFinal())
                     break;
             }
@@ -327,7 +325,7 @@ QCoro::Task<bool> Preflight::findOvertaken()
     const Overtaking overtakes = std::max(read.value_or(listed), m_refusedOrder.isOvertaken());
     if (overtakes != Overtaking::No)
         m_report.effects.insert(warningFor(overtakes));
-    else if (m_readings->presence->hasUnreadableRows())
+    else if (m_readings->presence->hasUnreadableRows() || (!read && usesLoadedList() && m_coverage == Coverage::Plan))
         m_report.effects.insert(Effect::MayOvertake);
     co_return true;
 }
@@ -511,7 +509,7 @@ QCoro::Task<bool> Preflight::prepare()
         [plan = m_plan, order = RedriveLanes::orderOf(m_can)] { return RedriveLanes(*plan, order); });
     if (usesLoadedList() && m_plan->action != RedriveAction::Remove)
         overtakesListed(); // beside the other checks
-    if (!presence->hasSelection() && (m_plan->pushes() || !usesLoadedList())) {
+    if (!presence->hasSelection()) {
         auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
         presence->setSelection(co_await qCoro(selecting).takeResult());
         if (!self || !isRunning())
@@ -686,6 +684,9 @@ bool Preflight::lookUpAtOnce(Case &letter)
     const bool gaveUp
         = m_plan->action != RedriveAction::Republish && m_report.effects.contains(Effect::PresenceUnchecked);
     if (!reachesOthers() && (!mayRead() || gaveUp || usesLoadedList())) {
+        letter.unknownFields = letter.request.letter.unknownFields;
+        if (!letter.request.letter.handling.isOpen())
+            letter.close(Outcome::Gone, {});
         m_report.effects.insert(Effect::PresenceUnchecked);
         return true;
     }

@@ -52,6 +52,14 @@ public:
         Preview, //!< reads it only where that has no effect
     };
 
+    //! What setListed() is known to include. Unless it is None, a preview reads the DLQ only if a delete can cascade.
+    enum class Coverage : std::uint8_t
+    {
+        None,
+        Plan, //!< the planned messages
+        Queues, //!< all dead letters of their queues
+    };
+
     //! What was read from the broker. Successive preflights of the same letters can share it.
     struct Readings
     {
@@ -61,6 +69,7 @@ public:
         QHash<QString, QueueRole> roles = {};
         QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
         std::optional<QFuture<Overtaking>> overtakesListed = std::nullopt; //!< see setListed()
+        Coverage coverage = Coverage::None; //!< of the list that overtakesListed compares
         std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
     };
 
@@ -73,8 +82,7 @@ public:
     void setMode(Mode mode) { m_mode = mode; }
     //! Dead letters that are loaded already. They show recent failures where the queue may not be read.
     void setListed(std::shared_ptr<const EntryList> listed) { m_listed = std::move(listed); }
-    //! Those are all dead letters of the plan's queues, so a preview need not list them again.
-    void setListComplete(bool isComplete) { m_isListComplete = isComplete; }
+    void setCoverage(Coverage coverage) { m_coverage = coverage; }
     void setSchemaFiles(AttachedSchemas::Files files)
     {
         m_schemas = std::make_shared<AttachedSchemas>(std::move(files));
@@ -186,7 +194,7 @@ private:
     QHash<QString, bool> m_needsPolicy; //!< by destination: the broker dead-lettered one of its messages
     std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
     int m_looping = 0;
-    bool m_isListComplete = false;
+    Coverage m_coverage = Coverage::None;
     QHash<RedriveLanes::Partition, int> m_redrivesInLane; //!< of its latest message
     QList<qsizetype> m_changed;
 };

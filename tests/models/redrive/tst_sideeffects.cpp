@@ -11,6 +11,7 @@
 #include "redrive/transactionid.h"
 #include "support/fakebroker.h"
 #include "support/pushrequest.h"
+#include "redrive/unfinishedbatch.h"
 
 using namespace dlo;
 using namespace dlo::test;
@@ -173,6 +174,69 @@ private Q_SLOTS:
         QCOMPARE(world.arrived(), (QByteArrayList{numbered(1, 3), numbered(2, 3)}));
         QCOMPARE(world.server.deadLetters(world.queue), 0);
         QVERIFY(await(who.journal.unfinished()).value().empty());
+    }
+
+    void recoveredPushDefersItsDeleteAndIsResolvedLast()
+    {
+        QueenWorld world(Profile::Raft2);
+        Operator who;
+        const auto loseResponse = [&] {
+            const DeadLetter newest = world.letters().front();
+            world.server.arm(Fault::CommitThenDrop);
+            return execute(who, *world.client,
+                           RedriveRequest::republish(newest, newest.payload.bytes(), newest.home(), true))
+                .outcome;
+        };
+        world.bury(u"T"_s, numbered(1), {u"billing"_s});
+        QCOMPARE(loseResponse(), Outcome::Unknown);
+        world.bury(u"T"_s, numbered(2), {u"billing"_s});
+        const Verdict recovered = resolveFirst(who, *world.client);
+        QCOMPARE(recovered.outcome, Outcome::SentNotRemoved);
+        QCOMPARE(recovered.code, VerdictCode::RemovalDeferred);
+        QCOMPARE(world.server.deadLetters(world.queue), 2);
+
+        QCOMPARE(loseResponse(), Outcome::Unknown);
+        Redriver redriver(who.origin, who.journal);
+        redriver.setBroker(&*world.client);
+        UnfinishedBatch batch(redriver, who.journal);
+        QCOMPARE(await(batch.run(await(who.journal.unfinished()).value(), UnfinishedBatch::Mode::FindOut)).closed, 2);
+        QCOMPARE(world.server.deadLetters(world.queue), 0);
+        QCOMPARE(world.arrived(), (QByteArrayList{numbered(1), numbered(2)}));
+    }
+
+    void payloadsOnDiskTellMessagesWithOneIdApart()
+    {
+        std::vector letters{sampleLetter(1), sampleLetter(1, u"orders"_s, u"audit"_s)};
+        for (DeadLetter &letter : letters) {
+            letter.messageId.clear();
+            letter.payload = {};
+        }
+        for (const bool isSame : {true, false}) {
+            const auto fromDisk = [isSame](DeadLetter letter) {
+                letter.payload = Slice::of(isSame ? numbered(1) : letter.address.group.toUtf8());
+                return letter;
+            };
+            QCOMPARE(totalsOf(letters, {}, fromDisk).onePerMessage.size(), isSame ? 1U : 2U);
+        }
+    }
+
+    void previewOfALoadedListLeavesOutHandledRecords()
+    {
+        FakeBroker broker;
+        broker.pages.hold();
+        DeadLetter handled = sampleLetter(1);
+        handled.handling.state = HandledState::Redriven;
+        Operator who;
+        Preflight preview(
+            {.action = RedriveAction::Republish, .letters = {handled, sampleLetter(2)}, .removeOriginal = false},
+            who.origin, who.journal);
+        preview.setBroker(&broker);
+        preview.setMode(Preflight::Mode::Preview);
+        preview.setCoverage(Preflight::Coverage::Queues);
+        preview.start();
+        QTRY_COMPARE(preview.state(), Preflight::State::Finished);
+        QCOMPARE(preview.row(0).state, RowState::Gone);
+        QCOMPARE(preview.row(1).state, RowState::Done);
     }
 
     void unreadableRowRefusesRemoval()

@@ -398,27 +398,40 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->letters().total(), 0);
     }
 
-    void aLongListIsReadAgainOnlyIfItLacksOtherGroups()
+    void aPreviewListsAgainOnlyIfADeleteCanCascade()
     {
-        auto broker = made();
-        auto info = broker->info();
+        auto owned = made();
+        auto info = owned->info();
         info.capabilities.replay = ReplayKind::AtomicMove;
-        broker->setInfo(info);
-        std::vector<DeadLetter> letters{sampleLetter(0, u"orders"_s, u"audit"_s)};
-        for (int number = 1; number <= 2001; ++number)
-            letters.push_back(sampleLetter(number));
-        open(std::move(broker))->setLetters(letters);
+        owned->setInfo(info);
+        auto *broker = open(std::move(owned));
+        DeadLetter letter = sampleLetter(1);
+        letter.unknownFields = {u"priority"_s};
+        broker->setLetters({sampleLetter(0, u"orders"_s, u"audit"_s), letter});
+        const auto listed = PlannedLetters::of({LetterEntry::of(letter)});
+        const auto effectsOf = [this](const RedrivePlan &plan) {
+            auto *preview = m_session->runs().makePreflight(plan, m_session.get());
+            preview->setMode(Preflight::Mode::Preview);
+            preview->start();
+            const bool ended = QTest::qWaitFor([&] { return preview->state() == Preflight::State::Finished; });
+            return ended ? preview->report().effects : std::set<Effect>();
+        };
         for (const auto &group : {std::optional<QString>(), std::optional(u"billing"_s)}) {
             m_session->loader().load({.queue = u"orders"_s, .group = group});
             QTRY_VERIFY(m_session->loader().tellsAll());
-            auto *preview = m_session->runs().makePreflight(
-                {.action = RedriveAction::Replay, .letters = PlannedLetters::of({LetterEntry::of(sampleLetter(7))})},
-                m_session.get());
-            preview->setMode(Preflight::Mode::Preview);
-            preview->start();
-            QTRY_COMPARE(preview->state(), Preflight::State::Finished);
-            QVERIFY(preview->report().effects.contains(Effect::Overtakes));
-            QCOMPARE(preview->report().effects.contains(Effect::PresenceUnchecked), !group);
+            broker->pages.hold(); // a preview that lists would not finish
+            for (const RedrivePlan &plan :
+                 {RedrivePlan{.action = RedriveAction::Replay, .letters = listed},
+                  RedrivePlan::of(RedriveRequest::republish(letter, "{}", letter.home(), false)),
+                  RedrivePlan{.action = RedriveAction::Republish, .letters = listed, .removeOriginal = false}}) {
+                const auto effects = effectsOf(plan);
+                QVERIFY(effects.contains(Effect::PresenceUnchecked));
+                QVERIFY(effects.contains(group ? Effect::MayOvertake : Effect::Overtakes));
+                QCOMPARE(effects.contains(Effect::UnknownFields), plan.pushes());
+            }
+            broker->openAll();
+            const auto effects = effectsOf({.action = RedriveAction::Republish, .letters = listed});
+            QVERIFY(effects.contains(Effect::Overtakes) && !effects.contains(Effect::PresenceUnchecked));
         }
     }
 

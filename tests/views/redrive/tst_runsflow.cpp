@@ -186,6 +186,34 @@ private Q_SLOTS:
         QCOMPARE(await(m_journal->runs())->front().counts.of(RowState::Done), 6);
     }
 
+    void aDeleteDeferredBeforeTheInterruptionCountsAsDone()
+    {
+        open(2);
+        m_letters[1].transactionId = m_letters[0].transactionId;
+        m_letters[1].address = m_letters[0].address;
+        m_broker->setLetters(m_letters);
+        m_broker->pushes.hold();
+        m_flow->ask(RedriveAction::Republish, LetterEntry::ofAll(m_letters));
+        confirm();
+        QTRY_VERIFY(m_broker->pushes.waiting() > 0);
+        shownRun()->run()->pause();
+        m_broker->openAll();
+        QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Paused);
+        QCOMPARE(shownRun()->run()->counts().of(RowState::SentNotRemoved), 1);
+        delete shownRun();
+        QTRY_COMPARE(await(m_journal->interruptedRuns())->size(), size_t(1));
+        m_runs->open();
+        QTRY_COMPARE(rows(), 1);
+        find<QPushButton>("runsGoOn")->click();
+        QTRY_VERIFY(find<QPushButton>("goOnConfirm"));
+        find<QPushButton>("goOnConfirm")->click();
+        QTRY_VERIFY(shownRun());
+        QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
+        QVERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text().contains(u"Before the interruption: 1 done.");
+        }));
+    }
+
     void resumeQuestionCountsUnknownOutcomesAndWarnsOfTheOrder()
     {
         open(6);
