@@ -164,7 +164,8 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
             annotate(all);
         };
         Result<LetterPage> page = LetterPage{.letters = std::move(rows->letters), .total = rows->total};
-        if (rows->bytes <= smallPage && std::ranges::none_of(page->letters, FailureRules::needsAnnotation))
+        const auto mayParse = [this](const DeadLetter &letter) { return m_rules.mayAnnotate(letter); };
+        if (rows->bytes <= smallPage && std::ranges::none_of(page->letters, mayParse))
             std::exchange(select, nullptr)(*page);
         if (blocks)
             page = co_await blocks->add(*std::move(page), select);

@@ -210,7 +210,7 @@ bool Preflight::mayRead() const
 
 bool Preflight::usesLoadedList() const
 {
-    return m_mode == Mode::Preview && m_coverage != Coverage::None && m_can.reading == ReadEffect::None
+    return m_mode == Mode::Preview && m_listed && m_coverage != Coverage::None && m_can.reading == ReadEffect::None
         && !reachesOthers();
 }
 

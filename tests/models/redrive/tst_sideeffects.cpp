@@ -12,6 +12,7 @@
 #include "support/fakebroker.h"
 #include "support/pushrequest.h"
 #include "redrive/unfinishedbatch.h"
+#include "letters/entrylist.h"
 
 using namespace dlo;
 using namespace dlo::test;
@@ -232,6 +233,7 @@ private Q_SLOTS:
             who.origin, who.journal);
         preview.setBroker(&broker);
         preview.setMode(Preflight::Mode::Preview);
+        preview.setListed(std::make_shared<EntryList>());
         preview.setCoverage(Preflight::Coverage::Queues);
         preview.start();
         QTRY_COMPARE(preview.state(), Preflight::State::Finished);

@@ -405,7 +405,7 @@ private Q_SLOTS:
         info.capabilities.replay = ReplayKind::AtomicMove;
         owned->setInfo(info);
         auto *broker = open(std::move(owned));
-        DeadLetter letter = sampleLetter(1);
+        DeadLetter letter = sampleLetter(7); // in the partition of number 0
         letter.unknownFields = {u"priority"_s};
         broker->setLetters({sampleLetter(0, u"orders"_s, u"audit"_s), letter});
         const auto listed = PlannedLetters::of({LetterEntry::of(letter)});

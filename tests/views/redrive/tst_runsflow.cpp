@@ -209,9 +209,8 @@ private Q_SLOTS:
         find<QPushButton>("goOnConfirm")->click();
         QTRY_VERIFY(shownRun());
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
-        QVERIFY(std::ranges::any_of(shownRun()->findChildren<QLabel *>(), [](const QLabel *label) {
-            return label->text().contains(u"Before the interruption: 1 done.");
-        }));
+        const QString ending = find<Banner>("runBanner")->findChild<QLabel *>(u"bannerText"_s)->text();
+        QVERIFY2(ending.contains(u"Before the interruption: 1 done."), qPrintable(ending));
     }
 
     void resumeQuestionCountsUnknownOutcomesAndWarnsOfTheOrder()
