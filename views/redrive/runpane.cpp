@@ -233,6 +233,13 @@ void RunPane::reflect()
     Q_EMIT progressed();
 }
 
+void RunPane::setEarlier(const RedriveCounts &counts)
+{
+    m_earlier = counts;
+    if (m_run && !isOpen())
+        showEnding();
+}
+
 void RunPane::showEnding()
 {
     auto message = runtexts::ending(*m_run);

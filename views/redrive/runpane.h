@@ -39,7 +39,7 @@ public:
     void stop() override;
     void say(const sentences::Message &message); //!< why it did not begin
     //! Of a run that is gone on with: what had ended before, and is none of its rows.
-    void setEarlier(const RedriveCounts &counts) { m_earlier = counts; }
+    void setEarlier(const RedriveCounts &counts);
     //! Where it is written down which of what was sent died again. Must outlive this.
     void setJournal(Journal &journal);
 
