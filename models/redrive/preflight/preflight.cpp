@@ -685,8 +685,6 @@ bool Preflight::lookUpAtOnce(Case &letter)
         = m_plan->action != RedriveAction::Republish && m_report.effects.contains(Effect::PresenceUnchecked);
     if (!reachesOthers() && (!mayRead() || gaveUp || usesLoadedList())) {
         letter.unknownFields = letter.request.letter.unknownFields;
-        if (!letter.request.letter.handling.isOpen())
-            letter.close(Outcome::Gone, {});
         m_report.effects.insert(Effect::PresenceUnchecked);
         return true;
     }

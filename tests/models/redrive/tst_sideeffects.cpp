@@ -237,7 +237,7 @@ private Q_SLOTS:
         preview.setCoverage(Preflight::Coverage::Queues);
         preview.start();
         QTRY_COMPARE(preview.state(), Preflight::State::Finished);
-        QCOMPARE(preview.row(0).state, RowState::Gone);
+        QCOMPARE(preview.row(0).state, RowState::Refused);
         QCOMPARE(preview.row(1).state, RowState::Done);
     }
 
