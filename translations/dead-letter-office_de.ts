@@ -1338,6 +1338,13 @@
             <numerusform>Laut gemeinsamem Ledger wurden %Ln Nachrichten bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten Duplikate.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Skips %Ln message(s) handled since the list was read.</source>
+        <translation>
+            <numerusform>Überspringt %Ln Nachricht, die seit dem Lesen der Liste erledigt wurde.</numerusform>
+            <numerusform>Überspringt %Ln Nachrichten, die seit dem Lesen der Liste erledigt wurden.</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Records with one key come from several partitions, so their order in “%1” is not kept.</source>
         <translation>Records mit demselben Key stammen aus mehreren Partitionen, daher bleibt ihre Reihenfolge in „%1“ nicht erhalten.</translation>
@@ -6037,8 +6044,8 @@
         <translation>%1 bereits in der Queue</translation>
     </message>
     <message>
-        <source>%1 sent, not deleted</source>
-        <translation>%1 gesendet, nicht gelöscht</translation>
+        <source>%1 sent, delete not confirmed</source>
+        <translation>%1 gesendet, Löschen nicht bestätigt</translation>
     </message>
     <message>
         <source>%1 unknown</source>
@@ -6257,8 +6264,8 @@
         <translation>Bereits in der Queue</translation>
     </message>
     <message>
-        <source>Sent, not deleted</source>
-        <translation>Gesendet, nicht gelöscht</translation>
+        <source>Sent, delete not confirmed</source>
+        <translation>Gesendet, Löschen nicht bestätigt</translation>
     </message>
     <message>
         <source>Unknown</source>
@@ -7401,16 +7408,16 @@
         <translation>%1 nicht mehr offen</translation>
     </message>
     <message>
-        <source>%1 sent, not marked</source>
-        <translation>%1 gesendet, nicht markiert</translation>
+        <source>%1 sent, mark not confirmed</source>
+        <translation>%1 gesendet, Markierung nicht bestätigt</translation>
     </message>
     <message>
         <source>No longer open</source>
         <translation>Nicht mehr offen</translation>
     </message>
     <message>
-        <source>Sent, not marked</source>
-        <translation>Gesendet, nicht markiert</translation>
+        <source>Sent, mark not confirmed</source>
+        <translation>Gesendet, Markierung nicht bestätigt</translation>
     </message>
     <message>
         <source>Update the program, or remove the file %1.</source>
@@ -11794,16 +11801,8 @@ Nicht verfügbar: %2</translation>
         <translation>Probelauf gestoppt.</translation>
     </message>
     <message>
-        <source>Read the DLQ again</source>
-        <translation>DLQ erneut lesen</translation>
-    </message>
-    <message>
         <source>Nothing was sent. The broker may still reject messages in the real run.</source>
         <translation>Es wurde nichts gesendet. Im echten Lauf kann der Broker Nachrichten trotzdem ablehnen.</translation>
-    </message>
-    <message>
-        <source>On some brokers, reading is audited or counts as receiving.</source>
-        <translation>Bei manchen Brokern wird das Lesen protokolliert oder zählt als Empfang.</translation>
     </message>
     <message>
         <source>Messages that are left out</source>
@@ -16219,6 +16218,14 @@ Nicht verfügbar: %2</translation>
         <translation>Nochm&amp;als prüfen</translation>
     </message>
     <message>
+        <source>On some brokers, reading is audited or counts as receiving.</source>
+        <translation>Bei manchen Brokern wird das Lesen protokolliert oder zählt als Empfang.</translation>
+    </message>
+    <message>
+        <source>Read the DLQ again</source>
+        <translation>DLQ erneut lesen</translation>
+    </message>
+    <message>
         <source>This message is no longer in the DLQ.</source>
         <translation>Diese Nachricht ist nicht mehr in der DLQ.</translation>
     </message>
@@ -17968,8 +17975,8 @@ Nicht verfügbar: %2</translation>
         <translation>Neu &amp;veröffentlichen und offen lassen</translation>
     </message>
     <message>
-        <source>The payload is not edited, but the broker has reformatted it.</source>
-        <translation>Die Payload ist nicht bearbeitet, aber der Broker hat sie neu formatiert.</translation>
+        <source>The payload is not edited, but the broker may have reformatted it.</source>
+        <translation>Die Payload ist nicht bearbeitet, aber der Broker hat sie möglicherweise neu formatiert.</translation>
     </message>
     <message>
         <source>Message:</source>

@@ -66,6 +66,13 @@
             <numerusform>The shared ledger shows an earlier redrive of %Ln messages from another dead letter. Consumers get a duplicate.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Skips %Ln message(s) handled since the list was read.</source>
+        <translation>
+            <numerusform>Skips %Ln message handled since the list was read.</numerusform>
+            <numerusform>Skips %Ln messages handled since the list was read.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>QueenPreview</name>

@@ -71,6 +71,17 @@ bool DeadLetterCounts::isListEstimated() const
     return queue ? m_estimates.contains({*queue, {}}) : !m_estimates.isEmpty();
 }
 
+bool DeadLetterCounts::isListOutdated()
+{
+    const LetterLoader &loader = m_session.loader();
+    if (!loader.tellsAll())
+        return false;
+    const qint64 known = m_session.letters().total() + std::max<qint64>(loader.total().value_or(0) - loader.read(), 0);
+    if (!m_session.isBusy() && m_session.depth().sampledAt() > loader.readAt() && ofList().value_or(known) != known)
+        m_outdatedRead = loader.readAt();
+    return m_outdatedRead == loader.readAt();
+}
+
 DepthEstimate::Moment DeadLetterCounts::now() const
 {
     return {.poll = m_session.depth().asked(), .at = m_session.depth().now()};

@@ -29,6 +29,8 @@ public:
     [[nodiscard]] std::optional<qint64> ofList() const; //!< how many the shown list should have
     //! ofList() rests on an estimate.
     [[nodiscard]] bool isListEstimated() const;
+    //! A depth has contradicted the shown list since it was read. Remains true until the next read.
+    [[nodiscard]] bool isListOutdated();
     //! The change over growthWindow; nothing when it was not sampled for that long.
     [[nodiscard]] std::optional<qint64> growth(const QString &queue, const QString &group = {}) const;
     //! The broker's own samples if it has any, otherwise the recorded counts. Null: neither.
@@ -60,6 +62,7 @@ private:
     QHash<QString, qint64> m_countedDepths; //!< by queue: its depth when it was last counted
     QHash<DepthKey, DepthSeries> m_history;
     QHash<DepthKey, DepthEstimate> m_estimates;
+    EpochMs m_outdatedRead = -1; //!< LetterLoader::readAt() of an outdated list
     QTimer m_announcement; //!< one Session::dataChanged() for many changes of a run
 };
 

@@ -56,7 +56,8 @@ bool isOpen(const RedriveRunner &run)
 Preflight::Coverage listCoverage(Session &session, const RedrivePlan &plan)
 {
     const LetterKey &key = plan.letters.anyKey();
-    if ((!plan.letters.isFromList() && !plan.isAddressed) || session.letters().store().find(key) < 0)
+    if ((!plan.letters.isFromList() && !plan.isAddressed) || session.letters().store().find(key) < 0
+        || session.isUnreachable())
         return Preflight::Coverage::None;
     const LetterQuery &query = session.loader().query();
     // One group's list lacks the older messages of the others, if they have any.
@@ -64,7 +65,7 @@ Preflight::Coverage listCoverage(Session &session, const RedrivePlan &plan)
         || (query.queue && query.range.isDefault() && session.counts().of(key.queue) == session.letters().total());
     const bool isComplete
         = hasAllGroups && session.loader().hasWholeRange() && !query.range.since && !query.range.until;
-    return isComplete ? Preflight::Coverage::Queues : Preflight::Coverage::Plan;
+    return isComplete && !session.counts().isListOutdated() ? Preflight::Coverage::Queues : Preflight::Coverage::Plan;
 }
 
 } // namespace

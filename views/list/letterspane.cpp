@@ -419,18 +419,6 @@ QString LettersPane::scope() const
     return visible(query.queue.value_or(QString())) + u" › "_s + sentences::groupName(*query.group);
 }
 
-QString LettersPane::outdatedNote(qint64 listed)
-{
-    const LetterLoader &loader = m_session->loader();
-    if (!loader.tellsAll() || m_session->isBusy() || m_session->depth().sampledAt() <= loader.readAt())
-        return {};
-    if (const auto depth = m_session->counts().ofList(); depth && *depth != listed) {
-        m_outdatedRead = loader.readAt();
-        return tr("now %1 in the DLQ, press F5").arg(number(*depth));
-    }
-    return m_outdatedRead == loader.readAt() ? tr("the DLQ may have changed, press F5") : QString();
-}
-
 void LettersPane::reflectSummary()
 {
     m_scope->setText(scope());
@@ -449,8 +437,11 @@ void LettersPane::reflectSummary()
         parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
                      .arg(number(shown), number(known));
     }
-    if (const QString note = outdatedNote(known); !note.isEmpty())
-        parts << note;
+    if (!m_session->isBusy() && m_session->counts().isListOutdated()) {
+        const qint64 depth = m_session->counts().ofList().value_or(known);
+        parts << (depth == known ? tr("the DLQ may have changed, press F5")
+                                 : tr("now %1 in the DLQ, press F5").arg(number(depth)));
+    }
     if (m_session->letters().isPartial())
         parts << tr("searching…");
     if (const qsizetype untested = m_session->letters().untested(); untested > 0)

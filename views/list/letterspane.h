@@ -72,7 +72,6 @@ private:
     void reflectScope();
     void countSelection();
     void reflectSummary();
-    [[nodiscard]] QString outdatedNote(qint64 listed);
     void reflectEmptiness();
     void chooseLetter();
     void saveColumns();
@@ -105,7 +104,6 @@ private:
     int m_selected = 0;
     bool m_selectionMoved = false; //!< since it was added up
     qint64 m_newsTold = 0;
-    qint64 m_outdatedRead = -1; //!< LetterLoader::readAt() of a list that a depth has contradicted
     bool m_failedOffline = false; //!< the list has been in its failed state during an outage
 };
 

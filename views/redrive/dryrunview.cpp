@@ -14,7 +14,6 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QPushButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -77,13 +76,11 @@ QStringList dryRunReasons(const PreflightReport &report)
 
 } // namespace
 
-DryRunView::DryRunView(bool readsOnRequest, QWidget *parent)
+DryRunView::DryRunView(QWidget *parent)
     : QWidget(parent)
-    , m_readsOnRequest(readsOnRequest)
     , m_leftOut(new LeftOutModel(this))
     , m_result(wrappedLabel("dryRunResult"_L1, this))
     , m_destinations(wrappedLabel("planDestinations"_L1, this))
-    , m_readQueue(plainButton("dryRunReadQueue"_L1, tr("Read the DLQ again"), this))
     , m_reasons(wrappedLabel("planRefusals"_L1, this))
     , m_table(new QTreeView(this))
 {
@@ -94,7 +91,6 @@ DryRunView::DryRunView(bool readsOnRequest, QWidget *parent)
     m_destinations->setAutoFillBackground(true);
     m_destinations->setMargin(6);
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
-    m_readQueue->setToolTip(tr("On some brokers, reading is audited or counts as receiving."));
     m_table->setObjectName("dryRunTable"_L1);
     m_table->setAccessibleName(tr("Messages that are left out"));
     m_table->setModel(m_leftOut);
@@ -110,10 +106,8 @@ DryRunView::DryRunView(bool readsOnRequest, QWidget *parent)
     band->addWidget(m_destinations, 2);
     auto *column = innerColumn(this, 4);
     column->addLayout(band);
-    column->addWidget(m_readQueue, 0, Qt::AlignLeading);
     column->addWidget(m_reasons);
     column->addWidget(m_table);
-    connect(m_readQueue, &QPushButton::clicked, this, &DryRunView::readQueueRequested);
     m_progress.setInterval(100);
     connect(&m_progress, &QTimer::timeout, this, &DryRunView::showResult);
     showDryRun(nullptr, {});
@@ -130,8 +124,6 @@ void DryRunView::showDryRun(const Preflight *dryRun, const PlannedLetters &leftA
 
     const Preflight *finished = dryRun && dryRun->state() == Preflight::State::Finished ? dryRun : nullptr;
     m_destinations->setText(finished ? sentences::destinations(finished->report()) : QString());
-    m_readQueue->setVisible(m_readsOnRequest && finished
-                            && finished->report().effects.contains(Effect::PresenceUnchecked));
     QStringList reasons = finished ? dryRunReasons(finished->report()) : QStringList();
     if (!leftAlone.empty())
         reasons.append(

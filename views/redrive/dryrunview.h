@@ -9,7 +9,6 @@
 #include <QTimer>
 #include <QWidget>
 
-class QPushButton;
 class QTreeView;
 
 namespace dlo {
@@ -18,19 +17,15 @@ class LeftOutModel;
 class PlainLabel;
 
 /*! The result of the review sheet's dry run: how many messages are ready, where they go, and which are left out and
-   why. Object names: dryRunResult, planDestinations, planRefusals, dryRunTable, dryRunReadQueue. */
+   why. Object names: dryRunResult, planDestinations, planRefusals, dryRunTable. */
 class DryRunView final : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a readsOnRequest: the dry run can read the DLQ again.
-    DryRunView(bool readsOnRequest, QWidget *parent);
+    explicit DryRunView(QWidget *parent);
 
     //! Call whenever the state of \a dryRun changes; null: none is running. \a leftAlone: not matched by the fix.
     void showDryRun(const Preflight *dryRun, const PlannedLetters &leftAlone);
-
-Q_SIGNALS:
-    void readQueueRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -38,12 +33,10 @@ protected:
 private:
     void showResult();
 
-    bool m_readsOnRequest;
     QPointer<const Preflight> m_dryRun;
     LeftOutModel *m_leftOut;
     PlainLabel *m_result;
     PlainLabel *m_destinations;
-    QPushButton *m_readQueue;
     PlainLabel *m_reasons;
     QTreeView *m_table;
     QTimer m_progress; //!< showing it costs more than checking a batch

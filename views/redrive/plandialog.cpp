@@ -158,7 +158,7 @@ void PlanDialog::buildLayout(FixForm *fix)
         !m_fix && !m_isFromFile && (action == RedriveAction::Replay || action == RedriveAction::Republish))
         rows->addWidget(methodRow(*m_session, action, false));
     // Outside the body, so that the result and the warnings never scroll out of sight.
-    m_dryRun = new DryRunView(m_session->policy().previewReadsOnRequest(), this);
+    m_dryRun = new DryRunView(this);
     rows->addWidget(m_dryRun);
     m_lost = addSheetLine(rows, "planLost"_L1);
     m_preflight = new PreflightPanel(m_session, u"planEffects"_s, this);
@@ -316,7 +316,6 @@ void PlanDialog::connectFields()
     connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanDialog::recheck);
     connect(m_advanced, &AdvancedForm::changed, this, &PlanDialog::updateButtons);
     connect(m_advanced, &AdvancedForm::toggled, this, &PlanDialog::grow, Qt::QueuedConnection);
-    connect(m_dryRun, &DryRunView::readQueueRequested, m_preflight, &PreflightPanel::readQueue);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showDryRun);
     connect(m_preflight, &PreflightPanel::exportRequested, this, &PlanDialog::leaveForExport);
     connect(m_session, &Session::permissionsChanged, this, [this] {

@@ -46,6 +46,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_plainText(new QCheckBox(tr("Send as plain text instead of encrypted"), this))
     , m_export(new QPushButton(tr("E&xport first…"), this))
     , m_retry(new QPushButton(tr("Check &again"), this))
+    , m_read(new QPushButton(tr("Read the DLQ again"), this))
 {
     setObjectName("preflightPanel"_L1);
     m_effects->setObjectName(effectsName);
@@ -69,7 +70,9 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     connect(m_plainText, &QCheckBox::clicked, this, &PreflightPanel::restart);
     add(m_export, "preflightExport"_L1, Qt::AlignLeading);
     add(m_retry, "preflightRetry"_L1, Qt::AlignLeading);
-    for (auto *button : {m_export, m_retry})
+    add(m_read, "preflightRead"_L1, Qt::AlignLeading);
+    m_read->setToolTip(tr("On some brokers, reading is audited or counts as receiving."));
+    for (auto *button : {m_export, m_retry, m_read})
         button->setAutoDefault(false);
 
     for (auto *box : {m_skip, m_force}) {
@@ -82,6 +85,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
         connect(box, &QCheckBox::toggled, this, &PreflightPanel::changed);
     connect(m_export, &QPushButton::clicked, this, &PreflightPanel::exportRequested);
     connect(m_retry, &QPushButton::clicked, this, &PreflightPanel::restart);
+    connect(m_read, &QPushButton::clicked, this, &PreflightPanel::readQueue);
     connect(session, &Session::stateChanged, this, &PreflightPanel::restart);
     forgetReadings();
 }
@@ -144,6 +148,7 @@ void PreflightPanel::check(RedrivePlan plan)
 void PreflightPanel::readQueue()
 {
     m_mode = Preflight::Mode::DryRun;
+    m_read->hide();
     restart();
 }
 
@@ -211,6 +216,8 @@ void PreflightPanel::showReport()
     m_reset->setVisible(keepsRetryState() || found->resetsPayloads);
     m_plainText->setVisible(m_plainText->isChecked() || found->mayDecrypt);
     m_export->setVisible(found->irreversible > 0);
+    m_read->setVisible(m_session && m_session->policy().previewReadsOnRequest()
+                       && found->effects.contains(Effect::PresenceUnchecked));
     layout()->activate();
     Q_EMIT changed();
 }

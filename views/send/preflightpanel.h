@@ -48,14 +48,13 @@ public:
     //! Payloads that were decrypted or fetched for the check.
     [[nodiscard]] const PayloadRecovery::Recovered &recovered() const { return *m_readings->payloads; }
     [[nodiscard]] const Preflight *preflight() const { return m_preflight; } //!< null while no plan is checked
-    //! From now on, also checks that the messages are still there on brokers where reading has side effects.
-    void readQueue();
 
 Q_SIGNALS:
     void changed(); //!< report() or whyNot()
     void exportRequested();
 
 private:
+    void readQueue();
     void restart();
     void showReport();
 
@@ -77,6 +76,7 @@ private:
     QCheckBox *m_plainText;
     QPushButton *m_export;
     QPushButton *m_retry;
+    QPushButton *m_read;
     Preflight::Mode m_mode = Preflight::Mode::Preview;
 };
 

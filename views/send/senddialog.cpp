@@ -306,7 +306,7 @@ void SendDialog::addWhatIsSent(QVBoxLayout *column, QSettings *settings)
     if (replay && (m_plan.edited || m_plan.headers))
         text = tr("Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.");
     else if (why == FateReason::BrokerReprints || why == FateReason::BrokerReformats)
-        text = tr("The payload is not edited, but the broker has reformatted it.");
+        text = tr("The payload is not edited, but the broker may have reformatted it.");
     else if (replay)
         text = tr("The payload stored on the broker, unchanged.");
     else if (m_plan.wrapper.isEmpty())

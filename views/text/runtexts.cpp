@@ -50,7 +50,7 @@ QString counted(RowState state, Settlement settlement)
     case RowState::Duplicate:
         return Tr::tr("%1 already in queue");
     case RowState::SentNotRemoved:
-        return marks ? Tr::tr("%1 sent, not marked") : Tr::tr("%1 sent, not deleted");
+        return marks ? Tr::tr("%1 sent, mark not confirmed") : Tr::tr("%1 sent, delete not confirmed");
     case RowState::Unknown:
         return Tr::tr("%1 unknown");
     case RowState::Skipped:
@@ -291,7 +291,7 @@ QString outcome(RowState state, Settlement settlement)
     case RowState::Duplicate:
         return Tr::tr("Already in queue");
     case RowState::SentNotRemoved:
-        return marks ? Tr::tr("Sent, not marked") : Tr::tr("Sent, not deleted");
+        return marks ? Tr::tr("Sent, mark not confirmed") : Tr::tr("Sent, delete not confirmed");
     case RowState::Unknown:
         return Tr::tr("Unknown");
     case RowState::Skipped:

@@ -76,7 +76,9 @@ private:
     HeaderRules m_rules = kafkaHeaderRules();
     std::map<QString, Sends> m_sends;
     QStringList m_sources;
-    QSet<QStringList> m_origins; //!< topic, partition and offset; only with a shared ledger
+    //! Topic, partition and offset, by PushItem::redrivenFrom. Only with a shared ledger.
+    QMultiHash<QString, QStringList> m_origins;
+    bool m_skipsHandled = false; //!< a push does not
     std::vector<ConsumerGroup> m_dlqConsumers;
     int m_looping = 0;
     int m_foreign = 0;
@@ -135,6 +137,7 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
 
 QCoro::Task<Result<void>> KafkaPreview::checkAccess(QString /*queue*/)
 {
+    m_skipsHandled = true;
     const Destination ledger{m_kafka->ledgerTopic};
     if (ledger.queue.isEmpty())
         co_return {};
@@ -151,7 +154,7 @@ void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record 
     if (origin.queue == item.to.queue)
         sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
     if (!m_kafka->ledgerTopic.isEmpty() && !origin.position.isEmpty())
-        m_origins.insert({origin.queue, origin.partition, origin.position});
+        m_origins.insert(item.redrivenFrom, {origin.queue, origin.partition, origin.position});
     if (record.key) {
         const QString before
             = std::exchange(sends.partitionOfKey[qHashMulti(0, *record.key, record.partition)], origin.partition);
@@ -162,7 +165,8 @@ void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record 
 //! The journal knows only this computer's sends.
 QCoro::Task<> KafkaPreview::findRedrivenOrigins()
 {
-    int found = 0;
+    qsizetype handled = 0;
+    QSet<QStringList> redriven;
     const auto listed = co_await m_deadLetterTopics();
     bool isComplete = listed.has_value();
     const QDeadlineTimer limit(std::chrono::seconds(30));
@@ -176,15 +180,20 @@ QCoro::Task<> KafkaPreview::findRedrivenOrigins()
             }
             for (const DeadLetter &letter : page->letters) {
                 const MessageOrigin origin = letter.origin();
-                found += int(letter.handling.state == HandledState::Redriven
-                             && m_origins.remove({origin.queue, origin.partition, origin.position}));
+                if (letter.handling.state == HandledState::Redriven)
+                    redriven.insert({origin.queue, origin.partition, origin.position});
+                if (m_skipsHandled)
+                    handled += m_origins.remove(dlq + u'@' + letter.messageId);
             }
         }
     }
     if (!isComplete)
         add(Level::Warning, "origin-unchecked",
             tr("Not checked: whether a colleague has redriven these messages for another consumer group."));
-    if (found > 0)
+    if (handled > 0)
+        add(Level::Warning, "handled-since",
+            tr("Skips %Ln message(s) handled since the list was read.", nullptr, int(handled)));
+    if (const auto found = int(redriven.intersect({m_origins.cbegin(), m_origins.cend()}).size()); found > 0)
         add(Level::Warning, "origin-redriven",
             tr("The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a "
                "duplicate.",

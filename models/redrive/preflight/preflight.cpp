@@ -211,7 +211,7 @@ bool Preflight::mayRead() const
 bool Preflight::usesLoadedList() const
 {
     return m_mode == Mode::Preview && m_listed && m_coverage != Coverage::None && m_can.reading == ReadEffect::None
-        && !reachesOthers();
+        && !m_readings->needsBrokerList;
 }
 
 bool Preflight::reachesOthers() const
@@ -323,9 +323,10 @@ QCoro::Task<bool> Preflight::findOvertaken()
             co_return false;
     }
     const Overtaking overtakes = std::max(read.value_or(listed), m_refusedOrder.isOvertaken());
+    const bool isUnread = m_can.reading == ReadEffect::None && m_report.effects.contains(Effect::PresenceUnchecked);
     if (overtakes != Overtaking::No)
         m_report.effects.insert(warningFor(overtakes));
-    else if (m_readings->presence->hasUnreadableRows() || (!read && usesLoadedList() && m_coverage == Coverage::Plan))
+    else if (m_readings->presence->hasUnreadableRows() || (isUnread && m_coverage != Coverage::Queues))
         m_report.effects.insert(Effect::MayOvertake);
     co_return true;
 }
@@ -505,6 +506,7 @@ QCoro::Task<bool> Preflight::prepare()
         m_report.replayKeepsNumbers
             = m_can.can(Ability::Replay) && m_can.replayed.of(Trait::Payload).why != FateReason::BrokerReprints;
     }
+    m_readings->needsBrokerList |= m_broker && reachesOthers();
     auto ordering = QtConcurrent::run(
         [plan = m_plan, order = RedriveLanes::orderOf(m_can)] { return RedriveLanes(*plan, order); });
     if (usesLoadedList() && m_plan->action != RedriveAction::Remove)

@@ -69,6 +69,7 @@ public:
         QHash<QString, QueueRole> roles = {};
         QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
         std::optional<QFuture<Overtaking>> overtakesListed = std::nullopt; //!< see setListed()
+        bool needsBrokerList = false; //!< once one preflight does, none goes back to the older setListed()
         Coverage coverage = Coverage::None; //!< of the list that overtakesListed compares
         std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
     };

@@ -40,6 +40,51 @@ private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
     void cleanup() { end(); }
 
+    void keepingOriginalsDoesNotForgetWhatWasRead()
+    {
+        begin(3);
+        m_broker->take(m_letters[0].key());
+        m_flow->ask(RedriveAction::Republish, entries());
+        QCOMPARE(text("dryRunResult"), u"Dry run: 2 ready · 1 no longer in DLQ"_s);
+        find<QCheckBox>("planKeep")->click();
+        QCOMPARE(text("dryRunResult"), u"Dry run: 2 ready · 1 no longer in DLQ"_s);
+    }
+
+    void outdatedListWarnsOfTheOrderUntilTheDlqIsRead()
+    {
+        begin(3);
+        const DeadLetter letter = test::sampleLetter(7); // in the partition of number 0
+        m_broker->setLetters({letter});
+        m_session->loader().load({.queue = u"orders"_s});
+        QTRY_VERIFY(m_session->loader().tellsAll() && m_session->letters().total() == 1);
+        m_broker->setLetters({test::sampleLetter(0), letter});
+        m_session->depth().setInterval(std::chrono::milliseconds(100));
+        QTRY_COMPARE(m_session->counts().ofList(), 2);
+        QTRY_VERIFY(m_session->counts().isListOutdated());
+
+        PreflightPanel panel(&*m_session, {}, nullptr);
+        panel.check(RedrivePlan::of(RedriveRequest::republish(letter, "{}", letter.home(), false)));
+        QTRY_VERIFY(panel.report());
+        QVERIFY(panel.report()->effects.contains(Effect::MayOvertake));
+        auto *read = panel.findChild<QPushButton *>(u"preflightRead"_s);
+        QVERIFY(!read->isHidden());
+        read->click();
+        QTRY_VERIFY(panel.report());
+        QVERIFY(panel.report()->effects.contains(Effect::Overtakes));
+    }
+
+    void loadedListDoesNotHideAnOutage()
+    {
+        begin(1);
+        m_broker->depths.failNext({.kind = ErrorKind::Network});
+        m_session->depth().sampleNow();
+        QTRY_VERIFY(m_session->isUnreachable());
+        m_broker->pages.failNext({.kind = ErrorKind::Network});
+        PreflightPanel panel(&*m_session, {}, nullptr);
+        panel.check(RedrivePlan::of(RedriveRequest::republish(m_letters[0], "{}", m_letters[0].home(), false)));
+        QTRY_COMPARE(panel.preflight()->state(), Preflight::State::Stopped);
+    }
+
     void saysWhatItDoes()
     {
         begin(30);
@@ -134,7 +179,7 @@ private Q_SLOTS:
         m_broker->take(m_letters[0].key());
         QCOMPARE(text("dryRunResult"), u"Dry run passed: 3 ready."_s);
         QVERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"Not checked"_s));
-        auto *read = find<QPushButton>("dryRunReadQueue");
+        auto *read = find<QPushButton>("preflightRead");
         QVERIFY(read->isVisible());
         read->click();
         QCOMPARE(text("dryRunResult"), u"Dry run: 2 ready · 1 no longer in DLQ"_s);

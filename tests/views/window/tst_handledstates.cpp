@@ -189,9 +189,9 @@ private Q_SLOTS:
         RedriveCounts counts;
         counts.set(RowState::Gone, 2);
         counts.set(RowState::SentNotRemoved, 1);
-        QCOMPARE(runtexts::counts(counts, Settlement::MarkHandled), u"2 no longer open · 1 sent, not marked"_s);
-        QCOMPARE(runtexts::counts(counts, Settlement::Delete), u"2 no longer in DLQ · 1 sent, not deleted"_s);
-        QCOMPARE(runtexts::outcome(RowState::SentNotRemoved, Settlement::MarkHandled), u"Sent, not marked"_s);
+        QCOMPARE(runtexts::counts(counts, Settlement::MarkHandled), u"2 no longer open · 1 sent, mark not confirmed"_s);
+        QCOMPARE(runtexts::counts(counts, Settlement::Delete), u"2 no longer in DLQ · 1 sent, delete not confirmed"_s);
+        QCOMPARE(runtexts::outcome(RowState::SentNotRemoved, Settlement::MarkHandled), u"Sent, mark not confirmed"_s);
     }
 
     void aDiscardLeavesOpenAndChangesStateInAll()

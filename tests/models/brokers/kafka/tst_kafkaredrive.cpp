@@ -15,6 +15,11 @@
 #include "redrive/unfinishedbatch.h"
 #include "support/await.h"
 #include "support/faketransport.h"
+#include "support/seed.h"
+#include "repeats/readcheck.h"
+#include "repeats/redrivesummary.h"
+#include "session/depthcheck.h"
+#include "letters/entrylist.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -143,6 +148,33 @@ private Q_SLOTS:
         QCOMPARE(redrive(letter).outcome, Outcome::Gone);
         QCOMPARE(redrive(handled).code, VerdictCode::AlreadyHandled);
         QCOMPARE(m_kafka->calls(Call::Produce), 0);
+    }
+
+    void recordHandledSinceTheListWasReadIsNoDuplicate()
+    {
+        m_kafka->addTopic(u"ledger"_s, 1, {{u"cleanup.policy"_s, u"compact"_s}});
+        connectClient({{u"ledgerTopic"_s, u"ledger"_s}});
+        auto headers = originHeaders();
+        headers.push_back({"kafka_dlt-original-offset", QByteArray(8, '\0')});
+        m_kafka->append(m_dlt, {.value = "1"_ba, .headers = headers});
+        RedrivePlan stale = plan();
+        QCOMPARE(run(stale).of(RowState::Done), 1);
+
+        Journal colleague(m_dir->filePath(u"colleague.db"_s));
+        for (const RedriveAction action : {RedriveAction::Republish, RedriveAction::Push}) {
+            stale.action = action;
+            Preflight preflight(stale, m_origin, colleague);
+            preflight.setBroker(m_client.get());
+            preflight.setMode(Preflight::Mode::Preview);
+            preflight.setListed(std::make_shared<EntryList>());
+            preflight.setCoverage(Preflight::Coverage::Queues);
+            preflight.start();
+            QTRY_COMPARE(preflight.state(), Preflight::State::Finished);
+            const auto &notes = preflight.report().notes;
+            const bool isSent = action == RedriveAction::Push;
+            QCOMPARE(std::ranges::contains(notes, "origin-redriven"_L1, &ActionNote::code), isSent);
+            QCOMPARE(std::ranges::contains(notes, "handled-since"_L1, &ActionNote::code), !isSent);
+        }
     }
 
     void refusalLeavesTheRecordOpen_data()
@@ -668,7 +700,3 @@ private:
 
 QTEST_GUILESS_MAIN(KafkaRedriveTest)
 #include "tst_kafkaredrive.moc"
-#include "support/seed.h"
-#include "repeats/readcheck.h"
-#include "repeats/redrivesummary.h"
-#include "session/depthcheck.h"
