@@ -7998,8 +7998,8 @@
         </translation>
     </message>
     <message>
-        <source>Not checked: whether this overtakes an older message. Some dead letters are not loaded or cannot be read.</source>
-        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Einige Dead Letters sind nicht geladen oder nicht lesbar.</translation>
+        <source>Not checked: whether this overtakes an older message. The list is incomplete or out of date.</source>
+        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Die Liste ist unvollständig oder veraltet.</translation>
     </message>
     <message>
         <source>The destination is a DLQ, so the messages may never reach a consumer.</source>

@@ -148,8 +148,7 @@ QString effect(Effect effect, const PreflightReport &report)
     case Effect::OrderUnchecked:
         return Tr::tr("Not checked: the original order. Source offsets are missing or were reused.");
     case Effect::MayOvertake:
-        return Tr::tr("Not checked: whether this overtakes an older message. Some dead letters are not loaded or "
-                      "cannot be read.");
+        return Tr::tr("Not checked: whether this overtakes an older message. The list is incomplete or out of date.");
     case Effect::DestinationIsOtherDlq:
         return Tr::tr("The destination is a DLQ, so the messages may never reach a consumer.");
     case Effect::DestinationRoleUnchecked:
