@@ -216,6 +216,8 @@ public:
     QCoro::Task<Result<std::optional<std::vector<Header>>>> sentHeaders(qint64 id);
     //! Newest first.
     QCoro::Task<Result<std::vector<JournalEntry>>> entries(int limit = 500);
+    //! In order of their last change.
+    QCoro::Task<Result<std::vector<JournalEntry>>> entries(const QList<qint64> &ids);
     //! Open, unowned entries, newest first: Unknown, and Sent or Removing after a release or a crash.
     QCoro::Task<Result<std::vector<JournalEntry>>> unfinished();
     //! NotFound "no-entry".

@@ -187,7 +187,7 @@ void RedriveLanes::ended(Row row)
         offer(m_laneOf[row]);
 }
 
-void RedriveLanes::giveBack(Row row)
+void RedriveLanes::requeue(Row row)
 {
     Lane &lane = m_lanes[m_laneOf[row]];
     std::size_t at = --lane.next;
@@ -195,7 +195,8 @@ void RedriveLanes::giveBack(Row row)
         lane.rows[at] = lane.rows[at + 1];
     lane.rows[at] = row;
     ++m_left;
-    ended(row);
+    if (lane.inProgress == 0)
+        offer(m_laneOf[row]);
 }
 
 void RedriveLanes::noteNotSent(Row row)
@@ -209,6 +210,7 @@ void RedriveLanes::noteNotSent(Row row)
 void RedriveLanes::noteSent(Row row)
 {
     const std::pair position(m_laneOf[row], m_placeOf[row]);
+    m_notSent.erase(position);
     m_lanes[position.first].sentUpTo = std::max(m_lanes[position.first].sentUpTo, position.second);
     for (auto older = m_notSent.lower_bound({position.first, 0}); older != m_notSent.end() && older->first < position;
          older = m_notSent.erase(older))

@@ -52,8 +52,8 @@ public:
     [[nodiscard]] bool isPipelined() const { return m_isPipelined; }
     //! Action::isLaneInterrupted for a row that next() has just given. Null without pipelining.
     [[nodiscard]] std::shared_ptr<bool> interruptionOf(Row row) const { return m_lanes[m_laneOf[row]].isInterrupted; }
-    //! Of an interrupted lane: next() gives \a row again in its place, once none of the lane is in progress.
-    void giveBack(Row row);
+    //! next() gives \a row again, before the later rows of its lane. Does not replace ended().
+    void requeue(Row row);
 
     void noteNotSent(Row row);
     void noteSent(Row row);

@@ -3,6 +3,8 @@
 
 #include "redrive/redriverunner.h"
 
+#include "journal/outcometable.h"
+#include "journal/runtable.h"
 #include "redrive/canarytrial.h"
 #include "redrive/haltpolicy.h"
 #include "redrive/preflight/presencecheck.h"
@@ -109,6 +111,7 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     : QObject(parent)
     , m_plan(std::make_shared<RedrivePlan>(checked(std::move(plan))))
     , m_clock(clock ? std::move(clock) : std::make_unique<SystemRedriveClock>())
+    , m_journal(journal)
     , m_redriver(origin, journal)
     , m_tally(std::make_unique<RunTally>(m_plan->letters.size()))
     , m_policy(std::make_unique<HaltPolicy>(m_plan->pace.failureLimit))
@@ -124,6 +127,15 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     m_sender = std::make_shared<BatchSender>(&journal, m_window, [self = QPointer(this)](const Batch &finished) {
         if (self && !self->m_closing)
             self->onFinished(finished);
+    });
+    m_resolutionTimer.setSingleShot(true);
+    m_resolutionTimer.callOnTimeout(this, [this] {
+        if (m_state != State::Running && underWay() == 0)
+            readResolutions();
+    });
+    connect(&journal, &Journal::changed, this, [this] {
+        if (!m_openEntries.isEmpty())
+            m_resolutionTimer.start(progressInterval);
     });
 }
 
@@ -228,10 +240,8 @@ void RedriveRunner::resume()
 {
     if (m_state != State::Paused)
         return;
-    if (m_haltReason == HaltReason::OrderInDoubt) {
-        for (const Row row : std::exchange(m_inDoubt, {}))
-            m_scheduler->lanes().ended(row);
-    }
+    if (!m_openEntries.isEmpty())
+        readResolutions(m_haltReason == HaltReason::OrderInDoubt);
     if (std::exchange(m_haltReason, HaltReason::None) == HaltReason::SecondOperator)
         tolerateDuplicates();
     m_haltError.reset();
@@ -244,6 +254,45 @@ void RedriveRunner::resume()
     m_tally->restartRate(m_clock->now());
     m_state = m_canary->phase() == CanaryTrial::Phase::Waiting ? State::Watching : State::Running;
     checkBeforeSending();
+}
+
+//! Reads the journal, because another process may have resolved the entries. Nothing is sent meanwhile.
+QCoro::Task<> RedriveRunner::readResolutions(bool skipsUnresolved)
+{
+    const QPointer<RedriveRunner> self(this);
+    ++m_resolutionReads;
+    const auto entries = co_await m_journal.entries(m_openEntries.keys());
+    if (!self)
+        co_return;
+    for (const JournalEntry &entry : entries.value_or(std::vector<JournalEntry>())) {
+        if (m_openEntries.contains(entry.id))
+            onResolved(isOpen(entry.step) ? m_openEntries.value(entry.id) : m_openEntries.take(entry.id), entry);
+    }
+    for (; skipsUnresolved && !m_inDoubt.empty(); m_inDoubt.pop_back())
+        m_scheduler->lanes().ended(m_inDoubt.back());
+    if (m_haltReason == HaltReason::OrderInDoubt && m_inDoubt.empty())
+        m_haltReason = HaltReason::None;
+    --m_resolutionReads;
+    pump();
+}
+
+void RedriveRunner::onResolved(Row row, const JournalEntry &entry)
+{
+    const RowState before = m_tally->row(row).state;
+    const RowState state = runtable::stateOf(entry.action, entry.step);
+    if (state == before || (before != RowState::Unknown && state != RowState::Done))
+        return;
+    m_tally->noteResolved(row, statesOf(entry.step).outcome, verdictCodeOf(entry.note));
+    RedriveLanes &lanes = m_scheduler->lanes();
+    if (std::erase(m_inDoubt, row) > 0)
+        lanes.ended(row);
+    if (state == RowState::Done || state == RowState::SentNotRemoved) {
+        lanes.noteSent(row);
+    } else if (state == RowState::NotStarted && !lanes.isStopped(row) && m_state != State::Finished
+               && m_state != State::Cancelled) {
+        m_tally->put(row, state);
+        lanes.requeue(row);
+    }
 }
 
 void RedriveRunner::cancel()
@@ -396,6 +445,8 @@ void RedriveRunner::onFinished(const Batch &batch)
         m_scheduler->unlockMessage(m_plan->letters.key(action->row));
         if (action->wasOvertaken && m_plan->pace.keepOrder)
             m_scheduler->lanes().noteOvertaken(action->row);
+        if (isOpen(statesOf(action->verdict.outcome).step))
+            m_openEntries.insert(action->entry.id, action->row);
         if (action->lacksRequest)
             onNotPrepared(action->row, {action->verdict.code, action->verdict.detail});
         else
@@ -490,6 +541,7 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
     if (keepsOrder && state == RowState::Unknown
         && recoveryModeOf(*m_plan, m_redriver.broker()) != SendWindow::RecoveryMode::Manual) {
         m_inDoubt.push_back(row);
+        m_scheduler->lanes().noteNotSent(row);
     } else {
         if (!m_releasedEarly.remove(row))
             m_scheduler->lanes().ended(row);

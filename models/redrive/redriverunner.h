@@ -11,6 +11,7 @@
 #include <QList>
 #include <QMap>
 #include <QObject>
+#include <QTimer>
 
 #include <memory>
 #include <optional>
@@ -108,12 +109,14 @@ private:
     [[nodiscard]] qsizetype underWay() const { return counts().of(RowState::UnderWay); }
     [[nodiscard]] bool isSending() const
     {
-        return m_scheduler && m_state == State::Running && !m_isChecking && !m_closing;
+        return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && !m_closing;
     }
     [[nodiscard]] bool isHeld() const { return heldFor().count() > 0; }
     [[nodiscard]] bool mayLaunch() const;
     QCoro::Task<> prepare();
     QCoro::Task<> checkBeforeSending();
+    QCoro::Task<> readResolutions(bool skipsUnresolved = false);
+    void onResolved(Row row, const JournalEntry &entry);
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
     void stopSending(State state);
     void pump();
@@ -135,6 +138,7 @@ private:
 
     std::shared_ptr<RedrivePlan> m_plan; //!< shared with workers: not changed once started
     std::unique_ptr<RedriveClock> m_clock;
+    Journal &m_journal;
     Redriver m_redriver;
     std::unique_ptr<RunTally> m_tally;
     std::unique_ptr<HaltPolicy> m_policy;
@@ -143,6 +147,9 @@ private:
     std::shared_ptr<SendWindow> m_window;
     std::shared_ptr<BatchSender> m_sender;
     std::vector<Row> m_inDoubt; //!< each holds back its lane
+    QMap<qint64, Row> m_openEntries; //!< by JournalEntry::id; the user can resolve them
+    QTimer m_resolutionTimer;
+    int m_resolutionReads = 0; //!< in progress
     QSet<Row> m_releasedEarly;
     qint64 m_run = 0;
     State m_state = State::Ready;

@@ -17,8 +17,10 @@ std::optional<RunScheduler::Row> RunScheduler::next(Time now)
 {
     for (; m_lanes.isPipelined() && !m_retries.empty() && m_retries.top().first <= now
          && !m_lanes.isStopped(m_retries.top().second);
-         m_retries.pop())
-        m_lanes.giveBack(m_retries.top().second);
+         m_retries.pop()) {
+        m_lanes.requeue(m_retries.top().second);
+        m_lanes.ended(m_retries.top().second);
+    }
     if (m_retries.empty() || m_retries.top().first > now)
         return m_lanes.hasNext() ? std::optional(m_lanes.next()) : std::nullopt;
     const Row row = m_retries.top().second;

@@ -3,6 +3,8 @@
 
 #include "redrive/runtally.h"
 
+#include "journal/outcometable.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -53,6 +55,17 @@ void RunTally::noteSideEffects(quint32 row, const Verdict &verdict)
         }
     }
     m_counts.possibleDuplicates += verdict.code == VerdictCode::GoneMeanwhile ? 1 : 0;
+}
+
+void RunTally::noteResolved(quint32 row, Outcome outcome, VerdictCode code)
+{
+    const auto verdict = std::make_shared<Verdict>(*m_rows[row].verdict);
+    verdict->outcome = outcome;
+    verdict->code = code;
+    verdict->error.reset();
+    m_rows[row].verdict = verdict;
+    noteSideEffects(row, *verdict);
+    put(row, statesOf(outcome).row, {code});
 }
 
 QList<qsizetype> RunTally::takeChanges()

@@ -31,6 +31,7 @@ public:
 
     void put(std::size_t row, RowState state, const LetterRefusal &why = {});
     void noteSideEffects(quint32 row, const Verdict &verdict);
+    void noteResolved(quint32 row, Outcome outcome, VerdictCode code);
     [[nodiscard]] bool hasChanges() const { return !m_changed.isEmpty(); }
     //! The rows that were put() since the last call.
     [[nodiscard]] QList<qsizetype> takeChanges();

@@ -23,6 +23,26 @@ class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
         return numbers;
     }
 
+    void loseResponse(int number, bool isStored)
+    {
+        m_broker->pushes.always(
+            [=, this, isLost = std::make_shared<bool>()](const PushItem &item) -> Result<PushReceipt> {
+                if (item.payload.toInt() != number || std::exchange(*isLost, true))
+                    return m_broker->store(item);
+                if (isStored)
+                    std::ignore = m_broker->store(item);
+                return fail({.kind = ErrorKind::Network, .mayHaveHappened = true});
+            });
+    }
+
+    void mark(Journal &journal, bool wasSent)
+    {
+        const auto open = test::await(journal.unfinished()).value_or(std::vector<JournalEntry>());
+        QCOMPARE(open.size(), 1U);
+        Redriver redriver(m_runner->redriver().origin(), journal);
+        QCOMPARE(test::await(redriver.settle(open.front(), wasSent)).code, VerdictCode::SettledByHand);
+    }
+
 private Q_SLOTS:
     void init()
     {
@@ -100,6 +120,60 @@ private Q_SLOTS:
         QCOMPARE(stored().size(), messages);
         QVERIFY(std::ranges::is_sorted(stored()));
         QCOMPARE(m_runner->overtaken(), 0);
+    }
+
+    void resumeFollowsTheResolution_data()
+    {
+        QTest::addColumn<bool>("isPipelined");
+        QTest::addColumn<bool>("isResolved");
+        QTest::addColumn<bool>("wasStored");
+        QTest::addColumn<bool>("isElsewhere");
+        for (const bool isPipelined : {false, true}) {
+            const char *kind = isPipelined ? "pipelined" : "one by one";
+            QTest::addRow("%s, unresolved", kind) << isPipelined << false << false << false;
+            QTest::addRow("%s, sent", kind) << isPipelined << true << true << false;
+            QTest::addRow("%s, not sent", kind) << isPipelined << true << false << false;
+            QTest::addRow("%s, not sent, other process", kind) << isPipelined << true << false << true;
+        }
+    }
+    void resumeFollowsTheResolution()
+    {
+        QFETCH(const bool, isPipelined);
+        QFETCH(const bool, isResolved);
+        QFETCH(const bool, wasStored);
+        QFETCH(const bool, isElsewhere);
+        BrokerInfo info = m_broker->info();
+        info.capabilities.pushed.keepsOrder = isPipelined;
+        m_broker->setInfo(info);
+        m_plan.pace.atOnce = 1;
+        loseResponse(2, wasStored);
+        make().start();
+        QVERIFY(reaches(RedriveRunner::State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::OrderInDoubt);
+        if (isElsewhere) {
+            Journal other(m_file);
+            mark(other, wasStored);
+        } else if (isResolved) {
+            mark(*m_journal, wasStored);
+            QTRY_COMPARE(count(RowState::Unknown), 0);
+            QCOMPARE(m_runner->haltReason(), HaltReason::None);
+        }
+        m_runner->resume();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(stored().size(), isResolved ? messages : messages - 1);
+        QVERIFY(std::ranges::is_sorted(stored()));
+        QCOMPARE(m_runner->overtaken(), isResolved ? 0 : 1);
+        QVERIFY(m_sumsUp);
+    }
+
+    void finishedRunOffersAnUnsentMessageForRetry()
+    {
+        loseResponse(messages - 1, false);
+        make();
+        QVERIFY(runs());
+        mark(*m_journal, false);
+        QTRY_COMPARE(m_runner->planFor({RowState::Failed}).letters.size(), 1U);
+        QCOMPARE(stored().size(), messages - 1);
     }
 
     void reportsExactlyWhatWasOvertaken_data()
