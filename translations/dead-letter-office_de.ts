@@ -5720,10 +5720,6 @@
         <translation>Falls ja, wird er jetzt wie geplant gelöscht.</translation>
     </message>
     <message>
-        <source>The original is then deleted, as planned.</source>
-        <translation>Danach wird das Original wie geplant gelöscht.</translation>
-    </message>
-    <message>
         <source>The original stays in the DLQ, as planned.</source>
         <translation>Das Original bleibt wie geplant in der DLQ.</translation>
     </message>
@@ -8329,12 +8325,12 @@
         </translation>
     </message>
     <message>
-        <source>The message is published to %1 again with the same ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
-        <translation>Die Nachricht wird mit derselben ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+        <source>If %1 would still recognise a duplicate, the message is published again with the same ID, %2. Otherwise, nothing is sent, and the outcome stays unknown unless the copy is found.</source>
+        <translation>Erkennt %1 ein Duplikat noch, wird die Nachricht mit derselben ID %2 erneut veröffentlicht. Andernfalls wird nichts gesendet, und das Ergebnis bleibt unbekannt, sofern die Kopie nicht gefunden wird.</translation>
     </message>
     <message>
-        <source>If so, the message is published to %1 again with the same ID, %2. If the first attempt was stored, the broker ignores the duplicate, but a queue without deduplication gets a second copy. If it was not stored, the message is sent now.</source>
-        <translation>Falls ja, wird die Nachricht mit derselben ID %2 erneut in %1 veröffentlicht. Wurde der erste Versuch gespeichert, ignoriert der Broker das Duplikat; eine Queue ohne Deduplizierung erhält jedoch eine zweite Kopie. Wurde er nicht gespeichert, wird die Nachricht jetzt gesendet.</translation>
+        <source>Once the copy is confirmed, the original is deleted.</source>
+        <translation>Sobald die Kopie bestätigt ist, wird das Original gelöscht.</translation>
     </message>
     <message numerus="yes">
         <source>Cause still occurring (%1): %Ln unchanged message(s) may fail again.</source>
@@ -13243,16 +13239,12 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Nicht gesendete Header (dieser Broker nimmt beim Veröffentlichen keine an): %1</translation>
     </message>
     <message>
+        <source>Headers: %1</source>
+        <translation>Header: %1</translation>
+    </message>
+    <message>
         <source>Headers: unchanged</source>
         <translation>Header: unverändert</translation>
-    </message>
-    <message numerus="yes">
-        <source>Headers: %1, %Ln unchanged</source>
-        <comment>what was changed; how many were not</comment>
-        <translation>
-            <numerusform>Header: %1, %Ln unverändert</numerusform>
-            <numerusform>Header: %1, %Ln unverändert</numerusform>
-        </translation>
     </message>
     <message>
         <source>Header changes</source>
@@ -16226,6 +16218,10 @@ Nicht verfügbar: %2</translation>
         <translation>DLQ erneut lesen</translation>
     </message>
     <message>
+        <source>This message is no longer open.</source>
+        <translation>Diese Nachricht ist nicht mehr offen.</translation>
+    </message>
+    <message>
         <source>This message is no longer in the DLQ.</source>
         <translation>Diese Nachricht ist nicht mehr in der DLQ.</translation>
     </message>
@@ -18768,8 +18764,8 @@ Nicht verfügbar: %2</translation>
         <translation>Als &amp;nicht gesendet markieren</translation>
     </message>
     <message>
-        <source>Where the broker should recognise a duplicate, messages are published again with the same ID. A queue without deduplication then gets a second copy.</source>
-        <translation>Wo der Broker ein Duplikat erkennen sollte, werden Nachrichten mit derselben ID erneut veröffentlicht. Eine Queue ohne Deduplizierung erhält dann eine zweite Kopie.</translation>
+        <source>Where the broker should recognise a duplicate, messages are published again with the same ID.</source>
+        <translation>Wo der Broker ein Duplikat erkennen sollte, werden Nachrichten mit derselben ID erneut veröffentlicht.</translation>
     </message>
 </context>
 <context>

@@ -1170,14 +1170,6 @@
             <numerusform>%1 and %Ln more</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Headers: %1, %Ln unchanged</source>
-        <comment>what was changed; how many were not</comment>
-        <translation>
-            <numerusform>Headers: %1, %Ln unchanged</numerusform>
-            <numerusform>Headers: %1, %Ln unchanged</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>dlo::HeadersView</name>

@@ -61,7 +61,6 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     const auto behind = leftBehind(own, rules);
     m_says = !own.empty() || !sent.empty();
 
-    const auto same = int(std::ranges::count_if(changes, &HeaderChange::isSame));
     QString summary;
     if (!rules.carried && rules.neverDropped)
         summary = tr("Headers not supported by this broker: %1").arg(listed(behind));
@@ -70,8 +69,7 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     else if (lines.isEmpty())
         summary = tr("Headers: unchanged");
     else
-        summary = tr("Headers: %1, %Ln unchanged", "what was changed; how many were not", same)
-                      .arg(sentences::headerSummary(changes));
+        summary = tr("Headers: %1").arg(sentences::headerSummary(changes));
     auto *title = wrappedLabel("sendHeadersSummary"_L1, this, summary);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 0, 4);

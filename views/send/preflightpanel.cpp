@@ -194,7 +194,8 @@ void PreflightPanel::showReport()
     if (!isBulk && !found->refusals.isEmpty())
         outcome = sentences::ofRefusal(found->refusals.firstKey(), *found);
     else if (!isBulk && found->counts.of(RowState::Gone) > 0)
-        outcome = tr("This message is no longer in the DLQ.");
+        outcome = found->settlement == Settlement::MarkHandled ? tr("This message is no longer open.")
+                                                               : tr("This message is no longer in the DLQ.");
     m_outcome->setText(u"⚠ "_s + outcome);
     m_outcome->setVisible(!outcome.isEmpty());
 

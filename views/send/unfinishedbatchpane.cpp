@@ -50,7 +50,7 @@ CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &e
         question.subject = tr("Resolve %1 actions?").arg(count);
         question.lines = {tr("Looks up each dead letter on the broker and completes pending deletions."),
                           tr("Where the broker should recognise a duplicate, messages are published again with the "
-                             "same ID. A queue without deduplication then gets a second copy.")};
+                             "same ID.")};
         question.confirm = tr("&Resolve");
         break;
     case UnfinishedBatch::Mode::Sent:

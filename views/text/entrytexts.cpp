@@ -164,19 +164,15 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
     if (!mayResend)
         return {Tr::tr("Looks for evidence that the message arrived. Nothing is sent."),
                 Tr::tr("If there is evidence, the action is completed as planned.")};
+    const auto resend
+        = Tr::tr("If %1 would still recognise a duplicate, the message is published again with the same ID, %2. "
+                 "Otherwise, nothing is sent, and the outcome stays unknown unless the copy is found.")
+              .arg(placeOf(entry), visible(entry.newTransactionId));
     if (entry.action == RedriveAction::Push)
-        return {Tr::tr("The message is published to %1 again with the same ID, %2. If the first attempt "
-                       "was stored, the broker ignores the duplicate, but a queue without deduplication gets a second "
-                       "copy. If it was not stored, the message is sent now.")
-                    .arg(placeOf(entry), visible(entry.newTransactionId))};
-    QStringList steps{look,
-                      Tr::tr("If so, the message is published to %1 again with the same ID, %2. If the "
-                             "first attempt was stored, the broker ignores the duplicate, but a queue without "
-                             "deduplication gets a second copy. If it was not stored, the message is sent now.")
-                          .arg(placeOf(entry), visible(entry.newTransactionId))};
-    steps.append(entry.removesOriginal ? Tr::tr("The original is then deleted, as planned.")
-                                       : Tr::tr("The original stays in the DLQ, as planned."));
-    return steps;
+        return {resend};
+    return {look, resend,
+            entry.removesOriginal ? Tr::tr("Once the copy is confirmed, the original is deleted.")
+                                  : Tr::tr("The original stays in the DLQ, as planned.")};
 }
 
 QStringList settling(const JournalEntry &entry, bool happened)

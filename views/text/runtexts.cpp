@@ -87,7 +87,7 @@ QString ofCode(const RedriveRow &row)
             "Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.");
     if (code == VerdictCode::Cancelled)
         return {};
-    return codeName(row);
+    return row.verdict && row.verdict->error ? sentences::ofVerdict(*row.verdict).what : codeName(row);
 }
 
 } // namespace

@@ -98,7 +98,7 @@ void TestLetterHeaders::editedOnesAreSent()
     QVERIFY(m_pane->hasUnsentEdits());
     QCOMPARE(find<QTabWidget>(u"letterTabs"_s)->tabText(1), u"He&aders •"_s);
     republish();
-    QCOMPARE(find<QLabel>(u"sendHeadersSummary"_s)->text(), u"Headers: 2 changed, 1 removed, 1 unchanged"_s);
+    QCOMPARE(find<QLabel>(u"sendHeadersSummary"_s)->text(), u"Headers: 2 changed, 1 removed"_s);
     QCOMPARE(
         find<QPlainTextEdit>(u"sendHeaderChanges"_s)->toPlainText(),
         u"Changed: “trace”, value “4bf9” → null\nChanged: “retry”, value “1” → “5”\nRemoved: “retry”, value “2”"_s);

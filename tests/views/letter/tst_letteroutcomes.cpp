@@ -57,7 +57,8 @@ void TestLetterOutcomes::anUnknownOutcomeOffersToFindOut()
     QVERIFY(dialog(u"resolveDialog"_s)); // asks first, and says that it may send and remove
     const auto steps = find<QLabel>(u"resolveText"_s)->text();
     QVERIFY2(steps.contains(u"with the same ID, fix-row-1-"_s), qPrintable(steps));
-    QVERIFY2(steps.contains(u"The original is then deleted"_s), qPrintable(steps));
+    QVERIFY2(steps.contains(u"Otherwise, nothing is sent"_s), qPrintable(steps));
+    QVERIFY2(steps.contains(u"the original is deleted"_s), qPrintable(steps));
     QCOMPARE(m_broker->pushes.count(), 1);
     QVERIFY(find<QPushButton>(u"resolveCancel"_s)->isDefault());
     find<QPushButton>(u"resolveConfirm"_s)->click();

@@ -37,6 +37,14 @@ private Q_SLOTS:
         QCOMPARE(runtexts::prospects(counts, Settlement::Delete), u"1 would be sent, but not deleted"_s);
     }
 
+    void aRetryShowsNoRawCode()
+    {
+        const Error error{.kind = ErrorKind::Network, .code = u"connection-refused"_s};
+        const QString reason = runtexts::reason(
+            {.attempts = 1, .detail = error.code, .verdict = std::make_shared<Verdict>(Verdict{.error = error})});
+        QVERIFY2(reason.startsWith(u"Waiting to retry. ") && !reason.contains(error.code), qPrintable(reason));
+    }
+
     void rowsFollowTheRun_data()
     {
         QTest::addColumn<bool>("trouble");

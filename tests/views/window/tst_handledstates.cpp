@@ -194,6 +194,18 @@ private Q_SLOTS:
         QCOMPARE(runtexts::outcome(RowState::SentNotRemoved, Settlement::MarkHandled), u"Sent, mark not confirmed"_s);
     }
 
+    void aReviewCallsAHandledRecordNoLongerOpen()
+    {
+        open(keptLetters(1));
+        expectRows(1);
+        select(0);
+        m_window->trigger("actionDelete");
+        m_broker->mark(m_session->letters().entry(0).key(), m_byAda);
+        click("preflightRead");
+        QTRY_COMPARE(m_window->find<PlainLabel>("preflightOutcome")->fullText(),
+                     u"⚠ This message is no longer open."_s);
+    }
+
     void aDiscardLeavesOpenAndChangesStateInAll()
     {
         open(keptLetters(3));
