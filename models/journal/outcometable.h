@@ -38,4 +38,9 @@ inline constexpr auto outcomeTable = std::to_array<OutcomeStates>({
     return *std::ranges::find(outcomeTable.begin(), outcomeTable.end() - 1, step, &OutcomeStates::step);
 }
 
+[[nodiscard]] inline Verdict verdictAbout(const JournalEntry &entry)
+{
+    return {.action = entry.action, .letter = entry.letter, .to = entry.to, .newTransactionId = entry.newTransactionId};
+}
+
 } // namespace dlo

@@ -15,6 +15,7 @@
 #include "redrive/preparedmessage.h"
 #include "redrive/preconditions.h"
 #include "redrive/removalguard.h"
+#include "journal/outcometable.h"
 
 #include <algorithm>
 #include <utility>
@@ -28,11 +29,6 @@ Verdict refused(Verdict verdict, VerdictCode code)
     verdict.outcome = Outcome::Refused;
     verdict.code = code;
     return verdict;
-}
-
-Verdict verdictAbout(const JournalEntry &entry)
-{
-    return {.action = entry.action, .letter = entry.letter, .to = entry.to, .newTransactionId = entry.newTransactionId};
 }
 
 Outcome outcomeByHand(const JournalEntry &entry, bool happened)

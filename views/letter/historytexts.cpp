@@ -3,7 +3,6 @@
 
 #include "views/letter/historytexts.h"
 
-#include "session/brokerkey.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/text/entrytexts.h"
@@ -22,40 +21,6 @@ struct Tr
 };
 
 constexpr qsizetype longestNote = 300;
-
-Outcome outcomeOf(Step step)
-{
-    switch (step) {
-    case Step::Done:
-        return Outcome::Done;
-    case Step::Refused:
-        return Outcome::Refused;
-    case Step::Failed:
-        return Outcome::Failed;
-    case Step::Gone:
-        return Outcome::Gone;
-    case Step::Duplicate:
-        return Outcome::Duplicate;
-    default:
-        return Outcome::Unknown;
-    }
-}
-
-QString said(const JournalEntry &entry, const QString &code)
-{
-    Verdict verdict;
-    verdict.action = entry.action;
-    verdict.outcome = outcomeOf(entry.step);
-    verdict.letter = entry.letter;
-    verdict.to = entry.to;
-    verdict.newTransactionId = entry.newTransactionId;
-    verdict.newMessageId = entry.newMessageId;
-    verdict.removed = entry.removesOriginal && entry.step == Step::Done;
-    verdict.letterGone = verdict.removed;
-    verdict.code = verdictCodeOf(code);
-    verdict.settlement = settlementOf(entry.broker, entry.letter);
-    return sentences::ofVerdict(verdict).what;
-}
 
 QString quoted(const QString &text)
 {
@@ -82,11 +47,11 @@ QString action(const JournalEntry &entry)
             bare.note.clear(); // the person's reason, and no code
         parts << entrytexts::known(bare);
     } else if (entry.action == RedriveAction::Remove || entry.note.isEmpty()) {
-        parts << said(entry, {});
+        parts << entrytexts::outcome(entry, {});
     } else {
-        const auto coded = said(entry, entry.note);
+        const auto coded = entrytexts::outcome(entry, entry.note);
         parts << coded;
-        if (coded == said(entry, {}))
+        if (coded == entrytexts::outcome(entry, {}))
             parts << Tr::tr("Note: “%1”").arg(quoted(entry.note));
     }
     if (entry.action == RedriveAction::Remove && !entry.note.isEmpty())

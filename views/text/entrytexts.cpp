@@ -5,6 +5,7 @@
 
 #include "core/displaytime.h"
 #include "journal/entries/journalrescues.h"
+#include "journal/outcometable.h"
 #include "session/session.h"
 #include "session/brokerkey.h"
 #include "views/text/sentences.h"
@@ -21,29 +22,23 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
-Outcome outcomeOf(Step step)
-{
-    return step == Step::Sent || step == Step::Removing ? Outcome::SentNotRemoved : Outcome::Unknown;
-}
-
 QString placeOf(const JournalEntry &entry)
 {
     return sentences::destination(entry.to.queue.isEmpty() ? Destination{entry.letter.queue, {}} : entry.to);
 }
 
-QString said(const JournalEntry &entry, const QString &code)
+} // namespace
+
+QString outcome(const JournalEntry &entry, const QString &code)
 {
-    Verdict verdict;
-    verdict.action = entry.action;
-    verdict.outcome = outcomeOf(entry.step);
-    verdict.letter = entry.letter;
-    verdict.to = entry.to;
-    verdict.newTransactionId = entry.newTransactionId;
+    Verdict verdict = verdictAbout(entry);
+    verdict.outcome = statesOf(entry.step).outcome;
+    verdict.newMessageId = entry.newMessageId;
+    verdict.letterGone = verdict.removed = entry.removesOriginal && entry.step == Step::Done;
     verdict.code = verdictCodeOf(code);
     verdict.settlement = settlementOf(entry.broker, entry.letter);
     return sentences::ofVerdict(verdict).what;
 }
-} // namespace
 
 QString letterName(const LetterKey &key, const QString &name)
 {
@@ -109,7 +104,7 @@ bool isSent(const JournalEntry &entry)
 QString known(const JournalEntry &entry)
 {
     if (rescueCodeOf(entry) != VerdictCode::None)
-        return said(entry, entry.note);
+        return outcome(entry, entry.note);
     const bool removing = entry.step == Step::Removing;
     if (removing && entry.action != RedriveAction::Remove)
         return Tr::tr("The message was sent to %1. The request to delete the original got no response.")
@@ -118,12 +113,12 @@ QString known(const JournalEntry &entry)
         return Tr::tr("Planned; nothing has been sent yet.");
     if (entry.step == Step::Sending)
         return Tr::tr("The request was started but got no response.");
-    auto bare = removing ? Tr::tr("The delete request was started but got no response.") : said(entry, {});
+    auto bare = removing ? Tr::tr("The delete request was started but got no response.") : outcome(entry, {});
     if (entry.note.isEmpty())
         return bare;
-    const auto coded = said(entry, entry.note);
-    return coded != said(entry, {}) ? coded
-                                    : Tr::tr("%1 Note: “%2”").arg(bare, visible(entry.note.simplified().left(300)));
+    const auto coded = outcome(entry, entry.note);
+    return coded != outcome(entry, {}) ? coded
+                                       : Tr::tr("%1 Note: “%2”").arg(bare, visible(entry.note.simplified().left(300)));
 }
 
 QStringList findingOut(const JournalEntry &entry, bool mayResend)

@@ -24,6 +24,8 @@ namespace entrytexts {
 [[nodiscard]] QString letterInShort(const LetterKey &key);
 //! "Replay", "Republish", "Republish a copy", "Delete".
 [[nodiscard]] QString action(const JournalEntry &entry);
+//! The sentence for the step of any entry, with \a code as the reason.
+[[nodiscard]] QString outcome(const JournalEntry &entry, const QString &code);
 //! What is known of it: one sentence for each step, and for each code that finding out left behind.
 [[nodiscard]] QString known(const JournalEntry &entry);
 //! What finding out will do, in order.
