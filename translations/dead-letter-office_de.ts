@@ -6201,6 +6201,10 @@
         <translation>%1 als Nebeneffekt gelöscht</translation>
     </message>
     <message>
+        <source>%1 possibly out of order</source>
+        <translation>%1 möglicherweise in falscher Reihenfolge</translation>
+    </message>
+    <message>
         <source>%1 would be sent, but not deleted</source>
         <translation>%1 zu senden, ohne Löschung</translation>
     </message>
@@ -7344,8 +7348,8 @@
         <translation>Durchsucht %1 nach der Redrive-ID. Das kann eine Minute dauern.</translation>
     </message>
     <message>
-        <source>The message is sent again only if it is proven absent. The action is then completed as planned.</source>
-        <translation>Die Nachricht wird nur erneut gesendet, wenn sie nachweislich fehlt. Danach wird die Aktion wie geplant abgeschlossen.</translation>
+        <source>The message is sent again only if it is proven absent and no earlier message of its run is waiting.</source>
+        <translation>Die Nachricht wird nur erneut gesendet, wenn sie nachweislich fehlt und keine frühere Nachricht ihres Laufs wartet.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln message(s) discarded.</source>
@@ -7987,10 +7991,10 @@
         <translation>Das Ziel ist die DLQ selbst. Wählen Sie die Queue, die der Consumer liest.</translation>
     </message>
     <message numerus="yes">
-        <source>Out of order: later messages were sent ahead of %Ln unfinished message(s).</source>
+        <source>Out of order: later messages were sent ahead of %Ln earlier message(s).</source>
         <translation>
-            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln nicht abgeschlossenen Nachricht gesendet.</numerusform>
-            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln nicht abgeschlossenen Nachrichten gesendet.</numerusform>
+            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln früheren Nachricht gesendet.</numerusform>
+            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln früheren Nachrichten gesendet.</numerusform>
         </translation>
     </message>
     <message>
@@ -8348,8 +8352,8 @@
         <translation>Ein erneuter Fehlschlag ging möglicherweise verloren oder ließ sich nicht zuordnen. Prüfen Sie den Consumer.</translation>
     </message>
     <message>
-        <source>Resolved manually in the journal: the message arrived in %1. This deletes no dead letter.</source>
-        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Dadurch wird kein Dead Letter gelöscht.</translation>
+        <source>Resolved manually in the journal: the message arrived in %1.</source>
+        <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen.</translation>
     </message>
     <message>
         <source>The canary was not checked, because it included every remaining message.</source>
@@ -18724,8 +18728,8 @@ Nicht verfügbar: %2</translation>
         <translation>%1 Aktionen klären?</translation>
     </message>
     <message>
-        <source>Looks up each dead letter on the broker and completes pending deletions.</source>
-        <translation>Sucht jeden Dead Letter auf dem Broker und führt ausstehende Löschungen aus.</translation>
+        <source>Checks each action with the broker, oldest first, and completes it if possible.</source>
+        <translation>Prüft jede Aktion beim Broker, die älteste zuerst, und schließt sie nach Möglichkeit ab.</translation>
     </message>
     <message>
         <source>&amp;Resolve</source>
@@ -18764,8 +18768,8 @@ Nicht verfügbar: %2</translation>
         <translation>Als &amp;nicht gesendet markieren</translation>
     </message>
     <message>
-        <source>Where the broker should recognise a duplicate, messages are published again with the same ID.</source>
-        <translation>Wo der Broker ein Duplikat erkennen sollte, werden Nachrichten mit derselben ID erneut veröffentlicht.</translation>
+        <source>A message is sent again only if it is proven absent or the broker would recognise a duplicate.</source>
+        <translation>Eine Nachricht wird nur erneut gesendet, wenn sie nachweislich fehlt oder der Broker ein Duplikat erkennen würde.</translation>
     </message>
 </context>
 <context>

@@ -815,10 +815,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Out of order: later messages were sent ahead of %Ln unfinished message(s).</source>
+        <source>Out of order: later messages were sent ahead of %Ln earlier message(s).</source>
         <translation>
-            <numerusform>Out of order: later messages were sent ahead of %Ln unfinished message.</numerusform>
-            <numerusform>Out of order: later messages were sent ahead of %Ln unfinished messages.</numerusform>
+            <numerusform>Out of order: later messages were sent ahead of %Ln earlier message.</numerusform>
+            <numerusform>Out of order: later messages were sent ahead of %Ln earlier messages.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -104,7 +104,7 @@ QCoro::Task<ExitCode> PlanRun::run()
     const auto noted = co_await m_launcher->keeper().settle();
     if (!noted)
         m_context.out().warn(noted.error().code, u"Could not record the run's result in the journal."_s);
-    if (const qsizetype count = m_runner->overtaken(); count > 0)
+    if (const qsizetype count = m_launcher->keeper().counts().overtaken; count > 0)
         m_context.out().warn(u"overtaken"_s, sentences::overtaken(count));
     if (m_runner->finishedWithinCanary())
         m_context.out().warn(u"canary-skipped"_s, sentences::finishedWithinCanary());

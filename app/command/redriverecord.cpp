@@ -187,6 +187,7 @@ QByteArray ofRun(const RunRecord &run, std::optional<EpochMs> checkedAt)
         .number("diedAgainCheckedAtMs", checkedAt)
         .number("alsoRemoved", run.counts.alsoRemoved)
         .number("possibleDuplicates", run.counts.possibleDuplicates)
+        .number("overtaken", run.counts.overtaken)
         .take();
 }
 

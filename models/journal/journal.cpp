@@ -169,6 +169,11 @@ QCoro::Task<Result<bool>> Journal::sentBefore(qint64 id)
     return callJournal(this, entryreader::sentBefore, id);
 }
 
+QCoro::Task<Result<bool>> Journal::followsUnsent(qint64 id)
+{
+    return callJournal(this, entryreader::followsUnsent, id);
+}
+
 QCoro::Task<Result<bool>> Journal::storedBefore(qint64 id, const QString &messageId)
 {
     return callJournal(this, entryreader::storedBefore, id, messageId);

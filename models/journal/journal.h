@@ -208,6 +208,8 @@ public:
     QCoro::Task<Result<JournalEntry>> takeOver(qint64 id);
     //! Whether an earlier entry with the same letter, destination, transaction ID and payload may have been sent.
     QCoro::Task<Result<bool>> sentBefore(qint64 id);
+    //! Whether its run has an earlier message for the same destination that is unsent or of unknown outcome.
+    QCoro::Task<Result<bool>> followsUnsent(qint64 id);
     //! An earlier entry for the same dead letter has \a messageId as the ID of its copy.
     QCoro::Task<Result<bool>> storedBefore(qint64 id, const QString &messageId);
     //! The payload of a Republish or Push; nothing if it was not allowed to be stored.

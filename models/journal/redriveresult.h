@@ -76,6 +76,7 @@ public:
     // Beside the sum:
     qsizetype alsoRemoved = 0; //!< dead letters outside the selection that went along
     qsizetype possibleDuplicates = 0; //!< done, but somebody else may have sent them too
+    qsizetype overtaken = 0; //!< RedriveRunner::overtaken(), added by RunKeeper
 
 private:
     std::array<qsizetype, std::size_t(RowState::StateCount)> m_counts = {};

@@ -28,7 +28,8 @@ constexpr std::array countNames
        "duplicate"_L1,   "sent-not-removed"_L1, "unknown"_L1, "skipped"_L1};
 static_assert(countNames.size() == std::size_t(RowState::Repeated));
 
-constexpr auto possibleDuplicatesName = "possible-duplicates"_L1;
+constexpr std::array otherCounts = {std::pair("possible-duplicates"_L1, &RedriveCounts::possibleDuplicates),
+                                    std::pair("overtaken"_L1, &RedriveCounts::overtaken)};
 
 QString runStateName(RunRecord::State state)
 {
@@ -51,8 +52,10 @@ QString textOf(const RedriveCounts &counts)
         if (const auto letters = counts.of(RowState(i)); letters > 0)
             parts.append(u"%1=%2"_s.arg(countNames[i]).arg(letters));
     }
-    if (counts.possibleDuplicates > 0)
-        parts.append(u"%1=%2"_s.arg(possibleDuplicatesName).arg(counts.possibleDuplicates));
+    for (const auto &[name, count] : otherCounts) {
+        if (counts.*count > 0)
+            parts.append(u"%1=%2"_s.arg(name).arg(counts.*count));
+    }
     return parts.join(u' ');
 }
 
@@ -60,12 +63,13 @@ RedriveCounts countsOf(const QString &text)
 {
     RedriveCounts counts;
     for (const QString &part : text.split(u' ', Qt::SkipEmptyParts)) {
-        const auto middle = part.indexOf(u'=');
-        if (middle > 0 && QStringView(part).first(middle) == possibleDuplicatesName)
-            counts.possibleDuplicates = QStringView(part).sliced(middle + 1).toLongLong();
-        for (std::size_t i = 0; i < countNames.size(); ++i) {
-            if (middle > 0 && QStringView(part).first(middle) == countNames[i])
-                counts.set(RowState(i), QStringView(part).sliced(middle + 1).toLongLong());
+        const QString word = part.section(u'=', 0, 0);
+        const qsizetype value = part.section(u'=', 1).toLongLong();
+        if (const auto *state = std::find(countNames.begin(), countNames.end(), word); state != countNames.end())
+            counts.set(RowState(state - countNames.begin()), value);
+        for (const auto &[name, count] : otherCounts) {
+            if (name == word)
+                counts.*count = value;
         }
     }
     return counts;

@@ -194,6 +194,7 @@ RedriveCounts RunKeeper::counts() const
         all.set(RowState(state), all.of(RowState(state)) + m_before.of(RowState(state)));
     all.alsoRemoved += m_before.alsoRemoved;
     all.possibleDuplicates += m_before.possibleDuplicates;
+    all.overtaken = m_before.overtaken + m_run->overtaken();
     return all;
 }
 
@@ -254,6 +255,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
             Rest rest{.run = *taken, .plan = *std::move(plan)};
             rest.before.alsoRemoved = taken->counts.alsoRemoved;
             rest.before.possibleDuplicates = taken->counts.possibleDuplicates;
+            rest.before.overtaken = taken->counts.overtaken;
             auto sorting = QtConcurrent::run([&rest, &steps] { return takeOut(rest, *steps); });
             const bool keepsOrder = co_await qCoro(sorting).takeResult();
             if (!journal)

@@ -332,6 +332,10 @@ QCoro::Task<> Recovery::resolveByScan()
         if (!*open) // handled by somebody else or expired; in that case the trash has the only copy
             co_return m_action.conclude(Outcome::Gone, VerdictCode::SavedCopy);
     }
+    if (!journal)
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
+    if ((co_await journal->followsUnsent(m_entry.id)).value_or(true)) // it would overtake that one
+        co_return m_action.conclude(Outcome::Failed, VerdictCode::NotStored);
     co_await pushAgain(*message);
 }
 

@@ -172,6 +172,8 @@ RedriveLanes::Row RedriveLanes::next()
     const Row row = lane.rows[lane.next++];
     --m_left;
     m_notSent.erase({index, m_placeOf[row]});
+    if (m_overtaken.contains(row))
+        noteSentLate(row);
     // After an interruption, one message goes alone to see whether the cause has passed.
     const bool wasInterrupted = lane.isInterrupted && *lane.isInterrupted;
     if (lane.inProgress++ == 0 && m_isPipelined)
@@ -202,9 +204,15 @@ void RedriveLanes::requeue(Row row)
 void RedriveLanes::noteNotSent(Row row)
 {
     if (m_placeOf[row] < m_lanes[m_laneOf[row]].sentUpTo)
-        noteOvertaken(row);
+        m_overtaken.try_emplace(row);
     else
         m_notSent.emplace(std::pair(m_laneOf[row], m_placeOf[row]), row);
+}
+
+void RedriveLanes::noteArrivedInTurn(Row row)
+{
+    if (!m_overtaken[row])
+        m_overtaken.erase(row);
 }
 
 void RedriveLanes::noteSent(Row row)
@@ -214,7 +222,7 @@ void RedriveLanes::noteSent(Row row)
     m_lanes[position.first].sentUpTo = std::max(m_lanes[position.first].sentUpTo, position.second);
     for (auto older = m_notSent.lower_bound({position.first, 0}); older != m_notSent.end() && older->first < position;
          older = m_notSent.erase(older))
-        noteOvertaken(older->second);
+        m_overtaken.try_emplace(older->second);
 }
 
 std::vector<RedriveLanes::Row> RedriveLanes::stop(Row row)

@@ -9,7 +9,6 @@
 #include <queue>
 #include <vector>
 #include <map>
-#include <set>
 
 namespace dlo {
 
@@ -57,7 +56,9 @@ public:
 
     void noteNotSent(Row row);
     void noteSent(Row row);
-    void noteOvertaken(Row row) { m_overtaken.insert(row); }
+    void noteSentLate(Row row) { m_overtaken[row] = true; }
+    //! An attempt of unknown outcome proved successful.
+    void noteArrivedInTurn(Row row);
     //! Messages that were not sent, or may not have been, when a later one of their lane was.
     [[nodiscard]] qsizetype overtaken() const { return std::ssize(m_overtaken); }
     //! Gives the rest of the row's partition, which will not be given by next().
@@ -88,7 +89,7 @@ private:
     std::vector<Row> m_repeated;
     std::size_t m_left = 0;
     std::map<std::pair<std::uint32_t, std::uint32_t>, Row> m_notSent; //!< by lane and place
-    std::set<Row> m_overtaken;
+    std::map<Row, bool> m_overtaken; //!< true once it was sent after that
 };
 
 } // namespace dlo

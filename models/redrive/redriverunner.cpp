@@ -35,6 +35,7 @@ constexpr std::chrono::seconds listAge{30};
 constexpr std::chrono::seconds longestHold{5};
 constexpr std::chrono::milliseconds progressInterval{50};
 constexpr std::chrono::seconds startCheck{1};
+constexpr std::chrono::milliseconds resolutionPoll{500};
 //! Per turn of the event loop.
 constexpr int maxLaunches = 128;
 
@@ -128,14 +129,11 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
         if (self && !self->m_closing)
             self->onFinished(finished);
     });
-    m_resolutionTimer.setSingleShot(true);
     m_resolutionTimer.callOnTimeout(this, [this] {
-        if (m_state != State::Running && underWay() == 0)
+        if (m_openEntries.isEmpty())
+            m_resolutionTimer.stop();
+        else if (m_state != State::Running && underWay() == 0 && m_resolutionReads == 0)
             readResolutions();
-    });
-    connect(&journal, &Journal::changed, this, [this] {
-        if (!m_openEntries.isEmpty())
-            m_resolutionTimer.start(progressInterval);
     });
 }
 
@@ -282,11 +280,14 @@ void RedriveRunner::onResolved(Row row, const JournalEntry &entry)
     const RowState state = runtable::stateOf(entry.action, entry.step);
     if (state == before || (before != RowState::Unknown && state != RowState::Done))
         return;
-    m_tally->noteResolved(row, statesOf(entry.step).outcome, verdictCodeOf(entry.note));
+    m_tally->noteResolved(row, entry);
     RedriveLanes &lanes = m_scheduler->lanes();
     if (std::erase(m_inDoubt, row) > 0)
         lanes.ended(row);
     if (state == RowState::Done || state == RowState::SentNotRemoved) {
+        const VerdictCode code = m_tally->row(row).code;
+        if (lanes.isPipelined() && (code == VerdictCode::AlreadyThere || code == VerdictCode::SettledByHand))
+            lanes.noteArrivedInTurn(row);
         lanes.noteSent(row);
     } else if (state == RowState::NotStarted && !lanes.isStopped(row) && m_state != State::Finished
                && m_state != State::Cancelled) {
@@ -444,9 +445,11 @@ void RedriveRunner::onFinished(const Batch &batch)
     for (const auto &action : batch) {
         m_scheduler->unlockMessage(m_plan->letters.key(action->row));
         if (action->wasOvertaken && m_plan->pace.keepOrder)
-            m_scheduler->lanes().noteOvertaken(action->row);
-        if (isOpen(statesOf(action->verdict.outcome).step))
+            m_scheduler->lanes().noteSentLate(action->row);
+        if (isOpen(statesOf(action->verdict.outcome).step) && action->verdict.code != VerdictCode::RemovalDeferred) {
             m_openEntries.insert(action->entry.id, action->row);
+            m_resolutionTimer.start(resolutionPoll);
+        }
         if (action->lacksRequest)
             onNotPrepared(action->row, {action->verdict.code, action->verdict.detail});
         else

@@ -57,15 +57,18 @@ void RunTally::noteSideEffects(quint32 row, const Verdict &verdict)
     m_counts.possibleDuplicates += verdict.code == VerdictCode::GoneMeanwhile ? 1 : 0;
 }
 
-void RunTally::noteResolved(quint32 row, Outcome outcome, VerdictCode code)
+void RunTally::noteResolved(quint32 row, const JournalEntry &entry)
 {
     const auto verdict = std::make_shared<Verdict>(*m_rows[row].verdict);
-    verdict->outcome = outcome;
-    verdict->code = code;
+    verdict->outcome = statesOf(entry.step).outcome;
+    const VerdictCode code = verdict->code = verdictCodeOf(entry.note);
+    verdict->newMessageId = entry.newMessageId;
+    verdict->letterGone = entry.step == Step::Done && entry.removesOriginal && code != VerdictCode::SettledByHand;
+    verdict->removed = verdict->letterGone && code != VerdictCode::WasGone && code != VerdictCode::GoneMeanwhile;
     verdict->error.reset();
     m_rows[row].verdict = verdict;
     noteSideEffects(row, *verdict);
-    put(row, statesOf(outcome).row, {code});
+    put(row, statesOf(entry.step).row, {code});
 }
 
 QList<qsizetype> RunTally::takeChanges()

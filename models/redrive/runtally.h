@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "journal/journal.h"
 #include "journal/redriveresult.h"
 #include "redrive/redriveclock.h"
 #include "redrive/redriverows.h"
@@ -31,7 +32,7 @@ public:
 
     void put(std::size_t row, RowState state, const LetterRefusal &why = {});
     void noteSideEffects(quint32 row, const Verdict &verdict);
-    void noteResolved(quint32 row, Outcome outcome, VerdictCode code);
+    void noteResolved(quint32 row, const JournalEntry &entry);
     [[nodiscard]] bool hasChanges() const { return !m_changed.isEmpty(); }
     //! The rows that were put() since the last call.
     [[nodiscard]] QList<qsizetype> takeChanges();

@@ -6,7 +6,6 @@
 #include "plan/savedplan.h"
 #include "session/session.h"
 #include "views/text/sentences.h"
-#include "views/send/questiondialog.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
 #include "views/text/runtexts.h"
@@ -159,11 +158,12 @@ RunPane *BulkRedriveController::openRun(RedriveRunner *run, const SavedPlan &pla
     pane->setJournal(m_journal);
     connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
     connect(pane, &RunPane::againRequested, this, [this, pane, plan] {
-        if (!m_session || m_question || current() != pane || !pane->run())
+        if (current() != pane || !pane->run())
             return;
         SavedPlan failed = plan;
         failed.letters = pane->run()->planFor({RowState::Failed}).letters;
-        askAgain(failed);
+        askPlan(failed,
+                tr("The failed attempts changed nothing. The retry uses the same changes, destination and options."));
     });
     connect(pane, &RunPane::trashRequested, this, &BulkRedriveController::trashRequested);
     progress()->setRun(pane);
@@ -182,27 +182,6 @@ QCoro::Task<void> BulkRedriveController::launch(QPointer<RunPane> pane, RunLaunc
         co_return;
     pane->run()->cancel();
     pane->say(runtexts::notBegun(launched.error()));
-}
-
-//! With the change, the place and the pace of before.
-void BulkRedriveController::askAgain(const SavedPlan &plan)
-{
-    const auto count = qsizetype(plan.letters.size());
-    if (count == 0)
-        return;
-    const Settlement settlement = m_session->info().capabilities.settlementOf(plan.letters.anyKey());
-    auto *dialog = new QuestionDialog(
-        {.name = u"again"_s,
-         .title = runtexts::title(plan.head.action, count, settlement),
-         .subject = sentences::connection(m_session->profile()),
-         .lines
-         = {tr("The failed attempts changed nothing. The retry uses the same changes, destination and options.")},
-         .confirm = runtexts::confirm(plan.head.action, count, settlement),
-         .whyNot = [session = m_session, action = plan.head.action] { return runtexts::whyNotRun(session, action); }},
-        m_session, m_window); // deletes itself when closed
-    m_question = dialog;
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, plan] { begin(plan); });
-    dialog->open();
 }
 
 ProgressDialog *BulkRedriveController::progress() const

@@ -74,7 +74,6 @@ private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
     bool isFree();
     void openQuestion(PlanDialog *dialog, const LetterList &listed);
-    void askAgain(const SavedPlan &plan);
     //! Writes down what is to be done, then lets it start.
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
     [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;

@@ -12,6 +12,7 @@
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/text/runtexts.h"
+#include "views/text/preflightsentences.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -221,8 +222,15 @@ void RunPane::reflect()
         m_clock.start();
     else if (!ticks)
         m_clock.stop();
-    if (std::exchange(m_shown, state) != state) {
-        if (const auto why = runtexts::halt(*m_run); state == State::Paused && !why.what.isEmpty())
+    const std::tuple shown(state, counts.of(RowState::Unknown), counts.of(RowState::SentNotRemoved));
+    if (std::exchange(m_shown, shown) != shown) {
+        auto why = runtexts::halt(*m_run);
+        if (const auto unknown = int(counts.of(RowState::Unknown));
+            unknown > 0 && m_run->haltReason() != HaltReason::OrderInDoubt)
+            why.next.prepend(runtexts::resolveHint(unknown) + u' ');
+        if (m_run->overtaken() > 0)
+            why.what = QString(why.what + u' ' + sentences::overtaken(m_run->overtaken())).trimmed();
+        if (state == State::Paused && !why.what.isEmpty())
             m_banner->show(Banner::Kind::Warning, why);
         else if (!isOpen())
             showEnding();
@@ -249,7 +257,8 @@ void RunPane::showEnding()
     if (m_died > 0)
         message.what += u' ' + tr("At least %1 failed again.").arg(QLocale().toString(m_died));
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
-        && !m_run->finishedWithinCanary() && m_earlier.of(RowState::Done) == m_earlier.matched();
+        && m_run->overtaken() + m_earlier.overtaken == 0 && !m_run->finishedWithinCanary()
+        && m_earlier.of(RowState::Done) == m_earlier.matched();
     const bool deletes = m_run->plan().action == RedriveAction::Remove;
     // Sent is not yet fixed, so only a delete ends green.
     const auto good = deletes ? Banner::Kind::Success : Banner::Kind::Info;

@@ -76,7 +76,7 @@ private:
     RedriveCounts m_earlier;
     qsizetype m_died = 0;
     QTimer m_clock; //!< the time that is left changes also while nothing ends
-    RedriveRunner::State m_shown = RedriveRunner::State::Ready;
+    std::tuple<RedriveRunner::State, qsizetype, qsizetype> m_shown; //!< what the banner depends on
 };
 
 } // namespace dlo

@@ -48,9 +48,9 @@ CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &e
     switch (mode) {
     case UnfinishedBatch::Mode::FindOut:
         question.subject = tr("Resolve %1 actions?").arg(count);
-        question.lines = {tr("Looks up each dead letter on the broker and completes pending deletions."),
-                          tr("Where the broker should recognise a duplicate, messages are published again with the "
-                             "same ID.")};
+        question.lines
+            = {tr("Checks each action with the broker, oldest first, and completes it if possible."),
+               tr("A message is sent again only if it is proven absent or the broker would recognise a duplicate.")};
         question.confirm = tr("&Resolve");
         break;
     case UnfinishedBatch::Mode::Sent:

@@ -137,7 +137,8 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
             return {Tr::tr("Marks the dead letter as handled if it is still open. Nothing is sent.")};
         return {
             Tr::tr("Scans %1 for the redrive ID, which can take a minute.").arg(placeOf(entry)),
-            Tr::tr("The message is sent again only if it is proven absent. The action is then completed as planned.")};
+            Tr::tr(
+                "The message is sent again only if it is proven absent and no earlier message of its run is waiting.")};
     }
     const auto look = Tr::tr("Checks whether the dead letter is still in the DLQ.");
     const auto alone = Tr::tr("Nothing is sent or deleted.");

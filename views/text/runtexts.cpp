@@ -209,7 +209,11 @@ QString joined(const RedriveCounts &counts, Settlement settlement, QString (*wor
 
 QString counts(const RedriveCounts &counts, Settlement settlement)
 {
-    return joined(counts, settlement, counted, Tr::tr("%1 deleted as a side effect"));
+    QStringList parts{joined(counts, settlement, counted, Tr::tr("%1 deleted as a side effect"))};
+    if (counts.overtaken > 0)
+        parts << Tr::tr("%1 possibly out of order").arg(number(counts.overtaken));
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 QString prospects(const RedriveCounts &counts, Settlement settlement)
@@ -334,6 +338,11 @@ sentences::Message halt(const RedriveRunner &run)
     return message;
 }
 
+QString resolveHint(int messages)
+{
+    return Tr::tr("Resolve %Ln message(s) in “Unfinished actions”.", nullptr, messages);
+}
+
 sentences::Message ending(const RedriveRunner &run)
 {
     const auto &counts = run.counts();
@@ -352,7 +361,7 @@ sentences::Message ending(const RedriveRunner &run)
         what += u' ' + sentences::finishedWithinCanary();
     QStringList next;
     if (open > 0)
-        next.append(Tr::tr("Resolve %Ln message(s) in “Unfinished actions”.", nullptr, int(open)));
+        next.append(resolveHint(int(open)));
     if (again > 0)
         next.append(Tr::tr("%Ln message(s) failed with no effect and can be retried.", nullptr, int(again)));
     return {what, next.join(u' ')};

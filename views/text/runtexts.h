@@ -62,5 +62,6 @@ namespace dlo::runtexts {
 [[nodiscard]] sentences::Message halt(const RedriveRunner &run);
 //! How it ended, with what to do next.
 [[nodiscard]] sentences::Message ending(const RedriveRunner &run);
+[[nodiscard]] QString resolveHint(int messages);
 
 } // namespace dlo::runtexts

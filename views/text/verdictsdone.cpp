@@ -130,9 +130,7 @@ Message ofDone(const Verdict &verdict)
         return removed(verdict);
     const auto again = Tr::tr("If it fails again, it returns as a new dead letter.");
     if (code == VerdictCode::SettledByHand)
-        return {Tr::tr("Resolved manually in the journal: the message arrived in %1. This deletes no dead letter.")
-                    .arg(placeOf(verdict)),
-                {}};
+        return {Tr::tr("Resolved manually in the journal: the message arrived in %1.").arg(placeOf(verdict)), {}};
     if (code == VerdictCode::RemovalDeferred)
         return {Tr::tr("Sent to %1. The dead letter shares its transaction ID with another selected message and is "
                        "deleted together with it.")

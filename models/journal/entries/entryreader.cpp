@@ -46,6 +46,21 @@ Result<DeadLetter> kept(JournalFile &file, qint64 id)
     return *std::move(letter);
 }
 
+Result<bool> followsUnsent(JournalFile &file, qint64 id)
+{
+    // A retry makes a new entry: the first one gives a message's place, and a later one may have sent it.
+    static const QString sql
+        = u"WITH e AS NOT MATERIALIZED (SELECT *, %1 AS message FROM entries) "
+          "SELECT 1 FROM e mine CROSS JOIN e earlier USING (run, to_queue, to_partition) "
+          "WHERE mine.id=? AND earlier.run<>0 AND earlier.step IN ('planned','sending','unknown','failed') "
+          "AND earlier.id<(SELECT min(+id) FROM entries INDEXED BY by_message "
+          "WHERE broker=mine.broker AND %1=mine.message AND run=mine.run) "
+          "AND NOT EXISTS (SELECT 1 FROM entries INDEXED BY by_message WHERE broker=earlier.broker "
+          "AND %1=earlier.message AND step IN ('sent','removing','done','gone','duplicate') AND id>earlier.id)"_s.arg(
+              journalrow::messageKey);
+    return file.query(sql, {id}).hasRow();
+}
+
 Result<bool> sentBefore(JournalFile &file, qint64 id)
 {
     static const QString sql

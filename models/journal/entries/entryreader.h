@@ -15,6 +15,7 @@ namespace dlo::entryreader {
 [[nodiscard]] Result<JournalEntry> entry(JournalFile &file, qint64 id);
 [[nodiscard]] Result<DeadLetter> kept(JournalFile &file, qint64 id);
 [[nodiscard]] Result<bool> sentBefore(JournalFile &file, qint64 id);
+[[nodiscard]] Result<bool> followsUnsent(JournalFile &file, qint64 id);
 [[nodiscard]] Result<bool> storedBefore(JournalFile &file, qint64 id, const QString &messageId);
 [[nodiscard]] Result<std::optional<QByteArray>> sentPayload(JournalFile &file, qint64 id);
 [[nodiscard]] Result<std::optional<std::vector<Header>>> sentHeaders(JournalFile &file, qint64 id);

@@ -36,6 +36,7 @@ private Q_SLOTS:
     void whatIsInDoubtIsNotTouched();
     void whatMetAnExpiredCredentialWaits();
     void whatIsInDoubtIsNotOvertaken();
+    void overtakingSurvivesARestart();
     void notWhileItIsPurged();
     void withoutAFileNothingIsBegun();
     void withoutAJournalNothingIsBegun();
@@ -194,6 +195,22 @@ void RunKeeperTest::whatMetAnExpiredCredentialWaits()
     const auto rest = takeOnly();
     QVERIFY(rest);
     QCOMPARE(std::ssize(rest->plan.letters), count(RowState::NotStarted));
+}
+
+void RunKeeperTest::overtakingSurvivesARestart()
+{
+    m_plan.letters = {sampleLetter(7), sampleLetter(14), sampleLetter(21)};
+    m_broker->setLetters({sampleLetter(7), sampleLetter(14), sampleLetter(21)});
+    m_plan.pace.keepOrder = true;
+    auto *keeper = new RunKeeper(&make(), *m_journal, {.broker = origin.broker}, RunKeeper::Attended::No);
+    QVERIFY(await(keeper->begin(saved())));
+    m_broker->replays.failNext({.kind = ErrorKind::Rejected});
+    QVERIFY(runs());
+    QVERIFY(await(m_journal->noteRun(m_runner->run(), RunRecord::State::Open, keeper->counts())));
+    keeper->leave();
+    QTRY_VERIFY(!record().isWorkedOn);
+    QCOMPARE(takeOnly().value().before.overtaken, 1);
+    QCOMPARE(record().counts.overtaken, 1);
 }
 
 void RunKeeperTest::whatIsInDoubtIsNotOvertaken()

@@ -166,12 +166,25 @@ private Q_SLOTS:
         QVERIFY(m_sumsUp);
     }
 
+    void aMessageThatHadArrivedWasNotOvertaken()
+    {
+        loseResponse(2, true);
+        make().start();
+        QVERIFY(reaches(RedriveRunner::State::Paused));
+        m_runner->resume();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(m_runner->overtaken(), 1);
+        mark(*m_journal, true);
+        QTRY_COMPARE(m_runner->overtaken(), 0);
+    }
+
     void finishedRunOffersAnUnsentMessageForRetry()
     {
         loseResponse(messages - 1, false);
         make();
         QVERIFY(runs());
-        mark(*m_journal, false);
+        Journal other(m_file);
+        mark(other, false);
         QTRY_COMPARE(m_runner->planFor({RowState::Failed}).letters.size(), 1U);
         QCOMPARE(stored().size(), messages - 1);
     }

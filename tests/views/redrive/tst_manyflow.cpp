@@ -6,6 +6,7 @@
 #include "core/displaytime.h"
 #include "support/loopwatch.h"
 #include "support/scale.h"
+#include "views/send/effectsview.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -196,13 +197,41 @@ private Q_SLOTS:
         QTRY_VERIFY(shownRun());
         finish();
         QCOMPARE(run()->counts().of(RowState::Failed), qsizetype(3));
+        QTRY_VERIFY(!question());
         find<QPushButton>("runAgain")->click();
-        auto *again = find<QPushButton>("againConfirm");
-        QVERIFY(again && again->isEnabled());
-        again->click();
+        confirm();
         QTRY_COMPARE(m_broker->stored().size(), size_t(4));
         for (const auto &item : m_broker->stored())
             QVERIFY2(item.payload.contains("\"fixed\":true"), item.payload.constData());
+    }
+
+    void theBannerFollowsAResolution()
+    {
+        begin(1);
+        m_broker->pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
+        start(RedriveAction::Republish);
+        finish();
+        QVERIFY(text("bannerText").startsWith(u"0 of 1"_s));
+        QVERIFY(test::await(m_session->redriver().resolve(test::await(m_journal->entry(1)).value())).removed);
+        QTRY_VERIFY(text("bannerText").startsWith(u"1 message republished."_s));
+        QVERIFY(run()->row(0).verdict->removed);
+    }
+
+    void aRetryWarnsThatItOvertakes()
+    {
+        begin(8); // the first and the last share a partition
+        m_broker->pushes.always([this](const PushItem &item) -> Result<PushReceipt> {
+            if (item.to != m_letters.front().home())
+                return m_broker->store(item);
+            const auto sends = std::ranges::count(m_broker->pushes.calls(), item.to, &PushItem::to);
+            return fail({.kind = sends == 1 ? ErrorKind::Rejected : ErrorKind::Malformed});
+        });
+        start(RedriveAction::Republish);
+        finish();
+        QCOMPARE(run()->counts().of(RowState::Failed), 1);
+        QTRY_VERIFY(!question());
+        find<QPushButton>("runAgain")->click();
+        QTRY_VERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"Out of order"));
     }
 
     void theConnectionIsLocked()

@@ -37,6 +37,15 @@ private Q_SLOTS:
         QCOMPARE(runtexts::prospects(counts, Settlement::Delete), u"1 would be sent, but not deleted"_s);
     }
 
+    void countsIncludeOvertakenMessages()
+    {
+        RedriveCounts counts;
+        counts.set(RowState::Done, 3);
+        counts.overtaken = 1;
+        QCOMPARE(runtexts::results(counts, RedriveAction::Replay, Settlement::Delete),
+                 u"3 replayed · 1 possibly out of order"_s);
+    }
+
     void aRetryShowsNoRawCode()
     {
         const Error error{.kind = ErrorKind::Network, .code = u"connection-refused"_s};

@@ -20,6 +20,7 @@
 #include "repeats/redrivesummary.h"
 #include "session/depthcheck.h"
 #include "letters/entrylist.h"
+#include "../../redrive/journalpeek.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -280,6 +281,25 @@ private Q_SLOTS:
         QCOMPARE(handled.size(), 4U);
         for (const DeadLetter &letter : handled)
             QVERIFY(letter.handling.state == HandledState::Redriven && letter.handling.reason == "fixed"_L1);
+    }
+
+    void resolvingDoesNotOvertakeWithinARun()
+    {
+        bury(4);
+        const auto all = letters();
+        for (const DeadLetter &letter : all)
+            lose(letter, false);
+        std::ignore = peek(m_journal->file(), u"UPDATE entries SET run=1"_s);
+        const auto resolve
+            = [this](qint64 id) { return await(m_redriver->resolve(await(m_journal->entry(id)).value())).code; };
+        QCOMPARE(resolve(2), VerdictCode::NotStored);
+        QCOMPARE(resolve(1), VerdictCode::SentNow);
+        QCOMPARE(resolve(3), VerdictCode::NotStored);
+        QCOMPARE(m_kafka->records(m_pay).size(), 1U);
+        QCOMPARE(redrive(all.at(1)).outcome, Outcome::Done);
+        QCOMPARE(redrive(all.at(2)).outcome, Outcome::Done);
+        QCOMPARE(resolve(4), VerdictCode::SentNow);
+        QCOMPARE(m_kafka->records(m_pay).size(), 4U);
     }
 
     void requestStillInFlightIsWaitedFor()
