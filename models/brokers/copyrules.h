@@ -90,6 +90,16 @@ struct CopyRules
 
     [[nodiscard]] Rule of(Trait trait) const { return rules[std::size_t(trait)]; }
     void set(Trait trait, Fate fate, FateReason why) { rules[std::size_t(trait)] = {fate, why}; }
+    //! The usual rules for a newly published message.
+    void setForNewMessage()
+    {
+        set(Trait::MessageId, Fate::New, FateReason::BrokerMakesIt);
+        set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
+        set(Trait::Headers, Fate::Kept, FateReason::BytesKept);
+        set(Trait::EnqueuedAt, Fate::New, FateReason::TimeOfArrival);
+        set(Trait::Position, Fate::New, FateReason::EndOfPartition);
+        set(Trait::Attempts, Fate::New, FateReason::CountedAnew);
+    }
 };
 
 } // namespace dlo

@@ -147,6 +147,12 @@ struct EntryUpdate
     return entry.step == Step::Gone && verdictCodeOf(entry.note) == VerdictCode::TakenAlong;
 }
 
+//! The broker has accepted the copy, and only the removal is open.
+[[nodiscard]] inline bool isKnownSent(const JournalEntry &entry)
+{
+    return entry.action != RedriveAction::Remove && (entry.step == Step::Sent || entry.step == Step::Removing);
+}
+
 //! True for Planned, Sending, Sent, Removing and Unknown.
 [[nodiscard]] bool isOpen(Step step);
 

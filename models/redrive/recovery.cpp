@@ -22,7 +22,7 @@ namespace {
 
 bool isRemovalDue(const JournalEntry &entry)
 {
-    return entry.action == RedriveAction::Remove || entry.step == Step::Sent || entry.step == Step::Removing;
+    return entry.action == RedriveAction::Remove || isKnownSent(entry);
 }
 
 //! The mark of a redrive has the user's reason, or else ends with the copy's position.
@@ -58,9 +58,7 @@ QCoro::Task<> Recovery::resolve()
         co_return m_action.conclude(Outcome::Unknown, VerdictCode::Journal);
     if (const VerdictCode rescue = rescueCodeOf(m_entry); rescue != VerdictCode::None)
         co_return m_action.conclude(Outcome::Done, rescue); // which keeps its copy in the trash
-    const bool removesOnly = m_entry.action == RedriveAction::Remove;
-    const bool sent = m_entry.step == Step::Sent || m_entry.step == Step::Removing;
-    const Outcome open = sent && !removesOnly ? Outcome::SentNotRemoved : Outcome::Unknown;
+    const Outcome open = isKnownSent(m_entry) ? Outcome::SentNotRemoved : Outcome::Unknown;
     // A listed key may be an identical message, and an absent one may have been renumbered. A Push needs neither.
     const Broker *broker = m_context.broker();
     const auto twins = twinsOfEntry(broker, m_entry);
@@ -73,7 +71,7 @@ QCoro::Task<> Recovery::resolve()
     m_letter = *std::move(kept);
     if (twins)
         co_await resolveByContent(*twins);
-    else if (sent || removesOnly)
+    else if (isRemovalDue(m_entry))
         co_await finishRemoval();
     else if (m_entry.action == RedriveAction::Replay)
         co_await resolveReplay();

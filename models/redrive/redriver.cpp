@@ -31,15 +31,6 @@ Verdict refused(Verdict verdict, VerdictCode code)
     return verdict;
 }
 
-Outcome outcomeByHand(const JournalEntry &entry, bool happened)
-{
-    if ((entry.step == Step::Sent || entry.step == Step::Removing) && entry.action != RedriveAction::Remove)
-        return Outcome::Done; // it was sent for certain; the person says that the rest is seen to
-    if (!happened)
-        return Outcome::Failed;
-    return entry.action == RedriveAction::Republish && entry.removesOriginal ? Outcome::SentNotRemoved : Outcome::Done;
-}
-
 //! An entry that may hold the only copy of its message must stay in the trash, which a Failed one does not.
 std::pair<Outcome, VerdictCode> verdictByHand(const JournalEntry &entry, bool happened)
 {
@@ -47,7 +38,9 @@ std::pair<Outcome, VerdictCode> verdictByHand(const JournalEntry &entry, bool ha
         return {Outcome::Done, rescue};
     if (!happened && entry.action == RedriveAction::Republish && verdictCodeOf(entry.note) == VerdictCode::SavedCopy)
         return {Outcome::Gone, VerdictCode::SavedCopy};
-    return {outcomeByHand(entry, happened), VerdictCode::SettledByHand};
+    const bool needsRemoval = entry.action == RedriveAction::Republish && entry.removesOriginal && !isKnownSent(entry);
+    const Outcome ifSent = needsRemoval ? Outcome::SentNotRemoved : Outcome::Done;
+    return {happened || isKnownSent(entry) ? ifSent : Outcome::Failed, VerdictCode::SettledByHand};
 }
 
 //! Any thread.

@@ -41,7 +41,7 @@ Verdict leftAlone(const JournalEntry &entry, VerdictCode code, std::optional<Err
 QCoro::Task<Verdict> settleAsSent(BatchTools tools, JournalEntry entry)
 {
     // Redriver::settle() would close these without looking whether the dead letter is gone.
-    if (UnfinishedBatch::isKnownSent(entry) || entry.action == RedriveAction::Remove) {
+    if (isKnownSent(entry) || entry.action == RedriveAction::Remove) {
         const Verdict resolved = co_await tools.redriver->resolve(entry, tools.pass);
         if (resolved.code != VerdictCode::AmbiguousIdentity || !tools) // otherwise only the user's word can close it
             co_return resolved;
@@ -51,7 +51,7 @@ QCoro::Task<Verdict> settleAsSent(BatchTools tools, JournalEntry entry)
         co_return settled;
     // Unless "sent" is on disk, resolve() would push the message again.
     const auto stored = co_await tools.journal->entry(entry.id);
-    if (!stored || !UnfinishedBatch::isKnownSent(*stored) || !tools)
+    if (!stored || !isKnownSent(*stored) || !tools)
         co_return settled;
     const Verdict removed = co_await tools.redriver->resolve(*stored, tools.pass);
     co_return removed.outcome == Outcome::Refused ? settled : removed;
@@ -67,7 +67,7 @@ QCoro::Task<UnfinishedBatch::Report> handleUnfinished(BatchTools tools, JournalE
                                : leftAlone(listed, VerdictCode::Journal, entry.error());
         co_return report;
     }
-    if (mode == BatchMode::NotSent && UnfinishedBatch::isKnownSent(*entry)) {
+    if (mode == BatchMode::NotSent && isKnownSent(*entry)) {
         report.status = BatchStatus::KnownSent;
         report.verdict = leftAlone(*entry, VerdictCode::KnownSent);
         co_return report;
@@ -97,11 +97,6 @@ UnfinishedBatch::UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *
     , m_redriver(&redriver)
     , m_journal(&journal)
 { }
-
-bool UnfinishedBatch::isKnownSent(const JournalEntry &entry)
-{
-    return entry.action != RedriveAction::Remove && (entry.step == Step::Sent || entry.step == Step::Removing);
-}
 
 QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEntry> entries, Mode mode)
 {

@@ -59,9 +59,6 @@ public:
     //! The entry in progress is finished; no other is started.
     void stop() { m_stopped = true; }
 
-    //! The broker accepted the message, and only the removal of the dead letter is open.
-    [[nodiscard]] static bool isKnownSent(const JournalEntry &entry);
-
 Q_SIGNALS:
     void reported(const dlo::UnfinishedBatch::Report &report);
 

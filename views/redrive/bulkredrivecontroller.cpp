@@ -5,7 +5,6 @@
 
 #include "plan/savedplan.h"
 #include "session/session.h"
-#include "views/text/sentences.h"
 #include "views/redrive/plandialog.h"
 #include "views/redrive/runpane.h"
 #include "views/text/runtexts.h"
@@ -16,8 +15,6 @@
 #include <QWidget>
 
 #include <algorithm>
-
-using namespace Qt::StringLiterals;
 
 namespace dlo {
 

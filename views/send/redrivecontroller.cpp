@@ -102,7 +102,7 @@ void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QW
         confirm = happened ? tr("Mark as &started") : tr("Mark as &not started");
     else if (removal)
         confirm = happened ? tr("Mark as &deleted") : tr("Mark as &not deleted");
-    else if (entrytexts::isSent(entry))
+    else if (isKnownSent(entry))
         confirm = tr("Mark as &handled");
     const auto busy = [this, key = entry.letter] {
         return m_session && m_session->redriver().isBusy(key) ? sentences::whyNot(Reason::Busy) : QString();

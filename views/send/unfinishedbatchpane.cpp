@@ -67,7 +67,7 @@ CarefulQuestion UnfinishedBatchPane::question(const std::vector<JournalEntry> &e
         question.lines
             = {tr("Closes the actions so that their dead letters can be sent again. Nothing is sent now."),
                tr("If a message did arrive, sending it again delivers it twice. Check the destination first.")};
-        if (const auto sent = std::ranges::count_if(entries, &UnfinishedBatch::isKnownSent); sent > 0)
+        if (const auto sent = std::ranges::count_if(entries, &isKnownSent); sent > 0)
             question.lines.append(tr("Confirmed as sent and left open: %1.").arg(sent));
         question.confirm = tr("Mark as &not sent");
         break;

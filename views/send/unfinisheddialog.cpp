@@ -209,7 +209,7 @@ void UnfinishedDialog::showCurrent()
     m_known->setText(lines.join(u'\n'));
     const bool rescue = rescueCodeOf(*entry) != VerdictCode::None;
     const bool removal = !rescue && (entry->action == RedriveAction::Remove || entry->action == RedriveAction::Purge);
-    const bool sent = rescue || entrytexts::isSent(*entry);
+    const bool sent = rescue || isKnownSent(*entry);
     const bool move = entry->action == RedriveAction::MoveAll;
     m_arrived->setText(move          ? tr("Mark as &started…")
                            : removal ? tr("Mark as &deleted…")
@@ -229,7 +229,7 @@ void UnfinishedDialog::updateButtons()
     const bool any = !entries.empty();
     const bool several = entries.size() > 1;
     const bool busy = entries.size() == 1 && m_session->redriver().isBusy(entries.front().letter);
-    const bool sent = any && std::ranges::all_of(entries, &entrytexts::isSent);
+    const bool sent = any && std::ranges::all_of(entries, &isKnownSent);
     const auto why = several ? m_batch->whyNot(UnfinishedBatch::Mode::FindOut)
         : any                ? entrytexts::whyNotFindOut(m_session, entries.front().letter)
                              : QString();

@@ -96,11 +96,6 @@ QString action(const JournalEntry &entry)
     return {};
 }
 
-bool isSent(const JournalEntry &entry)
-{
-    return entry.action != RedriveAction::Remove && (entry.step == Step::Sent || entry.step == Step::Removing);
-}
-
 QString known(const JournalEntry &entry)
 {
     if (rescueCodeOf(entry) != VerdictCode::None)
@@ -133,7 +128,7 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
                 Tr::tr("No new redrive is started.")};
     // Only a broker that marks every letter has a log to scan.
     if (settlementOf(entry.broker, {}) == Settlement::MarkHandled) {
-        if (isSent(entry) || entry.action == RedriveAction::Remove)
+        if (isKnownSent(entry) || entry.action == RedriveAction::Remove)
             return {Tr::tr("Marks the dead letter as handled if it is still open. Nothing is sent.")};
         return {
             Tr::tr("Scans %1 for the redrive ID, which can take a minute.").arg(placeOf(entry)),
@@ -144,7 +139,7 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
     const auto alone = Tr::tr("Nothing is sent or deleted.");
     switch (entry.action) {
     case RedriveAction::Replay:
-        return isSent(entry)
+        return isKnownSent(entry)
             ? QStringList{look, Tr::tr("If so, it is deleted now, because the message was already sent.")}
             : QStringList{look, alone};
     case RedriveAction::Remove:
@@ -155,7 +150,7 @@ QStringList findingOut(const JournalEntry &entry, bool mayResend)
     case RedriveAction::MoveAll:
         break;
     }
-    if (isSent(entry))
+    if (isKnownSent(entry))
         return {look, Tr::tr("If so, it is deleted now, because the message was already sent.")};
     if (!mayResend)
         return {Tr::tr("Looks for evidence that the message arrived. Nothing is sent."),
@@ -176,7 +171,7 @@ QStringList settling(const JournalEntry &entry, bool happened)
     const auto journalOnly = Tr::tr("This only updates the journal. No request is sent to the broker.");
     if (rescueCodeOf(entry) != VerdictCode::None)
         return {Tr::tr("Closes the action. The message stays in the trash, where you can republish it."), journalOnly};
-    if (isSent(entry))
+    if (isKnownSent(entry))
         return {
             Tr::tr(
                 "The message was sent. Marking the dead letter as handled closes the action and ends its reminders."),

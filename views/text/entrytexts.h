@@ -32,8 +32,6 @@ namespace entrytexts {
 [[nodiscard]] QStringList findingOut(const JournalEntry &entry, bool mayResend = true);
 //! What a person's own word does, and what follows if it is wrong.
 [[nodiscard]] QStringList settling(const JournalEntry &entry, bool happened);
-//! Was the message accepted for certain, so that only the removal is open?
-[[nodiscard]] bool isSent(const JournalEntry &entry);
 //! Why it cannot be found out now what happened to \a letter; empty when it can. \a session null: not connected.
 [[nodiscard]] QString whyNotFindOut(Session *session, const LetterKey &letter);
 

@@ -60,13 +60,9 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
 CopyRules pushedCopyRules(bool keepsTimestamps)
 {
     CopyRules rules{.isFindable = true, .keepsOrder = true, .foreignHeaderType = rowtype::bytes};
+    rules.setForNewMessage();
     rules.set(Trait::TransactionId, Fate::New, FateReason::RedriveId);
-    rules.set(Trait::MessageId, Fate::New, FateReason::BrokerMakesIt);
-    rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Headers, Fate::Changed, FateReason::RedriveHeaders);
-    rules.set(Trait::EnqueuedAt, Fate::New, FateReason::TimeOfArrival);
-    rules.set(Trait::Position, Fate::New, FateReason::EndOfPartition);
-    rules.set(Trait::Attempts, Fate::New, FateReason::CountedAnew);
     rules.set(Trait::TraceId, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Producer, Fate::Kept, FateReason::BytesKept);
     if (keepsTimestamps) {

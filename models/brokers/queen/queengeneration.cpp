@@ -16,13 +16,9 @@ namespace {
 CopyRules rulesOfCopies(bool cpp)
 {
     CopyRules rules;
-    rules.set(Trait::MessageId, Fate::New, FateReason::BrokerMakesIt);
-    rules.set(Trait::EnqueuedAt, Fate::New, FateReason::TimeOfArrival);
-    rules.set(Trait::Position, Fate::New, FateReason::EndOfPartition);
+    rules.setForNewMessage();
     if (cpp)
         rules.set(Trait::Attempts, Fate::Unknown, FateReason::CountedByPartition);
-    else
-        rules.set(Trait::Attempts, Fate::New, FateReason::CountedAnew);
     rules.set(Trait::Headers, Fate::Lost, FateReason::NotCarried);
     rules.set(Trait::TraceId, Fate::Lost, FateReason::NotCarried);
     return rules;

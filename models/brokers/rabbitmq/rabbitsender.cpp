@@ -160,13 +160,11 @@ QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbi
 CopyRules pushedCopyRules()
 {
     CopyRules rules{.keepsOrder = true};
+    rules.setForNewMessage();
     rules.set(Trait::TransactionId, Fate::New, FateReason::RedriveId);
     rules.set(Trait::MessageId, Fate::Kept, FateReason::BytesKept);
-    rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Headers, Fate::Changed, FateReason::RedriveHeaders);
     rules.set(Trait::EnqueuedAt, Fate::Kept, FateReason::BytesKept);
-    rules.set(Trait::Position, Fate::New, FateReason::EndOfPartition);
-    rules.set(Trait::Attempts, Fate::New, FateReason::CountedAnew);
     rules.set(Trait::TraceId, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Producer, Fate::Kept, FateReason::BytesKept);
     return rules;

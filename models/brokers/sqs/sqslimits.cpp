@@ -74,13 +74,8 @@ HeaderRules attributeRules()
 CopyRules rulesOfPushes()
 {
     CopyRules rules;
+    rules.setForNewMessage();
     rules.set(Trait::TransactionId, Fate::New, FateReason::DeduplicationId);
-    rules.set(Trait::MessageId, Fate::New, FateReason::BrokerMakesIt);
-    rules.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
-    rules.set(Trait::Headers, Fate::Kept, FateReason::BytesKept);
-    rules.set(Trait::EnqueuedAt, Fate::New, FateReason::TimeOfArrival);
-    rules.set(Trait::Position, Fate::New, FateReason::EndOfPartition);
-    rules.set(Trait::Attempts, Fate::New, FateReason::CountedAnew);
     rules.set(Trait::TraceId, Fate::Kept, FateReason::BytesKept);
     rules.set(Trait::Producer, Fate::New, FateReason::OwnSender);
     return rules;
