@@ -223,7 +223,8 @@ private Q_SLOTS:
         m_broker->pushes.always([this](const PushItem &item) -> Result<PushReceipt> {
             if (item.to != m_letters.front().home())
                 return m_broker->store(item);
-            const auto sends = std::ranges::count(m_broker->pushes.calls(), item.to, &PushItem::to);
+            const auto sends = std::ranges::count(m_broker->pushes.calls(), item.to,
+                                                  [](const auto &call) { return std::get<0>(call).to; });
             return fail({.kind = sends == 1 ? ErrorKind::Rejected : ErrorKind::Malformed});
         });
         start(RedriveAction::Republish);
