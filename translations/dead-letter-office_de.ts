@@ -7296,6 +7296,10 @@
         <translation>Die Suche im Ziel hat ergeben, dass die Nachricht nicht angekommen ist.%1</translation>
     </message>
     <message>
+        <source>You can send it again, after any earlier messages of its run.</source>
+        <translation>Sie können sie erneut senden, nach etwaigen früheren Nachrichten ihres Laufs.</translation>
+    </message>
+    <message>
         <source>An open transaction hides the end of the destination, where the copy may be.</source>
         <translation>Eine offene Transaktion verdeckt das Ende des Ziels, wo die Kopie liegen könnte.</translation>
     </message>
@@ -7991,10 +7995,10 @@
         <translation>Das Ziel ist die DLQ selbst. Wählen Sie die Queue, die der Consumer liest.</translation>
     </message>
     <message numerus="yes">
-        <source>Out of order: later messages were sent ahead of %Ln earlier message(s).</source>
+        <source>Out of order: later messages may have overtaken %Ln earlier message(s).</source>
         <translation>
-            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln früheren Nachricht gesendet.</numerusform>
-            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden vor %Ln früheren Nachrichten gesendet.</numerusform>
+            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden möglicherweise vor %Ln früheren Nachricht gesendet.</numerusform>
+            <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden möglicherweise vor %Ln früheren Nachrichten gesendet.</numerusform>
         </translation>
     </message>
     <message>
@@ -9316,8 +9320,8 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Die Liste ist nicht vollständig geladen. Der Broker hat möglicherweise weitere Dead Letters.</translation>
     </message>
     <message>
-        <source>The failed attempts changed nothing. The retry uses the same changes, destination and options.</source>
-        <translation>Die fehlgeschlagenen Versuche haben nichts geändert. Die Wiederholung verwendet dieselben Änderungen, Ziele und Optionen.</translation>
+        <source>The failed attempts changed nothing.</source>
+        <translation>Die fehlgeschlagenen Versuche haben nichts geändert.</translation>
     </message>
     <message>
         <source>Your drafts are not sent.</source>
@@ -17311,8 +17315,8 @@ Nicht verfügbar: %2</translation>
         <translation>Gestartet: %1</translation>
     </message>
     <message>
-        <source>Before the interruption: %1. These are not processed again.</source>
-        <translation>Vor der Unterbrechung: %1. Diese werden nicht erneut verarbeitet.</translation>
+        <source>Before the interruption: %1.</source>
+        <translation>Vor der Unterbrechung: %1.</translation>
     </message>
     <message>
         <source>Remaining: %1. The run resumes with the same changes, destination and options.</source>

@@ -815,10 +815,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Out of order: later messages were sent ahead of %Ln earlier message(s).</source>
+        <source>Out of order: later messages may have overtaken %Ln earlier message(s).</source>
         <translation>
-            <numerusform>Out of order: later messages were sent ahead of %Ln earlier message.</numerusform>
-            <numerusform>Out of order: later messages were sent ahead of %Ln earlier messages.</numerusform>
+            <numerusform>Out of order: later messages may have overtaken %Ln earlier message.</numerusform>
+            <numerusform>Out of order: later messages may have overtaken %Ln earlier messages.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -166,7 +166,7 @@ void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report)
     }
     QString what = report.status == UnfinishedBatch::Status::KnownSent
         ? u"The journal shows this message as sent, so it cannot be marked as not "
-          "sent. Use `resolve %1` to delete its dead letter."_s.arg(report.entry)
+          "sent. Use `resolve %1` to complete the action."_s.arg(report.entry)
         : sentences::ofVerdict(verdict).what;
     if (verdict.code == VerdictCode::TooLate || verdict.code == VerdictCode::CopyUnprovable
         || verdict.code == VerdictCode::ScanFailed)

@@ -36,6 +36,8 @@ QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
             counts.of(state) > 0 && state != RowState::Done && state != RowState::NotStarted)
             others += u", %1 %2"_s.arg(counts.of(state)).arg(redriverecord::nameOf(state).replace(u'-', u' '));
     }
+    if (counts.overtaken > 0)
+        others += u", %1 possibly out of order"_s.arg(counts.overtaken);
     const QString progress = u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                                     QString::number(counts.matched()),
                                                                     QString::number(counts.of(RowState::NotStarted)))

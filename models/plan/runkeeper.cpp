@@ -147,6 +147,9 @@ void RunKeeper::goOn(const Rest &rest)
 {
     m_record = rest.run;
     m_before = rest.before;
+    if (const PlanHead &head = rest.plan.head;
+        head.pace.keepOrder && !head.pace.stopPartition && head.action != RedriveAction::Remove)
+        m_before.overtaken = std::max(m_before.overtaken, m_before.of(RowState::Unknown));
     connect(&m_run->redriver(), &Redriver::finished, this,
             [this, deferred = rest.deferred](const Verdict &verdict) mutable {
                 for (auto rows = verdict.removed && verdict.takesOthers ? deferred.takeFor(verdict.letter).size() : 0;

@@ -159,8 +159,7 @@ RunPane *BulkRedriveController::openRun(RedriveRunner *run, const SavedPlan &pla
             return;
         SavedPlan failed = plan;
         failed.letters = pane->run()->planFor({RowState::Failed}).letters;
-        askPlan(failed,
-                tr("The failed attempts changed nothing. The retry uses the same changes, destination and options."));
+        askPlan(failed, tr("The failed attempts changed nothing."));
     });
     connect(pane, &RunPane::trashRequested, this, &BulkRedriveController::trashRequested);
     progress()->setRun(pane);

@@ -104,7 +104,7 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
     QStringList lines{tr("Started: %1").arg(DisplayTime::dateTime(rest.run.at) + u' ' + DisplayTime::zoneName())};
     if (rest.before.matched() > 0)
         lines.append(
-            tr("Before the interruption: %1. These are not processed again.")
+            tr("Before the interruption: %1.")
                 .arg(runtexts::counts(rest.before, settlementOf(rest.run.broker, rest.plan.letters.anyKey()))));
     if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0)
         lines.append(

@@ -78,7 +78,7 @@ QString finishedWithinCanary()
 
 QString overtaken(qsizetype count)
 {
-    return Tr::tr("Out of order: later messages were sent ahead of %Ln earlier message(s).", nullptr, int(count));
+    return Tr::tr("Out of order: later messages may have overtaken %Ln earlier message(s).", nullptr, int(count));
 }
 
 QString payloadExcerpt(QByteArrayView payload)

@@ -324,9 +324,13 @@ QCoro::Task<bool> Preflight::findOvertaken()
     }
     const Overtaking overtakes = std::max(read.value_or(listed), m_refusedOrder.isOvertaken());
     const bool isUnread = m_can.reading == ReadEffect::None && m_report.effects.contains(Effect::PresenceUnchecked);
+    const auto isPlanned = [this](const LetterEntry &entry) { return entry.key() == m_plan->letters.anyKey(); };
+    const bool isUnlisted = !read && m_listed && m_coverage == Coverage::None && m_can.reading != ReadEffect::None
+        && m_plan->pace.keepOrder && m_plan->action != RedriveAction::Push
+        && std::none_of(m_listed->begin(), m_listed->end(), isPlanned);
     if (overtakes != Overtaking::No)
         m_report.effects.insert(warningFor(overtakes));
-    else if (m_readings->presence->hasUnreadableRows() || (isUnread && m_coverage != Coverage::Queues))
+    else if (m_readings->presence->hasUnreadableRows() || isUnlisted || (isUnread && m_coverage != Coverage::Queues))
         m_report.effects.insert(Effect::MayOvertake);
     co_return true;
 }

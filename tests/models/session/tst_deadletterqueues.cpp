@@ -55,6 +55,18 @@ private Q_SLOTS:
         QCOMPARE(m_session->loader().held(), LetterLoader::Held::Received);
     }
 
+    void aPreviewOfAnUnlistedQueueWarnsOfTheOrder()
+    {
+        StubbedSqs sqs(3);
+        const RedrivePlan plan{
+            .action = RedriveAction::Republish, .letters = sqs.all()->letters, .pace = {.keepOrder = true}};
+        connectTo(std::move(sqs.client));
+        const std::unique_ptr<Preflight> preview(m_session->runs().makePreflight(plan, nullptr));
+        preview->start();
+        QTRY_COMPARE(preview->state(), Preflight::State::Finished);
+        QVERIFY(preview->report().effects.contains(Effect::MayOvertake));
+    }
+
     void attributesFromBeforeAPreviewAreReadAgain()
     {
         StubbedSqs sqs;

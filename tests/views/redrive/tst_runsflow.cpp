@@ -230,6 +230,8 @@ private Q_SLOTS:
         const RedriveCounts counts = await(m_journal->runs())->front().counts;
         QCOMPARE(counts.of(RowState::Unknown), 1);
         QCOMPARE(counts.of(RowState::NotStarted), 3);
+        find<QPushButton>("goOnConfirm")->click();
+        QTRY_COMPARE(await(m_journal->runs())->front().counts.overtaken, 1);
     }
 
     void aNoLeavesItAsItWas()
