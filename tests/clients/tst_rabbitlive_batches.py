@@ -90,6 +90,7 @@ class Batches(RabbitCase):
 
     def test_overtaken_refusal_is_reported(self):
         self.assertEqual(self.redrive_past_a_refusal(), (True, 40))
+        self.assertIn("1 possibly out of order", self.program.run("runs").stdout)
 
     def test_stop_at_first_failure_is_strict(self):
         self.assertEqual(self.redrive_past_a_refusal("--stop-partition"), (False, 20))
