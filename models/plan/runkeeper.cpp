@@ -149,7 +149,8 @@ void RunKeeper::goOn(const Rest &rest)
     m_before = rest.before;
     if (const PlanHead &head = rest.plan.head;
         head.pace.keepOrder && !head.pace.stopPartition && head.action != RedriveAction::Remove)
-        m_before.overtaken = std::max(m_before.overtaken, m_before.of(RowState::Unknown));
+        m_before.overtaken
+            = std::max(m_before.overtaken, m_before.of(RowState::Unknown) + m_before.of(RowState::Refused));
     connect(&m_run->redriver(), &Redriver::finished, this,
             [this, deferred = rest.deferred](const Verdict &verdict) mutable {
                 for (auto rows = verdict.removed && verdict.takesOthers ? deferred.takeFor(verdict.letter).size() : 0;
@@ -163,7 +164,10 @@ void RunKeeper::follow()
 {
     m_run->setRun(m_record.id);
     connect(m_run, &RedriveRunner::progressed, this, [this] {
-        if (!m_pace.isActive() && !m_ended)
+        if (const qsizetype overtaken = counts().overtaken;
+            std::exchange(m_record.counts.overtaken, overtaken) != overtaken)
+            note(); // after a crash, the entries give the other counts, but not this one
+        else if (!m_pace.isActive() && !m_ended)
             m_pace.start();
     });
     const auto look = [this] {

@@ -206,7 +206,6 @@ void RunKeeperTest::overtakingSurvivesARestart()
     QVERIFY(await(keeper->begin(saved())));
     m_broker->replays.failNext({.kind = ErrorKind::Rejected});
     QVERIFY(runs());
-    QVERIFY(await(m_journal->noteRun(m_runner->run(), RunRecord::State::Open, keeper->counts())));
     keeper->leave();
     QTRY_VERIFY(!record().isWorkedOn);
     QCOMPARE(takeOnly().value().before.overtaken, 1);
