@@ -209,6 +209,16 @@ void RedriveLanes::noteNotSent(Row row)
         m_notSent.emplace(std::pair(m_laneOf[row], m_placeOf[row]), row);
 }
 
+void RedriveLanes::notePossiblySent(Row row, const std::function<bool(Row)> &lostTogether)
+{
+    const auto end = m_notSent.lower_bound({m_laneOf[row], m_placeOf[row]});
+    for (auto older = m_notSent.lower_bound({m_laneOf[row], 0}); older != end; ++older) {
+        if (!m_isPipelined || !lostTogether(older->second))
+            m_overtaken.try_emplace(older->second);
+    }
+    noteNotSent(row);
+}
+
 void RedriveLanes::noteArrivedInTurn(Row row)
 {
     if (!m_overtaken[row])

@@ -56,6 +56,8 @@ public:
 
     void noteNotSent(Row row);
     void noteSent(Row row);
+    //! It may have overtaken the earlier rows that were not sent, except those that were \a lostTogether with it.
+    void notePossiblySent(Row row, const std::function<bool(Row)> &lostTogether);
     void noteSentLate(Row row) { m_overtaken[row] = true; }
     //! An attempt of unknown outcome proved successful.
     void noteArrivedInTurn(Row row);

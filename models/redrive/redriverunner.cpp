@@ -465,8 +465,7 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
     const QPointer<RedriveRunner> self(this);
     const RetryDecision decision = ruleOn(verdict);
     m_tally->noteSideEffects(row, verdict);
-    if (m_scheduler->lanes().isPipelined()
-        && (decision.state == RowState::NotStarted || decision.state == RowState::Unknown || decision.mayTryAgain))
+    if (m_scheduler->lanes().isPipelined() && (decision.state == RowState::NotStarted || decision.mayTryAgain))
         m_scheduler->lanes().noteNotSent(row);
     if (decision.state == RowState::NotStarted) {
         putBack(row, decision.why);
@@ -541,10 +540,12 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
     // Resolving an unknown outcome may send the message, so those behind it wait.
     const bool keepsOrder
         = m_plan->pace.keepOrder && !m_plan->pace.stopPartition && m_plan->action != RedriveAction::Remove;
-    if (keepsOrder && state == RowState::Unknown
+    const auto isUnknown = [this](Row other) { return m_tally->row(other).state == RowState::Unknown; };
+    if (keepsOrder && isUnknown(row))
+        m_scheduler->lanes().notePossiblySent(row, isUnknown);
+    if (keepsOrder && isUnknown(row)
         && recoveryModeOf(*m_plan, m_redriver.broker()) != SendWindow::RecoveryMode::Manual) {
         m_inDoubt.push_back(row);
-        m_scheduler->lanes().noteNotSent(row);
     } else {
         if (!m_releasedEarly.remove(row))
             m_scheduler->lanes().ended(row);

@@ -178,6 +178,21 @@ private Q_SLOTS:
         QTRY_COMPARE(m_runner->overtaken(), 0);
     }
 
+    void anUnknownOutcomeMayHaveOvertakenARefusal()
+    {
+        m_broker->pushes.always([this](const PushItem &item) -> Result<PushReceipt> {
+            const int number = item.payload.toInt();
+            if (number < messages - 2)
+                return m_broker->store(item);
+            const bool isLast = number == messages - 1;
+            return fail({.kind = isLast ? ErrorKind::Network : ErrorKind::Rejected, .mayHaveHappened = isLast});
+        });
+        make();
+        QVERIFY(runs());
+        QCOMPARE(count(RowState::Unknown), 1);
+        QCOMPARE(m_runner->overtaken(), 1);
+    }
+
     void finishedRunOffersAnUnsentMessageForRetry()
     {
         loseResponse(messages - 1, false);
