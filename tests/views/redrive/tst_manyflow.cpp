@@ -212,7 +212,7 @@ private Q_SLOTS:
         start(RedriveAction::Republish);
         finish();
         QVERIFY(text("bannerText").startsWith(u"0 of 1"_s));
-        QVERIFY(test::await(m_session->redriver().resolve(test::await(m_journal->entry(1)).value())).removed);
+        QVERIFY(QCoro::waitFor(m_session->redriver().resolve(QCoro::waitFor(m_journal->entry(1)).value())).removed);
         QTRY_VERIFY(text("bannerText").startsWith(u"1 message republished."_s));
         QVERIFY(run()->row(0).verdict->removed);
     }
