@@ -169,7 +169,7 @@ class OriginTest(JavaClientCase):
         )
         (self.program.home / "fix").write_text('{"a":1}')
         self.assertIn(
-            "ahead of 1 unfinished", self.execute("--merge-patch", "fix", code=6)
+            "overtaken 1 earlier", self.execute("--merge-patch", "fix", code=6)
         )
 
     def test_other_dlq_as_destination_is_reported(self):

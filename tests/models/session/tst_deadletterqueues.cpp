@@ -62,6 +62,7 @@ private Q_SLOTS:
             .action = RedriveAction::Republish, .letters = sqs.all()->letters, .pace = {.keepOrder = true}};
         connectTo(std::move(sqs.client));
         const std::unique_ptr<Preflight> preview(m_session->runs().makePreflight(plan, nullptr));
+        preview->setMode(Preflight::Mode::Preview);
         preview->start();
         QTRY_COMPARE(preview->state(), Preflight::State::Finished);
         QVERIFY(preview->report().effects.contains(Effect::MayOvertake));
