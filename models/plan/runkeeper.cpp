@@ -12,6 +12,7 @@
 #include "redrive/redriverunner.h"
 #include "redrive/redrivelanes.h"
 #include "core/errorcode.h"
+#include "brokers/messageidentity.h"
 
 #include <QCoroFuture>
 #include <QDir>
@@ -45,7 +46,7 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
         } else if (!counted.contains(key)) {
             counted.insert(key);
             if (state == RowState::SentNotRemoved)
-                rest.deferred.add(letter.key(), 0); // only counted
+                ++rest.deferred[addressOf(letter.key()).value_or(letter.key())];
             rest.before.set(state, rest.before.of(state) + 1);
             if (rest.plan.head.pace.stopPartition && (state == RowState::Unknown || state == RowState::Refused))
                 stopped.insert(RedriveLanes::partitionOf(letter), *step);
@@ -153,8 +154,8 @@ void RunKeeper::goOn(const Rest &rest)
             = std::max(m_before.overtaken, m_before.of(RowState::Unknown) + m_before.of(RowState::Refused));
     connect(&m_run->redriver(), &Redriver::finished, this,
             [this, deferred = rest.deferred](const Verdict &verdict) mutable {
-                for (auto rows = verdict.removed && verdict.takesOthers ? deferred.takeFor(verdict.letter).size() : 0;
-                     rows > 0; --rows)
+                const LetterKey address = addressOf(verdict.letter).value_or(verdict.letter);
+                for (int rows = verdict.removed && verdict.takesOthers ? deferred.take(address) : 0; rows > 0; --rows)
                     m_before.move(RowState::SentNotRemoved, RowState::Done);
             });
     follow();

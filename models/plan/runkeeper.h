@@ -5,7 +5,6 @@
 
 #include "plan/savedplan.h"
 #include "journal/journal.h"
-#include "redrive/deferredremovals.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -30,7 +29,7 @@ public:
         RunRecord run = {}; //!< taken over
         SavedPlan plan = {}; //!< of the letters on which nothing was done, or for certain nothing happened
         RedriveCounts before = {}; //!< of the others; those in doubt are Unknown, or SentNotRemoved
-        DeferredRemovals deferred = {};
+        QHash<LetterKey, int> deferred = {}; //!< how many are SentNotRemoved, by address
     };
     //! What a run is that halted or was stopped.
     enum class Attended : std::uint8_t

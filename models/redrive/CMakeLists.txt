@@ -70,7 +70,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         copymatcher.h
         canarywatch.cpp
         canarywatch.h
-        deferredremovals.h
         failurequeues.cpp
         failurequeues.h
         preflight/payloadchecks.cpp

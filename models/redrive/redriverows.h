@@ -32,15 +32,6 @@ public:
         rows.resize(piece);
         return rows[at % piece];
     }
-    //! Updates the verdict of a row in DeferredRemovals.
-    void noteRemoved(size_t at)
-    {
-        if (auto &verdict = (*this)[at].verdict) {
-            auto done = std::make_shared<Verdict>(*verdict);
-            done->outcome = Outcome::Done;
-            verdict = std::move(done);
-        }
-    }
 
 private:
     static constexpr size_t piece = 256;

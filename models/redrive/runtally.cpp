@@ -4,6 +4,7 @@
 #include "redrive/runtally.h"
 
 #include "journal/outcometable.h"
+#include "brokers/messageidentity.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,17 +45,32 @@ void RunTally::put(std::size_t row, RowState state, const LetterRefusal &why)
 void RunTally::noteSideEffects(quint32 row, const Verdict &verdict)
 {
     if (verdict.code == VerdictCode::RemovalDeferred)
-        m_deferred.add(verdict.letter, row);
-    if (verdict.removed) {
-        m_counts.alsoRemoved += verdict.alsoRemoved.size();
-        for (const QString &group : verdict.alsoRemoved)
-            ++m_alsoRemoved[group];
-        for (const quint32 other : m_deferred.takeFor(verdict.letter)) {
-            m_rows.noteRemoved(other);
-            put(other, RowState::Done, {VerdictCode::RemovalDeferred});
-        }
-    }
+        noteDeferred(row, verdict.letter);
+    if (verdict.removed)
+        noteRemoved(verdict.letter, verdict.alsoRemoved);
     m_counts.possibleDuplicates += verdict.code == VerdictCode::GoneMeanwhile ? 1 : 0;
+}
+
+void RunTally::noteDeferred(quint32 row, const LetterKey &letter)
+{
+    m_deferred[addressOf(letter).value_or(letter)].append(row);
+}
+
+void RunTally::noteRemoved(const LetterKey &letter, const QStringList &otherGroups)
+{
+    m_counts.alsoRemoved += otherGroups.size();
+    for (const QString &group : otherGroups)
+        ++m_alsoRemoved[group];
+    if (!hasDeferred())
+        return;
+    for (const quint32 row : m_deferred.take(addressOf(letter).value_or(letter))) {
+        if (auto &verdict = m_rows[row].verdict) {
+            auto done = std::make_shared<Verdict>(*verdict);
+            done->outcome = Outcome::Done;
+            verdict = std::move(done);
+        }
+        put(row, RowState::Done, {VerdictCode::RemovalDeferred});
+    }
 }
 
 void RunTally::noteResolved(quint32 row, const JournalEntry &entry)

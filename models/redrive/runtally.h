@@ -7,7 +7,6 @@
 #include "journal/redriveresult.h"
 #include "redrive/redriveclock.h"
 #include "redrive/redriverows.h"
-#include "redrive/deferredremovals.h"
 
 #include <QList>
 #include <QMap>
@@ -17,7 +16,7 @@
 
 namespace dlo {
 
-//! Where each letter of a run stands, the counts, and the rate.
+//! The state of each message of a run or its preflight, the counts, and the rate.
 class RunTally
 {
 public:
@@ -32,6 +31,11 @@ public:
 
     void put(std::size_t row, RowState state, const LetterRefusal &why = {});
     void noteSideEffects(quint32 row, const Verdict &verdict);
+    //! \a row counts as SentNotRemoved until a cascading delete at the address of \a letter removes it too.
+    void noteDeferred(quint32 row, const LetterKey &letter);
+    //! Completes the deferred removals at that address, and counts one side effect for each of \a otherGroups.
+    void noteRemoved(const LetterKey &letter, const QStringList &otherGroups);
+    [[nodiscard]] bool hasDeferred() const { return !m_deferred.isEmpty(); }
     void noteResolved(quint32 row, const JournalEntry &entry);
     [[nodiscard]] bool hasChanges() const { return !m_changed.isEmpty(); }
     //! The rows that were put() since the last call.
@@ -44,7 +48,7 @@ public:
 
 private:
     RedriveRows m_rows;
-    DeferredRemovals m_deferred;
+    QHash<LetterKey, QList<quint32>> m_deferred; //!< rows by address
     RedriveCounts m_counts;
     QMap<QString, qsizetype> m_alsoRemoved;
     QList<qsizetype> m_changed;

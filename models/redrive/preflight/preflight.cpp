@@ -149,9 +149,9 @@ Preflight::Preflight(RedrivePlan plan, Redriver::Origin origin, Journal &journal
     , m_origin(std::move(origin))
     , m_journal(journal)
     , m_readings(std::make_shared<Readings>())
-    , m_rows(m_plan->letters.size())
+    , m_tally(m_plan->letters.size())
 {
-    m_report.counts.add(qsizetype(m_rows.size()));
+    m_report.counts = m_tally.counts();
 }
 
 Preflight::~Preflight()
@@ -191,14 +191,10 @@ void Preflight::end(State state)
 
 void Preflight::put(Row row, RowState state, const LetterRefusal &why)
 {
-    RedriveRow &entry = m_rows[row];
-    m_report.counts.move(entry.state, state);
-    entry.state = state;
-    entry.code = why.code;
-    entry.detail = why.detail;
+    m_tally.put(row, state, why);
+    m_report.counts = m_tally.counts();
     if (state == RowState::Refused || state == RowState::Failed || state == RowState::Skipped)
         ++m_report.refusals[why];
-    m_changed.append(qsizetype(row));
 }
 
 bool Preflight::mayRead() const
@@ -265,11 +261,11 @@ QCoro::Task<void> Preflight::run()
             if (!self || !isRunning() || !co_await checkBatch(checked, rules))
                 co_return;
         }
-        Q_EMIT progressed(std::exchange(m_changed, {}));
+        Q_EMIT progressed(m_tally.takeChanges());
         if (!self || !isRunning())
             co_return;
     } while (m_lanes.hasNext() || !ahead.empty());
-    if (!m_deferred.isEmpty())
+    if (m_tally.hasDeferred())
         m_report.effects.insert(Effect::RemovalDeferred);
     if (co_await findOvertaken() && co_await findRecurringCauses() && co_await collectNotes() && co_await countPassed()
         && co_await findLostFailures() && co_await findReturnedTwins() && co_await decodeSamples())
@@ -871,7 +867,7 @@ bool Preflight::haltsAt(const Case &letter)
 void Preflight::settle(Case &letter)
 {
     letter.verdict.settlement = m_can.settlementOf(letter.verdict.letter);
-    if (m_rows.size() == 1 && letter.hasRequest && letter.request.pushes())
+    if (m_plan->letters.size() == 1 && letter.hasRequest && letter.request.pushes())
         m_report.prepared = letter.message;
     if (letter.isOpen) {
         letter.verdict.outcome = Outcome::Done;
@@ -881,7 +877,7 @@ void Preflight::settle(Case &letter)
         if (letter.removal.kind == RemovalDecision::Kind::Defer) {
             letter.verdict.outcome = Outcome::SentNotRemoved;
             m_due.insert(letter.verdict.letter.toString(), false);
-            m_deferred.add(letter.verdict.letter, letter.row);
+            m_tally.noteDeferred(letter.row, letter.verdict.letter);
         } else if (letter.request.removes()) {
             countRemoval(letter);
         }
@@ -897,7 +893,7 @@ void Preflight::settle(Case &letter)
         m_report.offsets.insert(ruling.why, m_report.offsets.value(ruling.why, offset) == offset ? offset : -1);
     }
     if (letter.hasRequest && (!letter.isOpen || m_mode == Mode::DryRun))
-        m_rows[letter.row].verdict = std::make_shared<const Verdict>(std::move(letter.verdict));
+        m_tally.edit(letter.row).verdict = std::make_shared<const Verdict>(std::move(letter.verdict));
 
     const bool notSent
         = ruling.state == RowState::Skipped || ruling.state == RowState::Refused || ruling.state == RowState::Failed;
@@ -1074,10 +1070,8 @@ void Preflight::countRemoval(const Case &letter)
     const bool deletes = letter.request.action == RedriveAction::Remove;
     const auto isLost = [](const DeadLetter &row) { return journalrow::payloadKept(row) != journalrow::Kept; };
     ++m_report.removed;
-    for (const Row other : m_deferred.takeFor(letter.verdict.letter)) {
-        m_rows.noteRemoved(other);
-        put(other, RowState::Done, {VerdictCode::RemovalDeferred});
-    }
+    m_tally.noteRemoved(letter.verdict.letter, letter.verdict.alsoRemoved);
+    m_report.alsoRemoved = m_tally.alsoRemoved();
     const bool isReadLater = m_plan->payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept;
     m_report.irreversible += (deletes || letter.isChanged || letter.message.content.isUnwrapped) && !isReadLater
             && isLost(own) && (deletes || own.payload.isPresent())
@@ -1087,12 +1081,7 @@ void Preflight::countRemoval(const Case &letter)
     for (const TakenAlong &other : letter.removal.takenAlong) {
         m_report.irreversible += (deletes || other.isOtherMessage) && isLost(other.letter) ? 1 : 0;
         m_report.otherMessages += other.isOtherMessage ? 1 : 0;
-        if (other.isSideEffect) {
-            ++m_report.alsoRemoved[other.letter.address.group];
-            ++m_report.counts.alsoRemoved;
-        } else {
-            ++m_report.removed;
-        }
+        m_report.removed += other.isSideEffect ? 0 : 1;
     }
     if (const auto address = addressOf(letter.verdict.letter); address && !letter.removal.takenAlong.empty())
         m_removed.insert(*address);
@@ -1101,7 +1090,7 @@ void Preflight::countRemoval(const Case &letter)
             m_report.effects.insert(effect);
     };
     add(Effect::Irreversible, m_report.irreversible > 0);
-    add(Effect::SideEffects, m_report.counts.alsoRemoved > 0);
+    add(Effect::SideEffects, !m_report.alsoRemoved.isEmpty());
     add(Effect::OtherMessages, m_report.otherMessages > 0);
     add(Effect::SideEffectsUnchecked, letter.removal.mayBeMore);
 }

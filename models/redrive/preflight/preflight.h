@@ -8,12 +8,11 @@
 #include "redrive/preflight/preflightreport.h"
 #include "redrive/redrivelanes.h"
 #include "redrive/redriver.h"
-#include "redrive/redriverows.h"
+#include "redrive/runtally.h"
 #include "redrive/removalguard.h"
 #include "redrive/sourceorder.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/preflight/copypairs.h"
-#include "redrive/deferredremovals.h"
 
 #include <QObject>
 #include <QSet>
@@ -100,7 +99,7 @@ public:
     //! Complete when Finished.
     [[nodiscard]] const PreflightReport &report() const { return m_report; }
     [[nodiscard]] const RedriveCounts &counts() const { return m_report.counts; }
-    [[nodiscard]] const RedriveRow &row(qsizetype index) const { return m_rows[std::size_t(index)]; }
+    [[nodiscard]] const RedriveRow &row(qsizetype index) const { return m_tally.row(std::size_t(index)); }
 
 Q_SIGNALS:
     void stateChanged();
@@ -169,11 +168,10 @@ private:
     std::stop_source m_stop;
     RedriveLanes m_lanes;
     DueRemovals m_due;
-    DeferredRemovals m_deferred;
     State m_state = State::Ready;
     HaltReason m_haltReason = HaltReason::None;
     std::optional<Error> m_haltError;
-    RedriveRows m_rows;
+    RunTally m_tally;
     PreflightReport m_report;
     QSet<QStringList> m_pushed; //!< destination and transaction id, where a broker never forgets one
     QSet<LetterKey> m_removed; //!< addresses at which nothing would be left
@@ -197,7 +195,6 @@ private:
     int m_looping = 0;
     Coverage m_coverage = Coverage::None;
     QHash<RedriveLanes::Partition, int> m_redrivesInLane; //!< of its latest message
-    QList<qsizetype> m_changed;
 };
 
 } // namespace dlo
