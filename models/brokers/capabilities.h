@@ -142,8 +142,6 @@ struct Capabilities
     //! What becomes of a message that the broker's own replay puts back, and of one that is pushed again.
     CopyRules replayed = {};
     CopyRules pushed = {};
-    //! Dead letters vanish when retention removes their message.
-    bool lettersExpire = false;
     //! Other than None: nothing is read over and over unless the person asks for it.
     ReadEffect reading = ReadEffect::None;
     //! Dead letters lie in queues of their own (Queue::sources), not beside their queue.

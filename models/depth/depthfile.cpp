@@ -68,7 +68,6 @@ Result<void> DepthFile::open()
         return {};
     if (m_file.isEmpty())
         return openInMemory();
-    m_inMemory = false;
     auto opened = Database::open(m_file);
     if (!opened && format().isUnusable(opened.error())) {
         const Error why = opened.error();
@@ -95,7 +94,6 @@ Result<void> DepthFile::reopen()
 
 Result<void> DepthFile::openInMemory()
 {
-    m_inMemory = true;
     return Database::open({});
 }
 

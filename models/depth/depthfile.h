@@ -44,7 +44,6 @@ private:
 
     QString m_file;
     std::optional<DepthTrouble> m_trouble;
-    bool m_inMemory = false;
     bool m_reopened = false;
 };
 

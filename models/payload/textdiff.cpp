@@ -68,10 +68,8 @@ public:
     {
         m_result.hasStored = stored.has_value();
         m_result.gaveUp = m_change.diff.gaveUp;
-        if (stored) {
+        if (stored)
             m_storing = {.diff = lineDiff(after, *stored, options.maxEdits), .left = after, .right = *stored};
-            m_result.storedGaveUp = m_storing.diff.gaveUp;
-        }
     }
 
     TextDiff run()

@@ -58,7 +58,6 @@ struct TextDiff
     qsizetype storedChanges = 0; //!< places where after and stored differ in more than white space
     bool hasStored = false;
     bool gaveUp = false; //!< too different to compare: shown as all removed, all added
-    bool storedGaveUp = false;
     bool isCut = false; //!< more rows than were wanted follow
 };
 

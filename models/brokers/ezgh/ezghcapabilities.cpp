@@ -69,7 +69,6 @@ Capabilities capabilitiesOf(const EzghRoutes &routes)
     can.headers = headerRules();
     can.replayed = rulesOfMoves();
     can.pushed = rulesOfSends();
-    can.lettersExpire = true;
     can.reading = ReadEffect::Audited;
     can.deadLetterQueues = true;
     can.removesByReceipt = true;

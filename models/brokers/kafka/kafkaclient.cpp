@@ -29,7 +29,6 @@ Capabilities kafkaCapabilities(bool keepsTimestamps)
     can.identity = Identity::Strong;
     can.headers = kafkaHeaderRules();
     can.pushed = pushedCopyRules(keepsTimestamps);
-    can.lettersExpire = true;
     can.deadLetterQueues = true;
     can.marksDecrypted = true; // the broker decrypts nothing, so drafts may be saved
     can.newestFirst = true;

@@ -108,7 +108,6 @@ Capabilities capabilitiesOf(Generation generation)
     // "unbounded, per partition" (queen-http.md section 4, "Dedup")
     can.deduplication = cpp ? Deduplication::Forever : Deduplication::Window;
     can.tellsDuplicates = true;
-    can.lettersExpire = cpp;
     can.headers.neverDropped = true;
     if (!cpp)
         can.replayed = rulesOfReplays(generation);

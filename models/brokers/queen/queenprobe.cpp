@@ -229,10 +229,8 @@ QCoro::Task<Result<Probed>> probeQueen(QueenLink *link)
     forbidEarlyPurge(probed.info, probed.generation);
     if (front->health.clusterVersion >= headersClusterVersion)
         enableHeaders(probed.info.capabilities);
-    if (isAtLeast27(probed.info)) {
+    if (isAtLeast27(probed.info))
         probed.info.capabilities.pushed.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
-        probed.info.capabilities.lettersExpire = true;
-    }
     if (const auto read = co_await tryReading(link, probed.generation, &probed.info); !read)
         co_return fail(read.error());
     if (readOnly)

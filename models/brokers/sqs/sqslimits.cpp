@@ -144,7 +144,6 @@ Capabilities sqsCapabilities()
     can.headers = attributeRules();
     can.pushed = rulesOfPushes();
     can.replayed = rulesOfMoves();
-    can.lettersExpire = true;
     can.reading = ReadEffect::Received;
     can.deadLetterQueues = true;
     can.removesByReceipt = true;

@@ -157,8 +157,6 @@ Result<QueueFacts> readAttributes(const QByteArray &body, const QString &url)
     facts.retentionSeconds = countOf(attributes, "MessageRetentionPeriod");
     facts.longestMessage = countOf(attributes, "MaximumMessageSize");
     facts.fifo = isFifoName(facts.name) || flagOf(attributes, "FifoQueue");
-    if (attributes.has("ContentBasedDeduplication"))
-        facts.contentDeduplication = flagOf(attributes, "ContentBasedDeduplication");
     facts.encrypted = !textIn(attributes, "KmsMasterKeyId").isEmpty();
     facts.hasAllowPolicy = !textIn(attributes, "RedriveAllowPolicy").isEmpty();
     readPolicy(textIn(attributes, "RedrivePolicy"), facts);

@@ -46,7 +46,6 @@ struct QueueFacts
     std::optional<int> maxReceiveCount = std::nullopt;
     bool hasAllowPolicy = false; //!< somebody thought of it as a dead-letter queue
     bool fifo = false;
-    std::optional<bool> contentDeduplication = std::nullopt;
     std::optional<qint64> retentionSeconds = std::nullopt;
     std::optional<qint64> longestMessage = std::nullopt; //!< bytes
     //! With a KMS key, which a reader needs a right to. Not SQS's own encryption of its disks, which every new queue

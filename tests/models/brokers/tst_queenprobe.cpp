@@ -131,7 +131,6 @@ void TestQueenProbe::finds()
     const bool cpp = found.startsWith(u"C++");
     QCOMPARE(info->capabilities.removal, cpp ? RemovalReach::LiveMessage : RemovalReach::AllGroupsRows);
     QCOMPARE(info->capabilities.normalisesJson, cpp);
-    QCOMPARE(info->capabilities.lettersExpire, cpp);
 }
 
 void TestQueenProbe::fails_data()

@@ -124,7 +124,7 @@ void TestEzghRoutes::confirmed()
         QCOMPARE(reason({}, ability), Reason::NotOfThisBroker);
     const auto can = capabilitiesOf({});
     QCOMPARE(can.reading, ReadEffect::Audited);
-    QVERIFY(can.deadLetterQueues && can.lettersExpire && can.headers.isReserved(u"ezgh.sourceQueue"_s));
+    QVERIFY(can.deadLetterQueues && can.headers.isReserved(u"ezgh.sourceQueue"_s));
 }
 
 void TestEzghRoutes::registered()

@@ -88,7 +88,7 @@ void TestSqsClient::probes()
     QCOMPARE(sqs.client->info().product, u"Amazon SQS"_s);
     const auto &can = sqs.client->info().capabilities;
     QCOMPARE(can.reading, ReadEffect::Received);
-    QVERIFY(can.deadLetterQueues && can.lettersExpire && !can.marksDecrypted && can.headers.carried);
+    QVERIFY(can.deadLetterQueues && !can.marksDecrypted && can.headers.carried);
     for (const auto ability : {Ability::Push, Ability::Remove, Ability::MoveAll, Ability::SetPolicy, Ability::Purge})
         QVERIFY(can.can(ability));
     for (const auto ability : {Ability::ListGroups, Ability::Replay, Ability::ReplayElsewhere, Ability::GroupDepth})

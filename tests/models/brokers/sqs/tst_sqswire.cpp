@@ -201,7 +201,6 @@ void TestSqsWire::attributesOfQueues()
     QVERIFY(fifo.fifo && fifo.encrypted);
     QCOMPARE(readReceived(sqsRecorded(u"receive"_s).body, fifo)->at(0).letter.protection,
              Protection::DecryptedByBroker);
-    QCOMPARE(fifo.contentDeduplication, false);
     const auto bare = *readAttributes("{}", address + u"x"_s);
     QVERIFY(!bare.visible && !bare.lying() && !bare.retentionSeconds);
     const auto odd = *readAttributes(
