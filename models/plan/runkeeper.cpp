@@ -35,6 +35,8 @@ namespace {
 bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
 {
     std::vector<DeadLetter> left;
+    QSet<LetterKey> sent;
+    const bool keepsOriginals = !rest.plan.head.removeOriginal || rest.run.action == RedriveAction::Push;
     QSet<QString> counted; // a letter may be in the plan twice
     QHash<RedriveLanes::Partition, Step> stopped;
     for (DeadLetter letter : rest.plan.letters) {
@@ -45,6 +47,9 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
             left.push_back(std::move(letter));
         } else if (!counted.contains(key)) {
             counted.insert(key);
+            if (state == RowState::Duplicate || state == RowState::SentNotRemoved
+                || (state == RowState::Done && keepsOriginals))
+                sent.insert(letter.key());
             if (state == RowState::SentNotRemoved)
                 ++rest.deferred[addressOf(letter.key()).value_or(letter.key())];
             rest.before.set(state, rest.before.of(state) + 1);
@@ -59,7 +64,7 @@ bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
         return by != stopped.cend();
     });
     rest.before.set(RowState::Skipped, qsizetype(skipped));
-    rest.plan.letters = std::move(left);
+    rest.plan.letters = PlannedLetters::resumed(std::move(left), std::move(sent));
     // The canary stays: that some were sent does not tell that they lived.
     return !overtakes;
 }

@@ -60,6 +60,13 @@ PlannedLetters PlannedLetters::of(const LetterList &letters)
     return planned;
 }
 
+PlannedLetters PlannedLetters::resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent)
+{
+    PlannedLetters rest(std::move(letters));
+    rest.m_sentEarlier = std::move(sent);
+    return rest;
+}
+
 PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
 {
     PlannedLetters some;

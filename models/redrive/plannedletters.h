@@ -5,6 +5,8 @@
 
 #include "letters/letterlist.h"
 
+#include <QSet>
+
 #include <functional>
 #include <memory>
 #include <typeindex>
@@ -29,6 +31,9 @@ public:
 
     //! Those at \a rows, which are in range.
     [[nodiscard]] PlannedLetters only(std::vector<quint32> rows) const;
+    //! The rest of a resumed run. The dead letters that it \a sent and left in the DLQ still count as selected.
+    [[nodiscard]] static PlannedLetters resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent);
+    [[nodiscard]] const QSet<LetterKey> &sentEarlier() const { return m_sentEarlier; }
 
     [[nodiscard]] size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
@@ -95,6 +100,7 @@ private:
     size_t m_size = 0;
     bool m_isFromList = false;
     LetterKey m_anyKey;
+    QSet<LetterKey> m_sentEarlier;
     std::function<std::variant<const LetterEntry *, const DeadLetter *>(size_t)> m_storedAt;
     std::shared_ptr<const Cache> m_cache; //!< null for few letters
 };

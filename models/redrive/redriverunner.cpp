@@ -551,9 +551,7 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
             m_scheduler->lanes().ended(row);
         if (keepsOrder && (state == RowState::Done || state == RowState::SentNotRemoved))
             m_scheduler->lanes().noteSent(row);
-        else if (keepsOrder
-                 && (isFailure(state) || why.code == VerdictCode::Unresolved || why.code == VerdictCode::Busy)
-                 && why.code != VerdictCode::SentBefore && state != RowState::Duplicate)
+        else if (keepsOrder && (isFailure(state) || state == RowState::Skipped) && why.code != VerdictCode::SentBefore)
             m_scheduler->lanes().noteNotSent(row);
     }
     const bool notSent = state == RowState::Skipped || (isFailure(state) && state != RowState::SentNotRemoved);

@@ -15,7 +15,10 @@ public:
     explicit Selection(PlannedLetters letters);
 
     [[nodiscard]] std::optional<size_t> rowOf(const LetterKey &key) const; //!< the first with that key
-    [[nodiscard]] bool contains(const LetterKey &key) const { return rowOf(key).has_value(); }
+    [[nodiscard]] bool contains(const LetterKey &key) const
+    {
+        return rowOf(key) || m_letters.sentEarlier().contains(key);
+    }
     [[nodiscard]] bool contains(const LetterEntry &entry) const;
     //! Rows with the key of an earlier one, in ascending order.
     [[nodiscard]] const std::vector<quint32> &repeated() const { return m_index->repeated; }

@@ -142,6 +142,29 @@ class SharedServerTest(QueenCase):
         self.assertFalse(self.queen.dead_ids("orders"))
         self.assertEqual(len(self.arrived()), 2)
 
+    def test_resume_keeps_sent_dead_letters_selected(self):
+        self.queen.configure("orders", {"dedupWindowSeconds": 0})
+        for n, name in enumerate("tuvt"):
+            self.queen.dead_letter(
+                "orders", "p", [(name, str(n))], groups=("audit", "billing")
+            )
+        self.plan("republish")
+        canary = ("--canary", "3", "--canary-wait", "1")
+        paused = self.redrive(*canary, "--side-effects", "skip", code=7)
+        self.assertIn("1 duplicate", paused.stdout + paused.stderr)
+        resumed = self.dlo("resume", "1", "--canary", "0", "--json", code=6)
+        self.assertNotIn("overtake", resumed.stderr)
+        self.assertFalse(self.queen.dead_ids("orders"))
+        self.assertEqual(self.arrived(), ["0", "1", "2", "3"])
+
+    def test_resume_does_not_overtake_kept_originals(self):
+        self.queen.dead_letter("orders", "p", numbered(3))
+        self.plan("republish", "--keep-original")
+        self.redrive("--canary", "1", "--canary-wait", "1", code=6)
+        resumed = self.dlo("resume", "1", "--canary", "0", "--json")
+        self.assertNotIn("overtake", resumed.stderr)
+        self.assertEqual(len(self.arrived()), 3)
+
     def test_order_against_another_group_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
         self.plan("republish", "--group", "billing")

@@ -94,6 +94,17 @@ private Q_SLOTS:
         QCOMPARE(who.trash().size(), 254);
     }
 
+    void skippedMessageIsOvertaken()
+    {
+        QueenWorld world(Profile::Pg16);
+        world.bury(u"first"_s, numbered(1), {u"billing"_s, u"audit"_s});
+        world.bury(u"second"_s, numbered(2), {u"billing"_s});
+        RedrivePlan plan = repair(world, world.letters(u"billing"_s));
+        plan.sideEffects = SideEffectPolicy::Skip;
+        Operator who;
+        QCOMPARE(who.run(plan, *world.client)->overtaken(), 1);
+    }
+
     void reusedIdIsAnotherMessage_data() { addProfiles({Profile::Pg14, Profile::Pg16, Profile::Raft2}); }
     void reusedIdIsAnotherMessage()
     {
