@@ -6217,8 +6217,8 @@
         <translation>%1 nicht geprüft</translation>
     </message>
     <message>
-        <source>%1 would be deleted as a side effect</source>
-        <translation>%1 als Nebeneffekt zu löschen</translation>
+        <source>%1 handled with another dead letter</source>
+        <translation>%1 zusammen mit einem anderen Dead Letter bearbeitet</translation>
     </message>
     <message numerus="yes">
         <source>%Ln failed again</source>

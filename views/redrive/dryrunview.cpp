@@ -43,17 +43,16 @@ colours::State dryRunColour(const Preflight &dryRun)
 
 QString dryRunResult(const Preflight &dryRun)
 {
-    RedriveCounts counts = dryRun.counts();
+    const RedriveCounts &counts = dryRun.counts();
     const auto all = plantexts::number(counts.matched());
     if (dryRunPassed(dryRun)) {
         if (const auto warnings = int(dryRun.report().warnings()); warnings > 0)
             return DryRunView::tr("Dry run: %1 ready, with %Ln warning(s).", nullptr, warnings).arg(all);
         return DryRunView::tr("Dry run passed: %1 ready.").arg(all);
     }
-    if (dryRun.state() == Preflight::State::Finished) {
-        counts.alsoRemoved = 0; // named among the side effects
-        return DryRunView::tr("Dry run: %1").arg(runtexts::prospects(counts, dryRun.report().settlement));
-    }
+    if (dryRun.state() == Preflight::State::Finished)
+        return DryRunView::tr("Dry run: %1")
+            .arg(runtexts::prospects(counts, dryRun.report().settlement, dryRun.report().withOthers));
     if (dryRun.state() != Preflight::State::Stopped)
         return DryRunView::tr("Dry run: %1 of %2 checked…").arg(plantexts::number(counts.ended()), all);
     if (dryRun.haltReason() == HaltReason::PlanFileChanged || dryRun.haltReason() == HaltReason::PlanFileNotRead)

@@ -216,8 +216,11 @@ QString counts(const RedriveCounts &counts, Settlement settlement)
     return parts.join(u" · "_s);
 }
 
-QString prospects(const RedriveCounts &counts, Settlement settlement)
+QString prospects(RedriveCounts counts, Settlement settlement, const RedriveCounts &withOthers)
 {
+    for (const RowState state : {RowState::Gone, RowState::Duplicate})
+        counts.set(state, counts.of(state) - withOthers.of(state));
+    counts.alsoRemoved = withOthers.matched(); // the unselected ones are named among the side effects
     return joined(
         counts, settlement,
         [](RowState state, Settlement how) {
@@ -227,7 +230,7 @@ QString prospects(const RedriveCounts &counts, Settlement settlement)
                 : state == RowState::NotStarted ? Tr::tr("%1 not checked")
                                                 : counted(state, how);
         },
-        Tr::tr("%1 would be deleted as a side effect"));
+        Tr::tr("%1 handled with another dead letter"));
 }
 
 QString results(const RedriveCounts &counts, RedriveAction action, Settlement settlement)

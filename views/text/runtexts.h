@@ -41,7 +41,7 @@ namespace dlo::runtexts {
 //! Where one of them stands: "Done", "Failed".
 [[nodiscard]] QString outcome(RowState state, Settlement settlement);
 //! "9 would be done · 1 refused", of a dry run.
-[[nodiscard]] QString prospects(const RedriveCounts &counts, Settlement settlement);
+[[nodiscard]] QString prospects(RedriveCounts counts, Settlement settlement, const RedriveCounts &withOthers = {});
 //! Why it stands there; empty when there is no more to say.
 [[nodiscard]] QString reason(const RedriveRow &row);
 //! The same of one that the journal knows: "Interrupted", "Under way", "Ended".

@@ -193,6 +193,8 @@ void Preflight::put(Row row, RowState state, const LetterRefusal &why)
 {
     m_tally.put(row, state, why);
     m_report.counts = m_tally.counts();
+    if (why.code == VerdictCode::TakenAlong || why.code == VerdictCode::SentWithOther)
+        m_report.withOthers.set(state, m_report.withOthers.of(state) + 1);
     if (state == RowState::Refused || state == RowState::Failed || state == RowState::Skipped)
         ++m_report.refusals[why];
 }

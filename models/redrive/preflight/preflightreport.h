@@ -103,6 +103,7 @@ struct PreflightReport
     static constexpr std::size_t mostSamples = 3;
 
     RedriveCounts counts = {}; //!< Done: would be done
+    RedriveCounts withOthers = {}; //!< those of them that are Gone or Duplicate only through another dead letter
     QMap<LetterRefusal, qsizetype> refusals = {}; //!< why letters would be refused or skipped
     QMap<LetterRefusal, Error> errors = {}; //!< of those that are the broker's words: an example
     QMap<LetterRefusal, qsizetype> offsets = {}; //!< Verdict::offset of a BrokerRule; negative if the letters differ

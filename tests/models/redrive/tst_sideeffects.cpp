@@ -105,6 +105,17 @@ private Q_SLOTS:
         QCOMPARE(who.run(plan, *world.client)->overtaken(), 1);
     }
 
+    void previewCountsRowsThatGoWithAnother()
+    {
+        QueenWorld world(Profile::Pg16);
+        for (const int number : {1, 2})
+            world.bury(u"T"_s, numbered(number), {u"billing"_s, u"audit"_s});
+        Operator who;
+        const auto preview = who.preflight(repair(world, world.letters()), *world.client, Preflight::Mode::Preview);
+        QCOMPARE(preview->counts().of(RowState::Done), 2);
+        QCOMPARE(preview->report().withOthers.matched(), 2);
+    }
+
     void reusedIdIsAnotherMessage_data() { addProfiles({Profile::Pg14, Profile::Pg16, Profile::Raft2}); }
     void reusedIdIsAnotherMessage()
     {

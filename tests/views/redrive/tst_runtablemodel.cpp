@@ -37,6 +37,17 @@ private Q_SLOTS:
         QCOMPARE(runtexts::prospects(counts, Settlement::Delete), u"1 would be sent, but not deleted"_s);
     }
 
+    void rowsOfACascadingDeleteAreNotCalledGone()
+    {
+        RedriveCounts withOthers;
+        withOthers.set(RowState::Gone, 2);
+        withOthers.set(RowState::Duplicate, 1);
+        RedriveCounts counts = withOthers;
+        counts.set(RowState::Gone, 3);
+        QCOMPARE(runtexts::prospects(counts, Settlement::Delete, withOthers),
+                 u"1 no longer in DLQ · 3 handled with another dead letter"_s);
+    }
+
     void countsIncludeOvertakenMessages()
     {
         RedriveCounts counts;
