@@ -4991,8 +4991,8 @@
         <translation>Prüfen Sie die Nachricht im Ziel. Ist sie korrekt, löschen Sie den Dead Letter.</translation>
     </message>
     <message>
-        <source>This run sends the message once, for another consumer group&apos;s dead letter. Both dead letters are deleted together.</source>
-        <translation>Dieser Lauf sendet die Nachricht einmal, für den Dead Letter einer anderen Consumer-Gruppe. Beide Dead Letters werden zusammen gelöscht.</translation>
+        <source>This run sends the message once, for another consumer group&apos;s dead letter.</source>
+        <translation>Dieser Lauf sendet die Nachricht einmal, für den Dead Letter einer anderen Consumer-Gruppe.</translation>
     </message>
     <message>
         <source>%1 already contains the replayed message%2, from an earlier attempt or someone else&apos;s replay. No duplicate was created, and the dead letter was kept.</source>
@@ -13991,6 +13991,10 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
 </context>
 <context>
     <name>dlo::LeftOutModel</name>
+    <message>
+        <source>Handled together</source>
+        <translation>Gemeinsam bearbeitet</translation>
+    </message>
     <message>
         <source>Left alone</source>
         <translation>Ausgelassen</translation>

@@ -31,6 +31,9 @@ static_assert(countNames.size() == std::size_t(RowState::Repeated));
 constexpr std::array otherCounts = {std::pair("possible-duplicates"_L1, &RedriveCounts::possibleDuplicates),
                                     std::pair("overtaken"_L1, &RedriveCounts::overtaken)};
 
+//! A skipped message is checked again on resume. So is any refused delete, whose note holds the user's reason instead.
+constexpr auto resumedStep = "iif(step='refused' AND (note='side-effects' OR action='remove'), 'failed', step)"_L1;
+
 QString runStateName(RunRecord::State state)
 {
     return stateNames[std::size_t(state)];
@@ -87,9 +90,10 @@ QString currentPlanFile(const QString &stored, const QString &journalFile)
 //! The stored counts of an interrupted run are older than its entries.
 Result<void> recount(JournalFile &file, RunRecord &run)
 {
-    auto rows = file.query(u"SELECT step, count(*) FROM (SELECT step, max(id) FROM entries "
-                           "WHERE run=? AND run<>0 AND NOT side_effect GROUP BY letter_key) GROUP BY step"_s,
-                           {run.id});
+    auto rows
+        = file.query(u"SELECT step, count(*) FROM (SELECT %1 AS step, max(id) FROM entries "
+                     "WHERE run=? AND run<>0 AND NOT side_effect GROUP BY letter_key) GROUP BY step"_s.arg(resumedStep),
+                     {run.id});
     const RedriveCounts stored = run.counts;
     for (std::size_t state = 0; state < countNames.size(); ++state)
         run.counts.set(RowState(state), 0);
@@ -215,7 +219,8 @@ Result<std::vector<RunRecord>> interrupted(JournalFile &file)
 Result<QHash<QString, Step>> steps(JournalFile &file, qint64 id)
 {
     auto rows = file.query(
-        u"SELECT letter_key, step FROM entries WHERE run=? AND run<>0 AND NOT side_effect ORDER BY id"_s, {id});
+        u"SELECT letter_key, %1 FROM entries WHERE run=? AND run<>0 AND NOT side_effect ORDER BY id"_s.arg(resumedStep),
+        {id});
     QHash<QString, Step> last;
     while (rows.next())
         last.insert(rows.value(0).toString(), journalrow::stepOf(rows.value(1).toString()));

@@ -207,7 +207,12 @@ RedriveCounts RunKeeper::counts() const
         all.set(RowState(state), all.of(RowState(state)) + m_before.of(RowState(state)));
     all.alsoRemoved += m_before.alsoRemoved;
     all.possibleDuplicates += m_before.possibleDuplicates;
-    all.overtaken = m_before.overtaken + m_run->overtaken();
+    // A message that is left out again after a resume counts once.
+    const auto leftOut = [](const RedriveCounts &in) { return in.of(RowState::Refused) + in.of(RowState::Skipped); };
+    const qsizetype sum = m_before.overtaken + m_run->overtaken();
+    const qsizetype repeated = std::min(
+        {leftOut(m_record.counts) - leftOut(m_before), sum - leftOut(all), m_before.overtaken, m_run->overtaken()});
+    all.overtaken = sum - std::max<qsizetype>(repeated, 0);
     return all;
 }
 

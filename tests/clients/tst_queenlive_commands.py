@@ -165,6 +165,16 @@ class SharedServerTest(QueenCase):
         self.assertNotIn("overtake", resumed.stderr)
         self.assertEqual(len(self.arrived()), 3)
 
+    def test_resume_counts_a_skipped_message_once(self):
+        self.queen.dead_letter("orders", "p", [("s", "{}")], groups=("audit", "billing"))
+        self.queen.dead_letter("orders", "p", numbered(4))
+        self.plan("republish", "--group", "billing", "--side-effects", "skip")
+        self.redrive("--canary", "2", "--canary-wait", "1", code=6)
+        self.assertNotIn("refused", self.dlo("runs").stdout)
+        total = self.rows("resume", "1", "--canary", "0", code=6)[-1]["sum"]
+        self.assertEqual((total["done"], total["skipped"]), (4, 1))
+        self.assertIn(" 1 possibly out of order", self.dlo("runs").stdout)
+
     def test_order_against_another_group_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
         self.plan("republish", "--group", "billing")

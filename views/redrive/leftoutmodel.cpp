@@ -63,6 +63,8 @@ QString LeftOutModel::text(std::size_t row, int column) const
     const RedriveRow &checked = m_dryRun->row(m_rows[row]);
     if (column == Message)
         return m_dryRun->plan().letters[m_rows[row]].name();
+    if (column == Outcome && (checked.code == VerdictCode::TakenAlong || checked.code == VerdictCode::SentWithOther))
+        return tr("Handled together");
     if (column == Outcome)
         return runtexts::outcome(checked.state, m_dryRun->report().settlement);
     const LetterRefusal why{checked.code, checked.detail};

@@ -179,9 +179,7 @@ Message duplicate(const Verdict &verdict)
         = verdict.newTransactionId.isEmpty() ? QString() : Tr::tr(" (ID %1)").arg(visible(verdict.newTransactionId));
     const auto next = Tr::tr("Check the message in the destination. If it is correct, delete the dead letter.");
     if (verdict.code == VerdictCode::SentWithOther)
-        return {Tr::tr("This run sends the message once, for another consumer group's dead letter. Both dead letters "
-                       "are deleted together."),
-                {}};
+        return {Tr::tr("This run sends the message once, for another consumer group's dead letter."), {}};
     // That id is made by a broker of the row, whoever asks for the replay.
     if (verdict.action == RedriveAction::Replay)
         return {Tr::tr("%1 already contains the replayed message%2, from an earlier attempt or someone else's replay. "

@@ -14,6 +14,7 @@
 #include "core/displaytime.h"
 #include "session/savedfixes.h"
 #include "views/redrive/leftoutmodel.h"
+#include "models/redrive/queenworld.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
@@ -139,6 +140,18 @@ private Q_SLOTS:
         QCOMPARE(cell(LeftOutModel::Outcome), u"No longer in DLQ"_s);
         QVERIFY(!cell(LeftOutModel::Reason).isEmpty());
         QVERIFY(m_broker->pushes.calls().empty() && m_broker->removes.calls().empty());
+    }
+
+    void rowOfAnotherGroupIsNotCalledGone()
+    {
+        test::QueenWorld world(practice::Profile::Pg16);
+        world.bury(u"T"_s, "{}", {u"billing"_s, u"audit"_s});
+        test::Operator who;
+        const auto preview = who.preflight({.action = RedriveAction::Republish, .letters = world.letters()},
+                                           *world.client, Preflight::Mode::Preview);
+        LeftOutModel model;
+        model.setMessages(preview.get(), {});
+        QCOMPARE(model.index(0, LeftOutModel::Outcome).data().toString(), u"Handled together"_s);
     }
 
     void nothingToConfirmWhenAllAreGone()
