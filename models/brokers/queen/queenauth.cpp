@@ -152,7 +152,7 @@ QCoro::Task<Result<void>> QueenAuth::loginUnderWay()
     const auto ended = std::make_shared<Wakeup>();
     login->waiting.push_back(ended);
     co_await *ended;
-    co_return login->result;
+    co_return std::as_const(login->result);
 }
 
 QCoro::Task<Result<void>> QueenAuth::logIn()
@@ -166,7 +166,7 @@ QCoro::Task<Result<void>> QueenAuth::logIn()
     }
     // Not under way any more: the HttpClient is closed.
     if (!m_underWay)
-        co_return login->result;
+        co_return std::as_const(login->result);
     co_return co_await loginUnderWay();
 }
 

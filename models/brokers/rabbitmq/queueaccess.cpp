@@ -451,7 +451,7 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
     }
     if (pass->isLost())
         co_return Reservation::LeaseLost;
-    co_return *m_absence;
+    co_return std::as_const(*m_absence);
 }
 
 //! \a pass has every ready message. Only the statistics show what another client holds after cancelling its consumer.

@@ -131,7 +131,7 @@ QCoro::Task<std::optional<Queue>> RabbitCatalogue::cachedQueue(QString name)
     if (m_management && m_cacheExpiry.hasExpired() && !co_await read(Refresh::Counts))
         m_cacheExpiry.setRemainingTime(statisticsLag);
     if (const auto found = std::ranges::find(m_cached, name, &Queue::name); found != m_cached.end())
-        co_return *found;
+        co_return std::as_const(*found);
     co_return m_marks.contains(name) ? std::optional(Queue{.name = name, .marked = true}) : std::nullopt;
 }
 

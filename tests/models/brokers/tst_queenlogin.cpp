@@ -22,6 +22,7 @@ private Q_SLOTS:
     void sessionEndsAndLoginFails();
     void sessionEndsAndLoginIsLost();
     void oneLoginForTwo();
+    void everyRequestGetsTheLoginError();
     void clientGoesWhenTheLoginFails();
     void loginIsNotShown();
 };
@@ -113,6 +114,23 @@ void TestQueenLogin::sessionEndsAndLoginIsLost()
     QCOMPARE(receipt.error().kind, ErrorKind::Network);
     QVERIFY(!receipt.error().mayHaveHappened);
     QCOMPARE(queen.requests().constLast(), u"POST /api/login"_s);
+}
+
+void TestQueenLogin::everyRequestGetsTheLoginError()
+{
+    ScriptedQueen queen({.kind = CredentialKind::UserLogin, .user = u"eve"_s, .secret = Secret("pass")});
+    queen.then(u"cpp-0.15/node-health"_s);
+    queen.thenBytes("{}", "200 OK", "Set-Cookie: token=t1\r\n").then(u"cpp-0.15/queues"_s);
+    QVERIFY(await(queen.client().probe()).has_value());
+    const auto refused = RawServer::answer(R"({"error":"Locked"})", "401 Unauthorized", "Connection: close\r\n");
+    queen.then(u"cpp-0.15/unauthorized"_s);
+    queen.server().then({RawStep::read(), RawStep::wait(), RawStep::write(refused), RawStep::close()});
+    auto first = queen.client().groups();
+    QTRY_COMPARE(queen.server().waiting(), 1);
+    auto second = queen.client().groups();
+    queen.server().release();
+    QCOMPARE(await(std::move(first)).error_or(Error()).serverText, u"Locked"_s);
+    QCOMPARE(await(std::move(second)).error_or(Error()).serverText, u"Locked"_s);
 }
 
 void TestQueenLogin::oneLoginForTwo()

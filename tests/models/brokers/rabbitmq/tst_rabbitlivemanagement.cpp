@@ -91,6 +91,8 @@ void RabbitLiveManagementTest::discoversRoles()
     QTRY_COMPARE(roles(),
                  u"audit! billing.parked<billing mail.wait>mail orders.dlq<orders ship! submit_error< unrouted<"_s);
     QCOMPARE(await(catalogue->role(u"mail"_s)).value_or(QueueRole::Unknown), QueueRole::Live);
+    for (int lookup = 0; lookup < 2; ++lookup)
+        QCOMPARE(await(catalogue->cachedQueue(u"orders.dlq"_s)).value_or(Queue()).sources, QStringList(u"orders"_s));
 }
 
 void RabbitLiveManagementTest::routesAsTheServerDoes()

@@ -371,6 +371,17 @@ private Q_SLOTS:
         QCOMPARE(await(m_passes->lease()->reserve(first)), Reservation::Gone);
     }
 
+    void cachedErrorKeepsItsCode()
+    {
+        m_queue->fill(3);
+        const auto first = letters().at(0);
+        m_queue->ready.pop_front();
+        m_queue->heldByOthers = 1;
+        const auto lease = m_passes->lease();
+        for (int attempt = 0; attempt < 2; ++attempt)
+            QCOMPARE(codeOf(await(lease->reserve(first))), u"held-by-another"_s);
+    }
+
     void staleStatisticsDoNotProveAbsence()
     {
         m_queue->fill(3);
