@@ -84,8 +84,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/brokerrequests.h
         send/sendcontext.cpp
         send/sendcontext.h
-        send/sendpacer.cpp
-        send/sendpacer.h
         send/sendwindow.cpp
         send/sendwindow.h
         send/settlementprotocol.cpp

@@ -4,16 +4,16 @@
 #include "redrive/send/sendwindow.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace dlo {
 
 SendWindow::SendWindow(const RedrivePace &pace, const RedriveClock &clock, std::function<Flow()> flow)
-    : m_clock(pace.perSecond ? &clock : nullptr)
+    : m_clock(pace.perSecond > 0 ? &clock : nullptr)
     , m_flow(std::move(flow))
+    , m_interval(m_clock ? 1e6 / pace.perSecond.value_or(1) : 0)
     , m_concurrency(pace.atOnce)
-{
-    m_pacer.setRate(pace.perSecond);
-}
+{ }
 
 void SendWindow::close()
 {
@@ -37,8 +37,7 @@ bool SendWindow::tryTake()
 {
     if (flow() != Flow::Open || !isDue(0, {}))
         return false;
-    if (m_clock)
-        m_pacer.take(m_clock->now());
+    m_next += m_interval;
     return true;
 }
 
@@ -47,7 +46,10 @@ bool SendWindow::isDue(int others, Time lead)
     if (!m_clock)
         return true;
     const Time now = m_clock->now();
-    const Time due = m_pacer.due(now, others) - lead;
+    // Only a late timer is made up for, so any two seconds exceed the rate by at most 5%.
+    constexpr Time timerSlack = std::chrono::milliseconds(50);
+    m_next = std::max(m_next, double((now - timerSlack).count()));
+    const Time due = Time(qint64(std::ceil(std::min(m_next + others * m_interval, 9e15)))) - lead;
     if (due > now)
         m_due = std::min(m_due.value_or(due), due);
     return due <= now;

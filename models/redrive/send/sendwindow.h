@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/redriveplan.h"
-#include "redrive/send/sendpacer.h"
+#include "redrive/redriveclock.h"
 
 #include <functional>
 
@@ -55,7 +55,8 @@ private:
 
     const RedriveClock *m_clock = nullptr; //!< null without a rate limit
     std::function<Flow()> m_flow;
-    SendPacer m_pacer;
+    double m_interval = 0; //!< microseconds between two messages
+    double m_next = 0; //!< when the next one may go
     int m_concurrency = 1;
     RecoveryMode m_mode = RecoveryMode::OneByOne;
     std::optional<Time> m_due;

@@ -3,10 +3,11 @@
 
 #include "redrive/redrivelanes.h"
 #include "journal/redriveresult.h"
-#include "redrive/send/sendpacer.h"
+#include "redrive/send/sendwindow.h"
 
 #include "support/fakebroker.h"
 #include "support/thawed.h"
+#include "models/redrive/runnerfixture.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -52,17 +53,15 @@ void RedrivePartsTest::rate()
     QFETCH(const double, perSecond);
     QFETCH(const int, lateMs);
     QRandomGenerator random(7);
-    SendPacer pacer;
-    pacer.setRate(perSecond);
+    test::redrive::ManualClock clock;
+    SendWindow window({.perSecond = perSecond}, clock, {});
     std::vector<Time> sent;
-    Time now{0};
-    while (now < std::chrono::seconds(20)) {
-        while (pacer.due(now) <= now) {
-            pacer.take(now);
-            sent.push_back(now);
-        }
-        QVERIFY(pacer.due(now) > now);
-        now = pacer.due(now) + Time(lateMs == 0 ? 0 : random.bounded(lateMs * 1000));
+    for (const Time end = clock.now() + std::chrono::seconds(20); clock.now() < end; window.clearDue()) {
+        while (window.tryTake())
+            sent.push_back(clock.now());
+        const Time wait = window.nextDue().value() - clock.now();
+        QVERIFY(wait > Time(0));
+        clock.advance(wait + Time(lateMs == 0 ? 0 : random.bounded(lateMs * 1000)));
     }
     const double whole = perSecond * 20;
     QVERIFY(double(sent.size()) >= whole * 0.95 - 1);
@@ -76,25 +75,22 @@ void RedrivePartsTest::rate()
 
 void RedrivePartsTest::noBurstAfterSleep()
 {
-    SendPacer pacer;
-    pacer.setRate(10);
-    Time now{0};
-    pacer.take(now);
-    now += std::chrono::hours(8);
-    int sent = 0;
-    for (; pacer.due(now) <= now; ++sent)
-        pacer.take(now);
-    QCOMPARE(sent, 1);
-    QCOMPARE(pacer.due(now, 1) - pacer.due(now), Time(100'000));
+    test::redrive::ManualClock clock;
+    SendWindow window({.perSecond = 10}, clock, {});
+    QVERIFY(window.tryTake());
+    clock.advance(std::chrono::hours(8));
+    QVERIFY(window.tryTake());
+    QVERIFY(!window.tryTake());
+    QVERIFY(window.isDueSoon(0));
+    QVERIFY(!window.isDueSoon(1));
 }
 
 void RedrivePartsTest::withoutRate()
 {
-    SendPacer pacer;
-    for (int i = 0; i < 1000; ++i) {
-        QCOMPARE(pacer.due(Time(5), 100), Time(5));
-        pacer.take(Time(5));
-    }
+    const test::redrive::ManualClock clock;
+    SendWindow window({}, clock, {});
+    for (int i = 0; i < 1000; ++i)
+        QVERIFY(window.isDueSoon(100) && window.tryTake());
 }
 
 void RedrivePartsTest::order()
