@@ -4309,8 +4309,8 @@
         </translation>
     </message>
     <message>
-        <source>Nothing was done: the action has already been resolved.</source>
-        <translation>Nicht ausgeführt: Die Aktion wurde bereits geklärt.</translation>
+        <source>The action has already been resolved, possibly together with another one.</source>
+        <translation>Die Aktion wurde bereits geklärt, möglicherweise zusammen mit einer anderen.</translation>
     </message>
     <message>
         <source>Nothing was done: the action was started on another broker.</source>
@@ -5111,26 +5111,26 @@
         <translation>%1 Das Journal konnte nicht geschrieben werden und führt diese Aktion weiter als offen.</translation>
     </message>
     <message>
-        <source>Also deleted other consumer groups&apos; dead letters for the same message: %1, and possibly more.</source>
-        <translation>Auch Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht: %1 und möglicherweise weitere.</translation>
+        <source>Also deleted other consumer groups&apos; dead letters with the same transaction ID: %1, and possibly more.</source>
+        <translation>Auch Dead Letters anderer Consumer-Gruppen mit derselben Transaktions-ID wurden gelöscht: %1 und möglicherweise weitere.</translation>
     </message>
     <message numerus="yes">
-        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
+        <source>Also deleted the dead letter(s) of %1 with the same transaction ID.</source>
         <translation>
-            <numerusform>Auch der Dead Letter von %1 zu derselben Nachricht wurde gelöscht.</numerusform>
-            <numerusform>Auch die Dead Letters von %1 zu derselben Nachricht wurden gelöscht.</numerusform>
+            <numerusform>Auch der Dead Letter von %1 mit derselben Transaktions-ID wurde gelöscht.</numerusform>
+            <numerusform>Auch die Dead Letters von %1 mit derselben Transaktions-ID wurden gelöscht.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
+        <source>Also deleted %Ln dead letter(s) of other consumer groups with the same transaction ID.</source>
         <translation>
-            <numerusform>Auch %Ln Dead Letter einer anderen Consumer-Gruppe zu derselben Nachricht wurde gelöscht.</numerusform>
-            <numerusform>Auch %Ln Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden gelöscht.</numerusform>
+            <numerusform>Auch %Ln Dead Letter einer anderen Consumer-Gruppe mit derselben Transaktions-ID wurde gelöscht.</numerusform>
+            <numerusform>Auch %Ln Dead Letters anderer Consumer-Gruppen mit derselben Transaktions-ID wurden gelöscht.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Any dead letters of other consumer groups for the same message were also deleted.</source>
-        <translation>Etwaige Dead Letters anderer Consumer-Gruppen zu derselben Nachricht wurden ebenfalls gelöscht.</translation>
+        <source>Any dead letters of other consumer groups with the same transaction ID were also deleted.</source>
+        <translation>Etwaige Dead Letters anderer Consumer-Gruppen mit derselben Transaktions-ID wurden ebenfalls gelöscht.</translation>
     </message>
     <message>
         <source>The dead letter was deleted.</source>
@@ -8018,8 +8018,8 @@
         <translation>Pausiert: Die übrigen Nachrichten würden eine Nachricht mit unbekanntem Ergebnis überholen.</translation>
     </message>
     <message>
-        <source>The message could not be received: another consumer or an interrupted run may hold it. Nothing was deleted. Try again when its visibility timeout has expired or that consumer has disconnected.</source>
-        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer oder ein unterbrochener Lauf hält sie möglicherweise. Nichts wurde gelöscht. Versuchen Sie es erneut, wenn ihr Sichtbarkeits-Timeout abgelaufen oder der Consumer getrennt ist.</translation>
+        <source>The message could not be received: another consumer or an interrupted run may hold it. Nothing was deleted. Try again when the message has been released.</source>
+        <translation>Die Nachricht konnte nicht empfangen werden: Ein anderer Consumer oder ein unterbrochener Lauf hält sie möglicherweise. Nichts wurde gelöscht. Versuchen Sie es erneut, wenn die Nachricht freigegeben ist.</translation>
     </message>
     <message>
         <source>“%1” has new dead letters that may be the redriven messages.</source>

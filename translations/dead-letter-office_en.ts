@@ -311,17 +311,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Also deleted the dead letter(s) of %1 for the same message.</source>
+        <source>Also deleted the dead letter(s) of %1 with the same transaction ID.</source>
         <translation>
-            <numerusform>Also deleted the dead letter of %1 for the same message.</numerusform>
-            <numerusform>Also deleted the dead letters of %1 for the same message.</numerusform>
+            <numerusform>Also deleted the dead letter of %1 with the same transaction ID.</numerusform>
+            <numerusform>Also deleted the dead letters of %1 with the same transaction ID.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Also deleted %Ln dead letter(s) of other consumer groups for the same message.</source>
+        <source>Also deleted %Ln dead letter(s) of other consumer groups with the same transaction ID.</source>
         <translation>
-            <numerusform>Also deleted %Ln dead letter of another consumer group for the same message.</numerusform>
-            <numerusform>Also deleted %Ln dead letters of other consumer groups for the same message.</numerusform>
+            <numerusform>Also deleted %Ln dead letter of another consumer group with the same transaction ID.</numerusform>
+            <numerusform>Also deleted %Ln dead letters of other consumer groups with the same transaction ID.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

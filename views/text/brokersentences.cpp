@@ -51,7 +51,7 @@ std::optional<Message> ofSharedCode(const Error &error)
     case ErrorCode::HeldByAnother:
         return Message{
             Tr::tr("The message could not be received: another consumer or an interrupted run may hold it. Nothing was "
-                   "deleted. Try again when its visibility timeout has expired or that consumer has disconnected."),
+                   "deleted. Try again when the message has been released."),
             {}};
     case ErrorCode::LeaseLost:
         return Message{Tr::tr("The broker took back the reserved message. It is still in the DLQ."), later};

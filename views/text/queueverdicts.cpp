@@ -55,7 +55,7 @@ Message queueActionRefused(const Verdict &verdict)
         return {Tr::tr("%1: an earlier action on this queue has an unknown outcome.").arg(lead),
                 Tr::tr("Resolve it first under “Unfinished actions”.")};
     if (code == VerdictCode::Settled)
-        return {Tr::tr("Nothing was done: the action has already been resolved."), {}};
+        return {Tr::tr("The action has already been resolved, possibly together with another one."), {}};
     if (code == VerdictCode::OtherBroker)
         return {Tr::tr("Nothing was done: the action was started on another broker."),
                 Tr::tr("Connect to that broker to resolve it.")};

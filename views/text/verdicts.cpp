@@ -68,7 +68,7 @@ std::optional<Message> refusedHere(VerdictCode code)
         return Message{Tr::tr("Nothing was sent: the broker does not report the source queue."),
                        Tr::tr("Specify a queue.")};
     if (code == VerdictCode::Settled)
-        return Message{Tr::tr("Nothing was done: the action has already been resolved."), {}};
+        return Message{Tr::tr("The action has already been resolved, possibly together with another one."), {}};
     if (code == VerdictCode::SentBefore)
         return Message{Tr::tr("Nothing was sent: the journal shows that this message, or one with the same origin, was "
                               "already sent. Sending it again creates a duplicate."),

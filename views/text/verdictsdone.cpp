@@ -30,9 +30,11 @@ QString namesThatWent(const Verdict &verdict)
         names.append(groupName(group));
     const auto list = names.join(u", "_s);
     if (verdict.otherGroupsMayBeMore && !othersTold(verdict))
-        return Tr::tr("Also deleted other consumer groups' dead letters for the same message: %1, and possibly more.")
-            .arg(list);
-    return Tr::tr("Also deleted the dead letter(s) of %1 for the same message.", nullptr, int(names.size())).arg(list);
+        return Tr::
+            tr("Also deleted other consumer groups' dead letters with the same transaction ID: %1, and possibly more.")
+                .arg(list);
+    return Tr::tr("Also deleted the dead letter(s) of %1 with the same transaction ID.", nullptr, int(names.size()))
+        .arg(list);
 }
 
 //! Whose dead letters of the same message went along with the one that was removed; empty: nobody's.
@@ -44,10 +46,10 @@ QString othersThatWent(const Verdict &verdict)
     if (!verdict.otherGroups.isEmpty() && told.value_or(verdict.otherGroups.size()) == verdict.otherGroups.size())
         return namesThatWent(verdict);
     if (told && *told > 0)
-        return Tr::tr("Also deleted %Ln dead letter(s) of other consumer groups for the same message.", nullptr,
+        return Tr::tr("Also deleted %Ln dead letter(s) of other consumer groups with the same transaction ID.", nullptr,
                       int(*told));
     return !told && verdict.otherGroupsMayBeMore
-        ? Tr::tr("Any dead letters of other consumer groups for the same message were also deleted.")
+        ? Tr::tr("Any dead letters of other consumer groups with the same transaction ID were also deleted.")
         : QString();
 }
 

@@ -79,25 +79,26 @@ private Q_SLOTS:
         };
         row("alone", {}, false, -1, {});
         row("alone, counted", one, false, 1, {});
-        row("one", one, false, -1, u"Also deleted the dead letter of audit for the same message. "_s);
+        row("one", one, false, -1, u"Also deleted the dead letter of audit with the same transaction ID. "_s);
         row("two", two, false, 3,
-            u"Also deleted the dead letters of audit, no consumer group (queue mode) for the same message. "_s);
+            u"Also deleted the dead letters of audit, no consumer group (queue mode) with the same transaction ID. "_s);
         row("perhaps more", one, true, -1,
-            u"Also deleted other consumer groups' dead letters for the same message: audit, and possibly more. "_s);
-        row("more, counted", one, true, 2, u"Also deleted the dead letter of audit for the same message. "_s);
+            u"Also deleted other consumer groups' dead letters with the same transaction ID: audit, and possibly more. "_s);
+        row("more, counted", one, true, 2, u"Also deleted the dead letter of audit with the same transaction ID. "_s);
         row("only a count", {}, true, 2,
-            u"Also deleted 1 dead letter of another consumer group for the same message. "_s);
+            u"Also deleted 1 dead letter of another consumer group with the same transaction ID. "_s);
         row("count beside names", one, true, 4,
-            u"Also deleted 3 dead letters of other consumer groups for the same message. "_s);
+            u"Also deleted 3 dead letters of other consumer groups with the same transaction ID. "_s);
         row("not known", {}, true, -1,
-            u"Any dead letters of other consumer groups for the same message were also deleted. "_s);
-        QTest::newRow("deleted") << int(RedriveAction::Remove) << one << false << qint64(-1)
-                                 << u"Deleted. Also deleted the dead letter of audit for the same message. Copies are "
-                                    "kept in the trash; decrypted payloads are not kept."_s;
+            u"Any dead letters of other consumer groups with the same transaction ID were also deleted. "_s);
+        QTest::newRow("deleted")
+            << int(RedriveAction::Remove) << one << false << qint64(-1)
+            << u"Deleted. Also deleted the dead letter of audit with the same transaction ID. Copies are "
+               "kept in the trash; decrypted payloads are not kept."_s;
         QTest::newRow("replayed")
             << int(RedriveAction::Replay) << one << false << qint64(-1)
             << u"Replayed to orders, partition 8812. The dead letter was deleted. Also deleted the dead "
-               "letter of audit for the same message. New transaction ID: "
+               "letter of audit with the same transaction ID. New transaction ID: "
                "fix-1."_s;
     }
 
@@ -119,7 +120,7 @@ private Q_SLOTS:
             verdict.rowsRemoved = rows;
         QTEST(sentences::ofVerdict(verdict).what, "says");
         verdict.takesOthers = false;
-        QVERIFY(!sentences::ofVerdict(verdict).what.contains(u"for the same message"_s));
+        QVERIFY(!sentences::ofVerdict(verdict).what.contains(u"with the same transaction ID"_s));
         verdict.removed = verdict.letterGone = false;
         QCOMPARE(sentences::ofVerdict(verdict).what.contains(u"The dead letter was kept."_s),
                  action == int(RedriveAction::Republish));
@@ -147,7 +148,7 @@ private Q_SLOTS:
         row(republish, Refused, u"not-permitted"_s, u"do not allow"_s);
         row(republish, Refused, u"other-broker"_s, u"another broker"_s);
         row(republish, Refused, u"no-destination"_s, u"no destination queue"_s);
-        row(republish, Refused, u"settled"_s, u"already been resolved"_s);
+        row(republish, Refused, u"settled"_s, u"already been resolved, possibly together"_s);
         row(republish, Refused, u"sent-before"_s, u"already sent"_s);
         row(republish, Refused, u"journal"_s, u"journal is unavailable"_s);
         row(republish, Refused, u"busy"_s, u"already in progress"_s);
