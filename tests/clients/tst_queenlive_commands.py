@@ -170,10 +170,10 @@ class SharedServerTest(QueenCase):
         self.queen.dead_letter("orders", "p", numbered(4))
         self.plan("republish", "--group", "billing", "--side-effects", "skip")
         self.redrive("--canary", "2", "--canary-wait", "1", code=6)
-        self.assertNotIn("refused", self.dlo("runs").stdout)
+        self.assertNotIn("refused", self.program.run("runs").stdout)
         total = self.rows("resume", "1", "--canary", "0", code=6)[-1]["sum"]
         self.assertEqual((total["done"], total["skipped"]), (4, 1))
-        self.assertIn(" 1 possibly out of order", self.dlo("runs").stdout)
+        self.assertIn(" 1 possibly out of order", self.program.run("runs").stdout)
 
     def test_order_against_another_group_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))

@@ -30,9 +30,9 @@ QString namesThatWent(const Verdict &verdict)
         names.append(groupName(group));
     const auto list = names.join(u", "_s);
     if (verdict.otherGroupsMayBeMore && !othersTold(verdict))
-        return Tr::
-            tr("Also deleted other consumer groups' dead letters with the same transaction ID: %1, and possibly more.")
-                .arg(list);
+        return Tr::tr("Also deleted other consumer groups' dead letters with the same transaction ID: "
+                      "%1, and possibly more.")
+            .arg(list);
     return Tr::tr("Also deleted the dead letter(s) of %1 with the same transaction ID.", nullptr, int(names.size()))
         .arg(list);
 }

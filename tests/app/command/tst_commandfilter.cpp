@@ -28,7 +28,7 @@ class CommandFilterTest : public QObject, CommandRedriveFixture
     {
         QStringList ids;
         for (const QByteArray &line : lines) {
-            if (const auto id = object(line)["transactionId"_L1]; id.isString())
+            if (const QJsonValue id = object(line)["transactionId"_L1]; id.isString())
                 ids << id.toString();
         }
         ids.sort();

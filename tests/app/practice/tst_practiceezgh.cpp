@@ -191,7 +191,7 @@ void TestPracticeEzgh::policies()
                               R"({"redrive":{"deadLetterQueue":")" + id + R"(","maxReceiveCount":)" + count + "}}");
     QCOMPARE(answer.status(), status);
     QTEST(code(answer), "code");
-    const auto policy = object("GET", path(ezghnames::orders))["redrive"_L1];
+    const QJsonValue policy = object("GET", path(ezghnames::orders))["redrive"_L1];
     QCOMPARE(policy["deadLetterQueue"_L1].toString().toLatin1(), status == 200 ? id : idOf(ezghnames::dead));
     QCOMPARE(asked("PATCH", path(ezghnames::orders), R"({"redrive":null})").status(), 200);
     QVERIFY(object("GET", path(ezghnames::orders))["redrive"_L1].isNull());
