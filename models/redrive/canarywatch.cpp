@@ -407,7 +407,9 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
     for (const auto &[origin, destination] : std::as_const(routes)) {
         if (!broker)
             co_return fail(closedError());
-        if ((co_await broker->mayDropFailures(destination)).value_or(true))
+        if (const auto mayDrop = co_await broker->mayDropFailures(destination); !mayDrop)
+            search->read = fail(mayDrop.error());
+        else if (*mayDrop)
             watched->withoutDlq.insert(destination);
     }
     if (!watched->withoutDlq.isEmpty())

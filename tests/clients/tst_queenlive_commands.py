@@ -166,7 +166,9 @@ class SharedServerTest(QueenCase):
         self.assertEqual(len(self.arrived()), 3)
 
     def test_resume_counts_a_skipped_message_once(self):
-        self.queen.dead_letter("orders", "p", [("s", "{}")], groups=("audit", "billing"))
+        self.queen.dead_letter(
+            "orders", "p", [("s", "{}")], groups=("audit", "billing")
+        )
         self.queen.dead_letter("orders", "p", numbered(4))
         self.plan("republish", "--group", "billing", "--side-effects", "skip")
         self.redrive("--canary", "2", "--canary-wait", "1", code=6)

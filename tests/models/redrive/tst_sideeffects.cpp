@@ -13,6 +13,7 @@
 #include "support/pushrequest.h"
 #include "redrive/unfinishedbatch.h"
 #include "letters/entrylist.h"
+#include "redrive/canarywatch.h"
 
 using namespace dlo;
 using namespace dlo::test;
@@ -103,6 +104,20 @@ private Q_SLOTS:
         plan.sideEffects = SideEffectPolicy::Skip;
         Operator who;
         QCOMPARE(who.run(plan, *world.client)->overtaken(), 1);
+    }
+
+    void canaryDoesNotTakeAFailedLookupForAMissingDlq()
+    {
+        QueenWorld world(Profile::Pg16);
+        world.bury(u"T"_s, numbered(1), {u"billing"_s});
+        const auto letters = world.letters();
+        Operator who;
+        CanaryWatch watch(who.journal, who.origin.broker);
+        const auto run = who.run(repair(world, letters), *world.client);
+        world.client->close();
+        const auto failed
+            = await(watch.countFailedAgain(world.client.get(), {{*run->row(0).verdict, letters.front()}}));
+        QCOMPARE(failed.error_or(Error()).kind, ErrorKind::Cancelled);
     }
 
     void previewCountsRowsThatGoWithAnother()
