@@ -264,6 +264,7 @@ public:
     //! Open runs without a live owner, newest first.
     QCoro::Task<Result<std::vector<RunRecord>>> interruptedRuns();
     //! The step of the run's latest action on each dead letter, by LetterKey::toString().
+    //! A side-effect skip or a refused delete reads as Failed, so that a resume checks it again.
     QCoro::Task<Result<QHash<QString, Step>>> stepsOfRun(qint64 id);
     //! The entry's dead letter, without its payload if that was not allowed to be stored.
     QCoro::Task<Result<DeadLetter>> kept(qint64 id);
