@@ -5,12 +5,13 @@ cmake_minimum_required(VERSION 3.25)
 project(dead-letter-office VERSION 0.2.0 LANGUAGES CXX
         DESCRIPTION "Inspect, repair and redrive messages in dead-letter queues")
 
-option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (the presets switch it on)" OFF)
+option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (as in CI)" OFF)
 option(DLO_BUILD_TESTS "Build the tests (the presets switch it on)" OFF)
 option(DLO_SCALE_TESTS "Build only the tests that have large cases, at full size (./dev test --scale)" OFF)
 option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
 option(DLO_UNITY_BUILD "Compile the files of a folder together" ON)
 set(DLO_UNITY_BATCH 32 CACHE STRING "Files compiled together: more is faster from scratch, fewer after an edit")
+option(DLO_OPTIMISE_HOT_PATHS "In an unoptimised build, optimise the sources that a library lists under OPTIMISE" OFF)
 option(DLO_FUZZ "Build the fuzz targets for libFuzzer; needs clang with its runtime library" OFF)
 set(DLO_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, for example address,undefined")
 
@@ -25,6 +26,7 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and the scan reads each fi
 if(BUILD_SHARED_LIBS)
     # For development: the tests share one copy of the code, and are not linked again when it changes.
     set(CMAKE_LINK_DEPENDS_NO_SHARED ON)
+    set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
     string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,-Bsymbolic-functions") # fewer symbols to look up when a process starts
     string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,--no-allow-shlib-undefined") # else what is missing shows when it is called
 else()
@@ -58,9 +60,8 @@ set_package_properties(lz4 PROPERTIES PURPOSE "Unpacks payloads")
 set_package_properties(Snappy PROPERTIES PURPOSE "Packs payloads again after an edit")
 
 qt_standard_project_setup()
-set(CMAKE_AUTOMOC OFF) # who needs it says so
+set(CMAKE_AUTOMOC OFF) # see dlo_run_moc()
 set(CMAKE_AUTOUIC OFF)
-set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc need not wait for the libraries that a target links
 
 # Everything of ours links this: warnings, sanitizers, and the Qt switches that forbid silent conversions.
 add_library(dlo_options INTERFACE)
@@ -94,14 +95,16 @@ if(DLO_MOLD)
     target_link_options(dlo_options INTERFACE -fuse-ld=mold $<$<CONFIG:Debug>:-Wl,--gdb-index>)
 endif()
 
-# The headers of Qt, compiled once and with their templates made: Clang then takes half the time for a file. GCC gains nothing
-# by so large a one. GCC builds show a missing include, and tst_layering sees that no model knows a widget.
+# Qt's headers and our most used ones, compiled once with their templates instantiated: Clang then takes half the time for a
+# file. GCC gains nothing by so large a one. GCC builds show a missing include, and tst_layering a forbidden one.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/precompiled.cpp CONTENT "")
     add_library(dlo_precompiled STATIC ${PROJECT_BINARY_DIR}/precompiled.cpp)
     target_link_libraries(dlo_precompiled PRIVATE dlo_options Qt6::Concurrent Qt6::Network Qt6::Widgets QCoro6::Core)
     target_precompile_headers(dlo_precompiled PRIVATE <QtCore> <QtWidgets> <QtConcurrentRun> <QTcpServer> <QTcpSocket>
-        <QtTest/QSignalSpy> <QtTest/QTest> <QCoroFuture> <QCoroTask> <deque> <expected> <mutex> <ranges> <span> <stop_token>)
+        <QtTest/QSignalSpy> <QtTest/QTest> <QCoroFuture> <QCoroTask> <deque> <expected> <mutex> <ranges> <span> <stop_token>
+        models/brokers/broker.h models/brokers/blocks/letterentry.h)
+    target_include_directories(dlo_precompiled PRIVATE models)
     target_compile_options(dlo_precompiled PRIVATE "SHELL:-Xclang -fno-pch-timestamp") # else ccache keeps nothing
 endif()
 function(dlo_use_precompiled target)
@@ -110,12 +113,25 @@ function(dlo_use_precompiled target)
     endif()
 endfunction()
 
+# Adds the meta-object code of the headers among the given files.
+function(dlo_run_moc target)
+    list(FILTER ARGN INCLUDE REGEX "[.]h$")
+    list(TRANSFORM ARGN PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+    list(JOIN ARGN "|" headers)
+    set(output ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp)
+    set(script ${PROJECT_SOURCE_DIR}/packaging/moc.cmake)
+    set(CMAKE_ADD_CUSTOM_COMMAND_DEPENDS_EXPLICIT_ONLY ON) # moc need not wait for the libraries that the target links
+    add_custom_command(OUTPUT ${output} DEPENDS ${ARGN} ${script} Qt6::moc COMMENT "Running moc for ${target}" VERBATIM
+        COMMAND ${CMAKE_COMMAND} -DHEADERS=${headers} -DOUTPUT=${output} -DMOC=$<TARGET_FILE:Qt6::moc> -P ${script})
+    target_sources(${target} PRIVATE ${output})
+    set_source_files_properties(${output} PROPERTIES UNITY_GROUP part0)
+endfunction()
+
 # With DLO_UNITY_BUILD, up to DLO_UNITY_BATCH files of one folder are compiled as one: most of a file's time goes into templates that
 # its neighbours use too. So a name that a file keeps to itself is unique in its folder (tst_localnames).
 function(dlo_compile_together target)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ${DLO_UNITY_BUILD} UNITY_BUILD_MODE GROUP)
     list(FILTER ARGN INCLUDE REGEX "[.]cpp$")
-    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP part0)
     foreach(source IN LISTS ARGN)
         cmake_path(GET source PARENT_PATH folder)
         list(LENGTH seen_${folder} before)
@@ -125,16 +141,41 @@ function(dlo_compile_together target)
     endforeach()
 endfunction()
 
+# Compiles the given sources as one unit, with -O2.
+function(dlo_optimise target)
+    set_source_files_properties(${ARGN} PROPERTIES HEADER_FILE_ONLY ON)
+    list(TRANSFORM ARGN REPLACE "^(.+)$" "#include \"${CMAKE_CURRENT_SOURCE_DIR}/\\1\" // NOLINT(bugprone-suspicious-include)\n")
+    list(JOIN ARGN "" text)
+    set(unit ${CMAKE_CURRENT_BINARY_DIR}/${target}_optimised.cpp)
+    file(CONFIGURE OUTPUT ${unit} CONTENT "${text}")
+    target_sources(${target} PRIVATE ${unit})
+    # The precompiled header was made without -O2, which changes only the macros __OPTIMIZE__ and __NO_INLINE__.
+    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O2;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
+endfunction()
+
 # A capability of the program: a library that links only what it may know (design: app -> views -> models/... -> models/core),
 # so that a wrong include does not link. tests/house checks the include lines too.
-#   dlo_add_library(NAME name ROOT include-folder SOURCES files LINK libraries)
+#   dlo_add_library(NAME name ROOT include-folder SOURCES files LINK libraries OPTIMISE patterns)
+# OPTIMISE selects the sources that run for each byte or message of a large list: see DLO_OPTIMISE_HOT_PATHS.
 function(dlo_add_library)
-    cmake_parse_arguments(ARG "" "NAME;ROOT" "SOURCES;LINK" ${ARGN})
+    cmake_parse_arguments(ARG "" "NAME;ROOT" "SOURCES;LINK;OPTIMISE" ${ARGN})
     add_library(dlo_${ARG_NAME} ${ARG_SOURCES})
     target_include_directories(dlo_${ARG_NAME} PUBLIC ${ARG_ROOT})
-    set_target_properties(dlo_${ARG_NAME} PROPERTIES AUTOMOC ON)
     target_link_libraries(dlo_${ARG_NAME} PUBLIC ${ARG_LINK} PRIVATE dlo_options)
     dlo_use_precompiled(dlo_${ARG_NAME})
+    dlo_run_moc(dlo_${ARG_NAME} ${ARG_SOURCES})
+    set(hot "")
+    foreach(pattern IN LISTS ARG_OPTIMISE)
+        file(GLOB matches RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${pattern})
+        if(NOT matches)
+            message(FATAL_ERROR "OPTIMISE: no source matches ${pattern}")
+        endif()
+        list(APPEND hot ${matches})
+    endforeach()
+    if(hot AND DLO_OPTIMISE_HOT_PATHS)
+        dlo_optimise(dlo_${ARG_NAME} ${hot})
+        list(REMOVE_ITEM ARG_SOURCES ${hot})
+    endif()
     dlo_compile_together(dlo_${ARG_NAME} ${ARG_SOURCES})
 endfunction()
 

@@ -91,4 +91,6 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         systemroutes.cpp
         traceroutes.cpp
         transactionroutes.cpp
+    OPTIMISE ids.cpp json*.cpp letterindex.cpp letterkinds.cpp lettersroutes.cpp normalise.cpp reprint.cpp seeding.cpp
+        stateletters.cpp
     LINK dlo_core dlo_payload Qt6::Network)

@@ -66,6 +66,7 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         errorcode.cpp
         errorcode.h
         enumcodes.h
+    OPTIMISE needle.cpp
     LINK Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core ZLIB::ZLIB)
 # For the User-Agent.
 set_source_files_properties(httptransfer.cpp PROPERTIES COMPILE_DEFINITIONS DLO_VERSION="${PROJECT_VERSION}")

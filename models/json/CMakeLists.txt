@@ -24,4 +24,5 @@ dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
         jsonlayout.cpp
         jsonlayout.h
         jsonerror.cpp
+    OPTIMISE *.cpp
     LINK dlo_core)

@@ -90,4 +90,5 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/settlementprotocol.h
         changerefusal.cpp
         changerefusal.h
+    OPTIMISE send/*.cpp
     LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

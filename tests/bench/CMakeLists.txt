@@ -1,6 +1,4 @@
 # Benchmarks: ./dev bench. They print figures and assert nothing.
-set(CMAKE_AUTOMOC OFF)
-set(CMAKE_AUTOUIC OFF)
 include_directories(..)
 qt_add_executable(empty_window empty_window.cpp)
 target_link_libraries(empty_window PRIVATE Qt6::Widgets dlo_options)

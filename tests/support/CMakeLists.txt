@@ -1,6 +1,6 @@
 # What several tests share. Nothing outside of tests/ may link it.
 add_library(dlo_testsupport STATIC loopwatch.h loopwatch.cpp await.h rawserver.h rawserver.cpp)
-set_target_properties(dlo_testsupport PROPERTIES AUTOMOC ON)
+dlo_run_moc(dlo_testsupport rawserver.h)
 target_include_directories(dlo_testsupport PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_testsupport PUBLIC Qt6::Core Qt6::Network Qt6::Test QCoro6::Core PRIVATE dlo_options)
 
@@ -11,7 +11,7 @@ target_link_libraries(dlo_testmain PUBLIC Qt6::Test dlo_translations PRIVATE dlo
 
 # An SQS of our own, for what no other server does on demand.
 add_library(dlo_sqsstub STATIC sqsstub.h sqsstub.cpp)
-set_target_properties(dlo_sqsstub PROPERTIES AUTOMOC ON)
+dlo_run_moc(dlo_sqsstub sqsstub.h)
 target_include_directories(dlo_sqsstub PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_sqsstub PUBLIC dlo_testsupport PRIVATE dlo_options)
 
@@ -35,7 +35,7 @@ target_link_libraries(dlo_queentenant PUBLIC dlo_brokers dlo_testsupport PRIVATE
 
 # A broker without a network, for tests of what stands on brokers.
 add_library(dlo_fakebroker STATIC fakebroker.h fakebroker.cpp gate.h gate.cpp script.h)
-set_target_properties(dlo_fakebroker PROPERTIES AUTOMOC ON)
+dlo_run_moc(dlo_fakebroker fakebroker.h)
 target_include_directories(dlo_fakebroker PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_fakebroker PUBLIC dlo_brokers PRIVATE dlo_options)
 

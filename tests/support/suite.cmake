@@ -72,6 +72,7 @@ endfunction()
 function(dlo_add_test_batches target)
     set(folder ${CMAKE_CURRENT_BINARY_DIR}/${target}.batches)
     set(script ${PROJECT_SOURCE_DIR}/tests/support/batch.cmake)
+    set(CMAKE_ADD_CUSTOM_COMMAND_DEPENDS_EXPLICIT_ONLY ON)
     set(size 1)
     if(DLO_UNITY_BUILD)
         math(EXPR size "(${DLO_UNITY_BATCH} + 1) / 2") # a test file is about twice as long as a source file

@@ -51,4 +51,5 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         entrytexts.h
         trashtexts.cpp
         trashtexts.h
+    OPTIMISE visibletext.cpp
     LINK dlo_plan dlo_session dlo_watch)
