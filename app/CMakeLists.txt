@@ -26,3 +26,4 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
 qt_add_executable(dead-letter-office main.cpp)
 target_compile_definitions(dead-letter-office PRIVATE DLO_VERSION="${PROJECT_VERSION}")
 target_link_libraries(dead-letter-office PRIVATE dlo_app dlo_translations dlo_options)
+dlo_use_precompiled(dead-letter-office)
