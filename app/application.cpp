@@ -111,7 +111,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         m_window->showError(rules.error());
     else if (const QStringList &unknown = m_alertRules->unknownSettings(); !unknown.isEmpty())
         m_window->showError({.kind = ErrorKind::Malformed,
-                             .code = codeName(ErrorCode::UnknownSettings),
+                             .code = ErrorCode::UnknownSettings,
                              .serverText = unknown.join(u'\n').left(Error::maxServerText),
                              .component = Component::Settings});
     if (!loaded)

@@ -263,8 +263,8 @@
         <translation>Eine Nachricht, die in „%1“ fehlschlägt, erreicht möglicherweise keine DLQ oder bleibt nicht dort.</translation>
     </message>
     <message>
-        <source>Some dead letters cannot be told from redriven messages.</source>
-        <translation>Manche Dead Letters lassen sich nicht von erneut gesendeten Nachrichten unterscheiden.</translation>
+        <source>Some dead letters cannot be told from redriven messages. Have the consumer keep the headers of a message that it dead-letters, and add its source and offset.</source>
+        <translation>Manche Dead Letters lassen sich nicht von erneut gesendeten Nachrichten unterscheiden. Lassen Sie den Consumer die Header einer Nachricht behalten, die er in die DLQ schreibt, und ihre Quelle und ihren Offset hinzufügen.</translation>
     </message>
 </context>
 <context>
@@ -307,6 +307,24 @@
     <message>
         <source>The codec&apos;s answer is not one line of JSON with the request&apos;s “id” and a “payload” in Base64.</source>
         <translation>Die Antwort des Codecs ist keine JSON-Zeile mit der „id“ der Anfrage und einer „payload“ in Base64.</translation>
+    </message>
+</context>
+<context>
+    <name>ConsumerGroupCheck</name>
+    <message>
+        <source>These groups did not fail the original, so they process it twice: %1.</source>
+        <translation>In diesen Gruppen ist das Original nicht fehlgeschlagen, sie verarbeiten es daher zweimal: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>ContentCheck</name>
+    <message>
+        <source>A replay keeps the exact numbers.</source>
+        <translation>Ein Replay behält die exakten Zahlen.</translation>
+    </message>
+    <message>
+        <source>For example: %1</source>
+        <translation>Zum Beispiel: %1</translation>
     </message>
 </context>
 <context>
@@ -353,6 +371,25 @@
     <message>
         <source>%1 is stored beside the cipher text and cannot be changed.</source>
         <translation>%1 steht neben dem Chiffretext und kann nicht geändert werden.</translation>
+    </message>
+</context>
+<context>
+    <name>DestinationCheck</name>
+    <message>
+        <source>If it does not, sending creates it.</source>
+        <translation>Falls nicht, wird es beim Senden angelegt.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the destination queue encrypts them at rest.</source>
+        <translation>Ob die Ziel-Queue sie verschlüsselt speichert, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The destination queue encrypts them again, but only if the broker has a key.</source>
+        <translation>Die Ziel-Queue verschlüsselt sie wieder, aber nur, wenn der Broker einen Schlüssel hat.</translation>
+    </message>
+    <message>
+        <source>The destination queue stores them unencrypted.</source>
+        <translation>Die Ziel-Queue speichert sie unverschlüsselt.</translation>
     </message>
 </context>
 <context>
@@ -518,6 +555,884 @@
     <message>
         <source>The file begins as %1, but is truncated or invalid here. Save it as UTF-8.</source>
         <translation>Die Datei beginnt als %1, ist hier aber abgeschnitten oder ungültig. Speichern Sie sie als UTF-8.</translation>
+    </message>
+</context>
+<context>
+    <name>Finding</name>
+    <message>
+        <source>Dead letters of other consumer groups stay, and have no offsets to compare.</source>
+        <translation>Dead Letters anderer Consumer-Gruppen bleiben zurück und haben keine Offsets zum Vergleichen.</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>no consumer group</source>
+        <translation>keine Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>No queue is known to use this one as its DLQ. These may be live messages.</source>
+        <translation>Keine bekannte Queue nutzt diese als DLQ. Es können Live-Nachrichten sein.</translation>
+    </message>
+    <message>
+        <source>If it is a DLQ, mark it as one.</source>
+        <translation>Ist sie eine DLQ, markieren Sie sie als solche.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Dies kann nicht rückgängig gemacht werden.</translation>
+    </message>
+    <message>
+        <source>Export the messages first.</source>
+        <translation>Exportieren Sie die Nachrichten zuerst.</translation>
+    </message>
+    <message>
+        <source>Also deletes unselected dead letters of the same messages: %1.</source>
+        <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1.</translation>
+    </message>
+    <message>
+        <source>Select those too, or skip the messages with side effects.</source>
+        <translation>Wählen Sie auch diese aus, oder überspringen Sie die Nachrichten mit Nebeneffekten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
+        <translation>
+            <numerusform>Darunter ist %Ln andere Nachricht, die nur dieselbe Transaktions-ID hat und nicht gesendet wird.</numerusform>
+            <numerusform>Darunter sind %Ln andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select those too, or do not force the delete.</source>
+        <translation>Wählen Sie auch diese aus, oder erzwingen Sie das Löschen nicht.</translation>
+    </message>
+    <message>
+        <source>The queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
+        <translation>Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Do not force the delete.</source>
+        <translation>Erzwingen Sie das Löschen nicht.</translation>
+    </message>
+    <message>
+        <source>A sent message stays in the DLQ until you republish or delete the other message with its transaction ID.</source>
+        <translation>Eine gesendete Nachricht bleibt in der DLQ, bis Sie die andere Nachricht mit ihrer Transaktions-ID neu veröffentlichen oder löschen.</translation>
+    </message>
+    <message>
+        <source>Correct what the other message is refused for.</source>
+        <translation>Beheben Sie den Grund, aus dem die andere Nachricht abgelehnt wird.</translation>
+    </message>
+    <message>
+        <source>Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.</source>
+        <translation>Löscht auch die gespeicherte Nachricht selbst. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+    </message>
+    <message>
+        <source>Keep the originals until every group has caught up.</source>
+        <translation>Behalten Sie die Originale, bis jede Gruppe aufgeholt hat.</translation>
+    </message>
+    <message>
+        <source>The copy is sent first.</source>
+        <translation>Die Kopie wird zuerst gesendet.</translation>
+    </message>
+    <message>
+        <source>A message must be received before it can be deleted. This temporarily hides other messages in the queue and increases their receive count.</source>
+        <translation>Zum Löschen muss eine Nachricht empfangen werden. Das verbirgt andere Nachrichten der Queue vorübergehend und erhöht deren Empfangsanzahl.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the DLQ has changed since it was read.</source>
+        <translation>Nicht geprüft: ob sich die DLQ seit dem Lesen geändert hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Out of order: %Ln message(s) overtake an older one that stays in the DLQ.</source>
+        <translation>
+            <numerusform>Reihenfolge verletzt: %Ln Nachricht überholt eine ältere, die in der DLQ bleibt.</numerusform>
+            <numerusform>Reihenfolge verletzt: %Ln Nachrichten überholen eine ältere, die in der DLQ bleibt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select the older messages too, or leave these out.</source>
+        <translation>Wählen Sie auch die älteren Nachrichten aus, oder lassen Sie diese hier aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The original order of %Ln message(s) is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
+        <translation>
+            <numerusform>Die ursprüngliche Reihenfolge von %Ln Nachricht ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</numerusform>
+            <numerusform>Die ursprüngliche Reihenfolge von %Ln Nachrichten ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leave them out, and redrive them one at a time in the right order.</source>
+        <translation>Lassen Sie sie aus, und führen Sie sie einzeln in der richtigen Reihenfolge zurück.</translation>
+    </message>
+    <message>
+        <source>The original order is not certain.</source>
+        <translation>Die ursprüngliche Reihenfolge ist nicht sicher.</translation>
+    </message>
+    <message>
+        <source>Redrive the messages of one key separately, in the right order.</source>
+        <translation>Führen Sie die Nachrichten eines Schlüssels getrennt und in der richtigen Reihenfolge zurück.</translation>
+    </message>
+    <message>
+        <source>Order is not preserved: an older message may arrive after a newer one.</source>
+        <translation>Die Reihenfolge bleibt nicht erhalten: Eine ältere Nachricht kann nach einer neueren ankommen.</translation>
+    </message>
+    <message>
+        <source>Send them in order.</source>
+        <translation>Senden Sie sie der Reihe nach.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether this overtakes an older message. The list is incomplete or out of date.</source>
+        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Die Liste ist unvollständig oder veraltet.</translation>
+    </message>
+    <message>
+        <source>The broker has no queue %1. Sending creates it, and it may have no consumers.</source>
+        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an; sie hat möglicherweise keine Consumer.</translation>
+    </message>
+    <message>
+        <source>Check the name of the destination.</source>
+        <translation>Prüfen Sie den Namen des Ziels.</translation>
+    </message>
+    <message>
+        <source>The destination is a DLQ, so the messages may never reach a consumer.</source>
+        <translation>Das Ziel ist eine DLQ. Möglicherweise empfängt kein Consumer die Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Choose the queue that the consumer reads.</source>
+        <translation>Wählen Sie die Queue, die der Consumer liest.</translation>
+    </message>
+    <message>
+        <source>Every consumer group of “%1” gets the copy.</source>
+        <translation>Jede Consumer-Gruppe von „%1“ erhält die Kopie.</translation>
+    </message>
+    <message>
+        <source>If they cannot handle a duplicate, choose a queue that only the failed group reads.</source>
+        <translation>Können sie mit einem Duplikat nicht umgehen, wählen Sie eine Queue, die nur die Gruppe mit dem Fehler liest.</translation>
+    </message>
+    <message>
+        <source>The destination differs from the source.</source>
+        <translation>Das Ziel weicht von der Quelle ab.</translation>
+    </message>
+    <message>
+        <source>Messages without a source queue go to the DLQ&apos;s default destination: %1.</source>
+        <translation>Nachrichten ohne Quell-Queue gehen an das Standardziel der DLQ: %1.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether “%1” exists.</source>
+        <translation>Nicht geprüft: ob „%1“ existiert.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination exists and accepts messages of this size. Its attributes could not be read.</source>
+        <translation>Nicht geprüft: ob das Ziel existiert und Nachrichten dieser Größe annimmt. Seine Attribute konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination is itself a DLQ.</source>
+        <translation>Nicht geprüft: ob das Ziel selbst eine DLQ ist.</translation>
+    </message>
+    <message>
+        <source>Not checked: the permission to send. Without it, the messages stay in the DLQ.</source>
+        <translation>Nicht geprüft: die Berechtigung zum Senden. Ohne sie bleiben die Nachrichten in der DLQ.</translation>
+    </message>
+    <message>
+        <source>Not checked: the plan does not specify which account it is for.</source>
+        <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether a server-side redrive of this DLQ is running.</source>
+        <translation>Nicht geprüft: ob ein serverseitiger Redrive dieser DLQ läuft.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
+        <translation>
+            <numerusform>Das JSON-Schema der Queue lehnt %Ln Payload ab.</numerusform>
+            <numerusform>Das JSON-Schema der Queue lehnt %Ln Payloads ab.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Repair them, or leave them out.</source>
+        <translation>Reparieren Sie sie, oder lassen Sie sie aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
+        <translation>
+            <numerusform>Nicht geprüft: %Ln Payload gegen das JSON-Schema der Queue. Payload oder Schema ist nicht als JSON lesbar.</numerusform>
+            <numerusform>Nicht geprüft: %Ln Payloads gegen das JSON-Schema der Queue. Payload oder Schema ist nicht als JSON lesbar.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Several messages lack %1, and all get the same value.</source>
+        <translation>In mehreren Nachrichten fehlt %1, und alle erhalten denselben Wert.</translation>
+    </message>
+    <message>
+        <source>If each needs its own, look the values up in a CSV file.</source>
+        <translation>Braucht jede einen eigenen, schlagen Sie die Werte in einer CSV-Datei nach.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Republishing drops fields of %Ln message(s) that this version does not recognise: %1.</source>
+        <translation>
+            <numerusform>Beim Neuveröffentlichen von %Ln Nachricht gehen Felder verloren, die diese Version nicht kennt: %1.</numerusform>
+            <numerusform>Beim Neuveröffentlichen von %Ln Nachrichten gehen Felder verloren, die diese Version nicht kennt: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A replay keeps these fields.</source>
+        <translation>Ein Replay behält diese Felder.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have rounded long numbers in %Ln message(s).</source>
+        <translation>
+            <numerusform>Der Broker hat in %Ln Nachricht möglicherweise lange Zahlen gerundet.</numerusform>
+            <numerusform>Der Broker hat in %Ln Nachrichten möglicherweise lange Zahlen gerundet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If exact values matter, check them with the producer.</source>
+        <translation>Wenn exakte Werte wichtig sind, prüfen Sie sie beim Producer.</translation>
+    </message>
+    <message>
+        <source>The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.</source>
+        <translation>Der Broker schreibt JSON neu: Schlüssel werden sortiert, Dezimalzahlen behalten etwa 15 Stellen.</translation>
+    </message>
+    <message>
+        <source>The failure mapping finds no %1 in any message, so the copies have none.</source>
+        <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien fehlt dies daher.</translation>
+    </message>
+    <message>
+        <source>Correct the connection&apos;s failure mapping.</source>
+        <translation>Korrigieren Sie die Fehlerzuordnung der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Keeps this retry state, which may stop retries or hide the next error: %1.</source>
+        <translation>Behält diesen Wiederholungsstatus, der Wiederholungen verhindern oder den nächsten Fehler verdecken kann: %1.</translation>
+    </message>
+    <message>
+        <source>Remove a header with the line “strip = NAME” in the connection&apos;s failure mapping, or a field with a payload change.</source>
+        <translation>Entfernen Sie einen Header mit der Zeile „strip = NAME“ in der Fehlerzuordnung der Verbindung oder ein Feld mit einer Payload-Änderung.</translation>
+    </message>
+    <message>
+        <source>Resets this retry state: %1.</source>
+        <translation>Setzt diesen Wiederholungsstatus zurück: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Unwraps %Ln failure record(s): only the original message is sent.</source>
+        <translation>
+            <numerusform>Entpackt %Ln Fehlerbericht: Nur die ursprüngliche Nachricht wird gesendet.</numerusform>
+            <numerusform>Entpackt %Ln Fehlerberichte: Nur die ursprünglichen Nachrichten werden gesendet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes these error and retry headers: %1.</source>
+        <translation>Entfernt diese Fehler- und Retry-Header: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext.</source>
+        <translation>
+            <numerusform>Die Payload von %Ln Nachricht war verschlüsselt gespeichert und wird im Klartext gesendet.</numerusform>
+            <numerusform>Die Payloads von %Ln Nachrichten waren verschlüsselt gespeichert und werden im Klartext gesendet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose a destination that encrypts, or turn its encryption on.</source>
+        <translation>Wählen Sie ein Ziel, das verschlüsselt, oder schalten Sie seine Verschlüsselung ein.</translation>
+    </message>
+    <message>
+        <source>Encrypted payloads are sent as plain text. Anyone who can read the destination can read them.</source>
+        <translation>Verschlüsselte Payloads werden im Klartext gesendet. Wer das Ziel lesen darf, kann sie lesen.</translation>
+    </message>
+    <message>
+        <source>Turn plain text off to encrypt them again.</source>
+        <translation>Schalten Sie den Klartext aus, um sie wieder zu verschlüsseln.</translation>
+    </message>
+    <message>
+        <source>These messages differ in what is encrypted. A value for a field that is missing or not encrypted is sent as plain text.</source>
+        <translation>Diese Nachrichten sind unterschiedlich verschlüsselt. Ein Wert für ein fehlendes oder unverschlüsseltes Feld wird im Klartext gesendet.</translation>
+    </message>
+    <message>
+        <source>Repair each kind of message separately.</source>
+        <translation>Reparieren Sie jede Art von Nachricht getrennt.</translation>
+    </message>
+    <message>
+        <source>The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker&apos;s key does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.</source>
+        <translation>Der Broker hat die Payload nicht entschlüsselt und sendet den verschlüsselten Umschlag unverändert. Passt sein Schlüssel nicht, erhalten Consumer den Umschlag, und eine verschlüsselnde Queue verschlüsselt ihn ein zweites Mal.</translation>
+    </message>
+    <message>
+        <source>Republish with your key instead.</source>
+        <translation>Veröffentlichen Sie stattdessen mit Ihrem Schlüssel neu.</translation>
+    </message>
+    <message>
+        <source>Edited payloads are encrypted again with their key or codec, which may also set headers.</source>
+        <translation>Bearbeitete Payloads werden mit ihrem Schlüssel oder Codec neu verschlüsselt, der dabei auch Header setzen kann.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have logged them, or may have processed them.</source>
+        <translation>
+            <numerusform>Consumer-Gruppen der DLQ haben %Ln dieser Records gelesen: %1. Sie haben ihn möglicherweise nur protokolliert, vielleicht aber auch verarbeitet.</numerusform>
+            <numerusform>Consumer-Gruppen der DLQ haben %Ln dieser Records gelesen: %1. Sie haben sie möglicherweise nur protokolliert, vielleicht aber auch verarbeitet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Ask their owners, and leave the records out if they were processed.</source>
+        <translation>Fragen Sie die Verantwortlichen, und lassen Sie die Records aus, wenn sie verarbeitet wurden.</translation>
+    </message>
+    <message>
+        <source>If the response is lost, retrying may create a duplicate.</source>
+        <translation>Geht die Antwort verloren, kann eine Wiederholung ein Duplikat erzeugen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Cause still occurring: %Ln unchanged message(s) may fail again.</source>
+        <translation>
+            <numerusform>Ursache tritt noch auf: %Ln unveränderte Nachricht kann erneut fehlschlagen.</numerusform>
+            <numerusform>Ursache tritt noch auf: %Ln unveränderte Nachrichten können erneut fehlschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fix the cause first, or try a few messages as a canary.</source>
+        <translation>Beheben Sie zuerst die Ursache, oder testen Sie einige Nachrichten als Canary.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) already failed after three or more redrives.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
+            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fix the cause first, or confirm that you want to redrive again.</source>
+        <translation>Beheben Sie zuerst die Ursache, oder bestätigen Sie das erneute Senden.</translation>
+    </message>
+    <message>
+        <source>A message that fails again in “%1” may reach no DLQ.</source>
+        <translation>Eine Nachricht, die in „%1“ erneut fehlschlägt, erreicht möglicherweise keine DLQ.</translation>
+    </message>
+    <message>
+        <source>Give the queue a DLQ first.</source>
+        <translation>Geben Sie der Queue zuerst eine DLQ.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
+        <translation>
+            <numerusform>Sendet %Ln Nachricht doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
+            <numerusform>Sendet %Ln Nachrichten doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare them, and leave one of each pair out.</source>
+        <translation>Vergleichen Sie sie, und lassen Sie von jedem Paar eine aus.</translation>
+    </message>
+    <message>
+        <source>Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones.</source>
+        <translation>Identische Nachrichten wurden bereits gesendet oder gelöscht. Falls der Broker seitdem abgestürzt ist, können es dieselben sein.</translation>
+    </message>
+    <message>
+        <source>Check with the consumer how many it has received.</source>
+        <translation>Prüfen Sie beim Consumer, wie viele er erhalten hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The change has no effect on %Ln message(s).</source>
+        <translation>
+            <numerusform>Die Änderung hat auf %Ln Nachricht keine Wirkung.</numerusform>
+            <numerusform>Die Änderung hat auf %Ln Nachrichten keine Wirkung.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the change, or leave them out.</source>
+        <translation>Korrigieren Sie die Änderung, oder lassen Sie die Nachrichten aus.</translation>
+    </message>
+    <message>
+        <source>The change applies to the envelope, not to the message inside it.</source>
+        <translation>Die Änderung gilt für den Umschlag, nicht für die Nachricht darin.</translation>
+    </message>
+    <message>
+        <source>To change the message, edit it in the decoded view, or list decoders in a change file.</source>
+        <translation>Um die Nachricht zu ändern, bearbeiten Sie sie in der dekodierten Ansicht oder geben Sie Decoder in einer Änderungsdatei an.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer group “%1” conflates: it receives only the newest message of a partition. %Ln redriven message(s) can hide a newer message, or each other.</source>
+        <translation>
+            <numerusform>Die Consumer-Gruppe „%1“ fasst zusammen: Sie erhält nur die neueste Nachricht einer Partition. %Ln zurückgeführte Nachricht kann eine neuere Nachricht verdecken.</numerusform>
+            <numerusform>Die Consumer-Gruppe „%1“ fasst zusammen: Sie erhält nur die neueste Nachricht einer Partition. %Ln zurückgeführte Nachrichten können eine neuere Nachricht oder einander verdecken.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Let the group catch up, and redrive only what is still the latest state of its partition.</source>
+        <translation>Lassen Sie die Gruppe aufholen, und führen Sie nur zurück, was noch der neueste Stand seiner Partition ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer group “%1”, in which %Ln message(s) failed, no longer reads “%2”. If it subscribes again to new messages only, it never receives the copies.</source>
+        <translation>
+            <numerusform>Die Consumer-Gruppe „%1“, in der %Ln Nachricht fehlschlug, liest „%2“ nicht mehr. Abonniert sie später nur neue Nachrichten, erhält sie die Kopie nie.</numerusform>
+            <numerusform>Die Consumer-Gruppe „%1“, in der %Ln Nachrichten fehlschlugen, liest „%2“ nicht mehr. Abonniert sie später nur neue Nachrichten, erhält sie die Kopien nie.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Start its consumer first.</source>
+        <translation>Starten Sie zuerst ihren Consumer.</translation>
+    </message>
+    <message>
+        <source>Not checked: which consumer groups read “%1”. Each of them gets the copy.</source>
+        <translation>Nicht geprüft: welche Consumer-Gruppen „%1“ lesen. Jede davon erhält die Kopie.</translation>
+    </message>
+    <message>
+        <source>The copy does not have the original&apos;s trace ID.</source>
+        <translation>Die Kopie hat nicht die Trace-ID des Originals.</translation>
+    </message>
+    <message>
+        <source>The copy does not name the original&apos;s producer.</source>
+        <translation>Die Kopie nennt den Producer des Originals nicht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be lost on arrival: older than the destination&apos;s retention period.</source>
+        <translation>
+            <numerusform>%Ln Nachricht geht beim Eintreffen verloren: älter als die Aufbewahrungsfrist des Ziels.</numerusform>
+            <numerusform>%Ln Nachrichten gehen beim Eintreffen verloren: älter als die Aufbewahrungsfrist des Ziels.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Export first, or republish instead.</source>
+        <translation>Zuerst exportieren oder stattdessen neu veröffentlichen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Expiry could not be checked for %Ln message(s).</source>
+        <translation>
+            <numerusform>Der Ablauf konnte für %Ln Nachricht nicht geprüft werden.</numerusform>
+            <numerusform>Der Ablauf konnte für %Ln Nachrichten nicht geprüft werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Messages older than the destination&apos;s retention period are lost on arrival. They were not all counted.</source>
+        <translation>Nachrichten, die älter als die Aufbewahrungsfrist des Ziels sind, gehen beim Eintreffen verloren. Sie wurden nicht alle gezählt.</translation>
+    </message>
+    <message>
+        <source>The redrive cannot be started on this connection.</source>
+        <translation>Der Redrive lässt sich über diese Verbindung nicht starten.</translation>
+    </message>
+    <message>
+        <source>Use a connection that may write, or unlock this one.</source>
+        <translation>Verwenden Sie eine Verbindung, die schreiben darf, oder entsperren Sie diese.</translation>
+    </message>
+    <message>
+        <source>All messages are sent unchanged. The journal has no entry per message, and the trash keeps no copy.</source>
+        <translation>Alle Nachrichten werden unverändert gesendet. Das Journal erhält keinen Eintrag je Nachricht, und der Papierkorb behält keine Kopie.</translation>
+    </message>
+    <message>
+        <source>Could not check that the destination exists.</source>
+        <translation>Ob das Ziel existiert, konnte nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>Could not list the redrives of this DLQ, so progress may not be available.</source>
+        <translation>Die Redrives dieser DLQ konnten nicht aufgelistet werden. Der Fortschritt ist daher möglicherweise nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Sets these headers: %1.</source>
+        <translation>Setzt diese Header: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has a newer record with the key of %Ln message(s). The old value would arrive after the new one.</source>
+        <translation>
+            <numerusform>„%1“ hat einen neueren Record mit dem Schlüssel von %Ln Nachricht. Der alte Wert käme nach dem neuen an.</numerusform>
+            <numerusform>„%1“ hat einen neueren Record mit dem Schlüssel von %Ln Nachrichten. Der alte Wert käme nach dem neuen an.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leave them out, and discard those that are out of date.</source>
+        <translation>Lassen Sie sie aus, und verwerfen Sie die veralteten.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether “%1” has newer records with the same keys. It could not be read, or has too many new records.</source>
+        <translation>Nicht geprüft: ob „%1“ neuere Records mit denselben Schlüsseln hat. Das Topic ließ sich nicht lesen oder hat zu viele neue Records.</translation>
+    </message>
+    <message>
+        <source>“%1” is compacted. Each copy replaces the latest value of its key, which may be newer.</source>
+        <translation>„%1“ wird kompaktiert. Jede Kopie ersetzt den letzten Wert ihres Schlüssels, der neuer sein kann.</translation>
+    </message>
+    <message>
+        <source>Check that the keys have no newer values.</source>
+        <translation>Prüfen Sie, dass die Schlüssel keine neueren Werte haben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) with a null value will delete the key from “%1”.</source>
+        <translation>
+            <numerusform>%Ln Record mit Nullwert löscht den Schlüssel aus „%1“.</numerusform>
+            <numerusform>%Ln Records mit Nullwert löschen den Schlüssel aus „%1“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leave them out if the keys are still in use.</source>
+        <translation>Lassen Sie sie aus, wenn die Schlüssel noch verwendet werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Partitions %Ln record(s) in “%1” by key, with %2.</source>
+        <translation>
+            <numerusform>Partitioniert %Ln Record in „%1“ nach Schlüssel, mit %2.</numerusform>
+            <numerusform>Partitioniert %Ln Records in „%1“ nach Schlüssel, mit %2.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Set the producers&apos; partitioner in the connection&apos;s options, or name the header with the original partition in its failure mapping.</source>
+        <translation>Stellen Sie den Partitionierer der Producer in den Optionen der Verbindung ein, oder nennen Sie in ihrer Fehlerzuordnung den Header mit der ursprünglichen Partition.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln record(s) without a key to any partition of “%1”.</source>
+        <translation>
+            <numerusform>Sendet %Ln Record ohne Schlüssel an eine beliebige Partition von „%1“.</numerusform>
+            <numerusform>Sendet %Ln Records ohne Schlüssel an eine beliebige Partition von „%1“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The headers name “%1” as the source, but the records may have failed in “%2”.</source>
+        <translation>Die Header nennen „%1“ als Quelle, aber die Records sind möglicherweise in „%2“ fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Check the destination.</source>
+        <translation>Prüfen Sie das Ziel.</translation>
+    </message>
+    <message>
+        <source>No consumer group that this user can see reads “%1”.</source>
+        <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“.</translation>
+    </message>
+    <message>
+        <source>Check the destination, and start its consumer first.</source>
+        <translation>Prüfen Sie das Ziel, und starten Sie zuerst seinen Consumer.</translation>
+    </message>
+    <message>
+        <source>Not checked: the size limit, retention and compaction of “%1”.</source>
+        <translation>Nicht geprüft: Größenlimit, Aufbewahrungsdauer und Kompaktierung von „%1“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Adds %Ln new open record(s) to the dead-letter topic “%1”.</source>
+        <translation>
+            <numerusform>Fügt dem Dead-Letter-Topic „%1“ %Ln neuen offenen Record hinzu.</numerusform>
+            <numerusform>Fügt dem Dead-Letter-Topic „%1“ %Ln neue offene Records hinzu.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.</source>
+        <translation>
+            <numerusform>Kafka-Header haben keine Typen. Die typisierten Header und Eigenschaften von %Ln Nachricht werden zu einfachen Headern.</numerusform>
+            <numerusform>Kafka-Header haben keine Typen. Die typisierten Header und Eigenschaften von %Ln Nachrichten werden zu einfachen Headern.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check that the consumer can read them as bytes.</source>
+        <translation>Prüfen Sie, ob der Consumer sie als Bytes lesen kann.</translation>
+    </message>
+    <message>
+        <source>“%1” uses LogAppendTime, so the broker replaces kept timestamps.</source>
+        <translation>„%1“ verwendet LogAppendTime, daher ersetzt der Broker beibehaltene Zeitstempel.</translation>
+    </message>
+    <message>
+        <source>If consumers need the original time, add it as a header, and stop keeping timestamps.</source>
+        <translation>Brauchen Consumer die ursprüngliche Zeit, fügen Sie sie als Header hinzu, und behalten Sie die Zeitstempel nicht mehr bei.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the copy before it is consumed.</source>
+        <translation>
+            <numerusform>Der beibehaltene Zeitstempel von %Ln Record ist älter als die Aufbewahrungsdauer von „%1“. Der Broker kann die Kopie löschen, bevor sie konsumiert wird.</numerusform>
+            <numerusform>Der beibehaltene Zeitstempel von %Ln Records ist älter als die Aufbewahrungsdauer von „%1“. Der Broker kann die Kopie löschen, bevor sie konsumiert wird.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stop keeping timestamps.</source>
+        <translation>Behalten Sie die Zeitstempel nicht mehr bei.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
+        <translation>
+            <numerusform>Komprimiert %Ln Record, damit er das Größenlimit von „%1“ einhält.</numerusform>
+            <numerusform>Komprimiert %Ln Records, damit sie das Größenlimit von „%1“ einhalten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a duplicate.</source>
+        <translation>
+            <numerusform>Laut gemeinsamem Ledger wurde %Ln Nachricht bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten ein Duplikat.</numerusform>
+            <numerusform>Laut gemeinsamem Ledger wurden %Ln Nachrichten bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten Duplikate.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leave them out, and discard them.</source>
+        <translation>Lassen Sie sie aus, und verwerfen Sie sie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skips %Ln message(s) handled since the list was read.</source>
+        <translation>
+            <numerusform>Überspringt %Ln Nachricht, die seit dem Lesen der Liste erledigt wurde.</numerusform>
+            <numerusform>Überspringt %Ln Nachrichten, die seit dem Lesen der Liste erledigt wurden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Someone else is working on this DLQ. Agree who will continue.</source>
+        <translation>Jemand anderes arbeitet an dieser DLQ. Sprechen Sie ab, wer weitermacht.</translation>
+    </message>
+    <message>
+        <source>The shared ledger does not record this.</source>
+        <translation>Das gemeinsame Ledger erfasst dies nicht.</translation>
+    </message>
+    <message>
+        <source>Discard any open originals, or a colleague may send them again.</source>
+        <translation>Verwerfen Sie offene Originale, sonst könnten andere sie erneut senden.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether a colleague has redriven these messages for another consumer group.</source>
+        <translation>Nicht geprüft: ob jemand diese Nachrichten bereits für eine andere Consumer-Gruppe erneut gesendet hat.</translation>
+    </message>
+    <message>
+        <source>Handled marks are on this computer only. Set a ledger topic to share them.</source>
+        <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Legen Sie zum Teilen ein Ledger-Topic fest.</translation>
+    </message>
+    <message>
+        <source>Kafka cannot delete single records. They stay in “%1” until retention removes them, and other consumers still see them.</source>
+        <translation>Kafka kann keine einzelnen Records löschen. Sie bleiben bis zum Ende der Aufbewahrungsdauer in „%1“ und sind für andere Consumer weiter sichtbar.</translation>
+    </message>
+    <message>
+        <source>“%1” reads from other queues and accepts no messages. Its sources are: %2.</source>
+        <translation>„%1“ liest aus anderen Queues und nimmt keine Nachrichten an. Die Quellen sind: %2.</translation>
+    </message>
+    <message>
+        <source>Choose its source as the destination. All consumers of the source then receive the copy.</source>
+        <translation>Wählen Sie die Quelle als Ziel. Alle Consumer der Quelle erhalten dann die Kopie.</translation>
+    </message>
+    <message>
+        <source>“%1” receives only messages where %2. A copy that no longer matches will not reach it.</source>
+        <translation>„%1“ erhält nur Nachrichten mit %2. Eine Kopie, die das nicht mehr erfüllt, kommt dort nicht an.</translation>
+    </message>
+    <message>
+        <source>Check that the copies still match.</source>
+        <translation>Prüfen Sie, ob die Kopien die Bedingung noch erfüllen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends the string.</source>
+        <translation>
+            <numerusform>%Ln Payload ist möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette.</numerusform>
+            <numerusform>%Ln Payloads sind möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A replay keeps the original.</source>
+        <translation>Ein Replay behält das Original.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the destination reads from other queues or has filtered consumer groups.</source>
+        <translation>Nicht geprüft: ob das Ziel aus anderen Queues liest oder gefilterte Consumer-Gruppen hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaces the routing key “%1” with “%2” in %Ln message(s).</source>
+        <translation>
+            <numerusform>Ersetzt in %Ln Nachricht den Routing-Key „%1“ durch „%2“.</numerusform>
+            <numerusform>Ersetzt in %Ln Nachrichten den Routing-Key „%1“ durch „%2“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the consumer depends on the key, choose the exchange and routing key yourself.</source>
+        <translation>Wenn der Consumer den Key braucht, wählen Sie Exchange und Routing-Key selbst.</translation>
+    </message>
+    <message>
+        <source>A retry or delay queue may have replaced the routing key, so the original one is uncertain.</source>
+        <translation>Eine Retry- oder Delay-Queue kann den Routing-Key ersetzt haben, daher ist der ursprüngliche unsicher.</translation>
+    </message>
+    <message>
+        <source>If the consumer depends on it, enter it.</source>
+        <translation>Geben Sie ihn ein, wenn der Consumer ihn braucht.</translation>
+    </message>
+    <message>
+        <source>These queues also get a copy: %1.</source>
+        <translation>Auch diese Queues erhalten eine Kopie: %1.</translation>
+    </message>
+    <message>
+        <source>Leave the exchange and routing key empty to reach only the destination.</source>
+        <translation>Lassen Sie Exchange und Routing-Key leer, um nur das Ziel zu erreichen.</translation>
+    </message>
+    <message>
+        <source>This user may not write to “%1” with some of the routing keys. Those messages get another exchange and key, or are refused.</source>
+        <translation>Dieser Benutzer darf mit einigen der Routing-Keys nicht in „%1“ schreiben. Diese Nachrichten erhalten einen anderen Exchange und Key oder werden abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Ask for the topic permission to write with these keys.</source>
+        <translation>Bitten Sie um die Topic-Berechtigung, mit diesen Keys zu schreiben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Publishes %Ln message(s) through “%1” with routing keys such as “%2”.</source>
+        <translation>
+            <numerusform>Veröffentlicht %Ln Nachricht über „%1“ mit dem Routing-Key „%2“.</numerusform>
+            <numerusform>Veröffentlicht %Ln Nachrichten über „%1“ mit Routing-Keys wie „%2“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This user may not write to amq.default. Publishes through “%1”, with a key that routes only to “%2”.</source>
+        <translation>Dieser Benutzer darf nicht auf amq.default schreiben. Sendet über „%1“ mit einem Key, der nur zu „%2“ routet.</translation>
+    </message>
+    <message>
+        <source>Publishes with the original exchange and routing key.</source>
+        <translation>Veröffentlicht mit dem ursprünglichen Exchange und Routing-Key.</translation>
+    </message>
+    <message>
+        <source>Publishes through the default exchange: only the destination gets a copy, with its name as the routing key.</source>
+        <translation>Sendet über den Default-Exchange: Nur das Ziel erhält eine Kopie, mit seinem Namen als Routing-Key.</translation>
+    </message>
+    <message>
+        <source>Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again returns to the DLQ.</source>
+        <translation>Fügt den ursprünglichen Routing-Key als BCC und x-dlo-routing-key hinzu, damit eine erneut fehlschlagende Nachricht wieder in die DLQ gelangt.</translation>
+    </message>
+    <message>
+        <source>Sets the headers x-dlo-original-exchange and x-dlo-original-routing-key.</source>
+        <translation>Setzt die Header x-dlo-original-exchange und x-dlo-original-routing-key.</translation>
+    </message>
+    <message>
+        <source>Not checked: which queues the chosen exchange and routing key reach.</source>
+        <translation>Nicht geprüft: welche Queues der gewählte Exchange und Routing-Key erreichen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be lost if they fail again in “%1”.</source>
+        <translation>
+            <numerusform>%Ln Nachricht geht verloren, wenn sie in „%1“ erneut fehlschlägt.</numerusform>
+            <numerusform>%Ln Nachrichten gehen verloren, wenn sie in „%1“ erneut fehlschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give the queue a dead-letter exchange that routes these messages to a DLQ.</source>
+        <translation>Geben Sie der Queue einen Dead-Letter-Exchange, der diese Nachrichten in eine DLQ leitet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>If they fail again in “%1”, %Ln message(s) take another path than the first time.</source>
+        <translation>
+            <numerusform>Bei einem erneuten Fehler in „%1“ nimmt %Ln Nachricht einen anderen Weg als beim ersten Mal.</numerusform>
+            <numerusform>Bei einem erneuten Fehler in „%1“ nehmen %Ln Nachrichten einen anderen Weg als beim ersten Mal.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the original exchange and routing key, or set a dead-letter routing key on the queue.</source>
+        <translation>Wählen Sie den ursprünglichen Exchange und Routing-Key, oder setzen Sie an der Queue einen Dead-Letter-Routing-Key.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether a message that fails again in “%1” returns to a DLQ.</source>
+        <translation>Nicht geprüft: ob eine Nachricht, die in „%1“ erneut fehlschlägt, wieder in eine DLQ gelangt.</translation>
+    </message>
+    <message>
+        <source>The broker has a memory or disk alarm. Nothing can be published until it clears.</source>
+        <translation>Der Broker meldet einen Speicher- oder Festplattenalarm. Bis zu dessen Ende kann nichts gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Wait until it has cleared.</source>
+        <translation>Warten Sie, bis der Alarm aufgehoben ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has room for %2 of %Ln message(s). Publishing stops when it is full.</source>
+        <translation>
+            <numerusform>„%1“ hat Platz für %2 von %Ln Nachricht. Ist die Queue voll, wird das Senden angehalten.</numerusform>
+            <numerusform>„%1“ hat Platz für %2 von %Ln Nachrichten. Ist die Queue voll, wird das Senden angehalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Limit the rate to what its consumers process, or raise its length limit.</source>
+        <translation>Begrenzen Sie die Rate auf das, was ihre Consumer verarbeiten, oder erhöhen Sie ihr Längenlimit.</translation>
+    </message>
+    <message>
+        <source>“%1” has a length limit. Publishing stops if it becomes full.</source>
+        <translation>„%1“ hat ein Längenlimit. Ist die Queue voll, wird das Senden angehalten.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the broker has a memory or disk alarm.</source>
+        <translation>Nicht geprüft: ob der Broker einen Speicher- oder Festplattenalarm meldet.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether “%1” has a length limit. A full queue may drop its oldest messages.</source>
+        <translation>Nicht geprüft: ob „%1“ ein Längenlimit hat. Eine volle Queue kann ihre ältesten Nachrichten verwerfen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
+        <translation>
+            <numerusform>Nicht geprüft: ob der Server %Ln Nachricht über seinem Standardlimit von 16 MiB annimmt.</numerusform>
+            <numerusform>Nicht geprüft: ob der Server %Ln Nachrichten über seinem Standardlimit von 16 MiB annimmt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</source>
+        <translation>
+            <numerusform>Verschiebt die user_id von %Ln Nachricht in den Header x-dlo-user-id, weil RabbitMQ die ID eines anderen Benutzers ablehnt.</numerusform>
+            <numerusform>Verschiebt die user_id von %Ln Nachrichten in den Header x-dlo-user-id, weil RabbitMQ die ID eines anderen Benutzers ablehnt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If the consumer checks it, connect as that user.</source>
+        <translation>Wenn der Consumer sie prüft, verbinden Sie sich als dieser Benutzer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will expire if not consumed in time: the expiration property is set.</source>
+        <translation>
+            <numerusform>%Ln Nachricht verfällt ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
+            <numerusform>%Ln Nachrichten verfallen ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Make sure that the consumer is running, or remove the property in the editor.</source>
+        <translation>Stellen Sie sicher, dass der Consumer läuft, oder entfernen Sie die Eigenschaft im Editor.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
+        <translation>
+            <numerusform>Worker verwerfen %Ln Task: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+            <numerusform>Worker verwerfen %Ln Tasks: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Change it in the editor, or leave them out.</source>
+        <translation>Ändern Sie den Wert im Editor, oder lassen Sie die Nachrichten aus.</translation>
+    </message>
+    <message>
+        <source>AMQP 1.0 is in use. The copy of a message that was published with it loses fields such as subject, to and group-sequence, and other fields change their type.</source>
+        <translation>AMQP 1.0 wird verwendet. Die Kopie einer damit veröffentlichten Nachricht verliert Felder wie subject, to und group-sequence, und andere Felder ändern ihren Typ.</translation>
+    </message>
+    <message>
+        <source>If the consumer needs them, move the messages with an AMQP 1.0 client.</source>
+        <translation>Wenn der Consumer sie braucht, verschieben Sie die Nachrichten mit einem AMQP-1.0-Client.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.</source>
+        <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
+        <translation>
+            <numerusform>Benennt CC oder BCC in %Ln Nachricht in x-dlo-cc oder x-dlo-bcc um, damit keine andere Queue eine Kopie erhält.</numerusform>
+            <numerusform>Benennt CC oder BCC in %Ln Nachrichten in x-dlo-cc oder x-dlo-bcc um, damit keine andere Queue eine Kopie erhält.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Removes x-death and the broker&apos;s other dead-letter headers.</source>
+        <translation>Entfernt x-death und die übrigen Dead-Letter-Header des Brokers.</translation>
+    </message>
+    <message>
+        <source>Removes x-original-exchange and x-original-routingKey.</source>
+        <translation>Entfernt x-original-exchange und x-original-routingKey.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Does not restore the original expiration of %Ln message(s).</source>
+        <translation>
+            <numerusform>Stellt die ursprüngliche Ablaufzeit von %Ln Nachricht nicht wieder her.</numerusform>
+            <numerusform>Stellt die ursprüngliche Ablaufzeit von %Ln Nachrichten nicht wieder her.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
+        <translation>
+            <numerusform>Ratenlimit oder Canary erfordern etwa %Ln Durchlauf durch „%1“. Jede Pause kostet einen weiteren.</numerusform>
+            <numerusform>Ratenlimit oder Canary erfordern etwa %Ln Durchläufe durch „%1“. Jede Pause kostet einen weiteren.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>That uses up the delivery limit of its other messages. Raise the rate, or the DLQ&apos;s delivery limit.</source>
+        <translation>Das verbraucht das Zustelllimit der anderen Nachrichten darin. Erhöhen Sie die Rate oder das Zustelllimit der DLQ.</translation>
+    </message>
+    <message>
+        <source>Each pass over “%1” can cost its other messages one delivery (limit: %2). A message on its last delivery is replaced by a copy.</source>
+        <translation>Jeder Durchlauf durch „%1“ kann die anderen Nachrichten eine Zustellung kosten (Limit: %2). Bei der letzten Zustellung wird eine Nachricht durch eine Kopie ersetzt.</translation>
+    </message>
+    <message>
+        <source>Other messages in “%1” are held meanwhile, then requeued and marked as redelivered.</source>
+        <translation>Andere Nachrichten in „%1“ werden solange gehalten, dann zurückgestellt und als erneut zugestellt markiert.</translation>
+    </message>
+    <message>
+        <source>Not checked: the delivery limit of “%1”. On a quorum queue, each pass can cost the other messages one delivery.</source>
+        <translation>Nicht geprüft: das Zustelllimit von „%1“. In einer Quorum-Queue kann jeder Durchlauf die anderen Nachrichten eine Zustellung kosten.</translation>
     </message>
 </context>
 <context>
@@ -1231,131 +2146,33 @@
 </context>
 <context>
     <name>KafkaPreview</name>
-    <message numerus="yes">
-        <source>%Ln message(s) already failed after three or more redrives.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.</source>
-        <translation>
-            <numerusform>Kafka-Header haben keine Typen. Die typisierten Header und Eigenschaften von %Ln Nachricht werden zu einfachen Headern.</numerusform>
-            <numerusform>Kafka-Header haben keine Typen. Die typisierten Header und Eigenschaften von %Ln Nachrichten werden zu einfachen Headern.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the headers x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from and x-dlo-redriven-at.</source>
-        <translation>Setzt die Header x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from und x-dlo-redriven-at.</translation>
-    </message>
-    <message>
-        <source>Not checked: the ACLs of the destination. Sending needs Write, and resolving an unknown outcome needs Read.</source>
-        <translation>Nicht geprüft: die ACLs des Ziels. Senden erfordert Write, das Klären eines unbekannten Ergebnisses erfordert Read.</translation>
-    </message>
-    <message>
-        <source>Kafka cannot delete single records. They stay in “%1” until retention removes them, and other consumers still see them.</source>
-        <translation>Kafka kann keine einzelnen Records löschen. Sie bleiben bis zum Ende der Aufbewahrungsdauer in „%1“ und sind für andere Consumer weiter sichtbar.</translation>
-    </message>
-    <message>
-        <source>Not checked: the size limit, retention and compaction of “%1”.</source>
-        <translation>Nicht geprüft: Größenlimit, Aufbewahrungsdauer und Kompaktierung von „%1“.</translation>
-    </message>
-    <message>
-        <source>“%1” is compacted. Each copy replaces the latest value of its key, which may be newer.</source>
-        <translation>„%1“ wird kompaktiert. Jede Kopie ersetzt den letzten Wert ihres Schlüssels, der neuer sein kann.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s) with a null value will delete the key from “%1”.</source>
-        <translation>
-            <numerusform>%Ln Record mit Nullwert löscht den Schlüssel aus „%1“.</numerusform>
-            <numerusform>%Ln Records mit Nullwert löschen den Schlüssel aus „%1“.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” uses LogAppendTime, so the broker replaces kept timestamps.</source>
-        <translation>„%1“ verwendet LogAppendTime, daher ersetzt der Broker beibehaltene Zeitstempel.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the copy before it is consumed.</source>
-        <translation>
-            <numerusform>Der beibehaltene Zeitstempel von %Ln Record ist älter als die Aufbewahrungsdauer von „%1“. Der Broker kann die Kopie löschen, bevor sie konsumiert wird.</numerusform>
-            <numerusform>Der beibehaltene Zeitstempel von %Ln Records ist älter als die Aufbewahrungsdauer von „%1“. Der Broker kann die Kopie löschen, bevor sie konsumiert wird.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Adds %Ln new open record(s) to the dead-letter topic “%1”.</source>
-        <translation>
-            <numerusform>Fügt dem Dead-Letter-Topic „%1“ %Ln neuen offenen Record hinzu.</numerusform>
-            <numerusform>Fügt dem Dead-Letter-Topic „%1“ %Ln neue offene Records hinzu.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Sends %Ln record(s) without a key to any partition of “%1”.</source>
-        <translation>
-            <numerusform>Sendet %Ln Record ohne Schlüssel an eine beliebige Partition von „%1“.</numerusform>
-            <numerusform>Sendet %Ln Records ohne Schlüssel an eine beliebige Partition von „%1“.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Every consumer group of “%1” gets the copy, even if it processed the original: %2.</source>
-        <translation>Jede Consumer-Gruppe von „%1“ erhält die Kopie, auch wenn sie das Original verarbeitet hat: %2.</translation>
-    </message>
-    <message>
-        <source>Not checked: which consumer groups read “%1”. Each of them gets the copy.</source>
-        <translation>Nicht geprüft: welche Consumer-Gruppen „%1“ lesen. Jede davon erhält die Kopie.</translation>
-    </message>
-    <message>
-        <source>No consumer group that this user can see reads “%1”.</source>
-        <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
-        <translation>
-            <numerusform>Komprimiert %Ln Record, damit er das Größenlimit von „%1“ einhält.</numerusform>
-            <numerusform>Komprimiert %Ln Records, damit sie das Größenlimit von „%1“ einhalten.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Partitions %Ln record(s) in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</source>
-        <translation>
-            <numerusform>Partitioniert %Ln Record in „%1“ nach Schlüssel, mit %2. Verwenden die Producer einen anderen Partitionierer, stellen Sie ihn in den Optionen der Verbindung ein.</numerusform>
-            <numerusform>Partitioniert %Ln Records in „%1“ nach Schlüssel, mit %2. Verwenden die Producer einen anderen Partitionierer, stellen Sie ihn in den Optionen der Verbindung ein.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The headers name “%1” as the source, but the records may have failed in “%2”. Check the destination.</source>
-        <translation>Die Header nennen „%1“ als Quelle, aber die Records sind möglicherweise in „%2“ fehlgeschlagen. Prüfen Sie das Ziel.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether a colleague has redriven these messages for another consumer group.</source>
-        <translation>Nicht geprüft: ob jemand diese Nachrichten bereits für eine andere Consumer-Gruppe erneut gesendet hat.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a duplicate.</source>
-        <translation>
-            <numerusform>Laut gemeinsamem Ledger wurde %Ln Nachricht bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten ein Duplikat.</numerusform>
-            <numerusform>Laut gemeinsamem Ledger wurden %Ln Nachrichten bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten Duplikate.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Skips %Ln message(s) handled since the list was read.</source>
-        <translation>
-            <numerusform>Überspringt %Ln Nachricht, die seit dem Lesen der Liste erledigt wurde.</numerusform>
-            <numerusform>Überspringt %Ln Nachrichten, die seit dem Lesen der Liste erledigt wurden.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Records with one key come from several partitions, so their order in “%1” is not kept.</source>
         <translation>Records mit demselben Key stammen aus mehreren Partitionen, daher bleibt ihre Reihenfolge in „%1“ nicht erhalten.</translation>
     </message>
     <message>
-        <source>Handled marks are on this computer only. Set a ledger topic to share them.</source>
-        <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Legen Sie zum Teilen ein Ledger-Topic fest.</translation>
+        <source>Sending needs the Write ACL, and resolving an unknown outcome needs Read.</source>
+        <translation>Senden erfordert die ACL Write, das Klären eines unbekannten Ergebnisses erfordert Read.</translation>
     </message>
     <message>
-        <source>The shared ledger does not record this. Discard any open originals, or a colleague may send them again.</source>
-        <translation>Das gemeinsame Ledger erfasst dies nicht. Verwerfen Sie offene Originale, sonst könnten andere sie erneut senden.</translation>
+        <source>Not checked: whether its producers do the same.</source>
+        <translation>Nicht geprüft: ob die Producer ebenso verfahren.</translation>
+    </message>
+    <message>
+        <source>Its producers put keys in other partitions.</source>
+        <translation>Die Producer legen Schlüssel in andere Partitionen.</translation>
+    </message>
+    <message>
+        <source>Its producers use %1.</source>
+        <translation>Die Producer verwenden %1.</translation>
+    </message>
+    <message>
+        <source>A group that processed the original gets it again: %1.</source>
+        <translation>Eine Gruppe, die das Original verarbeitet hat, erhält es erneut: %1.</translation>
+    </message>
+    <message>
+        <source>The only group is %1.</source>
+        <translation>Die einzige Gruppe ist %1.</translation>
     </message>
 </context>
 <context>
@@ -1528,6 +2345,17 @@
     <message>
         <source>Waiting at the last refresh: %1</source>
         <translation>Wartend bei der letzten Aktualisierung: %1</translation>
+    </message>
+</context>
+<context>
+    <name>OrderCheck</name>
+    <message>
+        <source>Source offsets were reused, as after a topic is recreated.</source>
+        <translation>Quell-Offsets wurden erneut vergeben, etwa nach dem Neuanlegen eines Topics.</translation>
+    </message>
+    <message>
+        <source>The messages have no source offsets.</source>
+        <translation>Die Nachrichten haben keine Quell-Offsets.</translation>
     </message>
 </context>
 <context>
@@ -1866,33 +2694,10 @@
     </message>
 </context>
 <context>
-    <name>QueenPreview</name>
+    <name>QueenDump</name>
     <message>
-        <source>“%1” reads from other queues and accepts no messages. Choose its source as the destination: %2. All consumers of the source then receive the copy.</source>
-        <translation>„%1“ liest aus anderen Queues und nimmt keine Nachrichten an. Wählen Sie die Quelle als Ziel: %2. Alle Consumer der Quelle erhalten dann die Kopie.</translation>
-    </message>
-    <message>
-        <source>Queue “%1” receives only messages where %2. A copy that no longer matches will not reach it.</source>
-        <translation>Die Queue „%1“ erhält nur Nachrichten mit %2. Eine Kopie, die das nicht mehr erfüllt, erreicht sie nicht.</translation>
-    </message>
-    <message>
-        <source>Consumer group “%1” receives only messages where %2. A copy that no longer matches will not reach it.</source>
-        <translation>Die Consumer-Gruppe „%1“ erhält nur Nachrichten mit %2. Eine Kopie, die das nicht mehr erfüllt, erreicht sie nicht.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the destination reads from other queues or has filtered consumer groups.</source>
-        <translation>Nicht geprüft: ob das Ziel aus anderen Queues liest oder gefilterte Consumer-Gruppen hat.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</source>
-        <translation>
-            <numerusform>%Ln Payload ist möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette; ein Replay behält das Original.</numerusform>
-            <numerusform>%Ln Payloads sind möglicherweise JSON, das der Broker nicht lesen konnte und als Zeichenkette auflistet. Neuveröffentlichen sendet die Zeichenkette; ein Replay behält das Original.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” has its DLQ turned off. A message that fails again may be lost.</source>
-        <translation>Für „%1“ ist die DLQ abgeschaltet. Eine erneut fehlschlagende Nachricht kann verloren gehen.</translation>
+        <source>A Queen dead letter needs “queue”, “partitionId”, “transactionId” and “data”.</source>
+        <translation>Ein Dead Letter von Queen benötigt „queue“, „partitionId“, „transactionId“ und „data“.</translation>
     </message>
 </context>
 <context>
@@ -2325,179 +3130,6 @@
 </context>
 <context>
     <name>RabbitPreview</name>
-    <message numerus="yes">
-        <source>%Ln message(s) already failed after three or more redrives.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</source>
-        <translation>
-            <numerusform>Verschiebt die user_id von %Ln Nachricht in den Header x-dlo-user-id, weil RabbitMQ die ID eines anderen Benutzers ablehnt.</numerusform>
-            <numerusform>Verschiebt die user_id von %Ln Nachrichten in den Header x-dlo-user-id, weil RabbitMQ die ID eines anderen Benutzers ablehnt.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
-        <translation>
-            <numerusform>Benennt CC oder BCC in %Ln Nachricht in x-dlo-cc oder x-dlo-bcc um, damit keine andere Queue eine Kopie erhält.</numerusform>
-            <numerusform>Benennt CC oder BCC in %Ln Nachrichten in x-dlo-cc oder x-dlo-bcc um, damit keine andere Queue eine Kopie erhält.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will expire if not consumed in time: the expiration property is set.</source>
-        <translation>
-            <numerusform>%Ln Nachricht verfällt ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
-            <numerusform>%Ln Nachrichten verfallen ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
-        <translation>
-            <numerusform>Nicht geprüft: ob der Server %Ln Nachricht über seinem Standardlimit von 16 MiB annimmt.</numerusform>
-            <numerusform>Nicht geprüft: ob der Server %Ln Nachrichten über seinem Standardlimit von 16 MiB annimmt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the headers x-dlo-redrive-id and x-dlo-redrives.</source>
-        <translation>Setzt die Header x-dlo-redrive-id und x-dlo-redrives.</translation>
-    </message>
-    <message>
-        <source>Sets the header x-dlo-redrive-id, and keeps the exchange and routing key in x-dlo-* headers.</source>
-        <translation>Setzt den Header x-dlo-redrive-id und speichert Exchange und Routing-Key in x-dlo-*-Headern.</translation>
-    </message>
-    <message>
-        <source>Removes x-death and the broker&apos;s other dead-letter headers.</source>
-        <translation>Entfernt x-death und die übrigen Dead-Letter-Header des Brokers.</translation>
-    </message>
-    <message>
-        <source>Removes x-original-exchange and x-original-routingKey.</source>
-        <translation>Entfernt x-original-exchange und x-original-routingKey.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Does not restore the original expiration of %Ln message(s).</source>
-        <translation>
-            <numerusform>Stellt die ursprüngliche Ablaufzeit von %Ln Nachricht nicht wieder her.</numerusform>
-            <numerusform>Stellt die ursprüngliche Ablaufzeit von %Ln Nachrichten nicht wieder her.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker has a memory or disk alarm. Nothing can be published until it clears.</source>
-        <translation>Der Broker meldet einen Speicher- oder Festplattenalarm. Bis zu dessen Ende kann nichts gesendet werden.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the broker has a memory or disk alarm.</source>
-        <translation>Nicht geprüft: ob der Broker einen Speicher- oder Festplattenalarm meldet.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether “%1” exists.</source>
-        <translation>Nicht geprüft: ob „%1“ existiert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>“%1” has room for %2 of %Ln message(s). Publishing stops when it is full.</source>
-        <translation>
-            <numerusform>„%1“ hat Platz für %2 von %Ln Nachricht. Ist die Queue voll, wird das Senden angehalten.</numerusform>
-            <numerusform>„%1“ hat Platz für %2 von %Ln Nachrichten. Ist die Queue voll, wird das Senden angehalten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not checked: whether “%1” has a length limit. A full queue may drop its oldest messages.</source>
-        <translation>Nicht geprüft: ob „%1“ ein Längenlimit hat. Eine volle Queue kann ihre ältesten Nachrichten verwerfen.</translation>
-    </message>
-    <message>
-        <source>“%1” has a length limit. Publishing stops if it becomes full.</source>
-        <translation>„%1“ hat ein Längenlimit. Ist die Queue voll, wird das Senden angehalten.</translation>
-    </message>
-    <message>
-        <source>Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again returns to the DLQ.</source>
-        <translation>Fügt den ursprünglichen Routing-Key als BCC und x-dlo-routing-key hinzu, damit eine erneut fehlschlagende Nachricht wieder in die DLQ gelangt.</translation>
-    </message>
-    <message>
-        <source>“%1” has no dead-letter exchange. A message that is rejected there is lost.</source>
-        <translation>„%1“ hat keinen Dead-Letter-Exchange. Eine dort abgelehnte Nachricht geht verloren.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether a message that fails again in “%1” returns to a DLQ.</source>
-        <translation>Nicht geprüft: ob eine Nachricht, die in „%1“ erneut fehlschlägt, wieder in eine DLQ gelangt.</translation>
-    </message>
-    <message>
-        <source>This user may not write to amq.default. Publishes through “%1”, with a key that routes only to “%2”.</source>
-        <translation>Dieser Benutzer darf nicht auf amq.default schreiben. Sendet über „%1“ mit einem Key, der nur zu „%2“ routet.</translation>
-    </message>
-    <message>
-        <source>Publishes through the default exchange: only the destination gets a copy, with its name as the routing key.</source>
-        <translation>Sendet über den Default-Exchange: Nur das Ziel erhält eine Kopie, mit seinem Namen als Routing-Key.</translation>
-    </message>
-    <message>
-        <source>Other messages in “%1” are held meanwhile, then requeued and marked as redelivered.</source>
-        <translation>Andere Nachrichten in „%1“ werden solange gehalten, dann zurückgestellt und als erneut zugestellt markiert.</translation>
-    </message>
-    <message>
-        <source>Each pass over “%1” can cost its other messages one delivery (limit: %2). A message on its last delivery is replaced by a copy.</source>
-        <translation>Jeder Durchlauf durch „%1“ kann die anderen Nachrichten eine Zustellung kosten (Limit: %2). Bei der letzten Zustellung wird eine Nachricht durch eine Kopie ersetzt.</translation>
-    </message>
-    <message>
-        <source>Not checked: the delivery limit of “%1”. On a quorum queue, each pass can cost the other messages one delivery.</source>
-        <translation>Nicht geprüft: das Zustelllimit von „%1“. In einer Quorum-Queue kann jeder Durchlauf die anderen Nachrichten eine Zustellung kosten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
-        <translation>
-            <numerusform>Ratenlimit oder Canary erfordern etwa %Ln Durchlauf durch „%1“. Jede Pause kostet einen weiteren.</numerusform>
-            <numerusform>Ratenlimit oder Canary erfordern etwa %Ln Durchläufe durch „%1“. Jede Pause kostet einen weiteren.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not checked: write permission on “%1”.</source>
-        <translation>Nicht geprüft: die Schreibberechtigung für „%1“.</translation>
-    </message>
-    <message>
-        <source>Publishes with the original exchange and routing key.</source>
-        <translation>Veröffentlicht mit dem ursprünglichen Exchange und Routing-Key.</translation>
-    </message>
-    <message>
-        <source>AMQP 1.0 is in use. The copy of a message that was published with it loses fields such as subject, to and group-sequence, and other fields change their type.</source>
-        <translation>AMQP 1.0 wird verwendet. Die Kopie einer damit veröffentlichten Nachricht verliert Felder wie subject, to und group-sequence, und andere Felder ändern ihren Typ.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The original order is unknown: a renewal or restore moved %Ln message(s) to the end of the DLQ.</source>
-        <translation>
-            <numerusform>Die ursprüngliche Reihenfolge ist unbekannt: Eine Erneuerung oder Wiederherstellung hat %Ln Nachricht ans Ende der DLQ verschoben.</numerusform>
-            <numerusform>Die ursprüngliche Reihenfolge ist unbekannt: Eine Erneuerung oder Wiederherstellung hat %Ln Nachrichten ans Ende der DLQ verschoben.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A message that fails again in “%1” reaches more queues than the first time.</source>
-        <translation>Eine Nachricht, die in „%1“ erneut fehlschlägt, erreicht mehr Queues als beim ersten Mal.</translation>
-    </message>
-    <message>
-        <source>A message that fails again in “%1” takes another path than the first time, and may be lost.</source>
-        <translation>Eine Nachricht, die in „%1“ erneut fehlschlägt, nimmt einen anderen Weg als beim ersten Mal und kann verloren gehen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be lost after another failure in “%1”, which would be routed nowhere.</source>
-        <translation>
-            <numerusform>%Ln Nachricht geht bei einem weiteren Fehler in „%1“ verloren, weil sie nirgendwohin geroutet würde.</numerusform>
-            <numerusform>%Ln Nachrichten gehen bei einem weiteren Fehler in „%1“ verloren, weil sie nirgendwohin geroutet würden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>These queues also get a copy: %1.</source>
-        <translation>Auch diese Queues erhalten eine Kopie: %1.</translation>
-    </message>
-    <message>
-        <source>Not checked: which queues the chosen exchange and routing key reach.</source>
-        <translation>Nicht geprüft: welche Queues der gewählte Exchange und Routing-Key erreichen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Publishes %Ln message(s) through “%1” with routing keys such as “%2”.</source>
-        <translation>
-            <numerusform>Veröffentlicht %Ln Nachricht über „%1“ mit dem Routing-Key „%2“.</numerusform>
-            <numerusform>Veröffentlicht %Ln Nachrichten über „%1“ mit Routing-Keys wie „%2“.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The bindings of the original exchange “%1” could not be read.</source>
         <translation>Die Bindings des ursprünglichen Exchange „%1“ konnten nicht gelesen werden.</translation>
@@ -2511,39 +3143,72 @@
         <translation>Der ursprüngliche Exchange „%1“ liefert möglicherweise nicht allein an „%2“.</translation>
     </message>
     <message>
-        <source>Sets the headers x-dlo-original-exchange and x-dlo-original-routing-key.</source>
-        <translation>Setzt die Header x-dlo-original-exchange und x-dlo-original-routing-key.</translation>
+        <source>Publishing needs write permission on “%1”.</source>
+        <translation>Das Veröffentlichen erfordert die Schreibberechtigung für „%1“.</translation>
     </message>
     <message>
-        <source>Replaces the routing key “%1” with “%2”.</source>
-        <translation>Ersetzt den Routing-Key „%1“ durch „%2“.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.</source>
-        <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder.</translation>
-    </message>
-    <message>
-        <source>This user may not write to “%1” with some of the routing keys. Those messages get another exchange and key, or are refused.</source>
-        <translation>Dieser Benutzer darf mit einigen der Routing-Keys nicht in „%1“ schreiben. Diese Nachrichten erhalten einen anderen Exchange und Key oder werden abgelehnt.</translation>
-    </message>
-    <message>
-        <source>The original order is unknown: the DLQ is not in the order of the messages&apos; timestamps.</source>
-        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Die DLQ folgt nicht den Zeitstempeln der Nachrichten.</translation>
-    </message>
-    <message>
-        <source>To keep the original key, name amq.default as the exchange: BCC then routes the copy.</source>
-        <translation>Um den ursprünglichen Key zu behalten, geben Sie amq.default als Exchange an: Dann leitet BCC die Kopie.</translation>
+        <source>The DLQ is not in the order of the messages&apos; timestamps.</source>
+        <translation>Die DLQ folgt nicht den Zeitstempeln der Nachrichten.</translation>
     </message>
     <message numerus="yes">
-        <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
+        <source>A renewal or restore moved %Ln message(s) to the end of the DLQ.</source>
         <translation>
-            <numerusform>Worker verwerfen %Ln Task: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
-            <numerusform>Worker verwerfen %Ln Tasks: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+            <numerusform>Eine Erneuerung oder Wiederherstellung hat %Ln Nachricht ans Ende der DLQ verschoben.</numerusform>
+            <numerusform>Eine Erneuerung oder Wiederherstellung hat %Ln Nachrichten ans Ende der DLQ verschoben.</numerusform>
         </translation>
     </message>
     <message>
-        <source>A retry or delay queue may have replaced the routing key, so the original one is uncertain. If the consumer depends on it, enter it.</source>
-        <translation>Eine Retry- oder Delay-Queue kann den Routing-Key ersetzt haben, daher ist der ursprüngliche unsicher. Geben Sie ihn ein, wenn der Consumer ihn braucht.</translation>
+        <source>The exchange and routing key are kept in x-dlo-* headers.</source>
+        <translation>Exchange und Routing-Key werden in x-dlo-*-Headern gespeichert.</translation>
+    </message>
+    <message>
+        <source>They reach more queues.</source>
+        <translation>Sie erreichen mehr Queues.</translation>
+    </message>
+    <message>
+        <source>They may be lost.</source>
+        <translation>Sie können verloren gehen.</translation>
+    </message>
+    <message>
+        <source>They would be routed nowhere.</source>
+        <translation>Sie würden nirgendwohin geroutet.</translation>
+    </message>
+    <message>
+        <source>It has no dead-letter exchange.</source>
+        <translation>Die Queue hat keinen Dead-Letter-Exchange.</translation>
+    </message>
+</context>
+<context>
+    <name>RemovalCheck</name>
+    <message numerus="yes">
+        <source>The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
+        <translation>
+            <numerusform>%Ln Payload wird nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
+            <numerusform>%Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Then the original is marked as redriven. It stays on the broker.</source>
+        <translation>Danach wird das Original als zurückgeführt markiert. Es bleibt auf dem Broker.</translation>
+    </message>
+    <message>
+        <source>Then the original is deleted. If that fails, it stays in the DLQ.</source>
+        <translation>Danach wird das Original gelöscht. Schlägt das fehl, bleibt es in der DLQ.</translation>
+    </message>
+</context>
+<context>
+    <name>RepeatFailureCheck</name>
+    <message>
+        <source>That was so when the DLQ was last read.</source>
+        <translation>So war es, als die DLQ zuletzt gelesen wurde.</translation>
+    </message>
+    <message>
+        <source>Its DLQ is turned off.</source>
+        <translation>Die DLQ der Queue ist abgeschaltet.</translation>
+    </message>
+    <message>
+        <source>It has no redrive policy, so the message stays there until it expires.</source>
+        <translation>Die Queue hat keine Redrive-Richtlinie, daher bleibt die Nachricht dort, bis sie abläuft.</translation>
     </message>
 </context>
 <context>
@@ -3757,10 +4422,6 @@
         <translation>%1 über Proxy</translation>
     </message>
     <message>
-        <source>no consumer group</source>
-        <translation>keine Consumer-Gruppe</translation>
-    </message>
-    <message>
         <source>%1, partition %2</source>
         <translation>%1, Partition %2</translation>
     </message>
@@ -4145,18 +4806,6 @@
         <translation>Sie können es gefahrlos erneut versuchen.</translation>
     </message>
     <message>
-        <source>The payload was encrypted at rest and is sent as plaintext. It is unknown whether the destination queue encrypts it at rest.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Ob die Ziel-Queue sie verschlüsselt speichert, ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue encrypts it again, but only if the broker has a key.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue verschlüsselt sie wieder, aber nur, wenn der Broker einen Schlüssel hat.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted at rest and is sent as plaintext. The destination queue stores it unencrypted.</source>
-        <translation>Die Payload war verschlüsselt gespeichert und wird im Klartext gesendet. Die Ziel-Queue speichert sie unverschlüsselt.</translation>
-    </message>
-    <message>
         <source>Destination: %1</source>
         <translation>Ziel: %1</translation>
     </message>
@@ -4170,72 +4819,6 @@
             <numerusform>%Ln Nachricht ist wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
             <numerusform>%Ln Nachrichten sind wegen eines gleichzeitigen fremden Redrives möglicherweise doppelt angekommen.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>No queue is known to use this one as its DLQ. These may be live messages.</source>
-        <translation>Keine bekannte Queue nutzt diese als DLQ. Es können Live-Nachrichten sein.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
-        <translation>
-            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payload wird nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
-            <numerusform>Dies lässt sich nicht rückgängig machen. %Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A sent message stays in the DLQ until you republish or delete the other message with its transaction ID.</source>
-        <translation>Eine gesendete Nachricht bleibt in der DLQ, bis Sie die andere Nachricht mit ihrer Transaktions-ID neu veröffentlichen oder löschen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
-        <translation>
-            <numerusform>Darunter ist %Ln andere Nachricht, die nur dieselbe Transaktions-ID hat und nicht gesendet wird.</numerusform>
-            <numerusform>Darunter sind %Ln andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The broker has no queue %1. Sending creates it, and it may have no consumers.</source>
-        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an; sie hat möglicherweise keine Consumer.</translation>
-    </message>
-    <message>
-        <source>Republishing drops fields that this version does not recognise: %1. Messages affected: %2. A replay keeps these fields.</source>
-        <translation>Beim Neuveröffentlichen gehen Felder verloren, die diese Version nicht kennt: %1. Betroffene Nachrichten: %2. Ein Replay behält diese Felder.</translation>
-    </message>
-    <message>
-        <source>Not checked: the queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
-        <translation>Nicht geprüft: Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the destination exists. If it does not, sending creates it.</source>
-        <translation>Nicht geprüft: ob das Ziel existiert. Falls nicht, wird es beim Senden angelegt.</translation>
-    </message>
-    <message>
-        <source>Not checked: the plan does not specify which account it is for.</source>
-        <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the DLQ has changed since it was read.</source>
-        <translation>Nicht geprüft: ob sich die DLQ seit dem Lesen geändert hat.</translation>
-    </message>
-    <message>
-        <source>Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it.</source>
-        <translation>Löscht auch die gespeicherte Nachricht selbst. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
-    </message>
-    <message>
-        <source>A message must be received before it can be deleted. This temporarily hides other messages in the queue and increases their receive count.</source>
-        <translation>Zum Löschen muss eine Nachricht empfangen werden. Das verbirgt andere Nachrichten der Queue vorübergehend und erhöht deren Empfangsanzahl.</translation>
-    </message>
-    <message>
-        <source>If the response is lost, retrying may create a duplicate.</source>
-        <translation>Geht die Antwort verloren, kann eine Wiederholung ein Duplikat erzeugen.</translation>
-    </message>
-    <message>
-        <source>The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker&apos;s key does not match, consumers receive the envelope, and an encrypting queue encrypts it a second time.</source>
-        <translation>Der Broker hat die Payload nicht entschlüsselt und sendet den verschlüsselten Umschlag unverändert. Passt sein Schlüssel nicht, erhalten Consumer den Umschlag, und eine verschlüsselnde Queue verschlüsselt ihn ein zweites Mal.</translation>
-    </message>
-    <message>
-        <source>The destination differs from the source.</source>
-        <translation>Das Ziel weicht von der Quelle ab.</translation>
     </message>
     <message>
         <source>The broker did not provide the payload.</source>
@@ -4280,10 +4863,6 @@
     <message>
         <source>The broker or the credentials do not allow this action.</source>
         <translation>Der Broker oder die Zugangsdaten erlauben diese Aktion nicht.</translation>
-    </message>
-    <message>
-        <source>The broker does not report the source queue. Specify a destination.</source>
-        <translation>Der Broker meldet die Quell-Queue nicht. Geben Sie ein Ziel an.</translation>
     </message>
     <message>
         <source>No dead letters from before the purge remain in %1. They were purged, or someone else deleted them.</source>
@@ -6830,14 +7409,6 @@
         <translation>Dies sind die zuletzt erfassten Zahlen. Unter „Läufe“ können Sie den Lauf fortsetzen oder verwerfen.</translation>
     </message>
     <message>
-        <source>Also deletes unselected dead letters of the same messages: %1.</source>
-        <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1.</translation>
-    </message>
-    <message>
-        <source>Publishes, then deletes. If the delete fails, the original stays in the DLQ.</source>
-        <translation>Veröffentlicht und löscht danach. Schlägt das Löschen fehl, bleibt das Original in der DLQ.</translation>
-    </message>
-    <message>
         <source>The fix may contain decrypted values, so the plan can be saved only with “Include decrypted payloads”. Both are then visible to anyone who can read the file.</source>
         <translation>Die Korrektur kann entschlüsselte Werte enthalten. Der Plan lässt sich daher nur mit den entschlüsselten Payloads speichern. Beides ist dann für alle sichtbar, die die Datei lesen können.</translation>
     </message>
@@ -7068,25 +7639,6 @@
         <translation>Die Antwort auf eine Empfangsanfrage ging verloren. Die Nachricht bleibt möglicherweise verborgen, bis ihr Visibility Timeout abläuft. Es wurde nichts gelöscht.</translation>
     </message>
     <message>
-        <source>Not checked: whether the destination exists and accepts messages of this size. Its attributes could not be read.</source>
-        <translation>Nicht geprüft: ob das Ziel existiert und Nachrichten dieser Größe annimmt. Seine Attribute konnten nicht gelesen werden.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Unwraps %Ln failure record(s): only the original message is sent.</source>
-        <translation>
-            <numerusform>Entpackt %Ln Fehlerbericht: Nur die ursprüngliche Nachricht wird gesendet.</numerusform>
-            <numerusform>Entpackt %Ln Fehlerberichte: Nur die ursprünglichen Nachrichten werden gesendet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Removes these error and retry headers: %1.</source>
-        <translation>Entfernt diese Fehler- und Retry-Header: %1.</translation>
-    </message>
-    <message>
-        <source>Messages without a source queue go to the DLQ&apos;s default destination: %1.</source>
-        <translation>Nachrichten ohne Quell-Queue gehen an das Standardziel der DLQ: %1.</translation>
-    </message>
-    <message>
         <source>The proxy requires a login, or rejected the username or password.</source>
         <translation>Der Proxy verlangt eine Anmeldung oder hat den Benutzernamen oder das Passwort abgelehnt.</translation>
     </message>
@@ -7282,10 +7834,6 @@
     <message>
         <source>The payload cannot be decoded with schema %1.</source>
         <translation>Die Payload lässt sich mit Schema %1 nicht dekodieren.</translation>
-    </message>
-    <message>
-        <source>Publishes, then marks the original as redriven. The original stays on the broker.</source>
-        <translation>Veröffentlicht und markiert dann das Original als zurückgeführt. Das Original bleibt auf dem Broker.</translation>
     </message>
     <message>
         <source>This message is already handled. Reopen it to redrive or discard it again.</source>
@@ -7903,10 +8451,6 @@
         <translation>Suchen Sie es in der Schlüsselbundverwaltung des Systems.</translation>
     </message>
     <message>
-        <source>Order is not preserved: an older message may arrive after a newer one.</source>
-        <translation>Die Reihenfolge bleibt nicht erhalten: Eine ältere Nachricht kann nach einer neueren ankommen.</translation>
-    </message>
-    <message>
         <source>The payload has invalid UTF-8, which this broker cannot store.</source>
         <translation>Die Payload enthält ungültiges UTF-8, das dieser Broker nicht speichern kann.</translation>
     </message>
@@ -7955,25 +8499,6 @@
         <source>This broker&apos;s DLQs are read only on request. Each complete read checks for repeat failures.</source>
         <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Jedes vollständige Lesen prüft auf erneute Fehlschläge.</translation>
     </message>
-    <message numerus="yes">
-        <source>The broker may have rounded long numbers in %Ln message(s).</source>
-        <translation>
-            <numerusform>Der Broker hat in %Ln Nachricht möglicherweise lange Zahlen gerundet.</numerusform>
-            <numerusform>Der Broker hat in %Ln Nachrichten möglicherweise lange Zahlen gerundet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A replay keeps the exact numbers.</source>
-        <translation>Ein Replay behält die exakten Zahlen.</translation>
-    </message>
-    <message>
-        <source>If exact values matter, check them with the producer.</source>
-        <translation>Wenn exakte Werte wichtig sind, prüfen Sie sie beim Producer.</translation>
-    </message>
-    <message>
-        <source>The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.</source>
-        <translation>Der Broker schreibt JSON neu: Schlüssel werden sortiert, Dezimalzahlen behalten etwa 15 Stellen.</translation>
-    </message>
     <message>
         <source>The broker removed the dead letter, but the copy is only in its spool and may never arrive.</source>
         <translation>Der Broker hat den Dead Letter entfernt, aber die Kopie liegt nur in seinem Puffer und kommt möglicherweise nie an.</translation>
@@ -7987,10 +8512,6 @@
         <translation>Die Queue enthält unlesbare Einträge. Daher ist unbekannt, was mit dieser Nachricht noch gelöscht würde. Neuveröffentlichen oder Löschen lässt sich erzwingen.</translation>
     </message>
     <message>
-        <source>Resets this retry state: %1.</source>
-        <translation>Setzt diesen Wiederholungsstatus zurück: %1.</translation>
-    </message>
-    <message>
         <source>The destination is the DLQ itself. Choose the queue that the consumer reads.</source>
         <translation>Das Ziel ist die DLQ selbst. Wählen Sie die Queue, die der Consumer liest.</translation>
     </message>
@@ -8000,18 +8521,6 @@
             <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden möglicherweise vor %Ln früheren Nachricht gesendet.</numerusform>
             <numerusform>Andere Reihenfolge: Spätere Nachrichten wurden möglicherweise vor %Ln früheren Nachrichten gesendet.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Not checked: whether this overtakes an older message. The list is incomplete or out of date.</source>
-        <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Die Liste ist unvollständig oder veraltet.</translation>
-    </message>
-    <message>
-        <source>The destination is a DLQ, so the messages may never reach a consumer.</source>
-        <translation>Das Ziel ist eine DLQ. Möglicherweise empfängt kein Consumer die Nachrichten.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the destination is itself a DLQ.</source>
-        <translation>Nicht geprüft: ob das Ziel selbst eine DLQ ist.</translation>
     </message>
     <message>
         <source>Paused: the remaining messages would overtake one whose outcome is unknown.</source>
@@ -8024,40 +8533,6 @@
     <message>
         <source>“%1” has new dead letters that may be the redriven messages.</source>
         <translation>„%1“ enthält neue Dead Letters, die die erneut gesendeten Nachrichten sein könnten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
-        <translation>
-            <numerusform>Das JSON-Schema der Queue lehnt %Ln Payload ab.</numerusform>
-            <numerusform>Das JSON-Schema der Queue lehnt %Ln Payloads ab.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>For example: %1</source>
-        <translation>Zum Beispiel: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
-        <translation>
-            <numerusform>Nicht geprüft: %Ln Payload gegen das JSON-Schema der Queue. Payload oder Schema ist nicht als JSON lesbar.</numerusform>
-            <numerusform>Nicht geprüft: %Ln Payloads gegen das JSON-Schema der Queue. Payload oder Schema ist nicht als JSON lesbar.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Several messages lack %1, and all get the same value. Check that it is right for each of them.</source>
-        <translation>In mehreren Nachrichten fehlt %1, und alle erhalten denselben Wert. Prüfen Sie, ob er für jede stimmt.</translation>
-    </message>
-    <message>
-        <source>Consumer groups of the DLQ have passed some of these records, and may have redriven them: %1.</source>
-        <translation>Consumer-Gruppen der DLQ haben einige dieser Records bereits gelesen und möglicherweise erneut gesendet: %1.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether a server-side redrive of this DLQ is running.</source>
-        <translation>Nicht geprüft: ob ein serverseitiger Redrive dieser DLQ läuft.</translation>
-    </message>
-    <message>
-        <source>The failure mapping finds no %1 in any message, so the copies have none.</source>
-        <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien fehlt dies daher.</translation>
     </message>
     <message>
         <source>%1 The dead letter was already marked as handled.</source>
@@ -8082,10 +8557,6 @@
     <message>
         <source>The redriven messages may still be in “%1”: waiting, delayed or unacknowledged.</source>
         <translation>Die erneut gesendeten Nachrichten liegen möglicherweise noch in „%1“: wartend, verzögert oder unbestätigt.</translation>
-    </message>
-    <message>
-        <source>The original order is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
-        <translation>Die ursprüngliche Reihenfolge ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</translation>
     </message>
     <message>
         <source>The broker counts them but did not deliver them. Its count may be out of date, or messages are still arriving. Read again in a minute.</source>
@@ -8130,14 +8601,6 @@
     <message>
         <source>Messages are hidden while in flight with another consumer or queued behind another in their message group. Read again later.</source>
         <translation>Nachrichten sind unsichtbar, solange ein anderer Consumer sie verarbeitet oder sie in ihrer Nachrichtengruppe hinter einer anderen warten. Aktualisieren Sie später.</translation>
-    </message>
-    <message>
-        <source>Out of order: overtakes an older message in the DLQ.</source>
-        <translation>Reihenfolge verletzt: Überholt eine ältere Nachricht in der DLQ.</translation>
-    </message>
-    <message>
-        <source>Not checked: the permission to send. Without it, the messages stay in the DLQ.</source>
-        <translation>Nicht geprüft: die Berechtigung zum Senden. Ohne sie bleiben die Nachrichten in der DLQ.</translation>
     </message>
     <message>
         <source>The original message cannot be taken from this failure record, or the connection does not have the failure mapping that it was listed with. Correct the mapping, or set the connection to keep failure data.</source>
@@ -8224,10 +8687,6 @@
         <translation>%1: umwandeln (%2)</translation>
     </message>
     <message>
-        <source>Encrypted payloads are sent as plain text. Anyone who can read the destination can read them.</source>
-        <translation>Verschlüsselte Payloads werden im Klartext gesendet. Wer das Ziel lesen darf, kann sie lesen.</translation>
-    </message>
-    <message>
         <source>Values from a CSV file</source>
         <translation>Werte aus einer CSV-Datei</translation>
     </message>
@@ -8238,10 +8697,6 @@
     <message>
         <source>Plain text was chosen, but no key or decoder opens the whole payload, or it is not encrypted.</source>
         <translation>Klartext wurde gewählt, aber kein Schlüssel oder Decoder öffnet die ganze Payload, oder sie ist nicht verschlüsselt.</translation>
-    </message>
-    <message>
-        <source>Edited payloads are encrypted again with their key or codec, which may also set headers.</source>
-        <translation>Bearbeitete Payloads werden mit ihrem Schlüssel oder Codec neu verschlüsselt, der dabei auch Header setzen kann.</translation>
     </message>
     <message>
         <source>Replayed %1.</source>
@@ -8282,10 +8737,6 @@
         <translation>Nachrichten schlagen weiterhin fehl (zuletzt gesehen: %1). Ohne Behebung der Ursache schlagen sie erneut fehl.</translation>
     </message>
     <message>
-        <source>These messages differ in what is encrypted. A value for a field that is missing or not encrypted is sent as plain text.</source>
-        <translation>Diese Nachrichten sind unterschiedlich verschlüsselt. Ein Wert für ein fehlendes oder unverschlüsseltes Feld wird im Klartext gesendet.</translation>
-    </message>
-    <message>
         <source>Redrive ID: %1.</source>
         <translation>Redrive-ID: %1.</translation>
     </message>
@@ -8314,14 +8765,6 @@
         <translation>Der Nachricht fehlt das Vergleichsfeld, oder es ist kein Text.</translation>
     </message>
     <message>
-        <source>Not checked: the original order. Source offsets are missing or were reused.</source>
-        <translation>Nicht geprüft: die ursprüngliche Reihenfolge. Quell-Offsets fehlen oder wurden erneut vergeben.</translation>
-    </message>
-    <message>
-        <source>Keeps this retry state, which may stop retries or hide the next error: %1.</source>
-        <translation>Behält diesen Wiederholungsstatus, der Wiederholungen verhindern oder den nächsten Fehler verdecken kann: %1.</translation>
-    </message>
-    <message>
         <source> (ID %1)</source>
         <translation> (ID %1)</translation>
     </message>
@@ -8339,17 +8782,6 @@
     <message>
         <source>Once the copy is confirmed, the original is deleted.</source>
         <translation>Sobald die Kopie bestätigt ist, wird das Original gelöscht.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cause still occurring (%1): %Ln unchanged message(s) may fail again.</source>
-        <translation>
-            <numerusform>Ursache tritt noch auf (%1): %Ln unveränderte Nachricht kann erneut fehlschlagen.</numerusform>
-            <numerusform>Ursache tritt noch auf (%1): %Ln unveränderte Nachrichten können erneut fehlschlagen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All consumer groups receive the copy.</source>
-        <translation>Alle Consumer-Gruppen erhalten die Kopie.</translation>
     </message>
     <message>
         <source>A repeat failure may have been lost, or could not be attributed. Check with the consumer.</source>
@@ -8386,6 +8818,18 @@
     <message>
         <source>Wait until they are released. %1</source>
         <translation>Warten Sie, bis sie freigegeben werden. %1</translation>
+    </message>
+    <message>
+        <source>The message names no source queue, and its DLQ does not have exactly one. Specify a destination.</source>
+        <translation>Die Nachricht nennt keine Quell-Queue, und ihre DLQ hat nicht genau eine. Geben Sie ein Ziel an.</translation>
+    </message>
+    <message>
+        <source>Paused: the broker buffers messages instead of storing them, as in maintenance mode.</source>
+        <translation>Pausiert: Der Broker puffert Nachrichten, statt sie zu speichern, etwa im Wartungsmodus.</translation>
+    </message>
+    <message>
+        <source>Wait for that to end, and resolve the unfinished actions. %1</source>
+        <translation>Warten Sie, bis das endet, und klären Sie die offenen Aktionen. %1</translation>
     </message>
 </context>
 <context>
@@ -10597,6 +11041,10 @@ Nicht verfügbar: %2</translation>
         <source>This group receives only messages where %1.</source>
         <translation>Diese Gruppe erhält nur Nachrichten mit %1.</translation>
     </message>
+    <message>
+        <source>%1 (conflates)</source>
+        <translation>%1 (fasst zusammen)</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CredentialDialog</name>
@@ -12020,10 +12468,17 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Nebeneffekte.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln routine effect(s)</source>
+        <source>Leave out %Ln message(s)</source>
         <translation>
-            <numerusform>%Ln übliche Auswirkung</numerusform>
-            <numerusform>%Ln übliche Auswirkungen</numerusform>
+            <numerusform>%Ln Nachricht auslassen</numerusform>
+            <numerusform>%Ln Nachrichten auslassen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln note(s)</source>
+        <translation>
+            <numerusform>%Ln Hinweis</numerusform>
+            <numerusform>%Ln Hinweise</numerusform>
         </translation>
     </message>
 </context>
@@ -14447,6 +14902,10 @@ Nicht verfügbar: %2</translation>
         <source>This message has left the list.</source>
         <translation>Diese Nachricht hat die Liste verlassen.</translation>
     </message>
+    <message>
+        <source>Your run has processed this message.</source>
+        <translation>Ihr Lauf hat diese Nachricht verarbeitet.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterTableModel</name>
@@ -15941,10 +16400,6 @@ Nicht verfügbar: %2</translation>
         <source>The patch may contain masked values.</source>
         <translation>Der Patch kann maskierte Werte enthalten.</translation>
     </message>
-    <message>
-        <source>Mark passed records as handled</source>
-        <translation>Gelesene Records als erledigt markieren</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln passed by “%1”…</source>
         <translation>
@@ -15963,6 +16418,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep &amp;originals</source>
         <translation>&amp;Originale behalten</translation>
+    </message>
+    <message>
+        <source>Discard records that a group has processed</source>
+        <translation>Von einer Gruppe verarbeitete Records verwerfen</translation>
     </message>
 </context>
 <context>
@@ -16153,42 +16612,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not available for this build. Install a package to use autostart.</source>
         <translation>Für diesen Build nicht verfügbar. Installieren Sie ein Paket, um den Autostart zu nutzen.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::Preflight</name>
-    <message numerus="yes">
-        <source>%Ln message(s) already failed after three or more redrives.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-            <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The change applies to the envelope, not to the message inside it. To change the message, edit it in the decoded view, or list decoders in a change file.</source>
-        <translation>Die Änderung gilt für den Umschlag, nicht für die Nachricht darin. Um die Nachricht zu ändern, bearbeiten Sie sie in der dekodierten Ansicht oder geben Sie Decoder in einer Änderungsdatei an.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The change has no effect on %Ln message(s).</source>
-        <translation>
-            <numerusform>Die Änderung hat auf %Ln Nachricht keine Wirkung.</numerusform>
-            <numerusform>Die Änderung hat auf %Ln Nachrichten keine Wirkung.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones.</source>
-        <translation>Identische Nachrichten wurden bereits gesendet oder gelöscht. Falls der Broker seitdem abgestürzt ist, können es dieselben sein.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
-        <translation>
-            <numerusform>Sendet %Ln Nachricht doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
-            <numerusform>Sendet %Ln Nachrichten doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>“%1” has no redrive policy. A message that fails again stays there until it expires.</source>
-        <translation>„%1“ hat keine Redrive-Richtlinie. Eine Nachricht, die erneut fehlschlägt, bleibt dort, bis sie abläuft.</translation>
     </message>
 </context>
 <context>
@@ -17282,6 +17705,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>At least %1 failed again.</source>
         <translation>Mindestens %1 erneut fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>To avoid this, stop the run and review the rest.</source>
+        <translation>Um das zu vermeiden, stoppen Sie den Lauf und prüfen Sie den Rest.</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,84 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>KafkaPreview</name>
+    <name>Finding</name>
+    <message numerus="yes">
+        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
+        <translation>
+            <numerusform>This includes %Ln different message that only shares the transaction ID and will not be sent.</numerusform>
+            <numerusform>This includes %Ln different messages that only share the transaction ID and will not be sent.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Out of order: %Ln message(s) overtake an older one that stays in the DLQ.</source>
+        <translation>
+            <numerusform>Out of order: %Ln message overtakes an older one that stays in the DLQ.</numerusform>
+            <numerusform>Out of order: %Ln messages overtake an older one that stays in the DLQ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The original order of %Ln message(s) is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
+        <translation>
+            <numerusform>The original order of %Ln message is unknown: messages that failed again after a redrive have lost their place in the DLQ.</numerusform>
+            <numerusform>The original order of %Ln messages is unknown: messages that failed again after a redrive have lost their place in the DLQ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
+        <translation>
+            <numerusform>The queue&apos;s JSON Schema rejects %Ln payload.</numerusform>
+            <numerusform>The queue&apos;s JSON Schema rejects %Ln payloads.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
+        <translation>
+            <numerusform>Not checked: %Ln payload against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
+            <numerusform>Not checked: %Ln payloads against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Republishing drops fields of %Ln message(s) that this version does not recognise: %1.</source>
+        <translation>
+            <numerusform>Republishing drops fields of %Ln message that this version does not recognise: %1.</numerusform>
+            <numerusform>Republishing drops fields of %Ln messages that this version does not recognise: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have rounded long numbers in %Ln message(s).</source>
+        <translation>
+            <numerusform>The broker may have rounded long numbers in %Ln message.</numerusform>
+            <numerusform>The broker may have rounded long numbers in %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unwraps %Ln failure record(s): only the original message is sent.</source>
+        <translation>
+            <numerusform>Unwraps %Ln failure record: only the original message is sent.</numerusform>
+            <numerusform>Unwraps %Ln failure records: only the original messages are sent.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext.</source>
+        <translation>
+            <numerusform>The payload of %Ln message was encrypted at rest and is sent as plaintext.</numerusform>
+            <numerusform>The payloads of %Ln messages were encrypted at rest and are sent as plaintext.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have logged them, or may have processed them.</source>
+        <translation>
+            <numerusform>Consumer groups of the DLQ have read %Ln of these records: %1. They may only have logged it, or may have processed it.</numerusform>
+            <numerusform>Consumer groups of the DLQ have read %Ln of these records: %1. They may only have logged them, or may have processed them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cause still occurring: %Ln unchanged message(s) may fail again.</source>
+        <translation>
+            <numerusform>Cause still occurring: %Ln unchanged message may fail again.</numerusform>
+            <numerusform>Cause still occurring: %Ln unchanged messages may fail again.</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%Ln message(s) already failed after three or more redrives.</source>
         <translation>
@@ -11,10 +88,52 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.</source>
+        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
         <translation>
-            <numerusform>Kafka headers have no types. The typed headers and properties of %Ln message become plain headers.</numerusform>
-            <numerusform>Kafka headers have no types. The typed headers and properties of %Ln messages become plain headers.</numerusform>
+            <numerusform>Sends %Ln message twice: a duplicate or a failed copy is selected too.</numerusform>
+            <numerusform>Sends %Ln messages twice: a duplicate or a failed copy is selected too.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The change has no effect on %Ln message(s).</source>
+        <translation>
+            <numerusform>The change has no effect on %Ln message.</numerusform>
+            <numerusform>The change has no effect on %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer group “%1” conflates: it receives only the newest message of a partition. %Ln redriven message(s) can hide a newer message, or each other.</source>
+        <translation>
+            <numerusform>Consumer group “%1” conflates: it receives only the newest message of a partition. %Ln redriven message can hide a newer message.</numerusform>
+            <numerusform>Consumer group “%1” conflates: it receives only the newest message of a partition. %Ln redriven messages can hide a newer message, or each other.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer group “%1”, in which %Ln message(s) failed, no longer reads “%2”. If it subscribes again to new messages only, it never receives the copies.</source>
+        <translation>
+            <numerusform>Consumer group “%1”, in which %Ln message failed, no longer reads “%2”. If it subscribes again to new messages only, it never receives the copy.</numerusform>
+            <numerusform>Consumer group “%1”, in which %Ln messages failed, no longer reads “%2”. If it subscribes again to new messages only, it never receives the copies.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will be lost on arrival: older than the destination&apos;s retention period.</source>
+        <translation>
+            <numerusform>%Ln message will be lost on arrival: older than the destination&apos;s retention period.</numerusform>
+            <numerusform>%Ln messages will be lost on arrival: older than the destination&apos;s retention period.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Expiry could not be checked for %Ln message(s).</source>
+        <translation>
+            <numerusform>Expiry could not be checked for %Ln message.</numerusform>
+            <numerusform>Expiry could not be checked for %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has a newer record with the key of %Ln message(s). The old value would arrive after the new one.</source>
+        <translation>
+            <numerusform>“%1” has a newer record with the key of %Ln message. The old value would arrive after the new one.</numerusform>
+            <numerusform>“%1” has a newer record with the key of %Ln messages. The old value would arrive after the new one.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -25,17 +144,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the copy before it is consumed.</source>
+        <source>Partitions %Ln record(s) in “%1” by key, with %2.</source>
         <translation>
-            <numerusform>The kept timestamp of %Ln record is older than the retention of “%1”. The broker may delete the copy before it is consumed.</numerusform>
-            <numerusform>The kept timestamp of %Ln records is older than the retention of “%1”. The broker may delete the copy before it is consumed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Adds %Ln new open record(s) to the dead-letter topic “%1”.</source>
-        <translation>
-            <numerusform>Adds %Ln new open record to the dead-letter topic “%1”.</numerusform>
-            <numerusform>Adds %Ln new open records to the dead-letter topic “%1”.</numerusform>
+            <numerusform>Partitions %Ln record in “%1” by key, with %2.</numerusform>
+            <numerusform>Partitions %Ln records in “%1” by key, with %2.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -46,17 +158,31 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Adds %Ln new open record(s) to the dead-letter topic “%1”.</source>
+        <translation>
+            <numerusform>Adds %Ln new open record to the dead-letter topic “%1”.</numerusform>
+            <numerusform>Adds %Ln new open records to the dead-letter topic “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.</source>
+        <translation>
+            <numerusform>Kafka headers have no types. The typed headers and properties of %Ln message become plain headers.</numerusform>
+            <numerusform>Kafka headers have no types. The typed headers and properties of %Ln messages become plain headers.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the copy before it is consumed.</source>
+        <translation>
+            <numerusform>The kept timestamp of %Ln record is older than the retention of “%1”. The broker may delete the copy before it is consumed.</numerusform>
+            <numerusform>The kept timestamp of %Ln records is older than the retention of “%1”. The broker may delete the copy before it is consumed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
         <translation>
             <numerusform>Compresses %Ln record to fit the size limit of “%1”.</numerusform>
             <numerusform>Compresses %Ln records to fit the size limit of “%1”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Partitions %Ln record(s) in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</source>
-        <translation>
-            <numerusform>Partitions %Ln record in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</numerusform>
-            <numerusform>Partitions %Ln records in “%1” by key, with %2. If its producers use another partitioner, set it in the connection&apos;s options.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -73,87 +199,18 @@
             <numerusform>Skips %Ln messages handled since the list was read.</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>QueenPreview</name>
     <message numerus="yes">
-        <source>%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</source>
+        <source>%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends the string.</source>
         <translation>
-            <numerusform>%Ln payload may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</numerusform>
-            <numerusform>%Ln payloads may be JSON that the broker could not parse and listed as a string. Republishing sends the string; a replay keeps the original.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>RabbitPreview</name>
-    <message numerus="yes">
-        <source>%Ln message(s) already failed after three or more redrives.</source>
-        <translation>
-            <numerusform>%Ln message already failed after three or more redrives.</numerusform>
-            <numerusform>%Ln messages already failed after three or more redrives.</numerusform>
+            <numerusform>%Ln payload may be JSON that the broker could not parse and listed as a string. Republishing sends the string.</numerusform>
+            <numerusform>%Ln payloads may be JSON that the broker could not parse and listed as a string. Republishing sends the string.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</source>
+        <source>Replaces the routing key “%1” with “%2” in %Ln message(s).</source>
         <translation>
-            <numerusform>Moves the user_id of %Ln message to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</numerusform>
-            <numerusform>Moves the user_id of %Ln messages to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
-        <translation>
-            <numerusform>Renames CC or BCC in %Ln message to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</numerusform>
-            <numerusform>Renames CC or BCC in %Ln messages to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will expire if not consumed in time: the expiration property is set.</source>
-        <translation>
-            <numerusform>%Ln message will expire if not consumed in time: the expiration property is set.</numerusform>
-            <numerusform>%Ln messages will expire if not consumed in time: the expiration property is set.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
-        <translation>
-            <numerusform>Not checked: whether the server accepts %Ln message over its default limit of 16 MiB.</numerusform>
-            <numerusform>Not checked: whether the server accepts %Ln messages over its default limit of 16 MiB.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Does not restore the original expiration of %Ln message(s).</source>
-        <translation>
-            <numerusform>Does not restore the original expiration of %Ln message.</numerusform>
-            <numerusform>Does not restore the original expiration of %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>“%1” has room for %2 of %Ln message(s). Publishing stops when it is full.</source>
-        <translation>
-            <numerusform>“%1” has room for %2 of %Ln message. Publishing stops when it is full.</numerusform>
-            <numerusform>“%1” has room for %2 of %Ln messages. Publishing stops when it is full.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
-        <translation>
-            <numerusform>The rate limit or canary makes this about %Ln pass over “%1”. Each pause adds one.</numerusform>
-            <numerusform>The rate limit or canary makes this about %Ln passes over “%1”. Each pause adds one.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The original order is unknown: a renewal or restore moved %Ln message(s) to the end of the DLQ.</source>
-        <translation>
-            <numerusform>The original order is unknown: a renewal or restore moved %Ln message to the end of the DLQ.</numerusform>
-            <numerusform>The original order is unknown: a renewal or restore moved %Ln messages to the end of the DLQ.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be lost after another failure in “%1”, which would be routed nowhere.</source>
-        <translation>
-            <numerusform>%Ln message will be lost after another failure in “%1”, which would be routed nowhere.</numerusform>
-            <numerusform>%Ln messages will be lost after another failure in “%1”, which would be routed nowhere.</numerusform>
+            <numerusform>Replaces the routing key “%1” with “%2” in %Ln message.</numerusform>
+            <numerusform>Replaces the routing key “%1” with “%2” in %Ln messages.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -164,10 +221,93 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%Ln message(s) will be lost if they fail again in “%1”.</source>
+        <translation>
+            <numerusform>%Ln message will be lost if it fails again in “%1”.</numerusform>
+            <numerusform>%Ln messages will be lost if they fail again in “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>If they fail again in “%1”, %Ln message(s) take another path than the first time.</source>
+        <translation>
+            <numerusform>If it fails again in “%1”, %Ln message takes another path than the first time.</numerusform>
+            <numerusform>If they fail again in “%1”, %Ln messages take another path than the first time.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has room for %2 of %Ln message(s). Publishing stops when it is full.</source>
+        <translation>
+            <numerusform>“%1” has room for %2 of %Ln message. Publishing stops when it is full.</numerusform>
+            <numerusform>“%1” has room for %2 of %Ln messages. Publishing stops when it is full.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
+        <translation>
+            <numerusform>Not checked: whether the server accepts %Ln message over its default limit of 16 MiB.</numerusform>
+            <numerusform>Not checked: whether the server accepts %Ln messages over its default limit of 16 MiB.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</source>
+        <translation>
+            <numerusform>Moves the user_id of %Ln message to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</numerusform>
+            <numerusform>Moves the user_id of %Ln messages to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) will expire if not consumed in time: the expiration property is set.</source>
+        <translation>
+            <numerusform>%Ln message will expire if not consumed in time: the expiration property is set.</numerusform>
+            <numerusform>%Ln messages will expire if not consumed in time: the expiration property is set.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
         <translation>
             <numerusform>Workers will discard %Ln task: the expires header or max_age option has run out.</numerusform>
             <numerusform>Workers will discard %Ln tasks: the expires header or max_age option has run out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
+        <translation>
+            <numerusform>Renames CC or BCC in %Ln message to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</numerusform>
+            <numerusform>Renames CC or BCC in %Ln messages to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Does not restore the original expiration of %Ln message(s).</source>
+        <translation>
+            <numerusform>Does not restore the original expiration of %Ln message.</numerusform>
+            <numerusform>Does not restore the original expiration of %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
+        <translation>
+            <numerusform>The rate limit or canary makes this about %Ln pass over “%1”. Each pause adds one.</numerusform>
+            <numerusform>The rate limit or canary makes this about %Ln passes over “%1”. Each pause adds one.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RabbitPreview</name>
+    <message numerus="yes">
+        <source>A renewal or restore moved %Ln message(s) to the end of the DLQ.</source>
+        <translation>
+            <numerusform>A renewal or restore moved %Ln message to the end of the DLQ.</numerusform>
+            <numerusform>A renewal or restore moved %Ln messages to the end of the DLQ.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RemovalCheck</name>
+    <message numerus="yes">
+        <source>The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
+        <translation>
+            <numerusform>The trash will not keep %Ln payload: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
+            <numerusform>The trash will not keep %Ln payloads: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
         </translation>
     </message>
 </context>
@@ -287,20 +427,6 @@
         <translation>
             <numerusform>%Ln message may have arrived twice because of a concurrent redrive by someone else.</numerusform>
             <numerusform>%Ln messages may have arrived twice because of a concurrent redrive by someone else.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This cannot be undone. The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
-        <translation>
-            <numerusform>This cannot be undone. The trash will not keep %Ln payload: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
-            <numerusform>This cannot be undone. The trash will not keep %Ln payloads: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
-        <translation>
-            <numerusform>This includes %Ln different message that only shares the transaction ID and will not be sent.</numerusform>
-            <numerusform>This includes %Ln different messages that only share the transaction ID and will not be sent.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -738,13 +864,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Unwraps %Ln failure record(s): only the original message is sent.</source>
-        <translation>
-            <numerusform>Unwraps %Ln failure record: only the original message is sent.</numerusform>
-            <numerusform>Unwraps %Ln failure records: only the original messages are sent.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln message(s) discarded.</source>
         <translation>
             <numerusform>%Ln message discarded.</numerusform>
@@ -808,13 +927,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The broker may have rounded long numbers in %Ln message(s).</source>
-        <translation>
-            <numerusform>The broker may have rounded long numbers in %Ln message.</numerusform>
-            <numerusform>The broker may have rounded long numbers in %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Out of order: later messages may have overtaken %Ln earlier message(s).</source>
         <translation>
             <numerusform>Out of order: later messages may have overtaken %Ln earlier message.</numerusform>
@@ -822,31 +934,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The queue&apos;s JSON Schema rejects %Ln payload(s).</source>
-        <translation>
-            <numerusform>The queue&apos;s JSON Schema rejects %Ln payload.</numerusform>
-            <numerusform>The queue&apos;s JSON Schema rejects %Ln payloads.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
-        <translation>
-            <numerusform>Not checked: %Ln payload against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
-            <numerusform>Not checked: %Ln payloads against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln dead letter(s) belong to a message that is already selected. All consumer groups receive every copy.</source>
         <translation>
             <numerusform>%Ln dead letter belongs to a message that is already selected. All consumer groups receive every copy.</numerusform>
             <numerusform>%Ln dead letters belong to a message that is already selected. All consumer groups receive every copy.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Cause still occurring (%1): %Ln unchanged message(s) may fail again.</source>
-        <translation>
-            <numerusform>Cause still occurring (%1): %Ln unchanged message may fail again.</numerusform>
-            <numerusform>Cause still occurring (%1): %Ln unchanged messages may fail again.</numerusform>
         </translation>
     </message>
 </context>
@@ -1017,10 +1108,17 @@
 <context>
     <name>dlo::EffectsView</name>
     <message numerus="yes">
-        <source>%Ln routine effect(s)</source>
+        <source>Leave out %Ln message(s)</source>
         <translation>
-            <numerusform>%Ln routine effect</numerusform>
-            <numerusform>%Ln routine effects</numerusform>
+            <numerusform>Leave out %Ln message</numerusform>
+            <numerusform>Leave out %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln note(s)</source>
+        <translation>
+            <numerusform>%Ln note</numerusform>
+            <numerusform>%Ln notes</numerusform>
         </translation>
     </message>
 </context>
@@ -1359,30 +1457,6 @@
         <translation>
             <numerusform>Current policy: %1 after %Ln receive</numerusform>
             <numerusform>Current policy: %1 after %Ln receives</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::Preflight</name>
-    <message numerus="yes">
-        <source>%Ln message(s) already failed after three or more redrives.</source>
-        <translation>
-            <numerusform>%Ln message already failed after three or more redrives.</numerusform>
-            <numerusform>%Ln messages already failed after three or more redrives.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The change has no effect on %Ln message(s).</source>
-        <translation>
-            <numerusform>The change has no effect on %Ln message.</numerusform>
-            <numerusform>The change has no effect on %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
-        <translation>
-            <numerusform>Sends %Ln message twice: a duplicate or a failed copy is selected too.</numerusform>
-            <numerusform>Sends %Ln messages twice: a duplicate or a failed copy is selected too.</numerusform>
         </translation>
     </message>
 </context>

@@ -18,9 +18,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CommandOutput::CommandOutput(Form form, bool quiet)
+CommandOutput::CommandOutput(Form form, bool quiet, bool verbose)
     : m_form(form)
     , m_quiet(quiet)
+    , m_verbose(verbose)
     , m_showsProgress(form == Form::Text && !quiet && platform::isTerminal(platform::standardError))
     , m_outputPlace(m_showsProgress ? platform::placeOfStandardOutput() : platform::OutputPlace::Elsewhere)
     , m_out(platform::standardOutput)
@@ -96,7 +97,7 @@ ExitCode CommandOutput::fail(ExitCode code, const QString &message, const Error 
         return code;
     }
     JsonRecord record;
-    record.number("exitCode", int(code)).raw("reason", '"' + nameOf(code) + '"').text("code", error.code);
+    record.number("exitCode", int(code)).raw("reason", '"' + nameOf(code) + '"').text("code", error.code.text());
     if (error.httpStatus > 0)
         record.number("httpStatus", error.httpStatus);
     record.text("message", message);
@@ -129,6 +130,12 @@ void CommandOutput::warn(const QString &code, const QString &message)
         tell(JsonRecord().raw("warning", JsonRecord().text("code", code).text("message", message).take()).take());
     else
         tell("dead-letter-office: " + visible(message).toUtf8());
+}
+
+void CommandOutput::remark(const QString &code, const QString &message)
+{
+    if (isJson() || m_verbose)
+        note(message, JsonRecord().raw("note", JsonRecord().text("code", code).text("message", message).take()).take());
 }
 
 void CommandOutput::note(const QString &text, const QByteArray &json)

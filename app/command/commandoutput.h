@@ -25,10 +25,11 @@ public:
         Text,
         Json
     };
-    explicit CommandOutput(Form form, bool quiet = false);
+    explicit CommandOutput(Form form, bool quiet = false, bool verbose = false);
 
     [[nodiscard]] bool isJson() const { return m_form == Form::Json; }
     [[nodiscard]] bool isQuiet() const { return m_quiet; }
+    [[nodiscard]] bool isVerbose() const { return m_verbose; }
     //! Everything said on standard error has it taken out.
     void guard(const Secret &secret) { m_secrets.push_back(secret); }
 
@@ -63,6 +64,9 @@ public:
     void setFailureHandler(FailureHandler handler) { m_failureHandler = std::move(handler); }
     //! Something to know that ends nothing. {"warning":{"code":"…","message":"…"}}
     void warn(const QString &code, const QString &message);
+    //! A routine effect, or something that was not checked. As text only with verbose, and never with quiet.
+    //! {"note":{"code":"…","message":"…"}}
+    void remark(const QString &code, const QString &message);
     //! Progress and sums for people; not with quiet. \a json is told instead of the text with Form::Json.
     void note(const QString &text, const QByteArray &json = {});
 
@@ -79,6 +83,7 @@ private:
 
     Form m_form;
     bool m_quiet;
+    bool m_verbose;
     bool m_showsProgress;
     platform::OutputPlace m_outputPlace;
     QString m_progress; //!< on the terminal now

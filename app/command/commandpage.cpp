@@ -54,6 +54,7 @@ std::vector<CommandOption> commonOptions()
 {
     return {{u"json"_s, {}, u"Write one JSON object per line. Errors are also JSON, on standard error."_s},
             {u"quiet"_s, {}, u"Write only errors and warnings to standard error."_s},
+            {u"verbose"_s, {}, u"Also show notes: routine effects, and what could not be checked."_s},
             {u"help"_s, {}, u"Show this help."_s}};
 }
 

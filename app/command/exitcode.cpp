@@ -16,9 +16,9 @@ ExitCode exitCodeOf(const Error &error)
         return ExitCode::Journal;
     if (error.code == ErrorCode::NoKeychain || error.code == ErrorCode::KeychainDenied)
         return ExitCode::Credential;
-    if (error.code.startsWith("profiles-"_L1))
+    if (isProfilesCode(error.code.value()))
         return ExitCode::Failed;
-    if (error.kind == ErrorKind::Tls && error.code.contains("tls-file"_L1))
+    if (error.kind == ErrorKind::Tls && error.code.text().contains("tls-file"_L1))
         return ExitCode::File;
     switch (error.kind) {
     case ErrorKind::Auth:

@@ -46,6 +46,7 @@ void writeGroup(CommandOutput &out, const ConsumerGroup &group)
                        .number("lagMs", group.lagMs)
                        .number("deadLetters", group.deadLetters)
                        .textOrNull("filter", group.filter)
+                       .flag("conflates", group.conflates)
                        .take());
         return;
     }
@@ -55,6 +56,7 @@ void writeGroup(CommandOutput &out, const ConsumerGroup &group)
                                 stateNameOf(group).value_or(u"-"_s)})
         line += cell.leftJustified(9) + u' ';
     out.line(line + group.queue.leftJustified(23) + u' ' + group.name
+             + (group.conflates ? u" (conflates)"_s : QString())
              + (group.filter.isEmpty() ? QString() : u" (where %1)"_s.arg(group.filter)));
 }
 
@@ -72,7 +74,8 @@ CommandPage groupsPage()
               "A value that the broker does not report is shown as \"-\" (null in JSON), never as 0. A broker without "
               "consumer groups refuses with exit code 5.\n\n"
               "JSON: one object per group and queue with group, queue, state, members, lag (in messages), lagMs, "
-              "deadLetters and filter (the condition of a filtered group)."_s,
+              "deadLetters, filter (the condition of a filtered group) and conflates (it receives only the newest "
+              "message of a partition)."_s,
             .options = connectionOptions()};
 }
 

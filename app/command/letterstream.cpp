@@ -45,12 +45,11 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         if (!role)
             co_return fail(role.error());
         if (*role == QueueRole::Unknown)
-            co_return fail({.kind = ErrorKind::Rejected,
-                            .code = codeName(ErrorCode::QueueRoleUnknown),
-                            .component = Component::Program});
+            co_return fail(
+                {.kind = ErrorKind::Rejected, .code = ErrorCode::QueueRoleUnknown, .component = Component::Program});
         if (*role != QueueRole::DeadLetter) {
             Error live{.kind = ErrorKind::Rejected,
-                       .code = codeName(ErrorCode::LiveQueue),
+                       .code = ErrorCode::LiveQueue,
                        .component = Component::Program}; // serverText: its DLQ, if known
             if (m_broker.info().capabilities.can(Ability::ListQueues)) {
                 const QStringList names{*m_query.queue};
@@ -69,7 +68,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         if (!page)
             co_return fail(page.error());
         if (!m_pages.take(*page))
-            co_return fail({.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::EndlessPages)});
+            co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::EndlessPages});
         m_unseen = page->unseen.value_or(0);
         m_report = page->report;
         if (m_check) {
@@ -79,7 +78,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             if (m_reader->atEnd() && isWhole && unreadable() == 0) {
                 const QStringList reasons = co_await m_check->finish(m_query.queue.value_or(QString()), m_unseen);
                 if (!reasons.isEmpty())
-                    m_out.note(u"This read cannot rule out repeat failures. "_s + reasons.join(u' '));
+                    m_out.remark(u"repeat-failures-unchecked"_s,
+                                 u"This read cannot rule out repeat failures. "_s + reasons.join(u' '));
             }
         }
         if (m_observer)

@@ -55,10 +55,10 @@ std::vector<CommandOption> options()
          u"Time to wait after the canary: seconds, or with units such as 5m or 1h30m (default: 60)."_s}};
 }
 
-std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, RedrivePace pace)
+std::expected<RunOptions, QString> apply(const CommandArguments &arguments, RunOptions pace)
 {
     const auto rate = number(arguments, u"rate"_s, 0, 1'000'000, false);
-    const auto atOnce = number(arguments, u"at-once"_s, 1, RedrivePace::mostAtOnce, true);
+    const auto atOnce = number(arguments, u"at-once"_s, 1, RunOptions::mostConcurrency, true);
     const auto attempts = number(arguments, u"attempts"_s, 1, 1'000, true);
     const auto limit = number(arguments, u"failure-limit"_s, 0, 100, false);
     const auto canary = number(arguments, u"canary"_s, 0, 1'000'000, true);
@@ -69,7 +69,7 @@ std::expected<RedrivePace, QString> apply(const CommandArguments &arguments, Red
     if (*rate)
         pace.perSecond = **rate > 0 ? *rate : std::nullopt;
     if (*atOnce)
-        pace.atOnce = int(**atOnce);
+        pace.concurrency = int(**atOnce);
     if (*attempts)
         pace.attempts = int(**attempts);
     pace.stopPartition = pace.stopPartition || arguments.has(u"stop-partition"_s);

@@ -24,7 +24,7 @@
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"
 #include "command/copyoptions.h"
-#include "redrive/sourceorder.h"
+#include "redrive/preflight/overtakecheck.h"
 #include "redrive/selection.h"
 #include "app/command/valueoptions.h"
 #include "command/letterfilter.h"
@@ -64,7 +64,7 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
     PreflightReport report;
     for (std::size_t row = 0; plan.pushes() && row < plan.letters.size() && !stop.stop_requested(); ++row) {
         if (const auto request = plan.requestFor(plan.letters[row], rules))
-            report.count(rules.messageOf(*request), request->destination().queue);
+            report.republished.add(rules.messageOf(*request), request->destination().queue);
         else if (request.error().code == VerdictCode::DoesNotApply)
             ++report.refusals[request.error()];
     }
@@ -85,12 +85,16 @@ void markChange(SavedPlan &plan, const RepublishRules &rules)
 Overtaking overtakes(const PlannedLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
 {
     if (listed.size() <= planned.size())
-        return Overtaking::No;
+        return {};
     const Selection selection(planned);
     OvertakeCheck check(RedriveLanes::orderOf(can));
-    for (const DeadLetter &letter : listed)
-        check.add(letter, selection.contains(letter.key()));
-    return check.isOvertaken();
+    for (const DeadLetter &letter : listed) {
+        if (const auto row = selection.rowOf(letter.key()))
+            check.addSent(letter, row);
+        else
+            check.addLeft(letter);
+    }
+    return check.result(planned);
 }
 
 //! --passed-by
@@ -284,16 +288,18 @@ QCoro::Task<std::vector<DeadLetter>> lettersOfFix(CommandContext *context, Broke
 }
 
 void reportPlan(CommandContext *context, const PlanWritten &written, const samemessage::Found &same,
-                const PreflightReport &republished)
+                const PreflightReport &expected)
 {
     const QString file = context->arguments().words.at(1);
     JsonRecord json = planSummary(file, written);
     json.number("ofSameMessage", same.letters).number("copiesLeftOut", same.leftOut);
-    preflightoutput::addRepublishCounts(json, republished);
+    preflightoutput::addRepublishCounts(json, expected.republished);
     tellPlanWritten(context->out(), file, counted(written.letters, u"dead letter", u"dead letters"), std::move(json));
-    for (const Effect effect : republished.effects)
-        context->out().note(sentences::effect(effect, republished));
-    for (const auto &[why, count] : republished.refusals.asKeyValueRange())
+    Findings findings;
+    expected.republished.describe(findings, context->arguments().has(u"keep-retry-state"_s));
+    for (const Finding &finding : findings)
+        preflightoutput::show(context->out(), finding);
+    for (const auto &[why, count] : expected.refusals.asKeyValueRange())
         context->out().warn(
             codeName(why),
             u"The run will refuse %1. %2"_s.arg(counted(count, u"message", u"messages"), sentences::ofRefusal(why)));
@@ -325,7 +331,7 @@ CommandPage planPage()
           "--fix applies a saved fix (see `fixes`) to the messages that have its failure cause and the values that it "
           "expects. All others are left out of the plan. The action defaults to republish.\n\n"
           "Republish and push send the original message of a failure record and leave out error and retry headers. "
-          "A message that names no source goes to its DLQ's default destination.\n\n"
+          "A message that names no source goes to its DLQ's default destination, or else to the DLQ's only source.\n\n"
           "A message that failed in several consumer groups has several dead letters. If each would produce its "
           "own copy, only one is included, because every consumer group receives every copy. --all-copies "
           "includes them all.\n\n"
@@ -337,7 +343,7 @@ CommandPage planPage()
                              {u"id"_s, u"ID"_s,
                               u"Only messages with this ID, transaction ID or message ID (see `show --help`)."_s, true},
                              {u"passed-by"_s, u"GROUP"_s,
-                              u"Only records that this consumer group of the dead-letter topic has passed."_s},
+                              u"Only records that this consumer group of the dead-letter topic has passed. It may only have logged them."_s},
                              {u"change"_s, u"FILE"_s, u"Apply a change in the plan file's format."_s},
                              {u"json-patch"_s, u"FILE"_s, u"Apply a JSON Patch to each payload."_s},
                              {u"merge-patch"_s, u"FILE"_s, u"Apply a JSON Merge Patch to each payload."_s},
@@ -396,6 +402,7 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
         head->copy.mapping = RepublishRules::of(&broker).mappingDigest();
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
     markChange(plan, RepublishRules::of(&broker));
+    co_await takeImpliedDestination(context, &broker, &plan);
     const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
     plan.head.pace = paceoptions::apply(context->arguments(), defaults).value_or(defaults); // checked by wantedHead()
     const auto isMistyped = [&to = plan.head.to](const DeadLetter &letter) {
@@ -409,13 +416,14 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     } else if (plan.head.to && !broker.info().capabilities.deadLetterQueues) {
         const auto queues = co_await broker.queues();
         if (queues && !std::ranges::contains(*queues, plan.head.to->queue, &Queue::name))
-            context->out().warn(codeName(Effect::NewQueue),
-                                sentences::effect(Effect::NewQueue, {.newQueues = {plan.head.to->queue}}));
+            preflightoutput::show(context->out(), {finding::newQueue, 0, {namelist::quoted({plan.head.to->queue})}});
     }
-    const Overtaking order = overtakes(plan.letters, std::exchange(listing.letters, {}), broker.info().capabilities);
-    if (plan.head.action != RedriveAction::Remove && order != Overtaking::No) {
-        const Effect effect = warningFor(order);
-        context->out().warn(codeName(effect), sentences::effect(effect, {}));
+    if (plan.head.action != RedriveAction::Remove) {
+        auto describing = Overtaking::describe(
+            overtakes(plan.letters, std::exchange(listing.letters, {}), broker.info().capabilities), &broker,
+            plan.letters);
+        for (const Findings found = co_await describing; const Finding &finding : found)
+            preflightoutput::show(context->out(), finding);
     }
     const auto same = samemessage::choose(*context, **opened, plan);
     PreflightReport republished;

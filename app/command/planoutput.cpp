@@ -21,6 +21,8 @@
 
 #include <cerrno>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -106,7 +108,7 @@ void tellPlanWritten(CommandOutput &out, const QString &file, const QString &mes
         out.note(u"Wrote %1 to plan \"%2\". Use `redrive` to check and run it."_s.arg(messages, file));
 }
 
-QCoro::Task<RedrivePace> lookUpDefaultPace(Broker *broker, const SavedPlan *plan)
+QCoro::Task<RunOptions> lookUpDefaultPace(Broker *broker, const SavedPlan *plan)
 {
     const Capabilities can = broker->info().capabilities;
     const PlanHead &head = plan->head;
@@ -117,6 +119,22 @@ QCoro::Task<RedrivePace> lookUpDefaultPace(Broker *broker, const SavedPlan *plan
         queues = (co_await broker->queuesNamed(names)).value_or(std::vector<Queue>());
     }
     co_return defaultPace(head.action, can, plan->letters, queues, head.to);
+}
+
+QCoro::Task<> takeImpliedDestination(CommandContext *context, Broker *broker, SavedPlan *plan)
+{
+    const Capabilities can = broker->info().capabilities;
+    const auto lacksSource = [plan](size_t row) { return plan->letters.columns(row).sourceQueue.isEmpty(); };
+    if (plan->head.action != RedriveAction::Republish || plan->head.to || !can.deadLetterQueues
+        || std::ranges::none_of(std::views::iota(size_t(0), plan->letters.size()), lacksSource))
+        co_return;
+    const QStringList dlq{plan->letters.anyKey().queue};
+    const auto queues = (co_await broker->queuesNamed(dlq)).value_or(std::vector<Queue>());
+    const QString source = impliedDestination(can, queues, totalsOf(plan->letters));
+    if (source.isEmpty())
+        co_return;
+    plan->head.to = Destination{.queue = source};
+    context->out().note(u"The destination is \"%1\", the only source of \"%2\"."_s.arg(source, dlq.front()));
 }
 
 std::vector<CommandOption> pushPlanOptions()

@@ -26,6 +26,8 @@ QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnec
                                     QString file);
 
 //! defaultPace(), after looking up which of the queues are FIFO queues.
-QCoro::Task<RedrivePace> lookUpDefaultPace(Broker *broker, const SavedPlan *plan);
+QCoro::Task<RunOptions> lookUpDefaultPace(Broker *broker, const SavedPlan *plan);
+//! Gives a republish that names no destination its impliedDestination(), if it has one, and says so.
+QCoro::Task<> takeImpliedDestination(CommandContext *context, Broker *broker, SavedPlan *plan);
 
 } // namespace dlo

@@ -102,6 +102,7 @@ void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow
 void PlanReport::print(qsizetype index, const LetterKey &letter, const RedriveRow &row, bool isDryRun)
 {
     m_told[std::size_t(index)] = true;
+    m_withOthers += row.code == VerdictCode::TakenAlong || row.code == VerdictCode::SentWithOther ? 1 : 0;
     m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == VerdictCode::Unresolved);
     if (m_out.isJson()) {
         m_out.record(redriverecord::ofRow(index, letter, row));
@@ -173,8 +174,8 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
 
 ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error)
 {
-    auto code = counts.of(RowState::Done) == counts.matched() && counts.possibleDuplicates == 0 ? ExitCode::Done
-                                                                                                : ExitCode::Incomplete;
+    const bool isAllDone = counts.of(RowState::Done) + m_withOthers == counts.matched();
+    auto code = isAllDone && counts.possibleDuplicates == 0 ? ExitCode::Done : ExitCode::Incomplete;
     if (halt != HaltReason::None) {
         const QString why = error && halt != HaltReason::LeaseLost ? u' ' + sentences::ofError(*error).what : QString();
         const bool isElsewhere = error && isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error);

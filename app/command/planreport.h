@@ -42,6 +42,7 @@ private:
     CommandOutput &m_out;
     std::vector<bool> m_told;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
+    qsizetype m_withOthers = 0; //!< rows whose message was handled through another of its dead letters
 };
 
 } // namespace dlo

@@ -31,6 +31,7 @@ PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const R
     , m_connection(connection)
     , m_preflight(context, connection, rest.plan)
     , m_report(context.out(), qsizetype(rest.plan.letters.size()))
+    , m_skipping(preflightoutput::Skipping::Impossible)
 {
     m_launcher = RunLauncher::create(rest, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
                                      RunKeeper::Attended::No);
@@ -67,29 +68,38 @@ ExitCode PlanRun::notLaunched(const Error &error)
     if (isJournalTrouble(error.code))
         return m_context.out().fail(error, m_context.journalFile());
     return m_context.out().fail(
-        error.code.startsWith("plan-file"_L1) ? ExitCode::File : ExitCode::Journal,
+        isPlanFileAccessCode(error.code.value()) ? ExitCode::File : ExitCode::Journal,
         u"Nothing was sent. Cannot store a working copy of the plan in \"%1\": %2"_s.arg(
-            m_context.plansFolder(), error.serverText.isEmpty() ? error.code : error.serverText),
+            m_context.plansFolder(), error.serverText.isEmpty() ? error.code.text() : error.serverText),
         error);
+}
+
+QCoro::Task<bool> PlanRun::review()
+{
+    co_await m_preflight.showFindings(m_skipping);
+    const Preflight &check = m_preflight.preflight();
+    if (check.haltReason() == HaltReason::ServerRedriveRunning)
+        m_refusal = m_report.result({}, HaltReason::ServerRedriveRunning, std::nullopt);
+    // A preflight that could not finish has not found out what needs confirmation.
+    else if (const auto &error = check.haltError(); m_requiresConfirmation && error && m_connection.broker->preview())
+        m_refusal = m_context.out().fail(*error, m_context.journalFile());
+    else if (m_requiresConfirmation && !check.report().findings.toConfirm().isEmpty())
+        m_refusal = m_context.out().fail(ExitCode::Refused,
+                                         u"Nothing was sent. Fix the cause first, or use --yes-redrive-again."_s,
+                                         {.code = u"needs-confirmation"_s});
+    m_context.setSending(!m_refusal);
+    if (!m_refusal && m_context.isInterrupted())
+        m_runner->cancel();
+    co_return !m_refusal;
 }
 
 QCoro::Task<ExitCode> PlanRun::run()
 {
-    if (!m_context.isInterrupted())
-        co_await m_preflight.warn();
-    if (m_preflight.haltReason() == HaltReason::ServerRedriveRunning)
-        co_return m_report.result({}, HaltReason::ServerRedriveRunning, std::nullopt);
-    // A preflight that could not finish has not found out what needs confirmation.
-    if (const auto &error = m_preflight.haltError(); m_requiresConfirmation && error && m_connection.broker->preview())
-        co_return m_context.out().fail(*error, m_context.journalFile());
-    if (m_requiresConfirmation && !m_preflight.report().toConfirm().isEmpty())
-        co_return m_context.out().fail(ExitCode::Refused,
-                                       u"Nothing was sent. Fix the cause first, or use --yes-redrive-again."_s,
-                                       {.code = u"needs-confirmation"_s});
-    m_context.setSending(true);
-    if (m_context.isInterrupted())
-        m_runner->cancel();
-    if (const auto launched = co_await m_launcher->launch(); !launched) {
+    const RunLauncher::Review reviewing = std::bind_front(&PlanRun::review, this);
+    const auto launched = co_await m_launcher->launchAfter(m_preflight.begin(), reviewing);
+    if (m_refusal)
+        co_return ExitCode(*m_refusal);
+    if (!launched) {
         m_context.setSending(false);
         co_return notLaunched(launched.error());
     }

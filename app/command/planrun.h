@@ -34,6 +34,7 @@ public:
 
 private:
     RedriveRunner *makeRunner(RedrivePlan plan);
+    QCoro::Task<bool> review();
     ExitCode notLaunched(const Error &error);
     void onProgress(const QList<qsizetype> &rows);
     void onState();
@@ -47,6 +48,8 @@ private:
     PlanReport m_report;
     QTimer m_progress;
     Wakeup m_over;
+    std::optional<ExitCode> m_refusal; //!< by review()
+    preflightoutput::Skipping m_skipping = preflightoutput::Skipping::Possible;
     bool m_requiresConfirmation = false;
     bool m_isOver = false;
 };

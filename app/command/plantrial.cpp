@@ -28,21 +28,25 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
     m_trial.setBroker(connection.broker.get());
     m_trial.setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
 
-    connect(&m_trial, &Preflight::stateChanged, this, &PlanTrial::onState);
     connect(&context, &CommandContext::interrupted, &m_trial, &Preflight::cancel);
 }
 
 PlanTrial::~PlanTrial() = default;
 
-QCoro::Task<void> PlanTrial::check()
+Preflight *PlanTrial::begin()
 {
-    ProgressLine line(m_context.out());
-    line.follow([this] {
+    m_progress.emplace(m_context.out()).follow([this] {
         return u"Checking: %1 of %2"_s.arg(m_trial.report().counts.ended()).arg(m_trial.plan().letters.size());
     });
-    m_trial.start();
-    co_await m_over;
-    preflightoutput::warn(m_context.out(), m_trial.report(), m_trial.plan().action);
+    if (m_context.isInterrupted())
+        m_trial.cancel();
+    return &m_trial;
+}
+
+QCoro::Task<> PlanTrial::warn(preflightoutput::Skipping skipping)
+{
+    m_progress.reset();
+    preflightoutput::warn(m_context.out(), m_trial.report(), m_trial.plan().action, skipping);
     if (m_change != Change() && m_trial.report().changed > 0)
         co_await warnOfRewriting(&m_context, m_broker, m_trial.plan());
 }
@@ -50,7 +54,8 @@ QCoro::Task<void> PlanTrial::check()
 QCoro::Task<ExitCode> PlanTrial::run()
 {
     connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
-    co_await check();
+    co_await begin()->runToEnd();
+    co_await warn(preflightoutput::Skipping::Possible);
     PreflightReport report = m_trial.report();
     for (PreflightReport::Sample &sample : report.samples) {
         for (QByteArray *payload : {&sample.before, &sample.after}) {
@@ -69,22 +74,36 @@ QCoro::Task<ExitCode> PlanTrial::run()
     co_return m_report.result(report.counts, m_trial.haltReason(), m_trial.haltError());
 }
 
-QCoro::Task<void> PlanTrial::warn()
+QCoro::Task<std::expected<QSet<quint32>, ExitCode>> PlanTrial::rowsOf(QStringList codes)
 {
-    m_trial.setMode(Preflight::Mode::Preview);
-    co_await check();
+    co_await begin()->runToEnd();
+    m_progress.reset();
+    if (m_trial.state() != Preflight::State::Finished) {
+        const auto &error = m_trial.haltError();
+        co_return std::unexpected(
+            error ? m_context.out().fail(*error, m_context.journalFile())
+                  : m_context.out().fail(ExitCode::Refused, u"Nothing was sent: the check for --skip did not finish."_s,
+                                         {.code = u"preflight-incomplete"_s}));
+    }
+    QSet<quint32> rows;
+    for (const Finding &finding : m_trial.report().findings) {
+        if (codes.contains(finding.code()) && !finding.isNote())
+            rows.unite({finding.rows().begin(), finding.rows().end()});
+    }
+    co_return rows;
+}
+
+QCoro::Task<> PlanTrial::showFindings(preflightoutput::Skipping skipping)
+{
+    co_await warn(skipping);
+    for (const Finding &finding : m_trial.report().findings) {
+        if (finding.isNote())
+            preflightoutput::show(m_context.out(), finding);
+    }
     if (m_trial.haltReason() != HaltReason::None)
         m_context.out().warn(
             u"preflight-incomplete"_s,
             u"Could not check all effects of the run in advance (%1)."_s.arg(codeName(m_trial.haltReason())));
-}
-
-void PlanTrial::onState()
-{
-    const auto state = m_trial.state();
-    const bool over = state == Preflight::State::Stopped || state == Preflight::State::Finished;
-    if (over && !std::exchange(m_isOver, true))
-        QMetaObject::invokeMethod(this, [this] { m_over.open(); }, Qt::QueuedConnection);
 }
 
 void PlanTrial::onProgress(const QList<qsizetype> &rows)

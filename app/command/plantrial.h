@@ -5,7 +5,8 @@
 
 #include "command/commandcontext.h"
 #include "command/planreport.h"
-#include "core/wakeup.h"
+#include "command/preflightoutput.h"
+#include "command/progressline.h"
 #include "plan/savedplan.h"
 #include "redrive/preflight/preflight.h"
 
@@ -22,24 +23,24 @@ public:
 
     //! The dry run: a line for each letter, the report and the sum.
     QCoro::Task<ExitCode> run();
-    //! Before a run: only the warnings. Where it cannot finish, the run still checks each letter by itself.
-    QCoro::Task<void> warn();
-    [[nodiscard]] const PreflightReport &report() const { return m_trial.report(); }
-    [[nodiscard]] HaltReason haltReason() const { return m_trial.haltReason(); }
-    [[nodiscard]] const std::optional<Error> &haltError() const { return m_trial.haltError(); }
+    //! The rows that the findings with \a codes are about. Prints nothing but an error.
+    QCoro::Task<std::expected<QSet<quint32>, ExitCode>> rowsOf(QStringList codes);
+
+    //! Before a run: the preflight for RunLauncher::launchAfter(), whose progress is shown until showFindings().
+    [[nodiscard]] Preflight *begin();
+    QCoro::Task<> showFindings(preflightoutput::Skipping skipping);
+    [[nodiscard]] const Preflight &preflight() const { return m_trial; }
 
 private:
-    QCoro::Task<void> check();
+    QCoro::Task<> warn(preflightoutput::Skipping skipping);
     void onProgress(const QList<qsizetype> &rows);
-    void onState();
 
     CommandContext &m_context;
     Broker *m_broker;
     Change m_change;
     PlanReport m_report;
     Preflight m_trial;
-    Wakeup m_over;
-    bool m_isOver = false;
+    std::optional<ProgressLine> m_progress;
 };
 
 } // namespace dlo

@@ -61,7 +61,8 @@ GapText gapTextOf(const SurveyedDepth &depth)
     case SurveyedDepth::Gap::NotADlq:
         return {codeName(ErrorCode::LiveQueue), u"not known to be a DLQ; name its DLQ, or see the mark command"_s};
     case SurveyedDepth::Gap::RoleUncertain:
-        return {codeName(ErrorCode::QueueRoleUnknown), u"may be a DLQ; mark it, or name the DLQs to check"_s};
+        return {codeName(ErrorCode::QueueRoleUnknown),
+                u"may be a DLQ; if it is, use the mark command, and otherwise check without it"_s};
     case SurveyedDepth::Gap::NoRoute:
         return {u"dead-letters-lost"_s, u"its failed messages reach no DLQ"_s};
     case SurveyedDepth::Gap::NoQueueList:

@@ -17,30 +17,14 @@ using namespace Qt::StringLiterals;
 namespace dlo::preflightoutput {
 
 namespace {
-QString adviceOf(Effect effect)
-{
-    switch (effect) {
-    case Effect::SideEffects:
-        return u" Use --side-effects skip to skip those messages."_s;
-    case Effect::Irreversible:
-        return u" Use `export --decrypted` to save them first."_s;
-    case Effect::AlreadyConsumed:
-        return u" To mark those as handled, run a plan with --action discard --passed-by GROUP."_s;
-    case Effect::Unordered:
-        return u" Use --keep-order to preserve the order."_s;
-    default:
-        return {};
-    }
-}
-
-QString levelName(ActionNote::Level level)
+QString levelName(FindingLevel level)
 {
     switch (level) {
-    case ActionNote::Level::Confirm:
+    case FindingLevel::Confirm:
         return u"confirm"_s;
-    case ActionNote::Level::Warning:
+    case FindingLevel::Warning:
         return u"warning"_s;
-    case ActionNote::Level::Info:
+    case FindingLevel::Note:
         break;
     }
     return u"info"_s;
@@ -89,28 +73,49 @@ QByteArray countsByName(const char *key, const QMap<QString, qsizetype> &counts)
 }
 } // namespace
 
-void addRepublishCounts(JsonRecord &record, const PreflightReport &report)
+void addRepublishCounts(JsonRecord &record, const RepublishCounts &counts)
 {
-    record.number("unwrapped", report.unwrapped)
-        .raw("strippedHeaders", countsByName("name", report.strippedHeaders))
-        .raw("resetRetryState", countsByName("name", report.resetRetryState))
-        .raw("defaultDestinations", countsByName("queue", report.defaultDestinations));
+    record.number("unwrapped", counts.unwrapped)
+        .raw("strippedHeaders", countsByName("name", counts.strippedHeaders))
+        .raw("resetRetryState", countsByName("name", counts.resetRetryState))
+        .raw("defaultDestinations", countsByName("queue", counts.defaultDestinations));
 }
 
-void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action)
+QString textOf(const Finding &finding, Skipping skipping)
 {
-    for (const Effect effect : report.effects) {
-        if (isWarning(effect))
-            out.warn(codeName(effect), sentences::effect(effect, report) + adviceOf(effect));
-    }
-    for (const ActionNote &note : report.notes) {
-        if (note.level == ActionNote::Level::Confirm)
-            out.warn(note.code, note.text + u" A run needs --yes-redrive-again."_s);
-        else if (note.level == ActionNote::Level::Warning)
-            out.warn(
-                note.code,
-                note.text
-                    + (note.code == "routing-key-changed"_L1 ? u" See --to-exchange and --routing-key."_s : QString()));
+    if (finding.isNote())
+        return finding.text();
+    QStringList options;
+    if (finding.type().option)
+        options += QString::fromLatin1(finding.type().option);
+    if (skipping == Skipping::Possible && !finding.rows().empty())
+        options += u"--skip "_s + finding.code();
+    const QString text = finding.text() + u' ' + finding.remedy();
+    return options.isEmpty() ? text : u"%1 Use %2."_s.arg(text, options.join(u", or "_s));
+}
+
+QByteArray noteJson(const Finding &finding)
+{
+    return JsonRecord()
+        .text("code", finding.code())
+        .text("level", levelName(finding.level()))
+        .text("text", finding.isNote() ? finding.text() : finding.text() + u' ' + finding.remedy())
+        .take();
+}
+
+void show(CommandOutput &out, const Finding &finding)
+{
+    if (finding.isNote())
+        out.remark(finding.code(), finding.text());
+    else
+        out.warn(finding.code(), textOf(finding));
+}
+
+void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action, Skipping skipping)
+{
+    for (const Finding &finding : report.findings) {
+        if (!finding.isNote())
+            out.warn(finding.code(), textOf(finding, report.isOfSome(finding) ? skipping : Skipping::Impossible));
     }
     if (const auto count = report.forceable(action); count > 0)
         out.warn(u"needs-force"_s,
@@ -131,16 +136,16 @@ void print(CommandOutput &out, const PreflightReport &report)
         for (const QString &line : diffOf(sample))
             out.line(u"    "_s + line);
     }
-    for (const Effect effect : report.effects) {
-        if (!isWarning(effect))
-            out.line(sentences::effect(effect, report));
+    if (const Finding *reset = report.findings.find(finding::resetsRetryState);
+        reset && report.republished.resetsPayloads)
+        out.line(reset->text() + u" To leave the retry count in the payload as it is, use --keep-retry-state."_s);
+    for (const Finding &finding : report.findings) {
+        if (finding.isNote() && out.isVerbose())
+            out.line(finding.text());
     }
-    if (report.resetsPayloads)
-        out.line(u"To leave the retry count in the payload as it is, use --keep-retry-state."_s);
-    for (const ActionNote &note : report.notes) {
-        if (note.level == ActionNote::Level::Info)
-            out.line(note.text);
-    }
+    if (const qsizetype notes = report.findings.size() - report.findings.warnings(); notes > 0 && !out.isVerbose())
+        out.line(u"%1 on routine effects and on what was not checked: see --verbose."_s.arg(
+            counted(notes, u"note", u"notes")));
 }
 
 QByteArray json(const QMap<QString, qsizetype> &groups)
@@ -173,26 +178,38 @@ QByteArray json(const PreflightReport &report)
     QStringList payloads;
     std::ranges::transform(report.pushed, std::back_inserter(payloads), sentences::payloadExcerpt);
     QStringList effects;
-    for (const Effect effect : report.effects)
-        effects.append(codeName(effect));
     QByteArrayList notes;
-    for (const ActionNote &note : report.notes)
-        notes.append(
-            JsonRecord().text("code", note.code).text("level", levelName(note.level)).text("text", note.text).take());
+    QByteArrayList findings;
+    for (const Finding &finding : report.findings) {
+        if (finding.array() == FindingArray::Effects)
+            effects.append(finding.code());
+        else
+            notes.append(noteJson(finding));
+        findings.append(
+            JsonRecord()
+                .text("code", finding.code())
+                .text("level", levelName(finding.level()))
+                .number("count", finding.count() > 0 ? std::optional<qint64>(finding.count()) : std::nullopt)
+                .text("text", finding.text())
+                .textOrNull("remedy", finding.remedy())
+                .take());
+    }
+    effects.removeDuplicates();
     JsonRecord record;
     record.raw("destinations", arrayOf(destinations))
         .number("changed", report.changed)
         .raw("samples", arrayOf(samples))
         .texts("samplePayloads", payloads)
-        .number("schemaViolations", report.schemaViolations)
+        .number("schemaViolations", report.findings.countOf(finding::violatesSchema))
         .number("removed", report.removed)
         .number("irreversible", report.irreversible)
-        .number("mayBeRounded", report.mayBeRounded)
-        .number("stillOccurring", report.stillOccurring)
+        .number("mayBeRounded", report.findings.countOf(finding::numbersMayBeRounded))
+        .number("stillOccurring", report.findings.countOf(finding::stillOccurring))
         .texts("unknownFields", report.unknownFields)
         .texts("effects", effects)
-        .raw("notes", arrayOf(notes));
-    addRepublishCounts(record, report);
+        .raw("notes", arrayOf(notes))
+        .raw("findings", arrayOf(findings));
+    addRepublishCounts(record, report.republished);
     return record.take();
 }
 

@@ -10,14 +10,27 @@
 //! A PreflightReport on the command line.
 namespace dlo::preflightoutput {
 
-//! A warning on standard error for each effect that is one, with the option that changes it.
-void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action);
-//! For people: destinations, example diffs and the remaining effects.
+//! What the command that shows a finding lets the user do about it.
+enum class Skipping : std::uint8_t
+{
+    Possible, //!< --skip
+    Impossible,
+};
+
+//! The text of \a finding and, unless it is a note, its remedy with the options for that.
+[[nodiscard]] QString textOf(const Finding &finding, Skipping skipping = Skipping::Impossible);
+//! {"code":…,"level":…,"text":…}, as in the array "notes".
+[[nodiscard]] QByteArray noteJson(const Finding &finding);
+//! A warning or a remark on standard error.
+void show(CommandOutput &out, const Finding &finding);
+//! The warnings, on standard error.
+void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action, Skipping skipping);
+//! For people: destinations, example diffs and, with --verbose, the notes.
 void print(CommandOutput &out, const PreflightReport &report);
 [[nodiscard]] QByteArray json(const PreflightReport &report);
 //! [{"group":"audit","letters":24}]
 [[nodiscard]] QByteArray json(const QMap<QString, qsizetype> &groups);
 //! Adds "unwrapped", "strippedHeaders" and "defaultDestinations".
-void addRepublishCounts(JsonRecord &record, const PreflightReport &report);
+void addRepublishCounts(JsonRecord &record, const RepublishCounts &counts);
 
 } // namespace dlo::preflightoutput

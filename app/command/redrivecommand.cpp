@@ -11,6 +11,8 @@
 #include "command/copyoptions.h"
 #include "command/planrun.h"
 #include "command/plantrial.h"
+#include "command/planoutput.h"
+#include "command/skipoption.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -43,8 +45,9 @@ CommandPage redrivePage()
               "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
               "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
               "flight. Use `resume` for the messages that were not started.\n\n"
-              "Both modes warn on standard error about side effects, new queues, and anything that cannot be undone "
-              "or checked. Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
+              "Both modes warn on standard error of what they have found that can cause harm, with a remedy. --verbose "
+              "adds notes on routine effects and on what could not be checked. "
+              "Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
               "memory.\n\n"
               "A message that failed in several consumer groups has several dead letters. If each would produce its "
               "own copy, only one is processed, with a warning. --all-copies processes them all.\n\n"
@@ -57,7 +60,8 @@ CommandPage redrivePage()
               "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
               "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
               "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
-              "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes}.\n\n"
+              "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes, "
+              "findings}.\n\n"
               "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
               "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
             .options = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
@@ -70,6 +74,7 @@ CommandPage redrivePage()
                                                    {},
                                                    u"Also run a plan with messages that have failed after three or "
                                                    "more redrives."_s},
+                                                  skipoption::option(),
                                                   samemessage::option(),
                                                   readAnywayOption(),
                                                   unlockOption()}
@@ -81,6 +86,8 @@ QCoro::Task<ExitCode> runRedrive(CommandContext *context)
     const bool isTrial = context->arguments().has(u"dry-run"_s);
     if (isTrial == context->arguments().has(u"run"_s))
         co_return context->out().failUsage(u"Specify either --dry-run to check the plan or --run to execute it."_s);
+    if (const ExitCode usage = skipoption::checkUsage(*context); usage != ExitCode::Done)
+        co_return usage;
     auto plan = co_await openPlanFile(context, context->arguments().words.constFirst());
     if (!plan)
         co_return plan.error();
@@ -102,7 +109,10 @@ QCoro::Task<ExitCode> runRedrive(CommandContext *context)
     Journal &journal = isTrial ? context->journalForReading() : context->journal();
     if (const auto ready = co_await journal.ready(); !ready)
         co_return context->out().fail(ready.error(), context->journalFile());
+    co_await takeImpliedDestination(context, connection.broker.get(), &*plan);
     samemessage::choose(*context, connection, *plan);
+    if (const ExitCode skipped = co_await skipoption::apply(context, &connection, &*plan); skipped != ExitCode::Done)
+        co_return skipped;
     if (isTrial) {
         PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, connection, *plan));
         co_return co_await trial.run();

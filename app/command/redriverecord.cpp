@@ -45,7 +45,7 @@ void addVerdict(JsonRecord &record, const Verdict &verdict)
         return;
     record.raw("error",
                JsonRecord()
-                   .text("code", verdict.error->code)
+                   .text("code", verdict.error->code.text())
                    .number("httpStatus", verdict.error->httpStatus)
                    .text("serverText", verdict.error->serverText)
                    .flag("mayHaveHappened", verdict.error->mayHaveHappened)

@@ -18,7 +18,7 @@ namespace {
 
 ExitCode failRunNotTaken(CommandContext *context, qint64 id, const Error &error)
 {
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::Claimed:
         return context->out().fail(ExitCode::Refused,
                                    u"Run %1 is in progress in another window or process and can be stopped "
@@ -40,7 +40,7 @@ ExitCode failRunNotTaken(CommandContext *context, qint64 id, const Error &error)
     default:
         break;
     }
-    if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
+    if (isPlanCode(error.code.value()) || isFileCode(error.code.value()))
         return context->out().fail(ExitCode::File,
                                    planSentence(u"The stored plan of run %1"_s.arg(id), {.error = error}), error);
     return context->out().fail(error, context->journalFile());

@@ -124,7 +124,8 @@ int runCommand(int argc, char **argv, const QStringList &words)
     const CommandEntry *entry = find(words.constFirst());
     const auto read = entry->page.read(words.mid(1));
     const bool json = read ? read->has(u"json"_s) : words.contains("--json"_L1);
-    CommandOutput out(json ? CommandOutput::Form::Json : CommandOutput::Form::Text, read && read->has(u"quiet"_s));
+    CommandOutput out(json ? CommandOutput::Form::Json : CommandOutput::Form::Text, read && read->has(u"quiet"_s),
+                      read && read->has(u"verbose"_s));
     if (entry->page.isMonitoringPlugin)
         pluginoutput::reportFailuresAsUnknown(out);
     if (!read) {

@@ -52,7 +52,10 @@ Found choose(CommandContext &context, const CommandConnection &connection, Saved
         plan.letters = totals.onePerMessage;
         found.leftOut = found.letters;
     }
-    context.out().warn(u"same-message"_s, sentenceOf(found, copies));
+    if (copies)
+        context.out().warn(u"same-message"_s, sentenceOf(found, copies));
+    else
+        context.out().remark(u"same-message"_s, sentenceOf(found, copies));
     return found;
 }
 

@@ -4,7 +4,7 @@
 #include "command/command.h"
 
 #include "brokers/ratelimitedmover.h"
-#include "command/counted.h"
+#include "command/preflightoutput.h"
 #include "command/jsonrecord.h"
 #include "command/movefollowing.h"
 #include "command/origin.h"
@@ -119,48 +119,30 @@ QCoro::Task<ExitCode> checkUnfinished(CommandContext *context, Redriver::Origin 
         {.code = codes->first()});
 }
 
-struct MoveNote
-{
-    QString code;
-    QString level;
-    QString text;
-};
-
-std::vector<MoveNote> moveNotes(const CommandConnection &connection, const MovePreview &preview,
-                                const std::optional<MoveLoss> &loss)
+Findings moveFindings(const CommandConnection &connection, const MovePreview &preview, std::optional<MoveLoss> &loss)
 {
     const bool canCancel = bool(connection.broker->info().capabilities.can(Ability::CancelMove));
-    std::vector<MoveNote> notes{
-        {u"all-unchanged"_s, u"info"_s,
-         u"All messages are sent unchanged. The journal has no entry per message, and the trash keeps no copy."_s},
-        {u"irreversible"_s, u"info"_s,
-         canCancel ? u"--cancel stops the redrive, but does not undo it."_s
-                   : u"Once started, the redrive cannot be stopped or undone."_s}};
-    const auto add = [&notes](bool applies, const QString &code, const QString &level, const QString &text) {
-        if (applies)
-            notes.push_back({code, level, text});
-    };
-    add(connection.lock.has_value(), u"read-only"_s, u"warning"_s, connection.lock.value_or(QString()));
-    add(!preview.destinationChecked, u"destination-not-checked"_s, u"warning"_s,
-        u"Could not check that the destination exists."_s);
-    add(!preview.runningChecked, u"status-not-read"_s, u"warning"_s,
-        u"Could not list the redrives of this DLQ, so progress may not be available."_s);
+    Findings found;
+    found.add(finding::allUnchanged);
+    found.add(Finding(finding::irreversible)
+                  .because(canCancel ? u"--cancel only stops the redrive."_s
+                                     : u"Once started, the redrive cannot be stopped."_s)
+                  .warnsIf(false));
+    if (connection.lock)
+        found.add(Finding(finding::readOnly).because(*connection.lock));
+    found.addIf(!preview.destinationChecked, finding::destinationNotChecked);
+    found.addIf(!preview.runningChecked, finding::statusNotRead);
     if (!loss)
-        return notes;
-    if (const auto at = loss->recent.latest())
-        notes.push_back({codeName(Effect::StillOccurring), u"warning"_s, sentences::stillFailing(*at)});
-    add(loss->count.expiring > 0, u"expires-on-arrival"_s, u"confirm"_s,
-        u"%1 will be lost on arrival: older than the destination's retention period. Export first, or republish "
-        "instead."_s.arg(counted(loss->count.expiring, u"message", u"messages")));
-    add(loss->count.unknown > 0, u"expiry-unknown"_s, u"confirm"_s,
-        u"Expiry could not be checked for %1."_s.arg(counted(loss->count.unknown, u"message", u"messages")));
-    add(!loss->isWhole, u"expiry-not-counted"_s, u"confirm"_s,
-        u"Messages older than the destination's retention period are lost on arrival. They were not all counted."_s);
-    return notes;
+        return found;
+    found.addIf(loss->recent.latest().has_value(), {finding::stillOccurring, loss->count.letters});
+    found.addCount(finding::expiresOnArrival, loss->count.expiring);
+    found.addCount(finding::expiryUnknown, loss->count.unknown);
+    found.addIf(!loss->isWhole, finding::expiryNotCounted);
+    return found;
 }
 
 void writeMovePreview(CommandOutput &out, const MoveRequest &request, const Queue &source,
-                      const std::optional<MoveLoss> &loss, const std::vector<MoveNote> &notes)
+                      const std::optional<MoveLoss> &loss, const Findings &findings)
 {
     const int rate = request.mostPerSecond;
     if (!out.isJson()) {
@@ -170,13 +152,13 @@ void writeMovePreview(CommandOutput &out, const MoveRequest &request, const Queu
             + request.destination.value_or(u"each message's source queue (%1)"_s.arg(source.sources.join(u", "_s))));
         out.line(u"Messages: "_s + (source.deadLetters ? u"about %1"_s.arg(*source.deadLetters) : u"not reported"_s));
         out.line(u"Rate:     "_s + (rate > 0 ? u"at most %1 per second"_s.arg(rate) : u"the broker's maximum"_s));
-        for (const MoveNote &note : notes)
-            out.line(note.text);
+        for (const Finding &finding : findings)
+            out.line(finding.isNote() ? finding.text() : finding.text() + u' ' + finding.remedy());
         return;
     }
     QByteArrayList list;
-    for (const MoveNote &note : notes)
-        list += JsonRecord().text("code", note.code).text("level", note.level).text("text", note.text).take();
+    for (const Finding &finding : findings)
+        list += preflightoutput::noteJson(finding);
     std::optional<qint64> expiring = 0;
     if (loss)
         expiring = loss->isWhole && loss->count.unknown == 0 ? std::optional(loss->count.expiring) : std::nullopt;
@@ -218,7 +200,8 @@ QCoro::Task<ExitCode> previewMove(CommandContext *context, CommandConnection *co
     }
     if (context->isInterrupted())
         co_return out.fail(ExitCode::Refused, u"Interrupted. Nothing was started."_s, {.code = u"stopped"_s});
-    writeMovePreview(out, request, preview->source, loss, moveNotes(*connection, *preview, loss));
+    const Findings findings = moveFindings(*connection, *preview, loss);
+    writeMovePreview(out, request, preview->source, loss, findings);
     const bool needsConsent = loss && !acceptsLoss && moverules::mayLose(loss->count, loss->isWhole);
     if (isTrial && !out.isJson())
         out.line(needsConsent ? u"Dry run, nothing was started. Starting requires --yes --accept-loss."_s

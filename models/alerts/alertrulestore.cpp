@@ -28,7 +28,7 @@ constexpr auto ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 constexpr auto rulesName = "alert-rules"_L1;
 constexpr auto leftOutCode = "alert-rules-left-out"_L1;
 
-Error storeError(ErrorKind kind, const QString &code, const QString &text)
+Error storeError(ErrorKind kind, const ErrorId &code, const QString &text)
 {
     return {
         .kind = kind, .code = code, .serverText = text.left(Error::maxServerText), .component = Component::Settings};
@@ -62,7 +62,7 @@ Result<void> AlertRuleStore::read()
     const SettingsObject &content = **stored;
     const auto version = content.object()["version"_L1].toInt(-1);
     if (version > formatVersion)
-        return fail(storeError(ErrorKind::Malformed, codeName(ErrorCode::AlertRulesNewer), m_file));
+        return fail(storeError(ErrorKind::Malformed, ErrorCode::AlertRulesNewer, m_file));
     if (version < 1)
         return file.unreadable(content.fault(tr("Expected a “version” number."), "version"_L1));
     const auto rules = content.list("rules"_L1);
@@ -115,9 +115,9 @@ const AlertRule *AlertRuleStore::find(const QString &id) const
 Result<void> AlertRuleStore::put(const AlertRule &rule, Target target)
 {
     if (rule.id.isEmpty() || rule.webhook.unsaved || !alertrules::faults(rule).empty())
-        return fail(storeError(ErrorKind::Rejected, codeName(ErrorCode::AlertRule), {}));
+        return fail(storeError(ErrorKind::Rejected, ErrorCode::AlertRule, {}));
     if (!find(rule.id) && qsizetype(m_rules.size()) >= alertrules::mostRules)
-        return fail(storeError(ErrorKind::Rejected, codeName(ErrorCode::TooManyRules), {}));
+        return fail(storeError(ErrorKind::Rejected, ErrorCode::TooManyRules, {}));
     return update([this, rule, target] {
         const auto found = std::ranges::find(m_rules, rule.id, &AlertRule::id);
         if (found == m_rules.end())

@@ -2,6 +2,13 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         broker.cpp
         broker.h
+        finding.cpp finding.h
+        findingtypes.h
+        kafka/kafkafindings.h
+        kafka/keyhistory.cpp kafka/keyhistory.h
+        queen/queendump.cpp queen/queendump.h
+        queen/queenfindings.h
+        rabbitmq/rabbitfindings.h
         brokerregistry.cpp brokerregistry.h
         capabilities.h
         copyrules.h

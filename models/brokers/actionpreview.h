@@ -6,6 +6,7 @@
 #include "brokers/values.h"
 #include "core/result.h"
 #include "brokers/copyrules.h"
+#include "brokers/finding.h"
 
 #include <QCoroTask>
 
@@ -14,21 +15,13 @@
 
 namespace dlo {
 
-//! An effect of an action that only its broker knows of, or something that the broker could not check.
-struct ActionNote
+//! A message that an action would publish.
+struct PreviewedPush
 {
-    enum class Level : std::uint8_t
-    {
-        Confirm, //!< a reason not to redrive again, which the user must overrule
-        Warning,
-        Info,
-    };
-
-    Level level = Level::Info;
-    QString code = {}; //!< kebab-case, for the commands
-    QString text = {}; //!< translated plain text
-
-    bool operator==(const ActionNote &) const = default;
+    PushItem item = {};
+    std::vector<Header> original = {}; //!< the headers of the dead letter, before any were edited or stripped
+    QByteArray unedited = {}; //!< the payload, likewise
+    quint32 row = 0; //!< of the plan
 };
 
 //! The broker's part of one preview. It changes nothing. GUI thread; keep it alive while a call is pending.
@@ -45,9 +38,8 @@ public:
     Q_DISABLE_COPY_MOVE(ActionPreview)
     virtual ~ActionPreview() = default;
 
-    //! Counts \a item, or returns the error with which Broker::push() would refuse it. \a original: the headers of the
-    //! dead letter, before any were edited or stripped.
-    virtual QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) = 0;
+    //! Counts \a push, or returns the error with which Broker::push() would refuse it.
+    virtual QCoro::Task<Result<void>> addPush(PreviewedPush push) = 0;
     //! The error with which a replay into \a queue would be refused.
     virtual QCoro::Task<Result<void>> addReplay(QString /*queue*/) { co_return Result<void>(); }
     //! Notes that a message with a changed payload, headers or address goes to \a queue.
@@ -56,11 +48,12 @@ public:
     virtual QCoro::Task<Result<void>> checkAccess(QString /*queue*/) { co_return Result<void>(); }
     //! Counts a dead letter that the action takes from \a queue, even if it puts it back.
     virtual void addRemoval(const QString &queue) = 0;
-    virtual QCoro::Task<std::vector<ActionNote>> notes(Pace pace) = 0;
-    //! After notes(): a message that fails again in \a queue reaches no DLQ. \a needsPolicy: the broker dead-lettered
-    //! the originals, so their consumer does not move failures itself.
+    //! Once, after the last message.
+    virtual QCoro::Task<Findings> finish(Pace pace) = 0;
+    //! After the last addPush(): a message that fails again in \a queue reaches no DLQ. \a needsPolicy: the broker
+    //! dead-lettered the originals, so their consumer does not move failures itself.
     [[nodiscard]] virtual bool losesFailures(const QString & /*queue*/, bool /*needsPolicy*/) const { return false; }
-    //! After notes(): the groups that consume the queues of addRemoval(), with their committed offsets.
+    //! After finish(): the groups that consume the queues of addRemoval(), with their committed offsets.
     [[nodiscard]] virtual std::vector<ConsumerGroup> dlqConsumers() const { return {}; }
     //! What the messages of addPush() showed. These replace the general rules of Capabilities::pushed.
     [[nodiscard]] const std::map<Trait, CopyRules::Rule> &differences() const { return m_differences; }

@@ -16,7 +16,7 @@ enum class Intent : std::uint8_t
 };
 
 //! Refused by the client, without a request.
-[[nodiscard]] inline Error rejected(const QString &code, const QString &text = {})
+[[nodiscard]] inline Error rejected(const ErrorId &code, const QString &text = {})
 {
     return {.kind = ErrorKind::Rejected, .code = code, .serverText = text, .component = Component::Program};
 }

@@ -111,9 +111,6 @@ public:
     virtual QCoro::Task<std::optional<std::chrono::seconds>> dedupWindow(QString queue);
     //! Whether a setting may keep a message that fails in \a queue from reaching its DLQ, or from staying there.
     virtual QCoro::Task<Result<bool>> mayDropFailures(QString queue);
-    //! As the latest preview of a redrive to \a queue found. No read of the DLQ can verify what is sent meanwhile.
-    [[nodiscard]] bool losesFailures(const QString &queue) const { return m_losesFailures.value(queue); }
-    void setLosesFailures(const QString &queue, bool loses) { m_losesFailures.insert(queue, loses); }
     //! With ReplayKind::AtomicMove: the transaction id that the broker's own replay gives the copy of \a letter,
     //! by which recovery can look for it. Empty: it cannot be predicted.
     [[nodiscard]] virtual QString replayTransactionId(const LetterKey &letter) const;
@@ -192,7 +189,6 @@ private:
     FailureRules m_failureRules;
     DeadLetterMarks m_deadLetterMarks;
     QStringList m_addedQueues;
-    QHash<QString, bool> m_losesFailures;
     bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
     std::shared_ptr<QueueDecoders> m_decoders;

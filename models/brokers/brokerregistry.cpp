@@ -5,6 +5,8 @@
 
 #include "brokers/broker.h"
 #include "brokers/dumpformat.h"
+#include "brokers/findingtypes.h"
+#include "brokers/queen/queendump.h"
 #include "brokers/ezgh/ezghdescriptor.h"
 #include "brokers/kafka/kafkadescriptor.h"
 #include "brokers/kafka/kafkadump.h"
@@ -19,6 +21,8 @@
 
 using namespace Qt::StringLiterals;
 
+#include <QCoreApplication>
+
 namespace dlo {
 
 const BrokerDescriptors &brokerDescriptors()
@@ -30,9 +34,27 @@ const BrokerDescriptors &brokerDescriptors()
     return all;
 }
 
+std::vector<const FindingType *> findingTypes()
+{
+    std::vector<const FindingType *> types(finding::all.begin(), finding::all.end());
+    for (const BrokerDescriptor *broker : brokerDescriptors())
+        std::ranges::copy(broker->findingTypes(), std::back_inserter(types));
+    return types;
+}
+
+QString groupDisplayName(const QString &group)
+{
+    for (const BrokerDescriptor *broker : brokerDescriptors()) {
+        if (QString name = broker->reservedGroupName(group); !name.isEmpty())
+            return name;
+    }
+    return group.isEmpty() ? QCoreApplication::translate("Finding", "no consumer group") : group;
+}
+
 const std::vector<DumpFormat> &dumpFormats()
 {
-    static const std::vector<DumpFormat> all{sqs::dumpFormat(), rabbitmq::dumpFormat(), kafka::dumpFormat()};
+    static const std::vector<DumpFormat> all{sqs::dumpFormat(), rabbitmq::dumpFormat(), kafka::dumpFormat(),
+                                             queen::dumpFormat()};
     return all;
 }
 

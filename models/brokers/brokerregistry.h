@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/finding.h"
 #include "brokers/credential.h"
 #include "core/httpclient.h"
 
@@ -34,6 +35,10 @@ using BrokerDescriptors = QList<const BrokerDescriptor *>;
 
 //! In the order in which they are offered.
 [[nodiscard]] const BrokerDescriptors &brokerDescriptors();
+//! The general ones, then those of each broker.
+[[nodiscard]] std::vector<const FindingType *> findingTypes();
+//! \a group, or translated words if it is empty or a broker's reserved name.
+[[nodiscard]] QString groupDisplayName(const QString &group);
 //! The broker of a connection that names none.
 [[nodiscard]] const BrokerDescriptor &defaultDescriptor();
 [[nodiscard]] QString defaultBrokerKind();

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/finding.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/clientconfig.h"
 #include "brokers/urlinput.h"
@@ -166,6 +167,8 @@ public:
     [[nodiscard]] virtual Vocabulary vocabulary() const;
     //! The display name of a consumer group that the broker reserves; empty for any other group.
     [[nodiscard]] virtual QString reservedGroupName(const QString & /*group*/) const { return {}; }
+    //! The findings that only its ActionPreview reports.
+    [[nodiscard]] virtual std::span<const FindingType *const> findingTypes() const { return {}; }
 
     struct Explanation
     {

@@ -51,7 +51,7 @@ QStringList enteredQueues(const QMap<QString, QString> &options)
 Error otherAccountError(const QString &bound, const QString &actual)
 {
     return {.kind = ErrorKind::Rejected,
-            .code = codeName(ErrorCode::OtherAccount),
+            .code = ErrorCode::OtherAccount,
             .serverText = bound + u'\n' + actual,
             .component = Component::Program};
 }
@@ -59,7 +59,7 @@ Error otherAccountError(const QString &bound, const QString &actual)
 Error unknownAccountError(const QString &bound)
 {
     return {.kind = ErrorKind::Rejected,
-            .code = codeName(ErrorCode::AccountUnknown),
+            .code = ErrorCode::AccountUnknown,
             .serverText = bound,
             .component = Component::Program};
 }

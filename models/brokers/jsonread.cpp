@@ -199,12 +199,12 @@ JsonMembers JsonMembers::object(QByteArrayView key)
 Result<JsonAnswer> JsonAnswer::read(QByteArray body)
 {
     if (isWebPage(body))
-        return fail(malformed(codeName(ErrorCode::Html)));
+        return fail(malformed(ErrorCode::Html));
     if (body.trimmed().isEmpty())
         return fail(malformed(u"empty-answer"_s));
     auto index = JsonIndex::of(body, indexedLevels);
     if (!index)
-        return fail(malformed(codeName(ErrorCode::InvalidJson), u"byte %1"_s.arg(jsoncheck::check(body).offset)));
+        return fail(malformed(ErrorCode::InvalidJson, u"byte %1"_s.arg(jsoncheck::check(body).offset)));
     JsonAnswer answer;
     answer.m_page = std::make_shared<const QByteArray>(std::move(body)); // shares its bytes with the index
     answer.m_index = std::make_shared<const JsonIndex>(std::move(*index));
@@ -288,14 +288,14 @@ bool isWebPage(QByteArrayView body)
     return body.trimmed().startsWith('<');
 }
 
-Error malformed(const QString &code, const QString &what)
+Error malformed(const ErrorId &code, const QString &what)
 {
     return {.kind = ErrorKind::Malformed, .code = code, .serverText = what};
 }
 
 Error wrongMember(const QString &name)
 {
-    return malformed(codeName(ErrorCode::WrongMember), name);
+    return malformed(ErrorCode::WrongMember, name);
 }
 
 } // namespace dlo::jsonread

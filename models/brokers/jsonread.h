@@ -145,7 +145,7 @@ struct JsonList
 [[nodiscard]] bool isWebPage(QByteArrayView body);
 
 //! An answer that is not what was asked for. \a code is one of ours, \a what names the place.
-[[nodiscard]] Error malformed(const QString &code, const QString &what = {});
+[[nodiscard]] Error malformed(const ErrorId &code, const QString &what = {});
 //! The same for a member that is missing or of the wrong type.
 [[nodiscard]] Error wrongMember(const QString &name);
 

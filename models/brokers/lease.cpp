@@ -56,7 +56,7 @@ private:
 
 Error leaseLostError()
 {
-    return {.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::LeaseLost)};
+    return {.kind = ErrorKind::Conflict, .code = ErrorCode::LeaseLost};
 }
 
 std::shared_ptr<Lease> makeDirectLease(const QObject *broker, Settler settle)

@@ -66,7 +66,9 @@ struct ReadReport
 //! A refusal to read that LetterQuery::whateverItDoes overrides.
 [[nodiscard]] inline bool isReadRisk(const Error &error)
 {
-    return error.kind == ErrorKind::Rejected && error.code.startsWith(QLatin1StringView("reading-"));
+    return error.kind == ErrorKind::Rejected
+        && (error.code == ErrorCode::ReadingMovesLetters
+            || error.code.brokerCode().startsWith(QLatin1StringView("reading-")));
 }
 
 } // namespace dlo

@@ -260,7 +260,7 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
         seen.insert({link.name, linkPath});
         if (seen.size() > maxReferences)
             co_return fail({.kind = ErrorKind::TooLarge,
-                            .code = codeName(ErrorCode::TooManyReferences),
+                            .code = ErrorCode::TooManyReferences,
                             .component = Component::SchemaRegistry});
         auto document = co_await get(serialized ? QByteArray(linkPath + "&format=serialized") : linkPath);
         if (!document)
@@ -268,9 +268,8 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
         document->subject = subject;
         bytes += document->text.size();
         if (bytes > maxSchemaBytes)
-            co_return fail({.kind = ErrorKind::TooLarge,
-                            .code = codeName(ErrorCode::TooLarge),
-                            .component = Component::SchemaRegistry});
+            co_return fail(
+                {.kind = ErrorKind::TooLarge, .code = ErrorCode::TooLarge, .component = Component::SchemaRegistry});
         open.push_back({.name = link.name, .document = *std::move(document)});
     }
     co_return std::make_shared<const RegisteredSchema>(std::move(schema));

@@ -74,6 +74,7 @@ struct Queue
     bool isRoleUncertain = false;
     qint64 notPending = 0; //!< messages in flight or delayed, where \c pending leaves them out
     bool isFull = false; //!< at a length limit, so that further dead letters are lost
+    bool hasSingleActiveConsumer = false; //!< so the order of its messages matters
 
     [[nodiscard]] bool isDeadLetterQueue() const { return marked || errorQueue || !sources.isEmpty(); }
 };
@@ -108,7 +109,11 @@ struct ConsumerGroup
     QString filter = {}; //!< the condition that a message must meet to reach it; empty: none
     QMap<int, qint64> committed = {}; //!< on a partitioned log: the next offset to read, by partition
     qint64 unreadPartitions = 0; //!< on such a log: those with records but no offset, which lag leaves out
+    bool conflates = false; //!< it receives only the newest message of a partition
 };
+
+//! Where partitions have names, that of a message whose producer names none. It implies no order.
+inline constexpr QLatin1StringView unnamedPartition("Default");
 
 //! Where a dead letter lies. Names are as the broker spells them.
 struct Address
@@ -270,6 +275,11 @@ struct DeadLetter
     [[nodiscard]] bool isLogRecord() const;
 };
 
+//! The group of a command-line tool, which processes nothing.
+[[nodiscard]] inline bool isConsoleConsumer(const QString &group)
+{
+    return group.startsWith(QLatin1StringView("console-consumer-"));
+}
 //! \a group consumes the log that \a letter is in, and has committed an offset beyond it.
 [[nodiscard]] bool hasPassed(const ConsumerGroup &group, const DeadLetter &letter);
 

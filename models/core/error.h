@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "core/errorcode.h"
+
 #include <QString>
 
 #include <chrono>
@@ -53,8 +55,8 @@ struct Error
     ErrorKind kind = ErrorKind::Network;
     //! HTTP status of the answer, 0 when there was none.
     int httpStatus = 0;
-    //! The broker's own code when it sends one ("no_such_route", "rate_limited"), or one of ours in kebab-case.
-    QString code = {};
+    //! One of ours, or the broker's own when it sends one ("no_such_route", "rate_limited").
+    ErrorId code = {};
     //! The server's or the operating system's words, untranslated, at most maxServerText characters. Plain text: data,
     //! never markup.
     QString serverText = {};
@@ -79,8 +81,7 @@ struct Error
 //! port.
 [[nodiscard]] inline bool isProxyError(const Error &error)
 {
-    return (error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout)
-        && error.code.startsWith(QLatin1StringView("proxy"));
+    return (error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout) && isProxyCode(error.code.value());
 }
 
 //! Of a call whose connection was closed before anything was sent.

@@ -5,6 +5,8 @@
 
 #include "core/enumcodes.h"
 
+#include <QHash>
+
 namespace dlo {
 
 QString errorcodes::codeName(ErrorCode code)
@@ -14,16 +16,28 @@ QString errorcodes::codeName(ErrorCode code)
 
 ErrorCode errorcodes::errorCodeOf(const QString &name)
 {
-    for (int code = 0; code < int(ErrorCode::Other); ++code) {
-        if (name == ErrorCode(code))
-            return ErrorCode(code);
-    }
-    return ErrorCode::Other;
+    static const auto byName = [] {
+        QHash<QString, ErrorCode> codes;
+        for (int code = 0; code < int(ErrorCode::Other); ++code)
+            codes.insert(codeName(ErrorCode(code)), ErrorCode(code));
+        return codes;
+    }();
+    return byName.value(name, ErrorCode::Other);
 }
 
 bool errorcodes::operator==(const QString &name, ErrorCode code)
 {
     return name == codeName(code);
+}
+
+ErrorId::ErrorId(const QString &text)
+    : m_value(errorCodeOf(text))
+    , m_brokerCode(m_value == ErrorCode::Other ? text : QString())
+{ }
+
+const QString &ErrorId::text() const
+{
+    return m_value == ErrorCode::Other ? m_brokerCode : enumCodes<ErrorCode>().at(qsizetype(m_value));
 }
 
 } // namespace dlo

@@ -13,8 +13,8 @@ namespace dlo {
 namespace errorcodes {
 Q_NAMESPACE
 
-/*! The problems that shared code tells apart. Error::code is text, because it also carries the brokers' own codes.
- * Scripts and the journal see these names in kebab-case, so never rename one. */
+//! The problems that shared code tells apart. Scripts and the journal see these names in kebab-case, so never rename
+//! one.
 enum class ErrorCode : std::uint8_t
 {
     // Alerts
@@ -85,25 +85,33 @@ enum class ErrorCode : std::uint8_t
     TooManyKeys,
     // Plans and exports
     ChangeDecrypted,
+    FileContent,
+    FileEmpty,
+    FileEncoding,
     FileExists,
     FileIsFolder,
     FileNotRead,
     FileNotWritten,
+    FileTooLarge,
     HeadTooLarge,
     LetterTooLarge,
+    PlanChange,
     PlanDamaged,
     PlanEmpty,
+    PlanFile,
     PlanFileChanged,
     PlanFileInUse,
     PlanFileNotRead,
     PlanForeign,
     PlanIncomplete,
     PlanLettersFile,
+    PlanLineTooLong,
     PlanMissingMember,
     PlanNewer,
     PlanTooLarge,
     PlanTooManyLetters,
     PlanUnknownMember,
+    PlanWrongMember,
     // Headers
     HeaderNameEmpty,
     HeaderNameInvalid,
@@ -144,7 +152,11 @@ enum class ErrorCode : std::uint8_t
     EndlessPages,
     Html,
     OtherAccount,
+    Proxy,
     ProxyAuthentication,
+    ProxyNotFound,
+    ProxyRefused,
+    ProxyTimeout,
     ProxyTunnel,
     RedirectRefused,
     TlsFile,
@@ -193,9 +205,62 @@ Q_ENUM_NS(ErrorCode)
 [[nodiscard]] ErrorCode errorCodeOf(const QString &name);
 [[nodiscard]] bool operator==(const QString &name, ErrorCode code);
 
+// These rely on the order of the enumerators.
+[[nodiscard]] constexpr bool isProxyCode(ErrorCode code)
+{
+    return code >= ErrorCode::Proxy && code <= ErrorCode::ProxyTunnel;
+}
+[[nodiscard]] constexpr bool isProfilesCode(ErrorCode code)
+{
+    return code >= ErrorCode::ProfilesFaulty && code <= ErrorCode::ProfilesUnreadable;
+}
+[[nodiscard]] constexpr bool isFileCode(ErrorCode code)
+{
+    return code >= ErrorCode::FileContent && code <= ErrorCode::FileTooLarge;
+}
+[[nodiscard]] constexpr bool isPlanCode(ErrorCode code)
+{
+    return code >= ErrorCode::PlanChange && code <= ErrorCode::PlanWrongMember;
+}
+[[nodiscard]] constexpr bool isPlanFileAccessCode(ErrorCode code)
+{
+    return code >= ErrorCode::PlanFileChanged && code <= ErrorCode::PlanFileNotRead;
+}
+
 } // namespace errorcodes
 
 using errorcodes::ErrorCode;
 using errorcodes::errorCodeOf;
+
+//! Error::code: an ErrorCode, or the text of a code that only one broker's folder knows. Text is parsed once, here.
+class ErrorId
+{
+public:
+    ErrorId() = default;
+    ErrorId(ErrorCode code)
+        : m_value(code)
+    { }
+    ErrorId(const QString &text);
+    ErrorId(QLatin1StringView text)
+        : ErrorId(QString(text))
+    { }
+
+    [[nodiscard]] ErrorCode value() const { return m_value; } //!< Other for a broker's code, and for none
+    [[nodiscard]] const QString &brokerCode() const { return m_brokerCode; } //!< empty unless value() is Other
+    [[nodiscard]] bool isEmpty() const { return m_value == ErrorCode::Other && m_brokerCode.isEmpty(); }
+    //! As it is printed and stored.
+    [[nodiscard]] const QString &text() const;
+    operator const QString &() const { return text(); }
+
+    bool operator==(const ErrorId &) const = default;
+    bool operator==(ErrorCode code) const { return m_value == code; }
+    bool operator==(const QString &code) const { return text() == code; }
+    bool operator==(QLatin1StringView code) const { return text() == code; }
+    bool operator==(const char16_t *code) const { return text() == QStringView(code); }
+
+private:
+    ErrorCode m_value = ErrorCode::Other;
+    QString m_brokerCode;
+};
 
 } // namespace dlo

@@ -35,7 +35,7 @@ struct PendingWait
     bool elapsed = false;
 };
 
-Error refused(ErrorKind kind, const QString &code)
+Error refused(ErrorKind kind, const ErrorId &code)
 {
     return {.kind = kind, .code = code, .component = Component::Program};
 }

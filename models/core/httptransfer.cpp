@@ -356,8 +356,7 @@ void HttpTransfer::release()
 Result<HttpResponse> HttpTransfer::evaluate()
 {
     if (m_loginRejected)
-        return fail(
-            {.kind = ErrorKind::Network, .code = codeName(ErrorCode::ProxyAuthentication), .serverText = m_proxyName});
+        return fail({.kind = ErrorKind::Network, .code = ErrorCode::ProxyAuthentication, .serverText = m_proxyName});
     if (!m_reply)
         return fail(stopped(m_stopReason.value_or(ErrorKind::Cancelled), 0));
     const int status = statusOf(*m_reply);
@@ -425,7 +424,7 @@ Error HttpTransfer::stopped(ErrorKind reason, int status) const
 {
     if (reason == ErrorKind::Timeout && m_route != ProxyRoute::Direct && !mayBeSent())
         return {.kind = reason,
-                .code = u"proxy-timeout"_s,
+                .code = ErrorCode::ProxyTimeout,
                 .serverText = m_proxyName,
                 .mayHaveHappened = mayHaveHappened(false)};
     QString code = u"cancelled"_s;

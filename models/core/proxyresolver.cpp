@@ -30,8 +30,7 @@ Result<void> ProxyResolver::setOptions(const ProxyOptions &options)
 {
     const auto settings = ProxySettings::parse(options.setting);
     if (!settings)
-        return fail(
-            {.kind = ErrorKind::Rejected, .code = codeName(ErrorCode::BadProxy), .component = Component::Program});
+        return fail({.kind = ErrorKind::Rejected, .code = ErrorCode::BadProxy, .component = Component::Program});
     m_settings = *settings;
     m_password = options.password;
     return {};

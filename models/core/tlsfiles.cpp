@@ -30,7 +30,7 @@ constexpr qint64 largestTlsFile = qint64(4) * 1024 * 1024; // a CA bundle has so
 std::unexpected<Error> badFile(const FileFault &fault)
 {
     return fail({.kind = ErrorKind::Tls,
-                 .code = codeName(ErrorCode::TlsFile),
+                 .code = ErrorCode::TlsFile,
                  .serverText = fault.sentence().left(Error::maxServerText),
                  .component = Component::File});
 }

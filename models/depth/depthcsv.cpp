@@ -17,7 +17,7 @@ File::File(const QString &name)
 Error File::error() const
 {
     return {.kind = ErrorKind::Unavailable,
-            .code = codeName(ErrorCode::FileNotWritten),
+            .code = ErrorCode::FileNotWritten,
             .serverText = m_file.errorString().left(Error::maxServerText),
             .component = Component::File};
 }

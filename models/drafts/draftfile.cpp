@@ -91,7 +91,7 @@ Result<void> DraftFile::open()
     if (!opened && m_db.format().isUnusable(opened.error())) {
         if (m_lock->hasOthers())
             return fail({.kind = ErrorKind::Unavailable,
-                         .code = codeName(ErrorCode::DraftsInUse),
+                         .code = ErrorCode::DraftsInUse,
                          .serverText = opened.error().code,
                          .component = Component::Drafts});
         const auto name = setAside(m_file, m_db.format());
@@ -199,9 +199,8 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
         }
         query.finish();
         if (!oldest)
-            return fail({.kind = ErrorKind::Unavailable,
-                         .code = codeName(ErrorCode::DraftsFull),
-                         .component = Component::Drafts});
+            return fail(
+                {.kind = ErrorKind::Unavailable, .code = ErrorCode::DraftsFull, .component = Component::Drafts});
         query.prepare(u"DELETE FROM drafts WHERE connection=? AND letter_key=?"_s);
         query.addBindValue(text(oldest->connection));
         query.addBindValue(oldest->letter.toString());
@@ -216,8 +215,7 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
 Result<DraftFile::Saved> DraftFile::save(const DraftRecord &draft)
 {
     if (draft.isTooLarge())
-        return fail(
-            {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::DraftTooLarge), .component = Component::Drafts});
+        return fail({.kind = ErrorKind::TooLarge, .code = ErrorCode::DraftTooLarge, .component = Component::Drafts});
     if (auto opened = open(); !opened)
         return fail(opened.error());
     const auto record = writeDraftRecord(draft);
@@ -296,8 +294,7 @@ Result<DraftRecord> DraftFile::read(const QString &connection, const LetterKey &
     if (auto done = m_db.run(query); !done)
         return fail(done.error());
     if (!query.next())
-        return fail(
-            {.kind = ErrorKind::NotFound, .code = codeName(ErrorCode::NoDraft), .component = Component::Drafts});
+        return fail({.kind = ErrorKind::NotFound, .code = ErrorCode::NoDraft, .component = Component::Drafts});
     auto draft = readDraftRecord(query.value(0).toByteArray(), query.value(1).toByteArray());
     if (!draft)
         return fail({.kind = ErrorKind::Malformed, .code = u"draft-unreadable"_s, .component = Component::Drafts});

@@ -30,11 +30,9 @@ std::optional<Error> whyNotWritable(const QString &file, bool replace)
 {
     const QFileInfo there(file);
     if (there.isDir())
-        return Error{
-            .kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::FileIsFolder), .component = Component::File};
+        return Error{.kind = ErrorKind::Unavailable, .code = ErrorCode::FileIsFolder, .component = Component::File};
     if (!replace && (there.exists() || there.isSymLink()))
-        return Error{
-            .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::FileExists), .component = Component::File};
+        return Error{.kind = ErrorKind::Conflict, .code = ErrorCode::FileExists, .component = Component::File};
     return std::nullopt;
 }
 
@@ -52,7 +50,7 @@ Result<void> openForExport(QSaveFile &file, bool replace)
 Error notWritten(const QString &words)
 {
     return {.kind = ErrorKind::Unavailable,
-            .code = codeName(ErrorCode::FileNotWritten),
+            .code = ErrorCode::FileNotWritten,
             .serverText = words.left(Error::maxServerText),
             .component = Component::File};
 }
@@ -72,8 +70,7 @@ Result<void> LettersWriter::begin(const LettersHead &head)
 {
     auto line = letterline::writeHead(head);
     if (line.size() > lettersfile::longestHead)
-        return fail(
-            {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::HeadTooLarge), .component = Component::File});
+        return fail({.kind = ErrorKind::TooLarge, .code = ErrorCode::HeadTooLarge, .component = Component::File});
     return addLines(line.append('\n'), 0);
 }
 
@@ -89,8 +86,7 @@ Result<void> LettersWriter::encode(QByteArray &lines, const DeadLetter &letter, 
         }
     }
     lines.truncate(begin);
-    return fail(
-        {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::LetterTooLarge), .component = Component::File});
+    return fail({.kind = ErrorKind::TooLarge, .code = ErrorCode::LetterTooLarge, .component = Component::File});
 }
 
 Result<void> LettersWriter::add(const DeadLetter &letter, letterline::PayloadUse use,

@@ -72,7 +72,7 @@ struct JournalEntry
     bool removesSiblings = false;
     //! For a claim only: the user confirmed sending a message that may have been sent before.
     bool knowsSentBefore = false;
-    //! For a claim: Broker::losesFailures(). No later read of the DLQ counts as a check.
+    //! For a claim: RedriveRequest::isUnverifiable. No later read of the DLQ counts as a check.
     bool isUnverifiable = false;
     //! For a claim only: PreparedMessage::otherTransactionIds, which count as sent before too.
     QStringList otherTransactionIds = {};

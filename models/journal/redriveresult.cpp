@@ -28,7 +28,7 @@ LetterRefusal codeFor(const Verdict &verdict)
 {
     if (verdict.code != VerdictCode::None || !verdict.error)
         return {verdict.code, verdict.detail};
-    return {.detail = verdict.error->code.isEmpty() ? nameOf(verdict.error->kind) : verdict.error->code};
+    return {.detail = verdict.error->code.isEmpty() ? nameOf(verdict.error->kind) : verdict.error->code.text()};
 }
 
 //! What the whole run is in trouble with.
@@ -49,6 +49,8 @@ HaltReason haltFor(const Verdict &verdict)
         return HaltReason::PlanFileNotRead;
     case VerdictCode::GoneMeanwhile:
         return HaltReason::SecondOperator;
+    case VerdictCode::Buffered:
+        return HaltReason::Buffering;
     default:
         break;
     }

@@ -122,6 +122,7 @@ enum class HaltReason : std::uint8_t
     DestinationFull,
     OrderInDoubt, //!< the remaining messages would overtake one whose outcome is unknown
     ServerRedriveRunning, //!< the broker is redriving the same DLQ
+    Buffering, //!< the broker accepts copies without storing them, as in maintenance mode
 };
 Q_ENUM_NS(HaltReason)
 

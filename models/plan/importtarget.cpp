@@ -43,8 +43,8 @@ bool hasSource(const DeadLetter &letter, ImportFormat::Kind kind, const ImportTa
     if (target.can.deadLetterQueues && !target.marks.value(letter.address.queue).isEmpty())
         return true;
     // A broker with a DLQ for each consumer group lists a dead letter under the queue that it came from.
-    return kind == ImportFormat::Kind::Export && !letter.address.queue.isEmpty()
-        && (!letter.address.group.isEmpty() || !target.can.deadLetterQueues);
+    return !letter.address.queue.isEmpty()
+        && (!letter.address.group.isEmpty() || (kind == ImportFormat::Kind::Export && !target.can.deadLetterQueues));
 }
 
 //! By the connection's failure mapping, which the readers do not know.

@@ -43,7 +43,7 @@ constexpr std::array<QByteArrayView, 7> paceNames{"atOnce",   "perSecond",    "k
 constexpr std::array<QByteArrayView, 2> limitNames{"share", "among"};
 constexpr std::array<QByteArrayView, 2> canaryNames{"letters", "waitMs"};
 
-PlanFault malformed(const QString &code, const QString &member = {})
+PlanFault malformed(const ErrorId &code, const QString &member = {})
 {
     return {.error = {.kind = ErrorKind::Malformed, .code = code, .component = Component::File}, .member = member};
 }
@@ -59,10 +59,10 @@ void appendPlace(QByteArray &out, const std::optional<Destination> &to)
     out += '}';
 }
 
-QByteArray paceText(const RedrivePace &pace)
+QByteArray paceText(const RunOptions &pace)
 {
     QByteArray out("{");
-    appendNumber(out, "atOnce", pace.atOnce);
+    appendNumber(out, "atOnce", pace.concurrency);
     appendReal(out, "perSecond", pace.perSecond);
     appendFlag(out, "keepOrder", pace.keepOrder);
     appendFlag(out, "stopPartition", pace.stopPartition);
@@ -108,7 +108,7 @@ struct Reading
                            problem->member));
         }
         if (const auto other = names.empty() ? std::nullopt : of.firstBut(names))
-            note(malformed(codeName(ErrorCode::PlanUnknownMember), QString::fromUtf8(other->left(100))));
+            note(malformed(ErrorCode::PlanUnknownMember, QString::fromUtf8(other->left(100))));
     }
     void note(PlanFault what)
     {
@@ -153,13 +153,13 @@ Canary readCanary(Reading &reading, QByteArrayView value)
     return canary;
 }
 
-RedrivePace readPace(Reading &reading, QByteArrayView value)
+RunOptions readPace(Reading &reading, QByteArrayView value)
 {
-    RedrivePace pace;
+    RunOptions pace;
     reading.object(value, "pace", paceNames, [&](JsonObject &of) {
         for (const auto name : paceNames)
             of.require(name);
-        pace.atOnce = int(of.integer("atOnce", 1, RedrivePace::mostAtOnce).value_or(pace.atOnce));
+        pace.concurrency = int(of.integer("atOnce", 1, RunOptions::mostConcurrency).value_or(pace.concurrency));
         pace.perSecond = of.real("perSecond", 1e-6, fastest);
         pace.keepOrder = of.flag("keepOrder").value_or(false);
         pace.stopPartition = of.flag("stopPartition").value_or(false);
@@ -294,14 +294,14 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
 {
     auto object = JsonObject::read(line);
     if (!object)
-        return std::unexpected(malformed(codeName(ErrorCode::PlanForeign)));
+        return std::unexpected(malformed(ErrorCode::PlanForeign));
     const auto format = object->bytes("format");
     const auto version = object->integer("version", 1);
     if (!format || *format != planfile::format || !version)
         return std::unexpected(
             malformed(isLettersFile(line) ? codeName(ErrorCode::PlanLettersFile) : codeName(ErrorCode::PlanForeign)));
     if (*version > planfile::newestVersion)
-        return std::unexpected(malformed(codeName(ErrorCode::PlanNewer)));
+        return std::unexpected(malformed(ErrorCode::PlanNewer));
     PlanHead head{.statesPace = true};
     Reading reading;
     const auto names = std::span<const QByteArrayView>(headNames).first(namesOfVersion[std::size_t(*version) - 1]);

@@ -29,11 +29,9 @@ constexpr std::size_t blocksAhead = 8;
 std::optional<Error> whyNotStorable(const PlanWriting &what)
 {
     if (what.plan.head.change.specification().decrypted && !what.decrypted)
-        return Error{
-            .kind = ErrorKind::Rejected, .code = codeName(ErrorCode::ChangeDecrypted), .component = Component::Program};
+        return Error{.kind = ErrorKind::Rejected, .code = ErrorCode::ChangeDecrypted, .component = Component::Program};
     if (qint64(what.plan.letters.size()) > planfile::mostLetters)
-        return Error{
-            .kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::PlanTooManyLetters), .component = Component::File};
+        return Error{.kind = ErrorKind::TooLarge, .code = ErrorCode::PlanTooManyLetters, .component = Component::File};
     return std::nullopt;
 }
 
@@ -81,8 +79,7 @@ Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWrit
         head.who = journalrow::userName();
     auto line = planhead::write(head);
     if (line.size() > planfile::longestHead)
-        return fail(
-            {.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::HeadTooLarge), .component = Component::File});
+        return fail({.kind = ErrorKind::TooLarge, .code = ErrorCode::HeadTooLarge, .component = Component::File});
     if (auto begun = writer.addLines(line.append('\n'), 0); !begun)
         return begun;
 
@@ -131,9 +128,8 @@ PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop, std:
     const QFileInfo there(what.file);
     if (!what.plan.file.isEmpty() && there.exists()
         && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
-        return {.error = Error{.kind = ErrorKind::Conflict,
-                               .code = codeName(ErrorCode::PlanFileInUse),
-                               .component = Component::File}};
+        return {.error
+                = Error{.kind = ErrorKind::Conflict, .code = ErrorCode::PlanFileInUse, .component = Component::File}};
     QSaveFile file(what.file); // without commit() nothing of it stays
     if (const auto opened = openForExport(file, what.replace); !opened)
         return {.error = opened.error()};

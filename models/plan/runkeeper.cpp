@@ -117,8 +117,8 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     m_record.counts.add(qsizetype(plan.letters.size()));
     if (const auto purged = co_await journalqueries::isBeingPurged(journal, m_record.broker, plan.letters);
         !purged || *purged)
-        co_return fail(purged.error_or(Error{
-            .kind = ErrorKind::Conflict, .code = codeName(ErrorCode::BeingPurged), .component = Component::Program}));
+        co_return fail(purged.error_or(
+            Error{.kind = ErrorKind::Conflict, .code = ErrorCode::BeingPurged, .component = Component::Program}));
     if (!self)
         co_return runStopped();
     const QString folder = keptplan::folderOf(*m_journal);
@@ -261,7 +261,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
     const auto taken = co_await journal->takeOverRun(id);
     if (!taken)
         co_return fail(taken.error());
-    Error error{.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::RunNotKept), .component = Component::Program};
+    Error error{.kind = ErrorKind::Conflict, .code = ErrorCode::RunNotKept, .component = Component::Program};
     if (journal && !taken->planFile.isEmpty()) {
         const PlanOpening what{.file = taken->planFile};
         auto reading = QtConcurrent::run([what] { return openPlan(what); });
@@ -280,9 +280,8 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
                 co_return runStopped();
             if (!keepsOrder) {
                 co_await journal->leaveRun(id);
-                co_return fail({.kind = ErrorKind::Conflict,
-                                .code = codeName(ErrorCode::OrderInDoubt),
-                                .component = Component::Program});
+                co_return fail(
+                    {.kind = ErrorKind::Conflict, .code = ErrorCode::OrderInDoubt, .component = Component::Program});
             }
             if (rest.plan.letters.empty())
                 co_await close(journal, *taken, RunRecord::State::Ended, rest.before);

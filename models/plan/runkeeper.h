@@ -60,7 +60,7 @@ public:
     /*! Takes over an interrupted run and reads what is left of it: no letters, when nothing is; then it is Ended now
         and not held any more. Conflict "claimed" (another process works on it), "settled" (it has ended before, or
         there is none), "run-not-kept" (see begin(); 0.1.0 also kept no large plans), "order-in-doubt"
-       (RedrivePace::stopPartition, and letters wait behind one of unknown outcome); the codes of PlanFault when the
+       (RunOptions::stopPartition, and letters wait behind one of unknown outcome); the codes of PlanFault when the
        plan's file cannot be read. After an error it is as it was. */
     static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id);
     //! Ends an interrupted run for good; its letters are left as they are. Conflict as take().

@@ -7,6 +7,7 @@
 #include "plan/brokerpayloads.h"
 #include "plan/keptplan.h"
 #include "core/errorcode.h"
+#include "redrive/preflight/preflight.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -57,6 +58,20 @@ RunLauncher *RunLauncher::create(const RunKeeper::Rest &rest, const MakeRunner &
     return launcher;
 }
 
+QCoro::Task<Result<void>> RunLauncher::launchAfter(Preflight *check, Review review)
+{
+    const QPointer<RunLauncher> self(this);
+    const QPointer<Preflight> preflight(check);
+    check->setMode(Preflight::Mode::Preview);
+    co_await check->runToEnd();
+    if (!self || !preflight)
+        co_return Result<void>();
+    m_runner->setUnverifiable(preflight->report().unverifiable);
+    if (!co_await review() || !self)
+        co_return Result<void>();
+    co_return co_await launch();
+}
+
 QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
 {
     const QPointer<RunLauncher> self(this);
@@ -75,8 +90,8 @@ QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
             m_keeper->leave();
             const Error &error = whole.error();
             co_return fail({.kind = error.kind,
-                            .code = codeName(ErrorCode::PayloadsNotRead),
-                            .serverText = error.serverText.isEmpty() ? error.code : error.serverText,
+                            .code = ErrorCode::PayloadsNotRead,
+                            .serverText = error.serverText.isEmpty() ? error.code.text() : error.serverText,
                             .component = error.component});
         }
         m_runner->setWhole(*std::move(whole));

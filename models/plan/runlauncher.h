@@ -8,6 +8,8 @@
 
 namespace dlo {
 
+class Preflight;
+
 //! Binds \a head to the broker and account that it is made for, and says when and by which version.
 void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, const QString &connection,
                const QUrl &url);
@@ -25,7 +27,7 @@ public:
     //! A new run of \a plan, which launch() starts.
     [[nodiscard]] static RunLauncher *create(const SavedPlan &plan, const MakeRunner &make, Journal &journal,
                                              RunKeeper::Attended attended);
-    //! What is left of an interrupted run, which launch() resumes.
+    //! What is left of an interrupted run, which launchAfter() resumes.
     [[nodiscard]] static RunLauncher *create(const RunKeeper::Rest &rest, const MakeRunner &make, Journal &journal,
                                              RunKeeper::Attended attended);
 
@@ -33,6 +35,11 @@ public:
     //! still Ready. A runner that was cancelled meanwhile is not started. After "payloads-not-read" (see
     //! brokerpayloads.h) the run can be resumed later.
     QCoro::Task<Result<void>> launch(std::optional<EpochMs> at = std::nullopt);
+    //! Shows what the check has found. False: the run does not start.
+    using Review = std::function<QCoro::Task<bool>()>;
+    //! For a run that has not just been reviewed, as after an interruption: runs \a check of the same plan, calls
+    //! \a review, and launches it. If the check cannot finish, the run still checks each message itself.
+    QCoro::Task<Result<void>> launchAfter(Preflight *check, Review review);
 
     [[nodiscard]] RedriveRunner &runner() const { return *m_runner; }
     [[nodiscard]] RunKeeper &keeper() const { return *m_keeper; }

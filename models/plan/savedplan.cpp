@@ -48,7 +48,8 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .payloadsAtBroker = head.payloadsAtBroker,
                      .copy = head.copy,
                      .hasValuePerMessage = head.change.specification().kind == ChangeSpecification::Kind::Lookup,
-                     .hasDecryptedValues = head.change.specification().decrypted};
+                     .hasDecryptedValues = head.change.specification().decrypted,
+                     .unverifiable = unverifiable};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);
     return plan;

@@ -52,7 +52,7 @@ struct PlanHead
     bool knowsSentBefore = false;
     SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
     IdScheme ids = IdScheme::Shared;
-    RedrivePace pace = {}; //!< Canary::look is not kept
+    RunOptions pace = {}; //!< Canary::look is not kept
     bool payloadsAtBroker = false; //!< as in RedrivePlan; writePlan() then leaves the plain payloads out
     CopyOptions copy = {};
     bool statesPace = false; //!< it was read from a plan file
@@ -68,6 +68,7 @@ struct SavedPlan
     QString file = {}; //!< from which \c whole reads; empty: no file is needed
     qint64 payloadBytes = 0; //!< of all letters, here or in the file
     qint64 leftOut = 0; //!< letters whose decrypted payload was not written into the file
+    QSet<QString> unverifiable = {}; //!< as in RedrivePlan; not in the file, since each start checks again
 
     //! To be carried out.
     [[nodiscard]] RedrivePlan redrivePlan() const;

@@ -15,6 +15,17 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         payloadrecovery.h
         preconditions.cpp
         preconditions.h
+        preflight/brokercheck.cpp preflight/brokercheck.h
+        preflight/checkedmessage.cpp preflight/checkedmessage.h
+        preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
+        preflight/contentcheck.cpp preflight/contentcheck.h
+        preflight/destinationcheck.cpp preflight/destinationcheck.h
+        preflight/duplicatecheck.cpp preflight/duplicatecheck.h
+        preflight/ordercheck.cpp preflight/ordercheck.h
+        preflight/overtakecheck.cpp preflight/overtakecheck.h
+        preflight/preflightcheck.cpp preflight/preflightcheck.h
+        preflight/removalcheck.cpp preflight/removalcheck.h
+        preflight/repeatfailurecheck.cpp preflight/repeatfailurecheck.h
         preflight/preflight.cpp
         preflight/preflight.h
         preflight/preflightreport.cpp
@@ -46,6 +57,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         canarytrial.h
         haltpolicy.cpp
         haltpolicy.h
+        ordertracker.cpp ordertracker.h
         outcomes.cpp
         outcomes.h
         queueactions.cpp

@@ -25,7 +25,7 @@ namespace {
 using failurequeues::messagesIn;
 using failurequeues::visitQueue;
 
-Error canaryError(const QString &code, const QString &queue = {}, ErrorKind kind = ErrorKind::Conflict)
+Error canaryError(const ErrorId &code, const QString &queue = {}, ErrorKind kind = ErrorKind::Conflict)
 {
     return {.kind = kind, .code = code, .serverText = queue, .component = Component::Program};
 }
@@ -162,7 +162,7 @@ Progress progressIn(std::vector<ConsumerGroup> groups, const CanaryWatch::Sent &
                                : group.lag == 0;
     };
     std::erase_if(groups, [&sent](const ConsumerGroup &group) {
-        return group.queue != sent.verdict.to.queue || group.name.startsWith("console-consumer-"_L1);
+        return group.queue != sent.verdict.to.queue || isConsoleConsumer(group.name);
     });
     const auto isOther = [&failedGroup](const ConsumerGroup &group) { return !group.name.endsWith(failedGroup); };
     const auto ownsRetryGroup
@@ -313,7 +313,7 @@ QCoro::Task<Result<void>> CanaryWatch::awaitConsumption(QPointer<Broker> broker,
         if (worst.first == Progress::Consumed)
             co_return {};
         if (worst.first == Progress::NoConsumer || grace.hasExpired())
-            co_return fail(canaryError(codeName(ErrorCode::NotConsumed), worst.second));
+            co_return fail(canaryError(ErrorCode::NotConsumed, worst.second));
         co_await QCoro::sleepFor(std::chrono::seconds(1));
     }
 }
@@ -413,14 +413,13 @@ QCoro::Task<Result<int>> CanaryWatch::countFailedAgain(QPointer<Broker> broker, 
             watched->withoutDlq.insert(destination);
     }
     if (!watched->withoutDlq.isEmpty())
-        co_return fail(
-            canaryError(codeName(ErrorCode::NoDeadLetterQueue), *watched->withoutDlq.cbegin(), ErrorKind::NotFound));
+        co_return fail(canaryError(ErrorCode::NoDeadLetterQueue, *watched->withoutDlq.cbegin(), ErrorKind::NotFound));
     if (!search->read)
         co_return fail(search->read.error());
     if (!search->unattributedIn.isEmpty())
-        co_return fail(canaryError(codeName(ErrorCode::NotAttributed), search->unattributedIn));
+        co_return fail(canaryError(ErrorCode::NotAttributed, search->unattributedIn));
     if (!watched->busyRetryQueue.isEmpty())
-        co_return fail(canaryError(codeName(ErrorCode::InRetryQueue), watched->busyRetryQueue));
+        co_return fail(canaryError(ErrorCode::InRetryQueue, watched->busyRetryQueue));
     co_return consumed.transform([] { return 0; });
 }
 

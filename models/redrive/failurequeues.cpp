@@ -147,14 +147,13 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
             co_return fail(page.error());
         sawAll = sawAll && page->tellsAll();
         if (!pages->take(*page) || limit.hasExpired())
-            co_return fail({.kind = ErrorKind::Timeout,
-                            .code = codeName(ErrorCode::ListTooLong),
-                            .component = Component::Program});
+            co_return fail(
+                {.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program});
         auto visiting
             = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
         co_await qCoro(visiting).waitForFinished();
     }
-    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotSeen)});
+    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = ErrorCode::NotSeen});
 }
 
 } // namespace dlo::failurequeues

@@ -77,12 +77,12 @@ FidelityQuestion FidelityQuestion::with(const PreflightReport *report) const
     FidelityQuestion question = *this;
     if (!report)
         return question;
-    question.unwraps = report->unwrapped > 0;
-    question.stripsHeaders = !report->strippedHeaders.isEmpty();
+    question.unwraps = report->republished.unwrapped > 0;
+    question.stripsHeaders = !report->republished.strippedHeaders.isEmpty();
     question.observed = report->differences;
-    if (report->resetsPayloads && !editsPayload)
+    if (report->republished.resetsPayloads && !editsPayload)
         question.observed[Trait::Payload] = {Fate::Changed, FateReason::RetryCountReset};
-    if (!report->keptRetryState.isEmpty())
+    if (!report->republished.keptRetryState.isEmpty())
         question.observed[Trait::Attempts] = {Fate::Kept, FateReason::RetryCountKept};
     return question;
 }

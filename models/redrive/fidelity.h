@@ -44,8 +44,8 @@ struct FidelityQuestion
     std::optional<std::vector<Header>> headers = std::nullopt;
     //! Where a broker may rewrite what it stores: whether it does with this payload. Empty: not looked at.
     std::optional<bool> storedOtherwise = std::nullopt;
-    bool unwraps = false; //!< Effect::Unwrapped
-    bool stripsHeaders = false; //!< Effect::StripsHeaders
+    bool unwraps = false; //!< RepublishCounts::unwrapped
+    bool stripsHeaders = false; //!< RepublishCounts::strippedHeaders
     std::map<Trait, CopyRules::Rule> observed = {}; //!< in the prepared messages; these replace the broker's rules
 
     //! With what \a report, which may be null, says of the prepared messages.

@@ -36,7 +36,7 @@ Outcome outcomeOf(const Error &error)
 
 VerdictCode codeOf(const Error &error)
 {
-    return isJournalTrouble(error.code) ? VerdictCode::Journal : verdictCodeOf(error.code);
+    return isJournalTrouble(error.code) ? VerdictCode::Journal : verdictCodeOf(error.code.text());
 }
 
 Verdict notBegun(Verdict verdict, const Error &error)

@@ -60,6 +60,16 @@ PlannedLetters PlannedLetters::of(const LetterList &letters)
     return planned;
 }
 
+PlannedLetters PlannedLetters::without(const QSet<quint32> &rows) const
+{
+    std::vector<quint32> rest;
+    for (quint32 row = 0; row < size(); ++row) {
+        if (!rows.contains(row))
+            rest.push_back(row);
+    }
+    return only(std::move(rest));
+}
+
 PlannedLetters PlannedLetters::resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent)
 {
     PlannedLetters rest(std::move(letters));

@@ -3,6 +3,7 @@
 
 #include "redrive/plantotals.h"
 
+#include "brokers/queueroles.h"
 #include "brokers/failures/errorsignature.h"
 #include "letters/serialindex.h"
 #include "brokers/messageidentity.h"
@@ -166,6 +167,19 @@ PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules, 
     totals.partitions = partitions.size();
     totals.groups = groups.size();
     return totals;
+}
+
+QString impliedDestination(const Capabilities &can, const std::vector<Queue> &queues, const PlanTotals &totals)
+{
+    if (!can.deadLetterQueues || totals.queues.size() != 1)
+        return {};
+    const QString dlq = *totals.queues.keyBegin();
+    const QString source = soleSourceOf(queues, dlq);
+    const qsizetype fromThere = totals.sources.value(source);
+    // A log has no dead-letter policy, and the headers of some records say nothing about the others.
+    const bool isCertain = !can.numbersPartitions || dlq.contains(source);
+    const bool isNeeded = fromThere < totals.letters && defaultDestinationOf(queues, dlq).isEmpty();
+    return isCertain && isNeeded && totals.sources.size() == (fromThere > 0 ? 1 : 0) ? source : QString();
 }
 
 bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabilities &capabilities)

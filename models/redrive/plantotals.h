@@ -36,6 +36,11 @@ struct PlanTotals
 [[nodiscard]] PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules = {},
                                   const RedrivePlan::LetterFor &whole = {});
 
+/*! Where messages go that name no source, if they are in one DLQ, that has no default destination and only one source,
+    and the others name no other. Otherwise empty. */
+[[nodiscard]] QString impliedDestination(const Capabilities &can, const std::vector<Queue> &queues,
+                                         const PlanTotals &totals);
+
 /*! True when each letter makes a copy of its own, which every consumer group gets, also where letters are of one
    message. False when the first takes the others' dead letters along, so that they are gone (queen-http.md 3.1, 3.2
    and 3.4). \a removesOriginal: for Republish. */

@@ -94,8 +94,7 @@ QCoro::Task<> resolvePurge(Action *action)
         if (!page)
             error = page.error();
         else if (limit.hasExpired())
-            error = Error{
-                .kind = ErrorKind::Timeout, .code = codeName(ErrorCode::ListTooLong), .component = Component::Program};
+            error = Error{.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program};
     }
     reader.reset();
     if (left == Left::Older)

@@ -16,7 +16,7 @@ namespace {
 
 Error incompleteCensus()
 {
-    return {.kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::NotSeen)};
+    return {.kind = ErrorKind::Unavailable, .code = ErrorCode::NotSeen};
 }
 
 QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QString queue, QDeadlineTimer limit)
@@ -41,9 +41,8 @@ QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QS
                 census.transactionIds.insert(letter.transactionId);
         }
         if (!reader->atEnd() && limit.hasExpired())
-            co_return fail({.kind = ErrorKind::Timeout,
-                            .code = codeName(ErrorCode::ListTooLong),
-                            .component = Component::Program});
+            co_return fail(
+                {.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program});
     }
     co_return census;
 }

@@ -21,15 +21,15 @@ QString partitionNumber(const DeadLetter &letter, const Destination &to)
 
 } // namespace
 
-RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
-                        const std::vector<Queue> &queues, const std::optional<Destination> &to)
+RunOptions defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
+                       const std::vector<Queue> &queues, const std::optional<Destination> &to)
 {
-    RedrivePace pace;
+    RunOptions pace;
     pace.stopPartition = needOrder(can, letters, queues, to);
     const bool hasOrder = !can.deadLetterQueues || can.numbersPartitions || can.listsInQueueOrder;
     pace.keepOrder = pace.stopPartition || (action != RedriveAction::Remove && hasOrder);
     if (!preconditions::isDoubtResolvable(can, action))
-        pace.atOnce /= 2;
+        pace.concurrency /= 2;
     return pace;
 }
 
@@ -99,6 +99,7 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     else if (to && rules.numbersPartitions())
         request.to = Destination{to->queue, partitionNumber(letter, *to)};
     rules.address(request);
+    request.isUnverifiable = !unverifiable.isEmpty() && unverifiable.contains(request.destination().queue);
     return request;
 }
 

@@ -43,10 +43,10 @@ struct FailureLimit
 };
 
 //! How fast, in which order, and when to stop.
-struct RedrivePace
+struct RunOptions
 {
-    static constexpr int mostAtOnce = 64;
-    int atOnce = 8; //!< requests under way, 1 to mostAtOnce
+    static constexpr int mostConcurrency = 64;
+    int concurrency = 8; //!< requests under way, 1 to mostConcurrency
     //! Letters a second; exact within 5 % over two seconds or longer, as long as the broker keeps up. Above 0.
     std::optional<double> perSecond = std::nullopt;
     //! The messages of one partition are sent oldest first.
@@ -62,9 +62,9 @@ struct RedrivePace
 //! How a new plan starts out: in order wherever the broker has one, FIFO groups stopping at a failure, and fewer
 //! requests in flight where a crash would leave them for a person to settle. Goes through all \a letters. \a queues:
 //! see needOrder().
-[[nodiscard]] RedrivePace defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
-                                      const std::vector<Queue> &queues = {},
-                                      const std::optional<Destination> &to = std::nullopt);
+[[nodiscard]] RunOptions defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
+                                     const std::vector<Queue> &queues = {},
+                                     const std::optional<Destination> &to = std::nullopt);
 
 /*! What is to be done to many letters: a value, and frozen. Nothing that arrives later is taken in. The letters share
    the bytes of the pages they came in. */
@@ -94,7 +94,7 @@ struct RedrivePlan
     QString reason = {}; //!< for Remove
     //! The person was told that some may have been sent before and wants them all the same.
     bool knowsSentBefore = false;
-    RedrivePace pace = {};
+    RunOptions pace = {};
     // As in RedriveRequest:
     std::optional<std::vector<Header>> headers = std::nullopt;
     SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
@@ -114,6 +114,8 @@ struct RedrivePlan
     bool isAddressed = false; //!< \c to is final, also without a partition
     bool hasValuePerMessage = false; //!< its change looks values up
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
+    //! Destinations from which a repeat failure reaches no DLQ, by the preflight. No read can verify what goes there.
+    QSet<QString> unverifiable = {};
     static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.

@@ -215,7 +215,7 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
         m_busy.insert(action->verdict.letter);
         action->entry = m_origin.stamp(preconditions::claim(request, m_broker->info()));
         action->entry.run = options.run;
-        action->entry.isUnverifiable = m_broker->losesFailures(action->verdict.to.queue);
+        action->entry.isUnverifiable = request.isUnverifiable;
         cost += perMessage + std::max(request.payload.size(), request.letter.payload.size());
     }
     std::erase_if(batch, std::mem_fn(&Action::isOver));

@@ -56,6 +56,7 @@ struct RedriveRequest
     std::optional<QByteArray> wrappedPayload = std::nullopt;
     CopyOptions copy = {};
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
+    bool isUnverifiable = false; //!< its destination is among RedrivePlan::unverifiable
 
     [[nodiscard]] static RedriveRequest replay(DeadLetter letter, std::optional<Destination> to,
                                                bool knowsSentBefore = false);

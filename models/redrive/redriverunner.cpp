@@ -15,6 +15,7 @@
 #include "redrive/selection.h"
 #include "redrive/send/batchsender.h"
 #include "redrive/serverredrivecheck.h"
+#include "redrive/ordertracker.h"
 #include "redrive/outcomes.h"
 
 #include <QCoroFuture>
@@ -41,8 +42,8 @@ constexpr int maxLaunches = 128;
 
 RedrivePlan checked(RedrivePlan plan)
 {
-    RedrivePace &pace = plan.pace;
-    pace.atOnce = std::clamp(pace.atOnce, 1, RedrivePace::mostAtOnce);
+    RunOptions &pace = plan.pace;
+    pace.concurrency = std::clamp(pace.concurrency, 1, RunOptions::mostConcurrency);
     pace.attempts = std::max(1, pace.attempts);
     if (pace.perSecond && !(*pace.perSecond > 0))
         pace.perSecond.reset();
@@ -193,6 +194,7 @@ QCoro::Task<> RedriveRunner::prepare()
         && !m_plan->pace.stopPartition)
         lanes.enablePipelining();
     m_scheduler = std::make_unique<RunScheduler>(std::move(lanes));
+    m_order = std::make_unique<OrderTracker>(*m_plan, m_scheduler->lanes(), *m_tally);
     pump();
 }
 
@@ -266,9 +268,9 @@ QCoro::Task<> RedriveRunner::readResolutions(bool skipsUnresolved)
         if (m_openEntries.contains(entry.id))
             onResolved(isOpen(entry.step) ? m_openEntries.value(entry.id) : m_openEntries.take(entry.id), entry);
     }
-    for (; skipsUnresolved && !m_inDoubt.empty(); m_inDoubt.pop_back())
-        m_scheduler->lanes().ended(m_inDoubt.back());
-    if (m_haltReason == HaltReason::OrderInDoubt && m_inDoubt.empty())
+    if (skipsUnresolved)
+        m_order->releaseHeldLanes();
+    if (m_haltReason == HaltReason::OrderInDoubt && !m_order->isHeldBack())
         m_haltReason = HaltReason::None;
     --m_resolutionReads;
     pump();
@@ -281,19 +283,7 @@ void RedriveRunner::onResolved(Row row, const JournalEntry &entry)
     if (state == before || (before != RowState::Unknown && state != RowState::Done))
         return;
     m_tally->noteResolved(row, entry);
-    RedriveLanes &lanes = m_scheduler->lanes();
-    if (std::erase(m_inDoubt, row) > 0)
-        lanes.ended(row);
-    if (state == RowState::Done || state == RowState::SentNotRemoved) {
-        const VerdictCode code = m_tally->row(row).code;
-        if (lanes.isPipelined() && (code == VerdictCode::AlreadyThere || code == VerdictCode::SettledByHand))
-            lanes.noteArrivedInTurn(row);
-        lanes.noteSent(row);
-    } else if (state == RowState::NotStarted && !lanes.isStopped(row) && m_state != State::Finished
-               && m_state != State::Cancelled) {
-        m_tally->put(row, state);
-        lanes.requeue(row);
-    }
+    m_order->noteResolved(row, state, m_state != State::Finished && m_state != State::Cancelled);
 }
 
 void RedriveRunner::cancel()
@@ -434,8 +424,7 @@ void RedriveRunner::releaseLane(Row row)
 {
     if (m_tally->row(row).state != RowState::UnderWay)
         return;
-    m_releasedEarly.insert(row);
-    m_scheduler->lanes().ended(row);
+    m_order->noteStored(row);
     pump();
 }
 
@@ -444,8 +433,8 @@ void RedriveRunner::onFinished(const Batch &batch)
     const QPointer<RedriveRunner> self(this);
     for (const auto &action : batch) {
         m_scheduler->unlockMessage(m_plan->letters.key(action->row));
-        if (action->wasOvertaken && m_plan->pace.keepOrder)
-            m_scheduler->lanes().noteSentLate(action->row);
+        if (action->wasOvertaken)
+            m_order->noteSentLate(action->row);
         if (isOpen(statesOf(action->verdict.outcome).step) && action->verdict.code != VerdictCode::RemovalDeferred) {
             m_openEntries.insert(action->entry.id, action->row);
             m_resolutionTimer.start(resolutionPoll);
@@ -465,8 +454,8 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
     const QPointer<RedriveRunner> self(this);
     const RetryDecision decision = ruleOn(verdict);
     m_tally->noteSideEffects(row, verdict);
-    if (m_scheduler->lanes().isPipelined() && (decision.state == RowState::NotStarted || decision.mayTryAgain))
-        m_scheduler->lanes().noteNotSent(row);
+    if (decision.state == RowState::NotStarted || decision.mayTryAgain)
+        m_order->noteAttemptFailed(row);
     if (decision.state == RowState::NotStarted) {
         putBack(row, decision.why);
     } else {
@@ -537,29 +526,7 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
 {
     m_tally->put(row, state, why);
     m_tally->noteEnded(m_clock->now());
-    // Resolving an unknown outcome may send the message, so those behind it wait.
-    const bool keepsOrder
-        = m_plan->pace.keepOrder && !m_plan->pace.stopPartition && m_plan->action != RedriveAction::Remove;
-    const auto isUnknown = [this](Row other) { return m_tally->row(other).state == RowState::Unknown; };
-    if (keepsOrder && isUnknown(row))
-        m_scheduler->lanes().notePossiblySent(row, isUnknown);
-    if (keepsOrder && isUnknown(row)
-        && recoveryModeOf(*m_plan, m_redriver.broker()) != SendWindow::RecoveryMode::Manual) {
-        m_inDoubt.push_back(row);
-    } else {
-        if (!m_releasedEarly.remove(row))
-            m_scheduler->lanes().ended(row);
-        if (keepsOrder && (state == RowState::Done || state == RowState::SentNotRemoved))
-            m_scheduler->lanes().noteSent(row);
-        else if (keepsOrder && (isFailure(state) || state == RowState::Skipped) && why.code != VerdictCode::SentBefore)
-            m_scheduler->lanes().noteNotSent(row);
-    }
-    const bool notSent = state == RowState::Skipped || (isFailure(state) && state != RowState::SentNotRemoved);
-    // Two runs cannot keep one order, so the lane is left to the other.
-    if ((m_plan->pace.stopPartition && notSent) || (keepsOrder && why.code == VerdictCode::Busy)) {
-        for (const Row other : m_scheduler->lanes().stop(row))
-            m_tally->put(other, RowState::Skipped, {VerdictCode::PartitionStopped});
-    }
+    m_order->noteEnded(row, recoveryModeOf(*m_plan, m_redriver.broker()) != SendWindow::RecoveryMode::Manual);
     if (m_tally->row(row).attempts == 0 || why.code == VerdictCode::SentBefore)
         return; // nothing was tried
     if (m_canary->phase() == CanaryTrial::Phase::Sending)
@@ -578,7 +545,7 @@ void RedriveRunner::onIdle()
         for (const Row row : m_scheduler->takeParked())
             m_scheduler->retry(row, later); // those behind them wait for their end
     }
-    if (isSending() && !m_inDoubt.empty() && m_scheduler->hasMore() && !m_scheduler->nextDue(now))
+    if (isSending() && m_order->isHeldBack() && m_scheduler->hasMore() && !m_scheduler->nextDue(now))
         halt(HaltReason::OrderInDoubt);
     if (isSending() && m_scheduler->hasMore() && m_canary->phase() == CanaryTrial::Phase::Sending) {
         if (!m_canary->review(now))

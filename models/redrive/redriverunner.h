@@ -21,6 +21,7 @@ namespace dlo {
 class BatchSender;
 class CanaryTrial;
 class HaltPolicy;
+class OrderTracker;
 class RunScheduler;
 class RunTally;
 class SendWindow;
@@ -28,8 +29,8 @@ class SendWindow;
 /*! Runs a plan, and records an outcome for each of its messages.
 
     RunScheduler picks the next messages, the run's own Redriver prepares them, and a BatchSender sends them. RunTally
-   records the outcomes, and HaltPolicy and CanaryTrial decide whether the run continues. The journal's claims protect
-   against other runs, windows and processes.
+   records the outcomes, OrderTracker keeps the order, and HaltPolicy and CanaryTrial decide whether the run continues.
+   The journal's claims protect against other runs, windows and processes.
 
     Where a delete cascades, the other groups' dead letters wait for it and end as Gone "taken-along". After an
    automatic pause, the affected messages count as not started, and resume() sends no second canary. The run holds a
@@ -66,6 +67,8 @@ public:
     [[nodiscard]] qint64 run() const { return m_run; }
     //! Before start(): the source of payloads that are not in memory.
     void setWhole(RedrivePlan::LetterFor whole) { m_plan->whole = std::move(whole); }
+    //! Before start(): RedrivePlan::unverifiable.
+    void setUnverifiable(QSet<QString> destinations) { m_plan->unverifiable = std::move(destinations); }
     //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
     void start(); //!< when Ready
@@ -144,13 +147,12 @@ private:
     std::unique_ptr<HaltPolicy> m_policy;
     std::shared_ptr<CanaryTrial> m_canary;
     std::unique_ptr<RunScheduler> m_scheduler; //!< null until the lanes are made
+    std::unique_ptr<OrderTracker> m_order; //!< likewise
     std::shared_ptr<SendWindow> m_window;
     std::shared_ptr<BatchSender> m_sender;
-    std::vector<Row> m_inDoubt; //!< each holds back its lane
     QMap<qint64, Row> m_openEntries; //!< by JournalEntry::id; the user can resolve them
     QTimer m_resolutionTimer;
     int m_resolutionReads = 0; //!< in progress
-    QSet<Row> m_releasedEarly;
     qint64 m_run = 0;
     State m_state = State::Ready;
     State m_reportedState = State::Ready;

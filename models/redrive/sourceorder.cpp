@@ -3,6 +3,10 @@
 
 #include "redrive/sourceorder.h"
 
+#include "brokers/headerrules.h"
+
+#include <algorithm>
+
 namespace dlo {
 
 namespace {
@@ -84,69 +88,18 @@ bool OffsetReuseCheck::add(const DeadLetter &letter, QByteArrayView payload)
     return (last.offset == record.offset && last.payload != record.payload) || (failedAt && failedAt < last.producedAt);
 }
 
-void OvertakeCheck::add(const DeadLetter &letter, bool isSent, std::optional<RedriveLanes::Row> row)
+std::optional<size_t> orderKeyOf(const DeadLetter &letter)
 {
-    const bool isOrdered = m_order == RedriveLanes::Order::OfQueue || m_order == RedriveLanes::Order::OfLog
-        || !letter.address.group.isEmpty() || (!letter.sequence.isEmpty() && !letter.origin().partition.isEmpty());
-    if (m_isOvertaken == Overtaking::Yes || !isOrdered || !letter.handling.isOpen())
-        return;
-    if (!letter.address.group.isEmpty() || letter.isLogRecord()) {
-        AllGroups &all = m_partitions[RedriveLanes::partitionOf(letter)];
-        all.names.insert(letter.failedGroup());
-        all.hasPositions &= !letter.sequence.isEmpty() || (letter.enqueuedAt && !letter.isLogRecord());
-        const auto message = letter.sequence.isEmpty()
-            ? std::pair(letter.enqueuedAt.value_or(0), QString(letter.messageId + letter.transactionId))
-            : std::pair(letter.sequence.toLongLong(), QString());
-        if (isSent)
-            all.left.erase(*all.sent.insert(all.sent.end(), message));
-        else if (!all.sent.contains(message))
-            all.left.insert(message);
+    const Address &at = letter.address;
+    if (letter.isLogRecord()) {
+        const auto key = std::ranges::find(letter.headers, recordKeyRow, &Header::name);
+        return key != letter.headers.end() && key->value
+            ? std::optional(qHashMulti(0, letter.home().queue, *key->value))
+            : std::nullopt;
     }
-    auto &byRedrives = m_lanes[{RedriveLanes::partitionOf(letter), letter.sourceQueue, letter.failedGroup()}];
-    Lane &lane = byRedrives[knownRedrives(letter)];
-    auto position = sourcePositionOf(letter, row.value_or(m_rows++), m_order);
-    if (m_order == RedriveLanes::Order::OfLog && !letter.sequence.isEmpty()) // duplicates are one message
-        position = {letter.sequence.size(), letter.sequence, {}, {}, {}, {}, {}, 0};
-    if (isSent && (!lane.newestSent || position > *lane.newestSent))
-        lane.newestSent = std::move(position);
-    else if (!isSent && (!lane.oldestLeft || position < *lane.oldestLeft))
-        lane.oldestLeft = std::move(position);
-    // A record that failed before another was produced is the older one, even if its topic was recreated since.
-    auto time = m_order == RedriveLanes::Order::OfQueue ? letter.enqueuedAt : std::nullopt;
-    if (m_order == RedriveLanes::Order::OfLog && letter.enqueuedAt && letter.failureTime() > letter.enqueuedAt)
-        time = isSent ? letter.enqueuedAt : letter.failureTime();
-    if (time && isSent)
-        lane.latestSent = std::max(lane.latestSent, *time);
-    else if (time)
-        lane.earliestLeft = std::min(lane.earliestLeft, *time);
-    for (const auto &[redrives, other] : byRedrives) {
-        if (&other != &lane && (isSent ? other.oldestLeft : other.newestSent))
-            m_isOvertaken = Overtaking::AfterRedrive;
-    }
-    if ((lane.oldestLeft && lane.newestSent && *lane.oldestLeft < *lane.newestSent)
-        || lane.earliestLeft < lane.latestSent)
-        m_isOvertaken = Overtaking::Yes;
-}
-
-Overtaking OvertakeCheck::isOvertaken() const
-{
-    Overtaking worst = m_isOvertaken;
-    for (const auto &[partition, all] : m_partitions) {
-        if (all.names.size() < 2 || all.left.empty() || all.sent.empty())
-            continue;
-        if (!all.hasPositions)
-            worst = std::max(worst, Overtaking::Unchecked);
-        else if (*all.left.begin() < *all.sent.rbegin())
-            return Overtaking::Yes;
-    }
-    return worst;
-}
-
-Effect warningFor(Overtaking found)
-{
-    if (found == Overtaking::Unchecked)
-        return Effect::OrderUnchecked;
-    return found == Overtaking::Yes ? Effect::Overtakes : Effect::OrderAfterRedrive;
+    const bool isFifoGroup = at.group.isEmpty() && !letter.sequence.isEmpty() && !letter.origin().partition.isEmpty();
+    const bool isNamedPartition = !at.partitionId.isEmpty() && at.partition != unnamedPartition;
+    return isFifoGroup || isNamedPartition ? std::optional(qHash(RedriveLanes::partitionOf(letter))) : std::nullopt;
 }
 
 } // namespace dlo

@@ -159,7 +159,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> ReadCheck::handledSince(QPointer<Br
         if (!page)
             co_return fail(page.error());
         if (constexpr size_t most = 200'000; letters.size() > most)
-            co_return fail({.kind = ErrorKind::TooLarge, .code = codeName(ErrorCode::ListTooLong)});
+            co_return fail({.kind = ErrorKind::TooLarge, .code = ErrorCode::ListTooLong});
         std::ranges::copy_if(page->letters, std::back_inserter(letters), isRelevant);
     }
     co_return letters;
@@ -245,8 +245,10 @@ QCoro::Task<QStringList> ReadCheck::finish(QString dlq, qint64 hidden)
                 reasons += CheckObstacle{CheckObstacle::Kind::HoldsCopies, place}.text();
         }
         if (m_unattributedAt && kinship::failedAfter(*m_unattributedAt, copies.firstSentAt))
-            reasons += QCoreApplication::translate("CheckObstacle",
-                                                   "Some dead letters cannot be told from redriven messages.");
+            reasons += QCoreApplication::translate(
+                "CheckObstacle",
+                "Some dead letters cannot be told from redriven messages. Have the consumer keep the headers of a "
+                "message that it dead-letters, and add its source and offset.");
     }
     reasons.removeDuplicates();
     co_return reasons;

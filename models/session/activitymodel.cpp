@@ -30,7 +30,7 @@ QString statusText(const HttpExchange &exchange)
 {
     if (exchange.status != 0)
         return QString::number(exchange.status);
-    return exchange.error && !exchange.error->code.isEmpty() ? exchange.error->code : u"–"_s;
+    return exchange.error && !exchange.error->code.isEmpty() ? exchange.error->code.text() : u"–"_s;
 }
 
 } // namespace

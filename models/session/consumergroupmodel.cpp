@@ -330,6 +330,8 @@ QVariant ConsumerGroupModel::data(const QModelIndex &index, int role) const
         return row.group.name;
     case FilterRole:
         return row.group.filter;
+    case ConflatesRole:
+        return row.group.conflates;
     case ReportedRole:
         return !text(row, index.column()).isEmpty();
     case StaleRole:

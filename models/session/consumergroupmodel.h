@@ -43,6 +43,7 @@ public:
         ReportedRole, //!< bool: the cell's value is known
         StaleRole, //!< bool: it is the last known value, and may have changed since
         FilterRole, //!< ConsumerGroup::filter
+        ConflatesRole, //!< ConsumerGroup::conflates
     };
 
     using QAbstractTableModel::QAbstractTableModel;

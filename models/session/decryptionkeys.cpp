@@ -35,7 +35,7 @@ QString entryOf(const QString &id)
     return u"decryption-key-"_s + id;
 }
 
-Error rejected(const QString &code, const QString &text = {})
+Error rejected(const ErrorId &code, const QString &text = {})
 {
     return {.kind = ErrorKind::Rejected, .code = code, .serverText = text, .component = Component::Program};
 }
@@ -209,10 +209,10 @@ Result<void> DecryptionKeys::add(const QString &name, const Secret &value)
     if (const auto problem = problemOfName(name); !problem.isNull())
         return fail(rejected(problem));
     if (m_keys.size() >= size_t(maxKeys))
-        return fail(rejected(codeName(ErrorCode::TooManyKeys)));
+        return fail(rejected(ErrorCode::TooManyKeys));
     for (const Key &key : m_keys) {
         if (m_values.value(key.id).reveal().compare(value.reveal(), Qt::CaseInsensitive) == 0)
-            return fail(rejected(codeName(ErrorCode::KeyKnown), key.name));
+            return fail(rejected(ErrorCode::KeyKnown, key.name));
     }
     const auto id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_keys.push_back({.id = id, .name = name.trimmed(), .place = Place::ThisRun});

@@ -36,7 +36,7 @@ struct MoveLoss
 {
     ArrivalCount count = {};
     bool isWhole = false; //!< every message was counted
-    RecentFailures recent = {};
+    RecentFailures recent = RecentFailures();
 };
 
 //! The rules of a server-side redrive that the dialog and the command share. Redriver::moveAll() adds its own.

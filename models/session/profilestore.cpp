@@ -24,7 +24,7 @@ constexpr int formatVersion = 1;
 constexpr auto profilesName = "profiles"_L1;
 constexpr auto connectionsMember = "connections"_L1;
 
-Error storeError(ErrorKind kind, const QString &code, const QString &text)
+Error storeError(ErrorKind kind, const ErrorId &code, const QString &text)
 {
     return {.kind = kind, .code = code, .serverText = text, .component = Component::Settings};
 }
@@ -101,7 +101,7 @@ Error ProfileStore::faultsError() const
     QStringList sentences;
     for (const Fault &fault : m_faults)
         sentences << fault.sentence;
-    return storeError(ErrorKind::Malformed, codeName(ErrorCode::ProfilesFaulty),
+    return storeError(ErrorKind::Malformed, ErrorCode::ProfilesFaulty,
                       sentences.join(u'\n').left(Error::maxServerText));
 }
 

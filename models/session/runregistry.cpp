@@ -53,19 +53,19 @@ bool isOpen(const RedriveRunner &run)
     return false;
 }
 
-Preflight::Coverage listCoverage(Session &session, const RedrivePlan &plan)
+LoadedList::Coverage listCoverage(Session &session, const RedrivePlan &plan)
 {
     const LetterKey &key = plan.letters.anyKey();
     if ((!plan.letters.isFromList() && !plan.isAddressed) || session.letters().store().find(key) < 0
         || session.isUnreachable())
-        return Preflight::Coverage::None;
+        return LoadedList::Coverage::None;
     const LetterQuery &query = session.loader().query();
     // One group's list lacks the older messages of the others, if they have any.
     const bool hasAllGroups = !query.group
         || (query.queue && query.range.isDefault() && session.counts().of(key.queue) == session.letters().total());
     const bool isComplete
         = hasAllGroups && session.loader().hasWholeRange() && !query.range.since && !query.range.until;
-    return isComplete && !session.counts().isListOutdated() ? Preflight::Coverage::Queues : Preflight::Coverage::Plan;
+    return isComplete && !session.counts().isListOutdated() ? LoadedList::Coverage::Queues : LoadedList::Coverage::Plan;
 }
 
 } // namespace
@@ -95,8 +95,10 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     auto *preflight = new Preflight(std::move(plan), m_session.origin(), m_session.journal(), parent);
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
-    preflight->setListed(m_session.letters().store().snapshot());
-    preflight->setCoverage(listCoverage(m_session, preflight->plan()));
+    const LetterLoader &loader = m_session.loader();
+    // A list that begins with the newest failure is as old as its first page.
+    const EpochMs readAt = m_session.info().capabilities.newestFirst ? loader.startedAt() : loader.readAt();
+    preflight->setListed({m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt});
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
 }

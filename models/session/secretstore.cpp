@@ -37,7 +37,7 @@ QCoro::Task<Result<void>> runJob(QKeychain::Job *job)
                         .component = Component::Keychain});
     Error error = noKeychainError(job->errorString());
     if (job->error() == QKeychain::AccessDenied || job->error() == QKeychain::AccessDeniedByUser)
-        error.code = codeName(ErrorCode::KeychainDenied);
+        error.code = ErrorCode::KeychainDenied;
     co_return fail(error);
 }
 
@@ -46,7 +46,7 @@ QCoro::Task<Result<void>> runJob(QKeychain::Job *job)
 Error noKeychainError(const QString &reason)
 {
     return {.kind = ErrorKind::Unavailable,
-            .code = codeName(ErrorCode::NoKeychain),
+            .code = ErrorCode::NoKeychain,
             .serverText = reason,
             .component = Component::Keychain};
 }

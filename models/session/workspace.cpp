@@ -247,7 +247,7 @@ QCoro::Task<Result<QString>> Workspace::keepJournalAside()
 Result<void> Workspace::refuseWhileBusy(const QString &profileId) const
 {
     if (isBusy(profileId))
-        return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Busy), .component = Component::Program});
+        return fail({.kind = ErrorKind::Conflict, .code = ErrorCode::Busy, .component = Component::Program});
     return {};
 }
 

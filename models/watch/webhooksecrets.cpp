@@ -56,7 +56,7 @@ QCoro::Task<Result<void>> WebhookSecrets::put(AlertRule rule)
     const auto id = co_await store(*unsaved);
     if (!self || !id) {
         co_return fail({.kind = ErrorKind::Unavailable,
-                        .code = codeName(ErrorCode::WebhookNotSaved),
+                        .code = ErrorCode::WebhookNotSaved,
                         .serverText = id ? QString() : id.error().serverText,
                         .component = Component::Keychain});
     }
@@ -100,7 +100,7 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
         if (self && id)
             co_await m_keychain.remove(*id);
         co_return Error{.kind = ErrorKind::Unavailable,
-                        .code = codeName(ErrorCode::WebhookNotMigrated),
+                        .code = ErrorCode::WebhookNotMigrated,
                         .serverText = rule.name,
                         .component = Component::Keychain};
     }
@@ -164,7 +164,7 @@ void WebhookSecrets::finishSync(const std::optional<Error> &problem, bool isComp
         m_next.start(0);
     else if (!isComplete)
         m_next.start(m_firstRetry * (1 << std::min(m_failures - 1, mostDoublings)));
-    const auto codeOf = [](const std::optional<Error> &error) { return error ? error->code : QString(); };
+    const auto codeOf = [](const std::optional<Error> &error) { return error ? error->code.text() : QString(); };
     if (codeOf(std::exchange(m_problem, problem)) != codeOf(problem))
         Q_EMIT problemChanged();
     Q_EMIT synced();

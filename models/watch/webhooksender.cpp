@@ -128,7 +128,7 @@ void WebhookSender::report(const Delivery &delivery, const Result<HttpResponse> 
         const Error &error = response.error();
         const auto host = alertwebhook::urlOf(delivery.target).host();
         Q_EMIT ended(delivery.alert, error.code,
-                     host + ": "_L1 + shown(error.serverText.isEmpty() ? error.code : error.serverText));
+                     host + ": "_L1 + shown(error.serverText.isEmpty() ? error.code.text() : error.serverText));
         return;
     }
     const auto body = shown(QString::fromUtf8(response->body));

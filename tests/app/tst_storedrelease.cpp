@@ -364,7 +364,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!QFile::exists(orphan)); // the last one in the order of the sweep
 
         const auto rest = await(RunKeeper::take(&journal, 3));
-        QVERIFY2(rest, qPrintable(rest ? QString() : rest.error().code));
+        QVERIFY2(rest, qPrintable(rest ? QString() : rest.error().code.text()));
         compareLetters(rest->plan.letters, {2, 3});
         QCOMPARE(rest->before.of(RowState::Done), 1);
         QCOMPARE(rest->before.of(RowState::Unknown), 1);
@@ -398,7 +398,7 @@ private Q_SLOTS:
         QFETCH(const QList<int>, letters);
         QFETCH(const bool, paced);
         const auto plan = openPlan({.file = m_copy->filePath(path)});
-        QVERIFY2(plan, qPrintable(plan ? QString() : plan.error().error.code));
+        QVERIFY2(plan, qPrintable(plan ? QString() : plan.error().error.code.text()));
         const PlanHead &head = plan->head;
         QTEST(head.action, "action");
         QTEST(head.name, "name");
@@ -411,7 +411,7 @@ private Q_SLOTS:
         QCOMPARE(head.broker, broker);
         QVERIFY(!head.to && head.removeOriginal && !head.knowsSentBefore);
         QCOMPARE(head.reason, head.action == RedriveAction::Remove ? u"fixture-reason"_s : QString());
-        QCOMPARE(head.pace.atOnce, 8);
+        QCOMPARE(head.pace.concurrency, 8);
         QCOMPARE(head.pace.perSecond, paced ? std::optional(50.0) : std::nullopt);
         QCOMPARE(head.pace.keepOrder, paced);
         const bool patches = head.action == RedriveAction::Republish;

@@ -183,7 +183,7 @@ private Q_SLOTS:
     void plans()
     {
         const auto plan = openPlan({.file = file(QString::fromLatin1(QTest::currentDataTag()) + ".plan.jsonl"_L1)});
-        QVERIFY2(plan, qPrintable(plan ? QString() : plan.error().error.code));
+        QVERIFY2(plan, qPrintable(plan ? QString() : plan.error().error.code.text()));
         QTEST(plan->head.action, "action");
         QTEST(int(plan->letters.size()), "letters");
         QTEST(plan->head.pace.keepOrder, "keepsOrder");

@@ -30,7 +30,7 @@ using test::KafkaServer;
 
 namespace {
 
-constexpr int window = RedrivePace::mostAtOnce;
+constexpr int window = RunOptions::mostConcurrency;
 constexpr int partitions = 4;
 constexpr int turns = 3;
 
@@ -197,7 +197,7 @@ double secondsToRedrive(Scene &scene, int records)
     plan.action = RedriveAction::Republish;
     plan.letters = std::move(letters);
     plan.pace.keepOrder = true;
-    plan.pace.atOnce = window;
+    plan.pace.concurrency = window;
     RedriveRunner runner(std::move(plan), {.broker = u"bench"_s}, scene.journal);
     runner.setRun(1);
     runner.redriver().setBroker(scene.broker.get());

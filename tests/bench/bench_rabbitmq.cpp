@@ -30,7 +30,7 @@ using test::RabbitServer;
 
 namespace {
 
-constexpr int window = RedrivePace::mostAtOnce;
+constexpr int window = RunOptions::mostConcurrency;
 constexpr int turns = 3;
 
 class BareConnection
@@ -233,7 +233,7 @@ void compareRedrives(const char *name, RabbitServer::QueueType type, int message
         plan.to = Destination{.queue = scene.target};
         plan.letters = std::move(letters);
         plan.pace.keepOrder = true;
-        plan.pace.atOnce = window;
+        plan.pace.concurrency = window;
         RedriveRunner runner(std::move(plan), {.broker = u"bench"_s}, scene.journal);
         runner.setRun(1);
         runner.redriver().setBroker(scene.broker.get());

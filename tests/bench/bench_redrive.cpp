@@ -200,7 +200,7 @@ RedrivePlan planOf(Letters letters, RedriveAction action)
     plan.action = action;
     plan.letters = std::move(letters);
     plan.pace.keepOrder = true;
-    plan.pace.atOnce = atOnce;
+    plan.pace.concurrency = atOnce;
     return plan;
 }
 

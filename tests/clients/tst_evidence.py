@@ -170,7 +170,7 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.call("configure", {"queue": "lossy", "options": options})
         self.selection = ("--to-queue", "lossy")
         result = self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
-        self.assertIn("DLQ turned off", result.stderr)
+        self.assertIn("Its DLQ is turned off", result.stderr)
         self.assertIn("No DLQ of", result.stderr)
         self.dlo("list", "lossy")
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])

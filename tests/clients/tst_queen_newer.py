@@ -124,7 +124,8 @@ class NewerQueenTest(unittest.TestCase):
         self.dlo(
             "plan", queue, "plan.jsonl", "--overwrite", "--action", action, *options
         )
-        return self.dlo("redrive", "plan.jsonl", mode, code=code).stderr
+        result = self.dlo("redrive", "plan.jsonl", mode, "--verbose", code=code)
+        return result.stdout + result.stderr
 
     def dry_run(self, *arguments, **options):
         return self.redrive(*arguments, mode="--dry-run", **options)
@@ -313,7 +314,7 @@ class NewerQueenTest(unittest.TestCase):
         )
         for action in ("republish", "replay"):
             self.assertIn(
-                "source as the destination: orders.",
+                "Its sources are: orders. Choose its source as the destination.",
                 self.dry_run(action, queue="italy", code=6),
             )
         warnings = self.redrive(
@@ -369,20 +370,20 @@ class NewerQueenTest(unittest.TestCase):
         for age, error in (
             ("old", "order 17 timed out"),
             ("old", "no stock"),
-            ("new", "order 99 timed out"),
+            *(("new", f"order {n} timed out") for n in range(90, 94)),
         ):
             self.dead_letter({"age": age}, error=error)
-        earlier = (
-            datetime.datetime.now(datetime.UTC) - datetime.timedelta(minutes=11)
-        ).isoformat()
-        self.edit(
-            "dlq",
-            lambda page: [
-                row.update(failedAt=earlier)
-                for row in page["messages"]
-                if row["data"]["age"] == "old"
-            ],
-        )
+        now = datetime.datetime.now(datetime.UTC)
+
+        def fail_every_minute(page):
+            for row in page["messages"]:
+                is_old = row["data"]["age"] == "old"
+                minutes = 11 if is_old else 93 - int(row["errorMessage"].split()[1])
+                row["failedAt"] = (
+                    now - datetime.timedelta(minutes=minutes)
+                ).isoformat()
+
+        self.edit("dlq", fail_every_minute)
         self.assertRegex(
             self.dry_run("replay", "--filter", "old"),
             "still occurring.* 1 unchanged message ",

@@ -171,6 +171,13 @@ class Rabbit(EvidenceChecks, RabbitCase):
         lot = "orders.parkingLot"
         self.rabbit.declare_queue(lot)
         self.canary(
+            lambda copy: self.rabbit.publish(lot, [message(copy.body)]), "canary-died"
+        )
+
+    def test_canary_in_a_queue_that_may_hold_failures(self):
+        lot = "orders.parked"
+        self.rabbit.declare_queue(lot)
+        self.canary(
             lambda copy: self.rabbit.publish(lot, [message(copy.body)]),
             "not-attributed",
         )
@@ -230,7 +237,8 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
         self.rabbit.start_consumer("orders")
         wait_for(
-            lambda: "in “orders”" in self.dlo("list", self.dlq).stderr, "statistics"
+            lambda: "in “orders”" in self.dlo("list", self.dlq, "--verbose").stderr,
+            "statistics",
         )
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 

@@ -99,7 +99,7 @@ class RoutesTest(RabbitCase):
         self.redrive()
         self.assertCountEqual(
             [route_of(each) for each in self.rabbit.peek("orders")],
-            [("", "orders"), ("events", "order.created"), ("", "orders")],
+            [("", KEY), ("events", "order.created"), ("", KEY)],
         )
 
     def test_denied_key_among_many_is_predicted(self):
@@ -119,11 +119,11 @@ class RoutesTest(RabbitCase):
 
     def test_shared_exchange_is_the_users_choice(self):
         self.fail_event("audit")
-        self.assertIn("routing-key-changed", self.redrive()["output"])
+        self.assertIn("exchange-changed", self.redrive()["output"])
         [copy] = self.rabbit.peek("orders")
         self.assertEqual(
             (route_of(copy), copy.headers["x-dlo-original-routing-key"]),
-            (("", "orders"), KEY),
+            (("", KEY), KEY),
         )
         for exchange, name, audited in (
             ("amq.default", "", 1),
@@ -323,6 +323,7 @@ class RoutesTest(RabbitCase):
                 "republish",
                 "--filter",
                 f"/n={n}",
+                "--verbose",
             )
             self.assertEqual("overtakes" in result.stderr, n == 1)
 

@@ -12,6 +12,7 @@ from unittest import mock
 import boto3
 from consumer_case import ACCEPTED, BROKEN, ConsumerChecks, ProgramCase, order
 from evidence_case import EvidenceChecks
+from healthy_case import ORDERS, REDRIVEN, HealthyCase, body, error_of
 from java_program import JavaProgram
 from local_server import HOST, free_ports
 from program import Program
@@ -145,6 +146,30 @@ class Fifo(ConsumerChecks, SqsCase):
         self.import_orders("B", 2)
         self.await_idle()
         self.assertCountEqual([each["group"] for each in self.received], "AABB")
+
+
+class Healthy(HealthyCase, SqsCase):
+    tries = 1
+
+    def group_of(self, _number):
+        return {}
+
+    def test_redrive_of_one_cause_is_quiet(self):
+        for n in ORDERS:
+            sent = json.loads(body(n)) | {"version": BROKEN}
+            self.queue.send_message(MessageBody=json.dumps(sent), **self.group_of(n))
+        self.await_dead(len(ORDERS))
+        self.received.clear()
+        self.assert_quiet_redrive()
+        self.await_idle(accepted=BROKEN)
+        self.assertCountEqual([each["n"] for each in self.received], REDRIVEN)
+
+
+class HealthyFifo(Healthy):
+    suffix = ".fifo"
+
+    def group_of(self, number):
+        return {"MessageGroupId": f"{error_of(number)[0]}{number % 4}"}
 
 
 class Evidence(EvidenceChecks, SqsCase):

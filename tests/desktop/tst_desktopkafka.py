@@ -60,7 +60,7 @@ class KafkaTest(EncryptedJob):
         self.fix_one()
         app.click(self.offer(len(self.similar())))
         review = app.dialog(re.compile("^Republish "))
-        app.click("Mark passed records as handled", within=review)
+        app.click("Discard records that a group has processed", within=review)
         app.wait(lambda: self.desktop.popups(app.process.pid), "the menu")
         app.key("Down", "Return")
 

@@ -72,13 +72,14 @@ class RabbitTest(EncryptedJob):
         app.click("Redrive…", "push button", app.find("Message", "frame"))
         dialog = app.dialog("Republish message")
         for text in (
-            "Changed: payload, headers, exchange, routing key",
+            r"Changed: payload, headers, exchange\.",
             "overtakes",
             "routing key “order.paid”",
         ):
             app.find_text(text, dialog)
         self.enter(re.compile("^Exchange"), "amq.default", dialog)
-        app.find_text(r"Changed: payload, headers, exchange\.", dialog)
+        self.enter(re.compile("^Routing key"), self.source, dialog)
+        app.find_text("Changed: payload, headers, exchange, routing key", dialog)
         self.confirm(dialog, re.compile("^Republish and "))
         app.wait_equal(self.list.row_count, 2)
 
@@ -96,9 +97,9 @@ class RabbitTest(EncryptedJob):
         self.assertEqual(
             [(each.routing_key, each.body) for each in rabbit.take(self.source)],
             [
-                ("order.paid", task % (1, 0)),
-                ("orders", task % (0, 5)),
-                ("orders", task % (2, 5)),
+                ("orders", task % (1, 0)),
+                ("order.paid", task % (0, 5)),
+                ("order.paid", task % (2, 5)),
             ],
         )
         self.assertEqual(rabbit.total("audit"), 3)

@@ -12,7 +12,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
     const auto line = fuzz::view(data, size);
     const auto head = planhead::read(line);
     if (!head) {
-        fuzz::require(head.error().error.code.startsWith(QLatin1StringView("plan-")));
+        fuzz::require(head.error().error.code.text().startsWith(QLatin1StringView("plan-")));
         return 0;
     }
     const auto written = planhead::write(*head);

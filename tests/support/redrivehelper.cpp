@@ -53,7 +53,7 @@ QCoro::Task<void> stopAt(Journal *journal, Step last)
 QCoro::Task<void> claim(Journal *journal, int number)
 {
     const auto id = co_await test::claimEntry(journal, {.broker = u"broker"_s}, sampleLetter(number));
-    say(id ? "won" : id.error().code.toStdString());
+    say(id ? "won" : id.error().code.text().toStdString());
 }
 
 QCoro::Task<void> tellKey(Journal *journal)

@@ -37,6 +37,8 @@ void ConsumerGroupDelegate::initStyleOption(QStyleOptionViewItem *option, const 
         option->text = sentences::groupName(index.data().toString().left(longestGroupName));
         if (!index.data(ConsumerGroupModel::FilterRole).toString().isEmpty())
             option->text = QCoreApplication::translate("dlo::ConsumerGroupsPane", "%1 (filtered)").arg(option->text);
+        if (index.data(ConsumerGroupModel::ConflatesRole).toBool())
+            option->text = QCoreApplication::translate("dlo::ConsumerGroupsPane", "%1 (conflates)").arg(option->text);
     }
     if (index.data(ConsumerGroupModel::StaleRole).toBool() || !index.data(ConsumerGroupModel::ReportedRole).toBool())
         option->palette.setColor(QPalette::Text, colours::muted(option->palette));

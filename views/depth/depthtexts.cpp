@@ -87,7 +87,7 @@ QString length(EpochMs length)
 
 sentences::Message trouble(const DepthKeeper::Trouble &trouble)
 {
-    switch (errorCodeOf(trouble.code)) {
+    switch (ErrorId(trouble.code).value()) {
     case ErrorCode::DepthHistoryCorrupt:
         return aside(Tr::tr("The depth history file is damaged."), trouble.keptAside);
     case ErrorCode::DepthHistoryNewer:

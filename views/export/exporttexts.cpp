@@ -50,7 +50,7 @@ sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
         return {Tr::tr("Stopped after %1 of %2. No file was written.")
                     .arg(number(outcome.written.letters), letters(target.letters)),
                 {}};
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::FileExists:
         return {Tr::tr("%1 already exists. Nothing was written.").arg(file),
                 Tr::tr("Choose a different name, or select “Replace the existing file”.")};

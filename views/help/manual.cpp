@@ -153,6 +153,8 @@ QStringList pages()
         u"docs/reference/decoders.md"_s,
         u"docs/reference/values.md"_s,
         u"docs/reference/redrive.md"_s,
+        u"docs/reference/findings.md"_s,
+        u"docs/reference/canary.md"_s,
         u"docs/reference/recovery.md"_s,
         u"docs/reference/brokers/queen.md"_s,
         u"docs/reference/brokers/kafka.md"_s,

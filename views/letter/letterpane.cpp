@@ -292,6 +292,7 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
     if (letter) {
         m_history->setListed(&session->letters());
         m_history->setSession(session);
+        connect(session, &Session::acted, this, &LetterPane::onActed, Qt::UniqueConnection);
         updateFacts();
         updateSiblings();
     } else {
@@ -369,12 +370,24 @@ void LetterPane::onEnded(const Verdict &verdict, const QString &connection)
     Q_EMIT letterHandled(verdict);
 }
 
+void LetterPane::onActed(const Verdict &verdict)
+{
+    if (verdict.letterGone && verdict.letter == m_current->key())
+        m_goneByRun = verdict.letter;
+}
+
 void LetterPane::onGoneChanged(bool gone)
 {
     const bool hasStates = m_current->session() && m_current->session()->policy().listsHandled();
     if (!gone)
-        m_notice->withdraw(LetterNotice::Topic::Gone);
-    else if (!m_verdicts->wasHandled(*m_current->key()))
+        return m_notice->withdraw(LetterNotice::Topic::Gone);
+    if (m_verdicts->wasHandled(*m_current->key()))
+        return;
+    if (m_goneByRun == m_current->key())
+        m_notice->post(LetterNotice::Topic::Gone, Banner::Kind::Info,
+                       {tr("Your run has processed this message."),
+                        isEdited() ? tr("Your draft is kept here and can be copied.") : QString()});
+    else
         m_notice->post(LetterNotice::Topic::Gone, Banner::Kind::Warning,
                        {hasStates ? tr("This message has left the list: its state changed, or retention removed it.")
                                   : tr("This message is no longer in the DLQ. It may have been redriven or deleted."),

@@ -101,6 +101,7 @@ private:
     void connectControllers();
     void connectWidgets();
     void onEnded(const Verdict &verdict, const QString &connection);
+    void onActed(const Verdict &verdict);
     void onGoneChanged(bool gone);
     void updateFacts();
     void updateMasking();
@@ -145,6 +146,7 @@ private:
     std::unique_ptr<EditTracker> m_edits;
     std::unique_ptr<SendController> m_sending;
     std::unique_ptr<VerdictController> m_verdicts;
+    std::optional<LetterKey> m_goneByRun;
 };
 
 } // namespace dlo

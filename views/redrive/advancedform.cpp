@@ -159,21 +159,21 @@ void AdvancedForm::setDestination(const std::optional<Destination> &to)
     m_elsewhere->setChecked(to.has_value());
 }
 
-RedrivePace AdvancedForm::pace() const
+RunOptions AdvancedForm::pace() const
 {
     return m_pace->pace();
 }
 
-void AdvancedForm::setPace(const RedrivePace &pace)
+void AdvancedForm::setPace(const RunOptions &pace)
 {
     m_pace->setPace(pace);
 }
 
-void AdvancedForm::setDefaults(const RedrivePace &suggested)
+void AdvancedForm::setDefaults(const RunOptions &suggested)
 {
     m_defaults.keepOrder = suggested.keepOrder;
     m_defaults.stopPartition = suggested.stopPartition;
-    m_defaults.atOnce = std::min(m_defaults.atOnce, suggested.atOnce);
+    m_defaults.concurrency = std::min(m_defaults.concurrency, suggested.concurrency);
     summarise();
 }
 

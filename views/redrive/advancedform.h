@@ -33,10 +33,10 @@ public:
     void setHasFifoGroups(bool has);
     [[nodiscard]] std::optional<Destination> destination() const; //!< nothing: each message's source
     void setDestination(const std::optional<Destination> &to);
-    [[nodiscard]] RedrivePace pace() const;
-    void setPace(const RedrivePace &pace);
+    [[nodiscard]] RunOptions pace() const;
+    void setPace(const RunOptions &pace);
     //! Takes order and concurrency from \a suggested as the defaults that the heading compares with.
-    void setDefaults(const RedrivePace &suggested);
+    void setDefaults(const RunOptions &suggested);
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
     //! Why the settings cannot be used; empty if they can.
     [[nodiscard]] QString problem() const;
@@ -70,7 +70,7 @@ private:
     StartForm *m_start = nullptr;
     FidelityView *m_fidelity = nullptr;
     PlainLabel *m_details = nullptr;
-    RedrivePace m_defaults;
+    RunOptions m_defaults;
 };
 
 } // namespace dlo

@@ -11,12 +11,25 @@
 #include "views/redrive/progressdialog.h"
 #include "views/redrive/movepane.h"
 #include "repeats/redrivesummary.h"
+#include "redrive/preflight/preflight.h"
 
 #include <QWidget>
 
 #include <algorithm>
 
 namespace dlo {
+
+namespace {
+
+//! The user has confirmed this run before, so they do not stop it.
+QCoro::Task<bool> showWarnings(QPointer<RunPane> pane, const Preflight *check)
+{
+    if (pane)
+        pane->showWarnings(check->report().findings);
+    co_return true;
+}
+
+} // namespace
 
 BulkRedriveController::BulkRedriveController(Journal &journal, QWidget *window)
     : QObject(window)
@@ -126,7 +139,8 @@ void BulkRedriveController::begin(const SavedPlan &plan, std::optional<EpochMs> 
     if (!m_session)
         return;
     auto *launcher = RunLauncher::create(plan, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
-    launch(openRun(&launcher->runner(), plan), launcher, at, plan);
+    auto *pane = openRun(&launcher->runner(), plan);
+    follow(pane, launcher->launch(at), plan);
 }
 
 RunLauncher::MakeRunner BulkRedriveController::runnerMaker() const
@@ -146,7 +160,8 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
     pane->setEarlier(rest.before);
     connect(&launcher->runner(), &RedriveRunner::progressed, pane,
             [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
-    launch(pane, launcher, std::nullopt, std::nullopt);
+    Preflight *check = m_session->runs().makePreflight(rest.plan.redrivePlan(), launcher);
+    follow(pane, launcher->launchAfter(check, std::bind_front(showWarnings, QPointer(pane), check)), std::nullopt);
 }
 
 RunPane *BulkRedriveController::openRun(RedriveRunner *run, const SavedPlan &plan)
@@ -167,11 +182,11 @@ RunPane *BulkRedriveController::openRun(RedriveRunner *run, const SavedPlan &pla
     return pane;
 }
 
-QCoro::Task<void> BulkRedriveController::launch(QPointer<RunPane> pane, RunLauncher *launcher,
-                                                std::optional<EpochMs> at, std::optional<SavedPlan> plan)
+QCoro::Task<void> BulkRedriveController::follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
+                                                std::optional<SavedPlan> plan)
 {
     const QPointer journal(&m_journal);
-    const auto launched = co_await launcher->launch(at);
+    const auto launched = co_await launching;
     if (launched && plan && pane && pane->run())
         redrivesummary::storeNote(journal, pane->run()->run(), *std::move(plan));
     if (launched || !pane || !pane->run() || pane->run()->state() != RedriveRunner::State::Ready)

@@ -79,7 +79,7 @@ private:
     [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;
     RunPane *openRun(RedriveRunner *run, const SavedPlan &plan);
     //! \a plan: to note in the journal; nothing for a resumed run.
-    QCoro::Task<void> launch(QPointer<RunPane> pane, RunLauncher *launcher, std::optional<EpochMs> at,
+    QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
                              std::optional<SavedPlan> plan);
     void followMoves();
     // Of the session that is set.

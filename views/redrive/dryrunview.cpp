@@ -27,26 +27,21 @@ namespace {
 
 bool dryRunPassed(const Preflight &dryRun)
 {
-    return dryRun.state() == Preflight::State::Finished
-        && dryRun.counts().of(RowState::Done) == dryRun.counts().matched();
+    return dryRun.state() == Preflight::State::Finished && dryRun.report().isAllDone();
 }
 
 colours::State dryRunColour(const Preflight &dryRun)
 {
-    const PreflightReport &report = dryRun.report();
-    if (!dryRunPassed(dryRun) || report.warnings() > 0)
-        return colours::State::Warning;
-    const bool isAllClear
-        = std::ranges::none_of(report.effects, mayHarm) && !report.effects.contains(Effect::PresenceUnchecked);
-    return isAllClear ? colours::State::Success : colours::State::Info;
+    return dryRunPassed(dryRun) && dryRun.report().findings.warnings() == 0 ? colours::State::Success
+                                                                            : colours::State::Warning;
 }
 
 QString dryRunResult(const Preflight &dryRun)
 {
     const RedriveCounts &counts = dryRun.counts();
     const auto all = plantexts::number(counts.matched());
-    if (dryRunPassed(dryRun)) {
-        if (const auto warnings = int(dryRun.report().warnings()); warnings > 0)
+    if (dryRunPassed(dryRun) && counts.of(RowState::Done) == counts.matched()) {
+        if (const auto warnings = int(dryRun.report().findings.warnings()); warnings > 0)
             return DryRunView::tr("Dry run: %1 ready, with %Ln warning(s).", nullptr, warnings).arg(all);
         return DryRunView::tr("Dry run passed: %1 ready.").arg(all);
     }

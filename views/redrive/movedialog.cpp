@@ -213,8 +213,8 @@ void MoveDialog::warnOfRecentFailures()
 {
     if (m_session->loader().query().queue != m_queue)
         return;
-    onWorker([letters = m_session->letters().store().snapshot()] {
-        RecentFailures recent;
+    onWorker([letters = m_session->letters().store().snapshot(), readAt = m_session->loader().startedAt()] {
+        RecentFailures recent(readAt);
         recent.add(*letters);
         return recent.latest();
     }).then(this, [this](std::optional<EpochMs> at) {

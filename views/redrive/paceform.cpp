@@ -45,7 +45,7 @@ void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 
 PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     : QWidget(parent)
-    , m_atOnce(spinBox(this, "paceAtOnce", 1, RedrivePace::mostAtOnce, RedrivePace().atOnce))
+    , m_atOnce(spinBox(this, "paceAtOnce", 1, RunOptions::mostConcurrency, RunOptions().concurrency))
     , m_limited(checkBox("paceLimited"_L1, tr("Rate li&mit:"), this))
     , m_perSecond(spinBox(this, "pacePerSecond", 1, 10'000, 50))
     , m_failures(checkBox("paceFailures"_L1, tr("Pause if the error rate exceeds"), this))
@@ -93,9 +93,9 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     setPace(shown());
 }
 
-void PaceForm::setPace(const RedrivePace &pace)
+void PaceForm::setPace(const RunOptions &pace)
 {
-    m_atOnce->setValue(pace.atOnce);
+    m_atOnce->setValue(pace.concurrency);
     m_limited->setChecked(pace.perSecond.has_value());
     if (pace.perSecond)
         m_perSecond->setValue(int(std::lround(std::min(*pace.perSecond, 1e6))));
@@ -114,7 +114,7 @@ void PaceForm::setPace(const RedrivePace &pace)
     Q_EMIT changed();
 }
 
-RedrivePace PaceForm::pace() const
+RunOptions PaceForm::pace() const
 {
     auto pace = shown();
     pace.attempts = m_given.attempts;
@@ -134,10 +134,10 @@ RedrivePace PaceForm::pace() const
     return pace;
 }
 
-RedrivePace PaceForm::shown() const
+RunOptions PaceForm::shown() const
 {
-    RedrivePace pace;
-    pace.atOnce = m_atOnce->value();
+    RunOptions pace;
+    pace.concurrency = m_atOnce->value();
     if (m_limited->isChecked())
         pace.perSecond = m_perSecond->value();
     pace.keepOrder = m_order->isChecked();

@@ -12,7 +12,7 @@ class QSpinBox;
 
 namespace dlo {
 
-//! How fast, in which order, and when to stop: RedrivePace as fields. objectName "paceForm".
+//! How fast, in which order, and when to stop: RunOptions as fields. objectName "paceForm".
 class PaceForm : public QWidget
 {
     Q_OBJECT
@@ -21,9 +21,9 @@ public:
     PaceForm(bool triesFirst, QWidget *parent);
 
     //! Without Canary::look.
-    [[nodiscard]] RedrivePace pace() const;
+    [[nodiscard]] RunOptions pace() const;
     //! Fills in the fields. What they cannot show exactly stays as it is given until its field is touched.
-    void setPace(const RedrivePace &pace);
+    void setPace(const RunOptions &pace);
 
     void setStopText(const QString &text); //!< for a broker without partitions
 
@@ -32,10 +32,10 @@ Q_SIGNALS:
     void orderChanged();
 
 private:
-    [[nodiscard]] RedrivePace shown() const;
+    [[nodiscard]] RunOptions shown() const;
 
-    RedrivePace m_given;
-    RedrivePace m_asShown; //!< what the fields made of m_given
+    RunOptions m_given;
+    RunOptions m_asShown; //!< what the fields made of m_given
     QSpinBox *m_atOnce;
     QCheckBox *m_limited;
     QSpinBox *m_perSecond;

@@ -22,6 +22,7 @@
 #include "views/redrive/movedialog.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/sentbeforeform.h"
+#include "views/send/effectsview.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/routeform.h"
@@ -163,7 +164,7 @@ void PlanDialog::buildLayout(FixForm *fix)
     m_lost = addSheetLine(rows, "planLost"_L1);
     m_preflight = new PreflightPanel(m_session, u"planEffects"_s, this);
     rows->addWidget(m_preflight);
-    m_markPassed = plainButton("planMarkPassed"_L1, tr("Mark passed records as handled"), this);
+    m_markPassed = plainButton("planMarkPassed"_L1, tr("Discard records that a group has processed"), this);
     m_markPassed->setMenu(new QMenu(m_markPassed));
     m_markPassed->hide();
     rows->addWidget(m_markPassed, 0, Qt::AlignLeading);
@@ -317,6 +318,8 @@ void PlanDialog::connectFields()
     connect(m_advanced, &AdvancedForm::changed, this, &PlanDialog::updateButtons);
     connect(m_advanced, &AdvancedForm::toggled, this, &PlanDialog::grow, Qt::QueuedConnection);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showDryRun);
+    m_preflight->effects().offerSkipping();
+    connect(&m_preflight->effects(), &EffectsView::skipRequested, this, &PlanDialog::leaveOut);
     connect(m_preflight, &PreflightPanel::exportRequested, this, &PlanDialog::leaveForExport);
     connect(m_session, &Session::permissionsChanged, this, [this] {
         m_samples->showChosen();
@@ -450,7 +453,7 @@ void PlanDialog::takeDefaults()
     auto pace = m_advanced->pace();
     pace.keepOrder = m_scope->pace.keepOrder;
     pace.stopPartition = m_scope->pace.stopPartition;
-    pace.atOnce = std::min(pace.atOnce, m_scope->pace.atOnce);
+    pace.concurrency = std::min(pace.concurrency, m_scope->pace.concurrency);
     m_advanced->setPace(pace);
 
     const PlanTotals &totals = m_scope->totals;
@@ -465,6 +468,9 @@ void PlanDialog::takeDefaults()
         } else if (!std::ranges::all_of(totals.queues.keys(), hasDefault)) {
             m_advanced->setDestination(Destination());
         }
+    } else if (const QString source = impliedDestination(m_session->info().capabilities, m_session->queues(), totals);
+               !source.isEmpty() && m_given.head.action == RedriveAction::Republish) {
+        m_advanced->setDestination(Destination{source, {}});
     }
 }
 
@@ -599,6 +605,20 @@ void PlanDialog::markPassed(const ConsumerGroup &group)
     });
 }
 
+//! The rest gets a review of its own, with the same settings.
+void PlanDialog::leaveOut(const QSet<quint32> &rows)
+{
+    if (!m_preflight->report()) // they are rows of the plan that was checked
+        return;
+    onWorker([all = m_letters, rows] { return all.without(rows); }).then(this, [this](const PlannedLetters &letters) {
+        SavedPlan rest = plan();
+        rest.letters = letters;
+        rest.head.statesPace = true;
+        reject();
+        Q_EMIT replacementRequested(rest);
+    });
+}
+
 void PlanDialog::setEdited(const LetterKey &letter)
 {
     m_samples->setEdited(letter);
@@ -675,9 +695,7 @@ std::optional<EpochMs> PlanDialog::startsAt() const
 
 SavedPlan PlanDialog::confirmedPlan() const
 {
-    SavedPlan confirmed = plan();
-    confirmed.head.sideEffects = m_preflight->confirmedPolicy();
-    return confirmed;
+    return m_preflight->confirmed(plan());
 }
 
 SavedPlan PlanDialog::plan() const

@@ -80,6 +80,7 @@ private:
     void takeDefaults();
     void offerToMarkPassed();
     void markPassed(const ConsumerGroup &group);
+    void leaveOut(const QSet<quint32> &rows);
     void keepOrderFor(const QString &destination);
     void chooseLetters(bool scopeChanged);
     void showScope();

@@ -21,7 +21,7 @@ struct PlanScope
     std::vector<quint32> leftAloneRows = {}; //!< their positions among the candidates
     PlanTotals totals = {};
     std::vector<DeadLetter> unlike = {}; //!< unlikeInFidelity()
-    RedrivePace pace = {}; //!< defaultPace() of all candidates
+    RunOptions pace = {}; //!< defaultPace() of all candidates
     DecoderUse decoders = {};
 };
 

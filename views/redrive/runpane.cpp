@@ -12,6 +12,7 @@
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
 #include "views/text/runtexts.h"
+#include "views/text/visibletext.h"
 #include "views/text/preflightsentences.h"
 
 #include <QAction>
@@ -32,6 +33,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     , m_run(run)
     , m_rows(new RunTableModel(run, this))
     , m_banner(hiddenBanner("runBanner"_L1, this))
+    , m_warnings(hiddenBanner("runWarnings"_L1, this))
     , m_state(elidedLabel("runState"_L1, this))
     , m_counts(wrappedLabel("runCounts"_L1, this))
     , m_empty(wrappedLabel("runEmpty"_L1, this))
@@ -87,6 +89,7 @@ void RunPane::buildLayout()
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);
+    column->addWidget(m_warnings);
     column->addWidget(m_banner);
     column->addWidget(m_bar);
     column->addWidget(m_state);
@@ -180,6 +183,18 @@ void RunPane::say(const sentences::Message &message)
     m_notBegun = message;
     m_banner->show(Banner::Kind::Error, message);
     Q_EMIT progressed();
+}
+
+void RunPane::showWarnings(const Findings &findings)
+{
+    QStringList texts;
+    for (const Finding &finding : findings) {
+        if (!finding.isNote())
+            texts.append(visible(finding.text()));
+    }
+    if (!texts.isEmpty())
+        m_warnings->show(Banner::Kind::Warning,
+                         {texts.join(u' '), tr("To avoid this, stop the run and review the rest.")});
 }
 
 void RunPane::stop()

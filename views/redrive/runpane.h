@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/finding.h"
 #include "redrive/redriverunner.h"
 #include "views/text/sentences.h"
 #include "views/redrive/progresspane.h"
@@ -38,6 +39,7 @@ public:
     void toggle() override;
     void stop() override;
     void say(const sentences::Message &message); //!< why it did not begin
+    void showWarnings(const Findings &findings); //!< of the check before a resume
     //! Of a run that is gone on with: what had ended before, and is none of its rows.
     void setEarlier(const RedriveCounts &counts);
     //! Where it is written down which of what was sent died again. Must outlive this.
@@ -59,6 +61,7 @@ private:
     QPointer<RedriveRunner> m_run;
     RunTableModel *m_rows;
     Banner *m_banner;
+    Banner *m_warnings;
     PlainLabel *m_state;
     PlainLabel *m_counts;
     PlainLabel *m_empty;

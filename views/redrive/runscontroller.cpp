@@ -90,7 +90,7 @@ QCoro::Task<void> RunsController::take(RunRecord run)
     if (!rest)
         say(rest.error());
     else if (rest->plan.letters.empty()) // it died between its last letter and its own line
-        say({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::Settled), .component = Component::Journal});
+        say({.kind = ErrorKind::Conflict, .code = ErrorCode::Settled, .component = Component::Journal});
     else if (!m_session || m_session->broker() != run.broker)
         co_await m_journal.leaveRun(run.id);
     else

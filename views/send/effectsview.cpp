@@ -6,7 +6,6 @@
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/text/preflightsentences.h"
-#include "views/text/visibletext.h"
 
 #include <QGridLayout>
 #include <QToolButton>
@@ -22,27 +21,44 @@ EffectsView::EffectsView(QWidget *parent)
     m_grid->setContentsMargins(0, 0, 0, 0);
 }
 
+QToolButton *EffectsView::addButton(QLatin1StringView name)
+{
+    auto *button = new QToolButton(m_rows);
+    button->setObjectName(name);
+    // A widget that is created late would be the last tab stop.
+    const auto buttons = m_rows->findChildren<QToolButton *>();
+    QWidget *previous = buttons.size() > 1 ? buttons.at(buttons.size() - 2) : previousInFocusChain();
+    while (!(previous->focusPolicy() & Qt::TabFocus))
+        previous = previous->previousInFocusChain();
+    setTabOrder(previous, button);
+    return button;
+}
+
+//! \a fold shows and hides the line, unless it is null.
+void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning, QToolButton *fold)
+{
+    auto *mark = new QLabel(isWarning ? u"⚠"_s : u"•"_s, m_rows);
+    mark->setTextFormat(Qt::PlainText);
+    mark->setFixedWidth(16);
+    mark->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
+    setTextColour(mark, isWarning ? colours::accent(colours::State::Warning, palette()) : colours::muted(palette()));
+    const int row = grid->rowCount();
+    const QWidgetList cells{mark, new PlainLabel(text, PlainLabel::Fit::Wrap, m_rows)};
+    for (QWidget *cell : cells) {
+        grid->addWidget(cell, row, cell == mark ? 0 : 1);
+        if (fold) {
+            cell->setVisible(m_isUnfolded);
+            connect(fold, &QToolButton::toggled, cell, &QWidget::setVisible);
+        }
+    }
+}
+
 void EffectsView::showReport(const PreflightReport &report)
 {
+    m_findings = report.findings; // equal texts may be about other rows
     QStringList lines;
-    QList<bool> warnings;
-    QStringList usualRisks; // shown, but not counted as warnings
-    const auto addNotes = [&](bool warning) {
-        for (const ActionNote &note : report.notes) {
-            if ((note.level != ActionNote::Level::Info) == warning) {
-                lines.append(visible(note.text));
-                warnings.append(warning);
-            }
-        }
-    };
-    addNotes(true);
-    for (const auto effect : report.effects) {
-        lines.append(sentences::effect(effect, report));
-        warnings.append(mayHarm(effect));
-        if (mayHarm(effect) && !isWarning(effect))
-            usualRisks.append(lines.constLast());
-    }
-    addNotes(false);
+    for (const Finding &finding : m_findings)
+        lines.append(sentences::ofFinding(finding));
     if (lines.isEmpty() && report.counts.of(RowState::Done) > 0)
         lines.append(tr("No side effects."));
     if (lines == m_lines)
@@ -57,42 +73,36 @@ void EffectsView::showReport(const PreflightReport &report)
     grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
-    const auto count = int(lines.size());
-    const auto routine = int(warnings.count(false));
-    auto *fold = new QToolButton(m_rows);
-    fold->setObjectName("routineEffects"_L1);
-    // A widget that is created late would be the last tab stop.
-    QWidget *previous = previousInFocusChain();
-    while (!(previous->focusPolicy() & Qt::TabFocus))
-        previous = previous->previousInFocusChain();
-    setTabOrder(previous, fold);
-    fold->setAutoRaise(true);
-    fold->setCheckable(true);
-    fold->setChecked(m_isUnfolded);
-    fold->setVisible(routine > 0);
-    const auto showState = [this, fold, routine](bool isUnfolded) {
-        m_isUnfolded = isUnfolded;
-        fold->setText((isUnfolded ? u"▾ "_s : u"▸ "_s) + tr("%Ln routine effect(s)", nullptr, routine));
-    };
-    connect(fold, &QToolButton::toggled, this, showState);
-    showState(m_isUnfolded);
-    grid->addWidget(fold, count, 0, 1, 2, Qt::AlignLeading);
-    for (int row = 0; row < count; ++row) {
-        const bool warns = warnings.value(row);
-        auto *mark = new QLabel(warns && !usualRisks.contains(lines.at(row)) ? u"⚠"_s : u"•"_s, m_rows);
-        mark->setTextFormat(Qt::PlainText);
-        mark->setFixedWidth(16);
-        mark->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
-        setTextColour(mark, warns ? colours::accent(colours::State::Warning, palette()) : colours::muted(palette()));
-        const QWidgetList cells{mark, new PlainLabel(lines.at(row), PlainLabel::Fit::Wrap, m_rows)};
-        for (QWidget *cell : cells) {
-            grid->addWidget(cell, warns ? row : count + 1 + row, cell == mark ? 0 : 1);
-            if (!warns && routine > 0) {
-                cell->setVisible(m_isUnfolded);
-                connect(fold, &QToolButton::toggled, cell, &QWidget::setVisible);
-            }
-        }
+    const qsizetype warnings = m_findings.warnings();
+    for (qsizetype at = 0; at < warnings; ++at) {
+        addLine(grid, lines.at(at), true, nullptr);
+        const Finding &warning = m_findings.begin()[at];
+        if (!m_offersSkipping || !report.isOfSome(warning))
+            continue;
+        auto *skip = addButton("skipMessages"_L1);
+        skip->setText(tr("Leave out %Ln message(s)", nullptr, int(warning.rows().size())));
+        connect(skip, &QToolButton::clicked, this, [this, at] {
+            const Finding::Rows &rows = m_findings.begin()[at].rows();
+            Q_EMIT skipRequested({rows.begin(), rows.end()});
+        });
+        grid->addWidget(skip, grid->rowCount() - 1, 2, Qt::AlignTop);
     }
+    QToolButton *fold = nullptr;
+    if (const auto notes = int(m_findings.size() - warnings); notes > 0) {
+        fold = addButton("routineEffects"_L1);
+        fold->setAutoRaise(true);
+        fold->setCheckable(true);
+        fold->setChecked(m_isUnfolded);
+        const auto showState = [this, fold, notes](bool isUnfolded) {
+            m_isUnfolded = isUnfolded;
+            fold->setText((isUnfolded ? u"▾ "_s : u"▸ "_s) + tr("%Ln note(s)", nullptr, notes));
+        };
+        connect(fold, &QToolButton::toggled, this, showState);
+        showState(m_isUnfolded);
+        grid->addWidget(fold, grid->rowCount(), 0, 1, 2, Qt::AlignLeading);
+    }
+    for (const QString &line : lines.mid(warnings))
+        addLine(grid, line, false, fold);
     m_grid->addWidget(m_rows, 0, 0);
     // At once, so that a dialog can fit its height to the new lines.
     m_rows->show();

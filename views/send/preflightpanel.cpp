@@ -93,7 +93,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
 void PreflightPanel::forgetReadings()
 {
     m_mode = Preflight::Mode::Preview; // readQueue() permits one reading, which may count as receiving
-    m_readings = std::make_shared<Preflight::Readings>();
+    m_readings = std::make_shared<PreflightReadings>();
     m_readings->payloads = std::make_shared<PayloadRecovery::Recovered>();
 }
 
@@ -132,6 +132,13 @@ SideEffectPolicy PreflightPanel::confirmedPolicy() const
 {
     const bool noneShown = !report() || report()->withSideEffects == 0;
     return policy() == SideEffectPolicy::Allow && noneShown ? SideEffectPolicy::Skip : policy();
+}
+
+SavedPlan PreflightPanel::confirmed(SavedPlan plan) const
+{
+    plan.head.sideEffects = confirmedPolicy();
+    plan.unverifiable = report() ? report()->unverifiable : QSet<QString>();
+    return plan;
 }
 
 const PreflightReport *PreflightPanel::report() const
@@ -206,19 +213,19 @@ void PreflightPanel::showReport()
         m_create->setChecked(false);
     m_create->setText(createQueuesText(m_newQueues));
     m_create->setVisible(!m_newQueues.isEmpty());
-    const bool deletes = m_plan->action == RedriveAction::Remove || found->otherMessages > 0;
+    const bool deletes = m_plan->action == RedriveAction::Remove || found->findings.contains(finding::otherMessages);
     const qsizetype irreversible = deletes ? found->irreversible : 0;
     if (std::exchange(m_irreversible, irreversible) < irreversible)
         m_accept->setChecked(false);
     m_accept->setVisible(m_irreversible > 0);
-    if (std::exchange(m_toConfirm, found->toConfirm()) != found->toConfirm())
+    if (std::exchange(m_toConfirm, found->findings.toConfirm()) != found->findings.toConfirm())
         m_confirm->setChecked(false);
     m_confirm->setVisible(!m_toConfirm.isEmpty());
-    m_reset->setVisible(keepsRetryState() || found->resetsPayloads);
+    m_reset->setVisible(keepsRetryState() || found->republished.resetsPayloads);
     m_plainText->setVisible(m_plainText->isChecked() || found->mayDecrypt);
     m_export->setVisible(found->irreversible > 0);
     m_read->setVisible(m_session && m_session->policy().previewReadsOnRequest()
-                       && found->effects.contains(Effect::PresenceUnchecked));
+                       && found->findings.contains(finding::presenceUnchecked));
     layout()->activate();
     Q_EMIT changed();
 }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "plan/savedplan.h"
 #include "redrive/preflight/preflight.h"
 
 #include <QPointer>
@@ -45,6 +46,9 @@ public:
     [[nodiscard]] SideEffectPolicy policy() const; //!< as chosen
     //! To act with: where none were shown, side effects that turn up later are skipped.
     [[nodiscard]] SideEffectPolicy confirmedPolicy() const;
+    //! Sets what a run needs of the check: confirmedPolicy() and the unverifiable destinations.
+    [[nodiscard]] SavedPlan confirmed(SavedPlan plan) const;
+    [[nodiscard]] EffectsView &effects() const { return *m_effects; }
     //! Payloads that were decrypted or fetched for the check.
     [[nodiscard]] const PayloadRecovery::Recovered &recovered() const { return *m_readings->payloads; }
     [[nodiscard]] const Preflight *preflight() const { return m_preflight; } //!< null while no plan is checked
@@ -60,7 +64,7 @@ private:
 
     QPointer<Session> m_session;
     std::optional<RedrivePlan> m_plan;
-    std::shared_ptr<Preflight::Readings> m_readings;
+    std::shared_ptr<PreflightReadings> m_readings;
     QPointer<Preflight> m_preflight;
     QStringList m_newQueues; //!< that m_create asks about
     qsizetype m_irreversible = 0; //!< that m_accept asks about

@@ -397,6 +397,7 @@ RedriveRequest SendDialog::request() const
     request.isUnwrapped = !m_plan.wrapper.isEmpty();
     request.sideEffects = m_preflight->confirmedPolicy();
     request.copy = m_preflight->withChoices({m_route->choice()});
+    request.isUnverifiable = m_preflight->report() && !m_preflight->report()->unverifiable.isEmpty();
     return request;
 }
 

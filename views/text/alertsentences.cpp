@@ -18,7 +18,7 @@ std::optional<Message> ofAlertRules(const Error &error)
     if (error.code == ErrorCode::AlertRulesUnreadable && error.kind == ErrorKind::Malformed)
         return Message{Tr::tr("The alert rules are damaged and cannot be loaded or saved. %1").arg(name),
                        Tr::tr("Repair or remove the file, then restart Dead Letter Office.")};
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::AlertRulesNewer:
         return Message{Tr::tr("The alert rules were saved by a newer version of Dead Letter Office and are ignored."),
                        Tr::tr("Update the program, or remove the file %1.").arg(name)};

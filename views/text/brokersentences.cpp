@@ -29,7 +29,7 @@ std::optional<Message> ofSharedCode(const Error &error)
     if (error.kind == ErrorKind::Forbidden && error.code == ErrorCode::Html)
         return Message{Tr::tr("The request was rejected by something other than the broker, possibly a proxy."),
                        Tr::tr("Check the address and the proxy.")};
-    switch (error.code == "queue_type_mismatch"_L1 ? ErrorCode::QueueTypeMismatch : errorCodeOf(error.code)) {
+    switch (error.code == "queue_type_mismatch"_L1 ? ErrorCode::QueueTypeMismatch : error.code.value()) {
     case ErrorCode::LiveQueue: {
         const QString itsDlq = said.isEmpty()
             ? QString()

@@ -242,7 +242,7 @@ QString ofSchemaRefusal(const Refusal &refusal)
     if (!refusal.error || refusal.limit != DecodeLimit::None)
         return ofRefusal(refusal);
     const Error &error = *refusal.error;
-    QStringList causes{error.httpStatus > 0 ? u"HTTP %1"_s.arg(error.httpStatus) : error.code,
+    QStringList causes{error.httpStatus > 0 ? u"HTTP %1"_s.arg(error.httpStatus) : error.code.text(),
                        visible(error.serverText.left(300))};
     causes.removeAll(QString());
     return u"%1 (%2)"_s.arg(ofRefusal(refusal), causes.join(u": "_s));
@@ -352,7 +352,7 @@ QString ofNoFix(NoFix reason)
 QString ofSavedFixesError(const Error &error)
 {
     const QString text = visible(error.serverText);
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::FixesDamaged:
         return Tr::tr("The saved fixes are damaged. %1 Repair or remove the file; it has not been changed.").arg(text);
     case ErrorCode::FixesNewer:

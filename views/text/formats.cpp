@@ -26,13 +26,7 @@ QString generation(const BrokerInfo &info)
 
 QString groupName(const QString &group)
 {
-    for (const BrokerDescriptor *broker : brokerDescriptors()) {
-        if (QString name = broker->reservedGroupName(group); !name.isEmpty())
-            return name;
-    }
-    if (group.isEmpty())
-        return Tr::tr("no consumer group");
-    return visible(group);
+    return visible(groupDisplayName(group));
 }
 
 QString anyOf(QStringList choices)

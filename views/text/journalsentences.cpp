@@ -32,7 +32,7 @@ Message ofJournal(const Error &error, const QString &file)
 {
     const auto path = QDir::toNativeSeparators(file);
     const auto readOnly = Tr::tr("Messages can be read, but not sent or deleted.");
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::JournalCorrupt:
         return {withReason(Tr::tr("The journal %1 is corrupt. %2").arg(path, readOnly), error.serverText),
                 Tr::tr("Restore an intact copy and refresh, or set the file aside and start a new journal.")};

@@ -102,11 +102,11 @@ QString sameMessage(qsizetype letters)
                  nullptr, int(letters));
 }
 
-QStringList differences(const RedrivePace &pace, const RedrivePace &defaults)
+QStringList differences(const RunOptions &pace, const RunOptions &defaults)
 {
     QStringList parts;
-    if (pace.atOnce != defaults.atOnce)
-        parts.append(Tr::tr("concurrency %1").arg(number(pace.atOnce)));
+    if (pace.concurrency != defaults.concurrency)
+        parts.append(Tr::tr("concurrency %1").arg(number(pace.concurrency)));
     if (pace.perSecond)
         parts.append(Tr::tr("at most %1 msg/s").arg(QLocale().toString(*pace.perSecond)));
     if (pace.failureLimit != defaults.failureLimit)

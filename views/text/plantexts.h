@@ -23,6 +23,6 @@ namespace dlo::plantexts {
 //! Several copies of one message, and what taking one only would mean.
 [[nodiscard]] QString sameMessage(qsizetype letters);
 //! A short phrase for each setting of \a pace that differs from \a defaults.
-[[nodiscard]] QStringList differences(const RedrivePace &pace, const RedrivePace &defaults);
+[[nodiscard]] QStringList differences(const RunOptions &pace, const RunOptions &defaults);
 
 } // namespace dlo::plantexts

@@ -8,7 +8,8 @@
 //! What a preflight found, in words. For the window and the commands; plain text, translated.
 namespace dlo::sentences {
 
-[[nodiscard]] QString effect(Effect effect, const PreflightReport &report);
+//! With its remedy, unless it is a note.
+[[nodiscard]] QString ofFinding(const Finding &finding);
 //! Why a letter is left alone, fit for before and after a run. Empty for a code that only a verdict can explain.
 [[nodiscard]] QString ofRefusal(const LetterRefusal &refusal);
 //! The same for one of PreflightReport::refusals; never empty.

@@ -91,7 +91,8 @@ sentences::Message notBegun(const Error &error)
         return {Tr::tr("Nothing was sent: could not read the remaining messages from the DLQ. %1")
                     .arg(visible(error.serverText)),
                 Tr::tr("Check the connection, then resume the run in “Runs”.")};
-    const bool ofFile = error.code.startsWith("file-"_L1) || error.code.endsWith("-too-large"_L1);
+    const bool ofFile = isFileCode(error.code.value()) || error.code == ErrorCode::HeadTooLarge
+        || error.code == ErrorCode::LetterTooLarge || error.code == ErrorCode::PlanTooLarge;
     const auto why = ofFile ? error.serverText : sentences::ofError(error).what;
     return {Tr::tr("Nothing was sent: could not save the plan, which is required for crash recovery. %1")
                 .arg(why)
@@ -102,7 +103,7 @@ sentences::Message notBegun(const Error &error)
 sentences::Message runError(const Error &error)
 {
     const auto nothing = Tr::tr("Nothing was sent.");
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::Claimed:
         return {Tr::tr("Another window or process is using this run. %1").arg(nothing), {}};
     case ErrorCode::Settled:
@@ -117,7 +118,7 @@ sentences::Message runError(const Error &error)
     default:
         break;
     }
-    if (error.code.startsWith("plan-"_L1) || error.code.startsWith("file-"_L1))
+    if (isPlanCode(error.code.value()) || isFileCode(error.code.value()))
         return {Tr::tr("Cannot read this run's plan: the file is missing, locked or damaged. %1").arg(nothing),
                 Tr::tr("Select the remaining messages in the list and start a new run, then abandon this one.")};
     auto message = sentences::ofError(error);

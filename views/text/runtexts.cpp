@@ -79,7 +79,7 @@ QString ofCode(const RedriveRow &row)
     if (auto known = sentences::ofRefusal({code, row.detail}); !known.isEmpty())
         return known;
     if (code == VerdictCode::RemovalDeferred)
-        return sentences::effect(Effect::RemovalDeferred, {});
+        return Finding(finding::removalDeferred).text();
     if (code == VerdictCode::Busy)
         return Tr::tr("Skipped: another window, run or process is using this message.");
     if (code == VerdictCode::Unresolved)

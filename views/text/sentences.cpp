@@ -18,7 +18,7 @@ namespace {
 
 Message ofMalformed(const Error &error)
 {
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::WrongMember:
         return {Tr::tr("The response has an unexpected format."),
                 Tr::tr("Refresh. If the error persists, this broker version may be unsupported.")};
@@ -37,7 +37,7 @@ Message ofMalformed(const Error &error)
 //! Conflicts with another action or window of this program.
 std::optional<Message> ofOwnConflict(const Error &error)
 {
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::Claimed:
         return Message{Tr::tr("Another window is processing this message."),
                        Tr::tr("Wait for it to finish, then refresh.")};
@@ -153,7 +153,7 @@ QString withServerWords(const QString &sentence, const Error &error)
 std::optional<Message> ofProfiles(const Error &error)
 {
     const auto &said = error.serverText;
-    switch (errorCodeOf(error.code)) {
+    switch (error.code.value()) {
     case ErrorCode::ProfilesNotSaved:
         return Message{Tr::tr("The connections could not be saved. Nothing was changed. Reason: “%1”").arg(said),
                        Tr::tr("Check the settings folder's free space and permissions, then try again. Another window "

@@ -199,7 +199,7 @@ Message sentNotRemoved(const Verdict &verdict)
     const auto place = placeOf(verdict);
     const auto &code = verdict.code;
     if (code == VerdictCode::RemovalDeferred) // also in a dry run
-        return {effect(Effect::RemovalDeferred, {}), {}};
+        return {Finding(finding::removalDeferred).text(), {}};
     const bool ofJournal = !verdict.error || isJournalTrouble(verdict.error->code);
     if (verdict.error && verdict.error->mayHaveHappened)
         return {Tr::tr("The message was sent to %1. It is unknown whether the dead letter was deleted.%2")

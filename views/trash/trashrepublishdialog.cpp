@@ -103,9 +103,7 @@ SavedPlan TrashRepublishDialog::plan() const
 
 SavedPlan TrashRepublishDialog::confirmedPlan() const
 {
-    SavedPlan confirmed = plan();
-    confirmed.head.sideEffects = m_preflight->confirmedPolicy();
-    return confirmed;
+    return m_preflight->confirmed(plan());
 }
 
 void TrashRepublishDialog::updateButton()

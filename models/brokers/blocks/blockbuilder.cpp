@@ -45,7 +45,7 @@ QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page, std::function
     else
         co_await QtConcurrent::run(pack);
     if (!page.packed)
-        co_return fail({.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::EndlessPages)});
+        co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::EndlessPages});
     for (const auto &entry : *page.packed)
         m_memory->used += entry.at() == 0 ? entry.block().memory() : 0;
     co_return page;

@@ -194,10 +194,10 @@ QCoro::Task<Result<PurgeReceipt>> EzghClient::purge(QString queue, std::optional
     if (!ezgh->link.routes().purgeConfirmed)
         co_return fail(missingAbilityError());
     if (queue.isEmpty())
-        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
+        co_return fail(rejected(ErrorCode::EmptyName));
     // There are no groups: a purge of one would be a purge of all.
     if (group)
-        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        co_return fail(rejected(ErrorCode::CannotBeAddressed));
     const auto queueId = co_await ezgh->idOf(queue);
     if (!queueId)
         co_return fail(queueId.error());
@@ -223,7 +223,7 @@ QCoro::Task<Result<void>> EzghClient::setPolicy(QString queue, std::optional<Red
     const Directory known = listed ? **listed : Directory({{.id = *source}, {.id = *target}});
     const auto *row = known.find(*source);
     if (!row)
-        co_return fail(rejected(codeName(ErrorCode::UnknownQueue)));
+        co_return fail(rejected(ErrorCode::UnknownQueue));
     std::optional<QueueRow::Redrive> redrive;
     if (policy) {
         if (const auto code = policyRefusal(known, *source, {*target, policy->maxReceiveCount}); !code.isEmpty())

@@ -89,8 +89,7 @@ Result<QString> EzghConnection::canonicalName(const QString &queue) const
     const QUrl url(queue);
     if (const auto id = link.paths().queueIdOf(url))
         return shown(*id).value_or(*id);
-    return fail(
-        rejected(codeName(ErrorCode::QueueUrlOtherServer), url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)));
+    return fail(rejected(ErrorCode::QueueUrlOtherServer, url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery)));
 }
 
 bool EzghConnection::lacksListRoute() const
@@ -158,7 +157,7 @@ QCoro::Task<Result<EzghConnection::SharedDirectory>> EzghConnection::directory()
 QCoro::Task<Result<QString>> EzghConnection::idOf(QString queue)
 {
     if (queue.isEmpty())
-        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
+        co_return fail(rejected(ErrorCode::EmptyName));
     const auto name = canonicalName(queue);
     if (!name)
         co_return fail(name.error());
@@ -174,7 +173,7 @@ QCoro::Task<Result<QString>> EzghConnection::idOf(QString queue)
         co_return fail(listed.error());
     if (const auto *row = (*listed)->find(queue))
         co_return row->id;
-    co_return fail({.kind = ErrorKind::NotFound, .code = codeName(ErrorCode::UnknownQueue)});
+    co_return fail({.kind = ErrorKind::NotFound, .code = ErrorCode::UnknownQueue});
 }
 
 } // namespace dlo::ezgh

@@ -33,7 +33,7 @@ public:
         if (endpoint.credential.kind == CredentialKind::Ambient) {
             if (const auto key = typedCredential(CredentialKind::ApiKey, {}, qgetenv("EZGH_API_KEY")); !key)
                 return fail({.kind = ErrorKind::Rejected,
-                             .code = codeName(ErrorCode::BadToken),
+                             .code = ErrorCode::BadToken,
                              .serverText = u"EZGH_API_KEY: "_s + key.error()});
         }
         return withTls(std::make_unique<EzghClient>(endpoint, *routes), endpoint.tls);

@@ -78,7 +78,7 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
         return fail(errorOf(*response, intent));
     // Somebody between answered, after the request went on or instead of it.
     if (isWebPage(response->body)) {
-        Error error = malformed(codeName(ErrorCode::Html));
+        Error error = malformed(ErrorCode::Html);
         error.httpStatus = response->status;
         error.mayHaveHappened = intent == Intent::Change;
         return fail(error);

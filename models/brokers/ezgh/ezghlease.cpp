@@ -36,7 +36,7 @@ QCoro::Task<Result<Reservation>> EzghLease::reserve(DeadLetter letter)
     if (!routes.receiveConfirmed || !routes.deleteConfirmed)
         co_return fail(missingAbilityError());
     if (!isAddressable(letter))
-        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        co_return fail(rejected(ErrorCode::CannotBeAddressed));
     const QString queueId = letter.address.partitionId;
     if (isHeld(queueId, letter.messageId))
         co_return Reservation::Held;
@@ -90,7 +90,7 @@ QCoro::Task<Result<Reservation>> EzghLease::hold(QString queueId, QString messag
         co_return fail(known.error());
     // Each receive counts, and what was received too often would be moved on.
     if (const auto *row = (*known)->find(queueId); row && row->redrive)
-        co_return fail(rejected(codeName(ErrorCode::ReadingMovesLetters)));
+        co_return fail(rejected(ErrorCode::ReadingMovesLetters));
     const auto now = m_ezgh->link.clock().now();
     m_receipts.removeIf([now](const auto &each) { return each.value().visibleAt <= now; });
     if (m_receipts.contains({queueId, messageId})) // too short to act on, but hidden still
@@ -107,7 +107,7 @@ QCoro::Task<Result<Reservation>> EzghLease::hold(QString queueId, QString messag
         if (*count == 0)
             co_return co_await notHeld(queueId, messageId);
     }
-    co_return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotReached)});
+    co_return fail({.kind = ErrorKind::Conflict, .code = ErrorCode::NotReached});
 }
 
 //! One batch; how many came.
@@ -125,7 +125,7 @@ QCoro::Task<Result<size_t>> EzghLease::receive(QString queueId, QString wanted)
     const auto visibleAt = m_ezgh->link.clock().now() + surelyVisible;
     for (const Held &each : *received) {
         if (each.receipt.isEmpty() && each.messageId == wanted)
-            co_return fail({.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::WrongMember)});
+            co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::WrongMember});
         if (!each.receipt.isEmpty())
             m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + receiptLife, visibleAt});
     }
@@ -142,7 +142,7 @@ QCoro::Task<Result<Reservation>> EzghLease::notHeld(QString queueId, QString mes
             co_return fail(page.error());
         const auto there = std::ranges::find(page->letters, messageId, &DeadLetter::messageId);
         if (there != page->letters.end() && there->state == LetterState::InFlight)
-            co_return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::HeldByAnother)});
+            co_return fail({.kind = ErrorKind::Conflict, .code = ErrorCode::HeldByAnother});
         // It is behind others of its FIFO group, or delayed; or it may be a row that cannot be read.
         if (there != page->letters.end() || !page->unreadable.empty())
             break;
@@ -150,7 +150,7 @@ QCoro::Task<Result<Reservation>> EzghLease::notHeld(QString queueId, QString mes
             co_return Reservation::Gone;
         at = page->next->token;
     }
-    co_return fail({.kind = ErrorKind::Conflict, .code = codeName(ErrorCode::NotReached)});
+    co_return fail({.kind = ErrorKind::Conflict, .code = ErrorCode::NotReached});
 }
 
 } // namespace dlo::ezgh

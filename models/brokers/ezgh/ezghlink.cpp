@@ -53,7 +53,7 @@ QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query que
 {
     const auto url = m_paths.to(route, ids, query);
     if (!url)
-        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        co_return fail(rejected(ErrorCode::CannotBeAddressed));
     const bool change = intent == Intent::Change;
     HttpRequest request{.verb = route.verb,
                         .url = *url,

@@ -145,7 +145,7 @@ Result<EzghRoutes> EzghRoutes::from(const QMap<QString, QString> &options)
         const bool ours = name.startsWith("route."_L1) || name.startsWith("parameter."_L1)
             || name.startsWith("field."_L1) || name.startsWith("confirmed."_L1);
         if (!apply(routes, name, value).value_or(!ours))
-            return fail({.kind = ErrorKind::Rejected, .code = codeName(ErrorCode::BadOption), .serverText = name});
+            return fail({.kind = ErrorKind::Rejected, .code = ErrorCode::BadOption, .serverText = name});
     }
     return routes;
 }

@@ -26,7 +26,7 @@ QCoro::Task<Result<void>> checkDestination(std::shared_ptr<EzghConnection> ezgh,
         co_return fail(queueId.error_or(closedError()));
     const auto *row = ezgh->find(*queueId);
     if (row && row->fifo == true && to.partition.isEmpty())
-        co_return fail(rejected(codeName(ErrorCode::FifoNeedsGroup)));
+        co_return fail(rejected(ErrorCode::FifoNeedsGroup));
     co_return Result<void>();
 }
 
@@ -35,7 +35,7 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<EzghConnection> ezg
     if (!ezgh->link.routes().sendConfirmed)
         co_return fail(missingAbilityError());
     if (item.to.queue.isEmpty())
-        co_return fail(rejected(codeName(ErrorCode::NoQueue)));
+        co_return fail(rejected(ErrorCode::NoQueue));
     const auto problems = headerrules::problems(ezgh->info.get().capabilities.headers, item.headers, {});
     if (!problems.empty())
         co_return fail(rejected(problems.front().code));
@@ -50,7 +50,7 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<EzghConnection> ezg
     // A standard queue has no groups: what came from a FIFO queue loses its place there, as the copy rules say.
     const bool fifo = row && row->fifo ? *row->fifo : !item.to.partition.isEmpty();
     if (fifo && item.to.partition.isEmpty())
-        co_return fail(rejected(codeName(ErrorCode::FifoNeedsGroup)));
+        co_return fail(rejected(ErrorCode::FifoNeedsGroup));
     const auto response = co_await ezgh->link.send(ezgh->link.routes().send, {.queue = *queueId}, {},
                                                    writeSend(item, fifo, ezgh->link.routes()), Intent::Change);
     if (!response)

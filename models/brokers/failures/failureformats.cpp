@@ -319,6 +319,13 @@ std::vector<Format> frameworkFormats()
                    inHeader("deserialization-failure-data"), inHeader("springDeserializerExceptionValue"),
                    inHeader("springDeserializerExceptionKey")},
          .strip = {u"deserialization-failure-*"_s, u"springDeserializerException*"_s}},
+        // Hand-written consumers borrow these names, with error headers of their own or none.
+        {.name = u"x-original-topic"_s,
+         .required = {inHeader("x-original-topic")},
+         .topic = {inHeader("x-original-topic")},
+         .partition = {inHeader("x-original-partition")},
+         .offset = {inHeader("x-original-offset")},
+         .strip = {u"x-original-topic"_s, u"x-original-partition"_s, u"x-original-offset"_s}},
         // On its own this may be the application's header, so it is not stripped.
         {.name = u"ErrorMessage"_s, .required = {inHeader("ErrorMessage")}, .error = {inHeader("ErrorMessage")}},
     };

@@ -404,8 +404,12 @@ QStringList FailureRules::mappedState(const std::vector<Header> &headers, QByteA
         return {};
     MessageFields fields(headers, payload);
     QStringList names;
-    Format state = *m_mapping->custom;
-    state.origin.clear(); // it is only shown
+    const Format &custom = *m_mapping->custom;
+    const Format state{.error = custom.error,
+                       .type = custom.type,
+                       .stackTrace = custom.stackTrace,
+                       .time = custom.time,
+                       .attempts = custom.attempts};
     for (const failures::Source &source : failures::mappedSources(state)) {
         if (!fields.bytes(source).isNull())
             names += source.header.isEmpty() ? source.pointer : source.header;

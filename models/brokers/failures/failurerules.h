@@ -41,7 +41,8 @@ public:
     [[nodiscard]] Failure summary(const DeadLetter &letter) const;
     //! Failure::strippedHeaders without reading a payload. Empty with keepFailureDataOption. Fast.
     [[nodiscard]] QStringList strippedHeaders(const std::vector<Header> &headers) const;
-    //! The headers and JSON Pointers at which the mapping finds a value. In a copy, they can hide its next failure.
+    //! The headers and JSON Pointers at which the mapping finds an error, its time or a retry count. In a copy, they
+    //! can hide its next failure.
     [[nodiscard]] QStringList mappedState(const std::vector<Header> &headers, QByteArrayView payload) const;
     [[nodiscard]] bool keepsFailureData() const;
     //! False if the broker has supplied the error and the failure time. The message is then not read at all.

@@ -60,9 +60,11 @@ QCoro::Task<Result<QStringList>> fetchOrigins(std::shared_ptr<KafkaConnection> k
         atEnd = step->atEnd;
         for (Record &record : step->records) {
             record.value = QByteArray(); // only headers count, so nothing large is parsed here
-            const QString origin
-                = toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()}).sourceQueue;
-            origins += isTopicName(origin) ? origin : QString();
+            const DeadLetter letter = toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()});
+            // A pipeline that forwards records may name their topic too.
+            const bool mayBeForwarded = letter.error.isEmpty() && findHeader(letter.headers, "x-original-topic"_L1)
+                && kafka->failureRules().mappingDigest().isEmpty() && !soundsLikeFailures({.name = topic});
+            origins += isTopicName(letter.sourceQueue) && !mayBeForwarded ? letter.sourceQueue : QString();
         }
     }
     co_return origins;

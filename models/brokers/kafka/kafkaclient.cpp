@@ -121,7 +121,7 @@ QCoro::Task<Result<QueueRole>> KafkaClient::role(QString queue)
 Result<QString> KafkaClient::canonicalName(const QString &queue) const
 {
     if (queue.isEmpty())
-        return fail(adapter::rejected(codeName(ErrorCode::EmptyName)));
+        return fail(adapter::rejected(ErrorCode::EmptyName));
     if (!isTopicName(queue))
         return fail(adapter::rejected(clienterror::badTopicName));
     return queue;

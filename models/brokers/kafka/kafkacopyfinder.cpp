@@ -42,7 +42,7 @@ QCoro::Task<Result<Fetched>> visitRecords(std::shared_ptr<KafkaConnection> kafka
         if (!step || step->atEnd)
             co_return step;
     }
-    co_return fail({.kind = ErrorKind::Timeout, .code = codeName(ErrorCode::ListTooLong)});
+    co_return fail({.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong});
 }
 
 /*! \a time as the broker's clock had it, at the earliest. That clock is now past the topic's newest record, which

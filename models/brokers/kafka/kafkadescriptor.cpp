@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkadescriptor.h"
 
+#include "brokers/kafka/kafkafindings.h"
 #include "brokers/adaptererrors.h"
 #include "brokers/kafka/clientproperties.h"
 #include "brokers/kafka/kafkaaddress.h"
@@ -29,6 +30,7 @@ class KafkaDescriptor final : public BrokerDescriptor
 public:
     QString id() const override { return u"kafka"_s; }
     QString name() const override { return u"Kafka"_s; }
+    std::span<const FindingType *const> findingTypes() const override { return findings::all; }
     bool needsHandledMarks() const override { return true; }
 
     Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const override
@@ -36,11 +38,11 @@ public:
         for (const BrokerOption &each : options()) {
             const QString value = endpoint.options.value(each.key);
             if (each.validate && !value.isEmpty() && !each.validate(value).isEmpty())
-                return fail(adapter::rejected(codeName(ErrorCode::BadOption), each.key));
+                return fail(adapter::rejected(ErrorCode::BadOption, each.key));
         }
         if (const QString name = endpoint.options.value(partitionerOption);
             !name.isEmpty() && !partitionerNames().contains(name))
-            return fail(adapter::rejected(codeName(ErrorCode::BadOption), partitionerOption));
+            return fail(adapter::rejected(ErrorCode::BadOption, partitionerOption));
         auto settings = settingsOf(endpoint);
         if (!settings)
             return fail(settings.error());

@@ -88,15 +88,15 @@ Result<KafkaSettings> settingsOf(const BrokerEndpoint &endpoint)
     const auto &options = endpoint.options;
     const auto mode = saslModeOf(endpoint);
     if (!mode)
-        return fail(adapter::rejected(codeName(ErrorCode::BadOption), option::mechanism));
+        return fail(adapter::rejected(ErrorCode::BadOption, option::mechanism));
     const auto extensions = parseExtensions(options.value(option::extensions));
     if (!extensions)
-        return fail(adapter::rejected(codeName(ErrorCode::BadOption), option::extensions));
+        return fail(adapter::rejected(ErrorCode::BadOption, option::extensions));
     if (mode == SaslMode::Oidc && !isServiceUrl(options.value(option::tokenUrl)))
         return fail(adapter::rejected(clienterror::noTokenUrl));
     if (options.value(option::registryBearer) == "yes"_L1) {
         if (const auto token = registryTokenOf(endpoint); !token)
-            return fail(adapter::rejected(codeName(ErrorCode::BadToken), u"Schema Registry: "_s + token.error()));
+            return fail(adapter::rejected(ErrorCode::BadToken, u"Schema Registry: "_s + token.error()));
     }
     return KafkaSettings{.bootstrap = bootstrapServers(endpoint.url),
                          .encrypted = isEncrypted(endpoint.url),

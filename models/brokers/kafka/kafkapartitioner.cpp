@@ -23,4 +23,11 @@ int partitionOfKey(Partitioner partitioner, QByteArrayView key, int partitions)
     return choose(nullptr, key.data(), std::size_t(key.size()), partitions, nullptr, nullptr);
 }
 
+int predictedPartition(Partitioner partitioner, QByteArrayView key, int partitions)
+{
+    if (partitioner != Partitioner::Murmur2)
+        return partitionOfKey(partitioner, key, partitions);
+    return rd_kafka_msg_partitioner_murmur2(nullptr, key.data(), std::size_t(key.size()), partitions, nullptr, nullptr);
+}
+
 } // namespace dlo::kafka

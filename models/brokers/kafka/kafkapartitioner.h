@@ -24,5 +24,7 @@ inline constexpr QLatin1StringView partitionerOption("partitioner");
 
 //! -1 leaves the choice to the producer, which uses Murmur2 as the shared ledger requires.
 [[nodiscard]] int partitionOfKey(Partitioner partitioner, QByteArrayView key, int partitions);
+//! The same, with what the producer will choose in place of -1. There is at least one partition.
+[[nodiscard]] int predictedPartition(Partitioner partitioner, QByteArrayView key, int partitions);
 
 } // namespace dlo::kafka

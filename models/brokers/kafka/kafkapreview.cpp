@@ -10,6 +10,9 @@
 #include "brokers/kafka/topicroles.h"
 #include "brokers/kafka/kafkareader.h"
 #include "brokers/kafka/ledgererrors.h"
+#include "brokers/findingtypes.h"
+#include "brokers/kafka/kafkafindings.h"
+#include "brokers/kafka/keyhistory.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -33,62 +36,58 @@ public:
         , m_deadLetterTopics(std::move(deadLetterTopics))
     { }
 
-    QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
+    QCoro::Task<Result<void>> addPush(PreviewedPush push) override;
     QCoro::Task<Result<void>> checkAccess(QString queue) override;
     void addRemoval(const QString &queue) override
     {
         if (!m_sources.contains(queue))
             m_sources.append(queue);
     }
-    QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
+    QCoro::Task<Findings> finish(Pace pace) override;
     [[nodiscard]] std::vector<ConsumerGroup> dlqConsumers() const override { return m_dlqConsumers; }
 
 private:
-    using Level = ActionNote::Level;
     struct Sends
     {
         std::optional<TopicConfig> config = std::nullopt;
+        int partitions = 0;
         int records = 0;
         int restored = 0;
-        int tombstones = 0;
         int byKey = 0;
         int keyless = 0;
         int keptTimes = 0;
         int compressed = 0;
-        bool hasOnePartition = false;
-        int expired = 0; //!< by their kept timestamp
+        Finding::Rows tombstones = {};
+        Finding::Rows expired = {}; //!< by their kept timestamp
+        KeyHistory history = {};
         QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
         bool mergesPartitions = false;
         QSet<std::pair<QString, QString>> failedIn = {}; //!< DLQ and group, of records whose stated source it is
     };
-    void add(Level level, const char *code, const QString &text)
-    {
-        m_notes.push_back({level, QString::fromLatin1(code), text});
-    }
-    void countOrigin(Sends &sends, const PushItem &item, const Record &record);
+    void countOrigin(Sends &sends, const PreviewedPush &push, const Record &record);
     QCoro::Task<> findRedrivenOrigins();
+    QCoro::Task<> checkKeys(QString topic, Sends *sends);
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
-    void describeGroups(const QString &topic, const Result<std::vector<GroupInfo>> &groups);
+    void describeGroups(const QString &topic, const Sends &sends, const Result<std::vector<GroupInfo>> &groups);
 
     std::shared_ptr<KafkaConnection> m_kafka;
     TopicLister m_deadLetterTopics;
     HeaderRules m_rules = kafkaHeaderRules();
     std::map<QString, Sends> m_sends;
     QStringList m_sources;
-    //! Topic, partition and offset, by PushItem::redrivenFrom. Only with a shared ledger.
-    QMultiHash<QString, QStringList> m_origins;
+    //! Topic, partition and offset with the row, by PushItem::redrivenFrom. Only with a shared ledger.
+    QMultiHash<QString, std::pair<QStringList, quint32>> m_origins;
     bool m_skipsHandled = false; //!< a push does not
     std::vector<ConsumerGroup> m_dlqConsumers;
-    int m_looping = 0;
-    int m_foreign = 0;
+    Finding::Rows m_foreign;
     bool m_aclsChecked = true;
-    std::vector<ActionNote> m_notes;
+    Findings m_found;
 };
 
-QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Header> original)
+QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
 {
-    constexpr int loopingRedrives = 3;
+    const PushItem &item = push.item;
     const QString &topic = item.to.queue;
     const auto found = co_await findDestination(m_kafka, item.to);
     if (!found)
@@ -111,27 +110,29 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PushItem item, std::vector<Heade
     if (auto accepted = co_await offload(QByteArray(), check, isCompressed ? -1 : 0); !accepted)
         co_return accepted;
     sends.compressed += isCompressed ? 1 : 0;
-    sends.hasOnePartition = found->partitions == 1;
+    sends.partitions = found->partitions;
     if (item.origin.partition.isEmpty())
-        noteDifference(Trait::Partition, sends.hasOnePartition ? Fate::Kept : Fate::Unknown, FateReason::OriginUnknown);
+        noteDifference(Trait::Partition, sends.partitions == 1 ? Fate::Kept : Fate::Unknown, FateReason::OriginUnknown);
     else
         noteDifference(Trait::Partition, item.to.partition == item.origin.partition ? Fate::Kept : Fate::Changed,
                        FateReason::OtherPartition);
     const bool keepsTime = record->timestamp && !usesAppendTime(config);
     noteDifference(Trait::EnqueuedAt, keepsTime ? Fate::Kept : Fate::New, FateReason::TimeOfArrival);
     ++sends.records;
-    countOrigin(sends, item, *record);
+    countOrigin(sends, push, *record);
     sends.restored += item.isRestore ? 1 : 0;
-    sends.tombstones += record->value ? 0 : 1;
+    if (!record->value)
+        sends.tombstones.push_back(push.row);
     if (record->partition < 0)
         ++(record->key ? sends.byKey : sends.keyless);
     if (const auto time = record->timestamp) {
         const auto retention = retentionMs(config);
         ++sends.keptTimes;
-        sends.expired += retention && now - *time >= *retention ? 1 : 0;
+        if (retention && now - *time >= *retention)
+            sends.expired.push_back(push.row);
     }
-    m_looping += !item.isRestore && redriveCount(original) >= loopingRedrives ? 1 : 0;
-    m_foreign += std::ranges::any_of(original, [this](const Header &row) { return !m_rules.type(row.type); }) ? 1 : 0;
+    if (std::ranges::any_of(push.original, [this](const Header &row) { return !m_rules.type(row.type); }))
+        m_foreign.push_back(push.row);
     co_return Result<void>();
 }
 
@@ -146,19 +147,24 @@ QCoro::Task<Result<void>> KafkaPreview::checkAccess(QString /*queue*/)
     co_return {};
 }
 
-void KafkaPreview::countOrigin(Sends &sends, const PushItem &item, const Record &record)
+void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Record &record)
 {
+    const PushItem &item = push.item;
     const MessageOrigin &origin = item.origin;
     if (item.isRestore)
         return;
     if (origin.queue == item.to.queue)
         sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
     if (!m_kafka->ledgerTopic.isEmpty() && !origin.position.isEmpty())
-        m_origins.insert(item.redrivenFrom, {origin.queue, origin.partition, origin.position});
+        m_origins.insert(item.redrivenFrom, {{origin.queue, origin.partition, origin.position}, push.row});
     if (record.key) {
         const QString before
             = std::exchange(sends.partitionOfKey[qHashMulti(0, *record.key, record.partition)], origin.partition);
         sends.mergesPartitions |= !before.isEmpty() && before != origin.partition;
+        KeyHistory::Original original{.time = originalTimestamp(push.original)};
+        if (origin.queue == item.to.queue && !origin.partition.isEmpty() && !origin.position.isEmpty())
+            original = {origin.partition.toInt(), origin.position.toLongLong(), original.time};
+        sends.history.addCopy(push.row, *record.key, push.unedited, original);
     }
 }
 
@@ -187,34 +193,27 @@ QCoro::Task<> KafkaPreview::findRedrivenOrigins()
             }
         }
     }
-    if (!isComplete)
-        add(Level::Warning, "origin-unchecked",
-            tr("Not checked: whether a colleague has redriven these messages for another consumer group."));
-    if (handled > 0)
-        add(Level::Warning, "handled-since",
-            tr("Skips %Ln message(s) handled since the list was read.", nullptr, int(handled)));
-    if (const auto found = int(redriven.intersect({m_origins.cbegin(), m_origins.cend()}).size()); found > 0)
-        add(Level::Warning, "origin-redriven",
-            tr("The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a "
-               "duplicate.",
-               nullptr, found));
+    m_found.addIf(!isComplete, findings::originUnchecked);
+    m_found.addCount(findings::handledSince, handled);
+    Finding::Rows duplicates;
+    for (const auto &[origin, row] : std::as_const(m_origins)) {
+        if (redriven.contains(origin))
+            duplicates.push_back(row);
+    }
+    m_found.addRows(findings::originRedriven, std::move(duplicates));
 }
 
-QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
+QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
 {
-    m_notes.clear();
-    if (m_looping > 0)
-        add(Level::Confirm, "redrive-loop",
-            tr("%Ln message(s) already failed after three or more redrives.", nullptr, m_looping));
-    if (m_foreign > 0)
-        add(Level::Warning, "header-types-lost",
-            tr("Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.",
-               nullptr, m_foreign));
+    m_found.addRows(findings::headerTypesLost, m_foreign);
     if (!m_origins.isEmpty())
         co_await findRedrivenOrigins();
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     if (!m_sends.empty()) {
-        const auto groups = co_await m_kafka->transport->groups();
+        auto listing = m_kafka->transport->groups();
+        for (auto &[topic, sends] : m_sends)
+            co_await checkKeys(topic, &sends);
+        const auto groups = co_await listing;
         for (const GroupInfo &group : groups.value_or(std::vector<GroupInfo>())) {
             for (const QString &topic : std::as_const(m_sources)) {
                 if (const auto committed = committedOffsets(group, topic); !committed.isEmpty())
@@ -226,72 +225,69 @@ QCoro::Task<std::vector<ActionNote>> KafkaPreview::notes(Pace /*pace*/)
             if (groups)
                 checkStatedSource(topic, sends, *groups);
             if (sends.restored < sends.records)
-                describeGroups(topic, groups);
+                describeGroups(topic, sends, groups);
         }
-        add(Level::Info, "adds-headers",
-            tr("Sets the headers x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from and x-dlo-redriven-at."));
-        if (!m_aclsChecked)
-            add(Level::Info, "permission-unchecked",
-                tr("Not checked: the ACLs of the destination. Sending needs Write, and resolving an unknown outcome "
-                   "needs "
-                   "Read."));
+        m_found.add(
+            {finding::addsHeaders, 0, {u"x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from, x-dlo-redriven-at"_s}});
+        m_found.addIf(!m_aclsChecked,
+                      Finding(finding::permissionUnchecked)
+                          .because(tr("Sending needs the Write ACL, and resolving an unknown outcome needs Read.")));
     }
-    if (!m_sources.isEmpty() && m_kafka->ledgerTopic.isEmpty())
-        add(Level::Warning, "marks-local",
-            tr("Handled marks are on this computer only. Set a ledger topic to share them."));
+    const bool isShared = !m_kafka->ledgerTopic.isEmpty();
     const auto isRedrive = [](const auto &each) { return each.second.restored < each.second.records; };
-    if (m_sources.isEmpty() && !m_kafka->ledgerTopic.isEmpty() && std::ranges::any_of(m_sends, isRedrive))
-        add(Level::Warning, "not-in-ledger",
-            tr("The shared ledger does not record this. Discard any open originals, or a colleague may send them "
-               "again."));
+    m_found.addIf(!m_sources.isEmpty() && !isShared, findings::marksLocal);
+    m_found.addIf(m_sources.isEmpty() && isShared && std::ranges::any_of(m_sends, isRedrive), findings::notInLedger);
     for (const QString &topic : std::as_const(m_sources))
-        add(Level::Info, "record-stays",
-            tr("Kafka cannot delete single records. They stay in “%1” until retention removes them, and other "
-               "consumers still see them.")
-                .arg(topic));
-    std::ranges::stable_sort(m_notes, {}, &ActionNote::level);
-    co_return std::vector(m_notes);
+        m_found.add({findings::recordStays, 0, {topic}});
+    co_return std::as_const(m_found);
+}
+
+//! Reads the destination, which shows newer records and how its producers choose partitions.
+QCoro::Task<> KafkaPreview::checkKeys(QString topic, Sends *sends)
+{
+    KeyHistory &history = sends->history;
+    const bool isChecked = history.isEmpty() || co_await history.read(m_kafka, topic);
+    m_found.addRows(findings::newerRecord, history.superseded(), {topic});
+    m_found.addIf(!isChecked, {findings::newerUnchecked, 0, {topic}});
+    if (isCompacted(sends->config.value_or(TopicConfig())))
+        m_found.add(Finding(findings::compacted, 0, {topic}).warnsIf(!isChecked));
+    if (sends->byKey == 0)
+        co_return;
+    const QStringList names = partitionerNames();
+    const auto follows = [&](Partitioner partitioner) {
+        return sends->partitions <= 1 ? true : history.follows(partitioner, sends->partitions);
+    };
+    const auto isRight = follows(m_kafka->partitioner);
+    QString detail = !isRight ? tr("Not checked: whether its producers do the same.")
+        : *isRight            ? QString()
+                              : tr("Its producers put keys in other partitions.");
+    for (qsizetype other = 0; isRight == false && other < names.size(); ++other) {
+        if (follows(Partitioner(other)) == true)
+            detail = tr("Its producers use %1.").arg(names.at(other));
+    }
+    m_found.add(Finding(findings::partitionByKey, sends->byKey, {topic, names.at(qsizetype(m_kafka->partitioner))})
+                    .because(detail)
+                    .warnsIf(isRight == false));
 }
 
 void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
 {
     const TopicConfig config = sends.config.value_or(TopicConfig());
-    if (!sends.config)
-        add(Level::Warning, "config-unchecked",
-            tr("Not checked: the size limit, retention and compaction of “%1”.").arg(topic));
+    m_found.addIf(!sends.config, {findings::configUnchecked, 0, {topic}});
     if (isCompacted(config))
-        add(Level::Warning, "compacted",
-            tr("“%1” is compacted. Each copy replaces the latest value of its key, which may be newer.").arg(topic));
-    if (isCompacted(config) && sends.tombstones > 0)
-        add(Level::Warning, "tombstones",
-            tr("%Ln record(s) with a null value will delete the key from “%1”.", nullptr, sends.tombstones).arg(topic));
-    if (sends.keptTimes > 0 && usesAppendTime(config))
-        add(Level::Warning, "timestamp-replaced",
-            tr("“%1” uses LogAppendTime, so the broker replaces kept timestamps.").arg(topic));
-    else if (sends.expired > 0)
-        add(Level::Warning, "timestamp-expired",
-            tr("The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the "
-               "copy before it is consumed.",
-               nullptr, sends.expired)
-                .arg(topic));
-    if (sends.restored > 0)
-        add(Level::Info, "restores",
-            tr("Adds %Ln new open record(s) to the dead-letter topic “%1”.", nullptr, sends.restored).arg(topic));
-    if (sends.compressed > 0)
-        add(Level::Info, "compresses",
-            tr("Compresses %Ln record(s) to fit the size limit of “%1”.", nullptr, sends.compressed).arg(topic));
-    if (sends.byKey > 0)
-        add(sends.hasOnePartition ? Level::Info : Level::Warning, "partition-by-key",
-            tr("Partitions %Ln record(s) in “%1” by key, with %2. If its producers use another partitioner, set it in "
-               "the connection's options.",
-               nullptr, sends.byKey)
-                .arg(topic, partitionerNames().at(qsizetype(m_kafka->partitioner))));
-    if (sends.mergesPartitions)
-        add(Level::Warning, "order-unchecked",
-            tr("Records with one key come from several partitions, so their order in “%1” is not kept.").arg(topic));
-    if (sends.keyless > 0)
-        add(Level::Info, "partition-any",
-            tr("Sends %Ln record(s) without a key to any partition of “%1”.", nullptr, sends.keyless).arg(topic));
+        m_found.addRows(findings::tombstones, sends.tombstones, {topic});
+    if (usesAppendTime(config))
+        m_found.addCount(findings::timestampReplaced, sends.keptTimes, {topic});
+    else
+        m_found.addRows(findings::timestampExpired, sends.expired, {topic});
+    m_found.addCount(findings::restores, sends.restored, {topic});
+    m_found.addCount(findings::compresses, sends.compressed, {topic});
+    m_found.addCount(findings::partitionAny, sends.keyless, {topic});
+    m_found.addIf(
+        sends.mergesPartitions,
+        Finding(finding::orderUnchecked)
+            .because(tr("Records with one key come from several partitions, so their order in “%1” is not kept.")
+                         .arg(topic)));
 }
 
 //! A service that forwards headers passes on those of an upstream failure, and Spring's retry topics keep them.
@@ -307,38 +303,33 @@ void KafkaPreview::checkStatedSource(const QString &topic, const Sends &sends, c
             if (other == group.offsets.end() || named.contains(topic)
                 || std::ranges::contains(group.offsets, topic, &GroupOffset::topic))
                 continue;
-            return add(Level::Warning, "source-in-doubt",
-                       tr("The headers name “%1” as the source, but the records may have failed in “%2”. Check the "
-                          "destination.")
-                           .arg(topic, other->topic));
+            return m_found.add({findings::sourceInDoubt, 0, {topic, other->topic}});
         }
     }
 }
 
-void KafkaPreview::describeGroups(const QString &topic, const Result<std::vector<GroupInfo>> &groups)
+void KafkaPreview::describeGroups(const QString &topic, const Sends &sends,
+                                  const Result<std::vector<GroupInfo>> &groups)
 {
-    constexpr qsizetype mostNames = 5;
     QStringList names;
     bool isComplete = groups.has_value();
-    if (groups) {
-        for (const GroupInfo &group : *groups) {
-            isComplete = isComplete && !group.error;
-            if (std::ranges::contains(group.offsets, topic, &GroupOffset::topic))
-                names.append(group.name);
-        }
+    for (const GroupInfo &group : groups.value_or(std::vector<GroupInfo>())) {
+        isComplete = isComplete && !group.error;
+        if (std::ranges::contains(group.offsets, topic, &GroupOffset::topic) && !isConsoleConsumer(group.name))
+            names.append(group.name);
     }
     names.sort();
-    if (names.size() > mostNames)
-        names = names.first(mostNames) << u"…"_s;
-    if (!names.isEmpty())
-        add(names.size() > 1 ? Level::Warning : Level::Info, "all-groups",
-            tr("Every consumer group of “%1” gets the copy, even if it processed the original: %2.")
-                .arg(topic, names.join(u", "_s)));
+    if (!names.isEmpty()) {
+        const QString detail = names.size() > 1 ? tr("A group that processed the original gets it again: %1.")
+                                                : tr("The only group is %1.");
+        m_found.add(Finding(finding::allGroups, sends.records - sends.restored, {topic})
+                        .because(detail.arg(namelist::quoted(names)))
+                        .warnsIf(names.size() > 1));
+    }
     if (!isComplete)
-        add(Level::Warning, "groups-unchecked",
-            tr("Not checked: which consumer groups read “%1”. Each of them gets the copy.").arg(topic));
-    else if (names.isEmpty())
-        add(Level::Warning, "no-consumers", tr("No consumer group that this user can see reads “%1”.").arg(topic));
+        m_found.add({finding::groupsUnchecked, 0, {topic}});
+    else if (names.isEmpty()) // a user who sees no group at all probably may not
+        m_found.add(Finding(findings::noConsumers, 0, {topic}).warnsIf(!groups->empty()));
 }
 
 } // namespace

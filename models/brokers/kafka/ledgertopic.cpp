@@ -49,7 +49,7 @@ std::unexpected<Error> LedgerTopic::failure(const Error &cause) const
         return fail(cause); // of the connection, not of the ledger
     auto result
         = failure(cause.kind, cause.kind == ErrorKind::Forbidden ? ledgererror::denied : ledgererror::unreachable,
-                  cause.serverText.isEmpty() ? cause.code : cause.serverText);
+                  cause.serverText.isEmpty() ? cause.code.text() : cause.serverText);
     if (cause.kind == ErrorKind::NotFound) // which callers would take for "the record is gone"
         result = failure(ErrorKind::Rejected, ledgererror::missing);
     result.error().mayHaveHappened = cause.mayHaveHappened;

@@ -141,7 +141,7 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::requestOidc()
         const Error &error = response.error();
         if (error.kind == ErrorKind::Cancelled)
             co_return fail(closedError());
-        const QString reason = error.serverText.isEmpty() ? error.code : error.serverText;
+        const QString reason = error.serverText.isEmpty() ? error.code.text() : error.serverText;
         co_return fail(
             attributedTo(Component::IdentityProvider, transportError(error.kind, errors::tokenFailed, reason)));
     }

@@ -135,7 +135,7 @@ Result<ReplayReceipt> readReplay(const HttpResponse &response, const DeadLetter 
     const auto complaint = readComplaint(response.body);
     if (response.status >= 200 && response.status < 300) {
         if (isWebPage(response.body))
-            return fail(unknownOutcome(malformed(codeName(ErrorCode::Html)), response.status));
+            return fail(unknownOutcome(malformed(ErrorCode::Html), response.status));
         if (complaint.success != false && complaint.error.isEmpty())
             return readReceipt(response, letter);
     }

@@ -244,7 +244,7 @@ QCoro::Task<Result<PushReceipt>> QueenClient::push(PushItem item)
         co_return fail(rejected(refusal->code, u"byte %1"_s.arg(refusal->offset)));
     auto body = writePush(item);
     if (const auto limit = largestBody(m_link.generation()); limit > 0 && body.size() > limit)
-        co_return fail(rejected(codeName(ErrorCode::TooLarge)));
+        co_return fail(rejected(ErrorCode::TooLarge));
     co_return co_await m_link.change(Ability::Push,
                                      changeRequest("POST", m_link.paths().route("/api/v1/push"), std::move(body)),
                                      [&](const HttpResponse &response) { return readPush(response, item); });
@@ -288,7 +288,7 @@ Result<HttpRequest> QueenClient::replayRequest(const DeadLetter &letter, const s
         return fail(rejected(u"cannot-replay-elsewhere"_s));
     const auto url = byRow ? m_link.paths().replay(letter.rowId) : m_link.paths().message(letter, "/retry");
     if (!url)
-        return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        return fail(rejected(ErrorCode::CannotBeAddressed));
     if (!byRow)
         return changeRequest("POST", *url);
     auto whole = to;
@@ -321,10 +321,10 @@ QCoro::Task<Result<ReplayReceipt>> QueenClient::replay(DeadLetter letter, std::o
 QCoro::Task<Result<PurgeReceipt>> QueenClient::purge(QString queue, std::optional<QString> group)
 {
     if (queue.isEmpty() || (group && group->isEmpty()))
-        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
+        co_return fail(rejected(ErrorCode::EmptyName));
     for (const QString &name : {queue, group.value_or(QString())}) {
         if (name.contains(QChar::ReplacementCharacter) || !name.isValidUtf16())
-            co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+            co_return fail(rejected(ErrorCode::CannotBeAddressed));
     }
     if (!capabilitiesOf(m_link.generation()).can(Ability::Purge))
         co_return fail(missingAbilityError());

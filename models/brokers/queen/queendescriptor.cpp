@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queendescriptor.h"
 
+#include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenclient.h"
 #include "core/accessmanager.h"
 #include "brokers/queen/queenoptions.h"
@@ -37,6 +38,7 @@ class QueenDescriptor final : public BrokerDescriptor
 public:
     QString id() const override { return u"queen"_s; }
     QString name() const override { return u"Queen MQ"_s; }
+    std::span<const FindingType *const> findingTypes() const override { return findings::all; }
 
     Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const override
     {
@@ -44,7 +46,7 @@ public:
             if (const QString value = endpoint.options.value(option.key);
                 !value.isEmpty() && !option.validate(value).isEmpty())
                 return fail({.kind = ErrorKind::Rejected,
-                             .code = codeName(ErrorCode::BadOption),
+                             .code = ErrorCode::BadOption,
                              .serverText = option.key,
                              .component = Component::Program});
         }

@@ -143,7 +143,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
     if (complaint.code == u"raft_phase1_unsupported")
         error.kind = ErrorKind::RouteMissing;
     if (response.status == 413 && complaint.code != u"name_too_long")
-        error.code = codeName(ErrorCode::TooLarge);
+        error.code = ErrorCode::TooLarge;
     if (response.status == 409)
         error.code = complaint.reason.isEmpty() ? u"conflict"_s : complaint.reason;
     if (complaint.code == u"no_body")
@@ -171,7 +171,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
 std::optional<Error> errorInside(const HttpResponse &response)
 {
     if (isWebPage(response.body))
-        return Error{.kind = ErrorKind::Malformed, .httpStatus = response.status, .code = codeName(ErrorCode::Html)};
+        return Error{.kind = ErrorKind::Malformed, .httpStatus = response.status, .code = ErrorCode::Html};
     if (response.body.size() > longestComplaint || !response.body.trimmed().startsWith('{'))
         return std::nullopt;
     const auto complaint = readComplaint(response.body);

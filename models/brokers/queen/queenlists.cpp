@@ -122,6 +122,7 @@ std::optional<ConsumerGroup> readGroup(const JsonValue &value)
     if (state == u"Empty") // a Kafka group without members
         group.stateName = state;
     group.filter = members.text("where").value_or(QString());
+    group.conflates = members.flag("conflation").value_or(false);
     return group;
 }
 

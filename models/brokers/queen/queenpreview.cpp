@@ -3,10 +3,10 @@
 
 #include "brokers/queen/queenpreview.h"
 
+#include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenunlisted.h"
 #include "core/offload.h"
-#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
@@ -28,10 +28,11 @@ QueenPreview::QueenPreview(Broker *broker)
     , m_hasRouting(isAtLeast27(broker->info()))
 { }
 
-QCoro::Task<Result<void>> QueenPreview::addPush(PushItem item, std::vector<Header> /*original*/)
+QCoro::Task<Result<void>> QueenPreview::addPush(PreviewedPush push)
 {
+    const PushItem &item = push.item;
     if (item.payload.startsWith('"') && co_await offload(item.payload, &mayBeQuotedByBroker))
-        ++m_quotedPayloads;
+        m_quotedPayloads.push_back(push.row);
     co_return co_await addReplay(item.to.queue);
 }
 
@@ -70,54 +71,23 @@ bool QueenPreview::mayMiss(const QString &queue, const QString &filter) const
     });
 }
 
-QCoro::Task<std::vector<ActionNote>> QueenPreview::notes(Pace /*pace*/)
+QCoro::Task<Findings> QueenPreview::finish(Pace /*pace*/)
 {
     Result<std::vector<ConsumerGroup>> groups;
     if (m_queuesRequested && m_broker)
         groups = co_await m_broker->groups();
-    std::vector<ActionNote> notes;
-    const auto warn = [&notes](const QString &code, const QString &text) {
-        notes.push_back({ActionNote::Level::Warning, code, text});
-    };
+    Findings found;
     for (const auto &[reader, sources] : m_readers.asKeyValueRange()) {
         if (m_destinations.contains(reader))
-            warn(u"reading-queue"_s,
-                 tr("“%1” reads from other queues and accepts no messages. Choose its source as the destination: %2. "
-                    "All consumers of the source then receive the copy.")
-                     .arg(reader, sourcesOf(reader).join(u", "_s)));
-        for (const auto &[source, filter] : sources.asKeyValueRange()) {
-            if (mayMiss(source, filter))
-                warn(u"filter-may-not-match"_s,
-                     tr("Queue “%1” receives only messages where %2. A copy that no longer matches will not reach it.")
-                         .arg(reader, filter));
-        }
+            found.add({findings::readingQueue, 0, {reader, sourcesOf(reader).join(u", "_s)}});
+        for (const auto &[source, filter] : sources.asKeyValueRange())
+            found.addIf(mayMiss(source, filter), {findings::filterMayNotMatch, 0, {reader, filter}});
     }
-    for (const ConsumerGroup &group : groups.value_or(std::vector<ConsumerGroup>())) {
-        if (mayMiss(group.queue, group.filter))
-            warn(u"filter-may-not-match"_s,
-                 tr("Consumer group “%1” receives only messages where %2. A copy that no longer matches will not reach "
-                    "it.")
-                     .arg(group.name, group.filter));
-    }
-    for (const QString &queue : std::as_const(m_destinations)) {
-        if (!m_broker)
-            break;
-        if (!(co_await m_broker->mayDropFailures(queue)).value_or(false))
-            continue;
-        m_withoutDlq.insert(queue);
-        warn(codeName(ErrorCode::NoDeadLetterQueue),
-             tr("“%1” has its DLQ turned off. A message that fails again may be lost.").arg(queue));
-    }
-    if (m_lookupFailed || !groups)
-        warn(u"routing-unchecked"_s,
-             tr("Not checked: whether the destination reads from other queues or has filtered consumer groups."));
-    if (m_quotedPayloads > 0)
-        warn(u"payload-may-be-quoted"_s,
-             tr("%Ln payload(s) may be JSON that the broker could not parse and listed as a string. Republishing sends "
-                "the "
-                "string; a replay keeps the original.",
-                nullptr, m_quotedPayloads));
-    co_return notes;
+    for (const ConsumerGroup &group : groups.value_or(std::vector<ConsumerGroup>()))
+        found.addIf(mayMiss(group.queue, group.filter), {findings::filterMayNotMatch, 0, {group.name, group.filter}});
+    found.addIf(m_lookupFailed || !groups, findings::routingUnchecked);
+    found.addRows(findings::payloadMayBeQuoted, m_quotedPayloads);
+    co_return found;
 }
 
 } // namespace dlo::queen

@@ -6,7 +6,6 @@
 #include "brokers/actionpreview.h"
 #include "brokers/broker.h"
 
-#include <QCoreApplication>
 #include <QPointer>
 
 #include <set>
@@ -16,20 +15,14 @@ namespace dlo::queen {
 //! What only 2.x adds to a preview: reading queues, filters, and payloads that it lists as strings.
 class QueenPreview final : public ActionPreview
 {
-    Q_DECLARE_TR_FUNCTIONS(QueenPreview)
-
 public:
     explicit QueenPreview(Broker *broker);
 
-    QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
+    QCoro::Task<Result<void>> addPush(PreviewedPush push) override;
     QCoro::Task<Result<void>> addReplay(QString queue) override;
     void addEdit(const QString &queue) override { m_edited.insert(queue); }
     void addRemoval(const QString & /*queue*/) override { }
-    QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
-    [[nodiscard]] bool losesFailures(const QString &queue, bool /*needsPolicy*/) const override
-    {
-        return m_withoutDlq.contains(queue);
-    }
+    QCoro::Task<Findings> finish(Pace pace) override;
 
 private:
     //! The queues that accept messages for \a reader.
@@ -43,9 +36,8 @@ private:
     bool m_lookupFailed = false;
     QMap<QString, QMap<QString, QString>> m_readers; //!< Queue::readsFrom
     std::set<QString> m_destinations;
-    QSet<QString> m_withoutDlq;
     std::set<QString> m_edited;
-    int m_quotedPayloads = 0;
+    Finding::Rows m_quotedPayloads;
 };
 
 } // namespace dlo::queen

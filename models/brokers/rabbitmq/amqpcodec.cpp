@@ -256,12 +256,12 @@ Result<EncodedProperties> encodeProperties(const std::vector<Header> &headers)
     for (const Header &row : headers) {
         if (row.type == headertype::envelope)
             continue;
-        QString problem = row.type == headertype::property ? setPropertyRow(properties, row, storage->pool)
-                                                           : appendTableRow(properties.headers, row, storage->pool);
+        const QString problem = row.type == headertype::property
+            ? setPropertyRow(properties, row, storage->pool)
+            : appendTableRow(properties.headers, row, storage->pool);
         if (!problem.isEmpty()) {
-            return fail({.kind = ErrorKind::Rejected,
-                         .code = std::move(problem),
-                         .serverText = row.name.left(Error::maxServerText)});
+            return fail(
+                {.kind = ErrorKind::Rejected, .code = problem, .serverText = row.name.left(Error::maxServerText)});
         }
     }
     if (properties.headers.num_entries > 0)

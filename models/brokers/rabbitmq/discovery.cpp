@@ -141,7 +141,7 @@ DeadLetterGraph::DeadLetterGraph(const std::vector<QueueFacts> &facts, const Top
         const DeadLetterPath path = deadLetterPathOf(*node.facts, topology);
         node.fault = path.fault;
         node.holdsErrors = isErrorQueueName(node.facts->name) || collectsUnroutable(*node.facts, topology);
-        static const QRegularExpression suffix(u"(_error|-error|_skipped|\\.dlq)$"_s);
+        static const QRegularExpression suffix(u"(_error|-error|_skipped|\\.dlq|\\.parking(Lot|-lot))$"_s);
         const qsizetype suffixAt = node.facts->name.indexOf(suffix);
         node.isNamedAfterSource = suffixAt > 0 && places.contains(node.facts->name.first(suffixAt));
         node.feedsItself = path.possible.contains(node.facts->name);
@@ -257,6 +257,7 @@ Queue queueOf(const QueueFacts &facts)
     Queue queue{.name = facts.name};
     queue.inFlight = facts.unacknowledged;
     queue.isFull = losesOverflow(facts);
+    queue.hasSingleActiveConsumer = facts.singleActiveConsumer;
     queue.type = facts.typeName;
     queue.consumers = facts.consumers;
     queue.deadLetterRoute = facts.deadLetterExchange.value_or(QString());
@@ -310,7 +311,8 @@ std::vector<Queue> DeadLetterGraph::queues() const
 bool isErrorQueueName(const QString &name)
 {
     return name == "error"_L1 || name == "EasyNetQ_Default_Error_Queue"_L1 || name.endsWith("_error"_L1)
-        || name.endsWith("-error"_L1) || name.endsWith("_skipped"_L1) || name.endsWith(".dlq"_L1);
+        || name.endsWith("-error"_L1) || name.endsWith("_skipped"_L1) || name.endsWith(".dlq"_L1)
+        || name.endsWith(".parkingLot"_L1) || name.endsWith(".parking-lot"_L1);
 }
 
 std::vector<Queue> discoverQueues(const std::vector<QueueFacts> &facts, const Topology &topology)

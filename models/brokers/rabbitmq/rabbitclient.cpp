@@ -132,7 +132,7 @@ QCoro::Task<Result<bool>> RabbitClient::mayDropFailures(QString queue)
 Result<QString> RabbitClient::canonicalName(const QString &queue) const
 {
     if (queue.isEmpty())
-        return fail(adapter::rejected(codeName(ErrorCode::EmptyName)));
+        return fail(adapter::rejected(ErrorCode::EmptyName));
     if (queue.toUtf8().size() > maxNameBytes)
         return fail(adapter::rejected(amqperror::nameTooLong));
     return queue;
@@ -190,7 +190,7 @@ QCoro::Task<Result<PurgeReceipt>> RabbitClient::purge(QString queue, std::option
     const auto passes = m_passes;
     const bool isMarked = deadLetterMarks().contains(queue);
     if (group && group->isEmpty())
-        co_return fail(adapter::rejected(codeName(ErrorCode::EmptyName)));
+        co_return fail(adapter::rejected(ErrorCode::EmptyName));
     if (const auto name = canonicalName(queue); !name)
         co_return fail(name.error());
     if (group)

@@ -3,6 +3,7 @@
 
 #include "brokers/rabbitmq/rabbitdescriptor.h"
 
+#include "brokers/rabbitmq/rabbitfindings.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/rabbitaddress.h"
@@ -24,6 +25,7 @@ class RabbitDescriptor final : public BrokerDescriptor
 public:
     QString id() const override { return u"rabbitmq"_s; }
     QString name() const override { return u"RabbitMQ"_s; }
+    std::span<const FindingType *const> findingTypes() const override { return findings::all; }
     bool needsHandledMarks() const override { return true; } // for streams
     bool isSettledByMark(const LetterKey &letter) const override { return isInStream(letter); }
     bool needsRescueLog() const override { return true; }
@@ -32,9 +34,7 @@ public:
     {
         const QString managementUrl = endpoint.options.value(managementUrlOption);
         if (!managementUrl.isEmpty() && !managementUrlProblem(managementUrl).isEmpty())
-            return fail({.kind = ErrorKind::Rejected,
-                         .code = codeName(ErrorCode::BadOption),
-                         .serverText = managementUrlOption});
+            return fail({.kind = ErrorKind::Rejected, .code = ErrorCode::BadOption, .serverText = managementUrlOption});
         const AmqpSettings amqp = amqpSettingsOf(endpoint);
         if (amqp.user.isEmpty() && (!amqp.encrypted || amqp.tls.clientCertificateFile.isEmpty()))
             return fail({.kind = ErrorKind::Auth, .code = clienterror::noLogin});

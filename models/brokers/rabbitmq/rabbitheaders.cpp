@@ -19,7 +19,7 @@ namespace {
 QString encodingProblem(const Header &row)
 {
     const auto encoded = encodeProperties({row});
-    return encoded ? QString() : encoded.error().code;
+    return encoded ? QString() : encoded.error().code.text();
 }
 
 QString nestedProblem(const Header &row)

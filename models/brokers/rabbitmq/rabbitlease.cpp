@@ -68,7 +68,7 @@ private:
             return fail(closedError());
         const auto id = RowId::parse(letter.rowId);
         if (!id)
-            return fail({.kind = ErrorKind::Rejected, .code = codeName(ErrorCode::CannotBeAddressed)});
+            return fail({.kind = ErrorKind::Rejected, .code = ErrorCode::CannotBeAddressed});
         if (id->streamOffset && !m_context->services().marks())
             return fail({.kind = ErrorKind::Rejected, .code = passerror::noMarks});
         if (const auto error = m_context->services().amqpError(); error && !id->streamOffset)

@@ -11,6 +11,8 @@
 #include "brokers/failures/deathhistory.h"
 #include "brokers/failures/retrystate.h"
 #include "core/offload.h"
+#include "brokers/findingtypes.h"
+#include "brokers/rabbitmq/rabbitfindings.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -23,8 +25,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::rabbitmq {
 
 namespace {
-using NoteLevel = ActionNote::Level;
-constexpr int loopRedrives = 3;
 constexpr std::chrono::minutes serverConsumerTimeout{30};
 
 QString exchangeName(const QString &exchange)
@@ -41,6 +41,20 @@ bool lostFirstRoute(const std::vector<Header> &headers)
                return each.reason == DeadLettering::Reason::Expired && each.queue.toUtf8() == first->value
                    && each.queue != failed->queue;
            });
+}
+
+//! The queue is bound with several keys or with a pattern, so its consumer may act on the key.
+bool mayDependOnKey(const Target &target)
+{
+    if (!target.topology)
+        return true;
+    QSet<QString> keys;
+    for (const Binding &binding : target.topology->bindingsTo(target.queue.name)) {
+        if (!binding.source.isEmpty() && binding.routingKey != target.queue.name)
+            keys.insert(binding.routingKey);
+    }
+    return keys.size() > 1
+        || std::ranges::any_of(keys, [](const QString &key) { return key.contains(u'*') || key.contains(u'#'); });
 }
 
 } // namespace
@@ -97,8 +111,7 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
             if (mayWrite)
                 m_targets->notePermission(scope, *mayWrite);
             else
-                add(target->refusedExchanges.isEmpty() ? NoteLevel::Info : NoteLevel::Warning, "permission-unchecked",
-                    tr("Not checked: write permission on “%1”.").arg(exchangeName(exchange)));
+                addUncheckedPermission(exchange);
             m_mayWrite.insert(key, mayWrite.value_or(true));
         }
         if (m_mayWrite.value(key))
@@ -116,18 +129,22 @@ QCoro::Task<> RabbitPreview::checkFurtherKeys()
         for (qsizetype first = 0; first < keys.size() && mayWrite == true; first += perCheck)
             mayWrite = co_await m_rabbit->mayWrite(exchange, keys.mid(first, perCheck));
         if (!mayWrite)
-            add(NoteLevel::Warning, "permission-unchecked",
-                tr("Not checked: write permission on “%1”.").arg(exchangeName(exchange)));
+            addUncheckedPermission(exchange);
         else if (!*mayWrite)
-            add(NoteLevel::Warning, "routing-key-denied",
-                tr("This user may not write to “%1” with some of the routing keys. Those messages get another exchange "
-                   "and key, or are refused.")
-                    .arg(exchangeName(exchange)));
+            m_found.add({findings::routingKeyDenied, 0, {exchangeName(exchange)}});
     }
 }
 
-QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Header> original)
+void RabbitPreview::addUncheckedPermission(const QString &exchange)
 {
+    m_found.add(Finding(finding::permissionUnchecked)
+                    .because(tr("Publishing needs write permission on “%1”.").arg(exchangeName(exchange))));
+}
+
+QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
+{
+    const PushItem &item = push.item;
+    const std::vector<Header> &original = push.original;
     if (!m_sends.contains(item.to.queue)) {
         if (const auto found = co_await lookUp(item.to.queue, item.payload.size()); !found)
             co_return found;
@@ -145,13 +162,10 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
     ++sends.messages;
     // Frameworks that republish their failures need no dead-letter exchange.
     if (plan->repeatFailure != RepeatFailure::NoExchange || findHeader(original, "x-death"_L1))
-        ++sends.repeatFailures[plan->repeatFailure];
-    countRoute(sends, item, *plan);
+        sends.repeatFailures[plan->repeatFailure].push_back(push.row);
+    countRoute(sends, push, *plan);
     if (!item.isRestore && !item.route.routingKey && lostFirstRoute(original))
-        add(NoteLevel::Warning, "route-inferred",
-            tr("A retry or delay queue may have replaced the routing key, so the original one is uncertain. If the "
-               "consumer "
-               "depends on it, enter it."));
+        sends.uncertainKeys.push_back(push.row);
     for (const auto &[trait, name] :
          {std::pair(Trait::MessageId, "message_id"_L1), std::pair(Trait::EnqueuedAt, "timestamp"_L1),
           std::pair(Trait::Producer, "app_id"_L1)}) {
@@ -161,21 +175,19 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PushItem item, std::vector<Head
                        FateReason::Edited);
     }
     for (const CopyChange change : plan->copy.changes)
-        ++m_changes[change];
-    countMessage(item, original);
+        m_changes[change].push_back(push.row);
+    countMessage(push);
     if (!item.isRestore)
-        co_await checkTimes(&item, publishTime(original));
+        co_await checkTimes(&push);
     co_return Result<void>();
 }
 
-QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
+QCoro::Task<Findings> RabbitPreview::finish(Pace pace)
 {
     if (!m_sends.empty() && !m_hasAmqp10) {
         const auto found = co_await m_rabbit->hasAmqp10Clients();
         m_hasAmqp10 = found.value_or(false);
-        if (!found)
-            add(NoteLevel::Warning, "amqp-1-0-unchecked",
-                tr("Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields."));
+        m_found.addIf(!found, findings::amqp10Unchecked);
     }
     co_await checkFurtherKeys();
     describeMessages();
@@ -190,14 +202,13 @@ QCoro::Task<std::vector<ActionNote>> RabbitPreview::notes(Pace pace)
         const auto facts = co_await m_rabbit->facts(queue);
         describePass(facts.value_or(QueueFacts{.name = queue}), removals, pace);
     }
-    // These two describe all messages. With mixed routes, the warnings describe the exceptions.
-    if (const QStringList general{u"original-route"_s, u"default-exchange"_s}; std::ranges::all_of(
-            general, [this](const QString &code) { return std::ranges::contains(m_notes, code, &ActionNote::code); }))
-        std::erase_if(m_notes, [&general](const ActionNote &note) { return general.contains(note.code); });
-    if (std::ranges::contains(m_notes, "route-inferred"_L1, &ActionNote::code))
-        std::erase_if(m_notes, [](const ActionNote &note) { return note.code == "original-route"_L1; });
-    std::ranges::stable_sort(m_notes, {}, &ActionNote::level);
-    co_return std::vector(m_notes);
+    // These two describe all messages. With mixed routes, the other findings describe the exceptions.
+    const bool isMixed = m_found.contains(findings::originalRoute) && m_found.contains(findings::defaultExchange);
+    if (isMixed)
+        m_found.remove(findings::defaultExchange);
+    if (isMixed || m_found.contains(findings::routeInferred))
+        m_found.remove(findings::originalRoute);
+    co_return std::as_const(m_found);
 }
 
 bool RabbitPreview::losesFailures(const QString &queue, bool needsPolicy) const
@@ -208,8 +219,9 @@ bool RabbitPreview::losesFailures(const QString &queue, bool needsPolicy) const
         && (has(RepeatFailure::Unroutable) || (needsPolicy && has(RepeatFailure::NoExchange)));
 }
 
-void RabbitPreview::countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan)
+void RabbitPreview::countRoute(Sends &sends, const PreviewedPush &push, const PlannedPush &plan)
 {
+    const PushItem &item = push.item;
     const PublishRoute &route = plan.route;
     sends.others.queues += plan.others.queues;
     sends.others.queues.removeDuplicates();
@@ -226,172 +238,123 @@ void RabbitPreview::countRoute(Sends &sends, const PushItem &item, const Planned
 
     const bool isChosen = item.route != RouteChoice();
     const bool isOriginal = plan.original == OriginRoute{route.exchange, route.routingKey};
-    if (route.bcc && route.bcc != item.to.queue)
-        add(NoteLevel::Info, "adds-bcc",
-            tr("Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again "
-               "returns to the DLQ."));
+    m_found.addIf(route.bcc && route.bcc != item.to.queue, findings::addsBcc);
     if (!route.exchange.isEmpty() && !isOriginal && !isChosen)
-        add(NoteLevel::Warning, "other-exchange",
-            tr("This user may not write to amq.default. Publishes through “%1”, with a key that routes only to “%2”.")
-                .arg(route.exchange, item.to.queue));
-    if (isOriginal && !route.exchange.isEmpty())
-        add(NoteLevel::Info, "original-route", tr("Publishes with the original exchange and routing key."));
-    else if (route.exchange.isEmpty() && route.routingKey == item.to.queue)
-        add(NoteLevel::Info, "default-exchange",
-            tr("Publishes through the default exchange: only the destination gets a copy, with its name as the routing "
-               "key."));
-    // The example is one whose key changes, if there is any.
-    if (!isOriginal && (isChosen || !original.exchange.isEmpty())
-        && (sends.rerouted++ == 0 || original.routingKey != route.routingKey))
-        sends.example = {route, plan.original};
+        m_found.add({findings::otherExchange, 0, {route.exchange, item.to.queue}});
+    m_found.addIf(isOriginal && !route.exchange.isEmpty(), findings::originalRoute);
+    m_found.addIf(route.exchange.isEmpty() && route.routingKey == item.to.queue, findings::defaultExchange);
     sends.isChosen = isChosen;
+    if (isOriginal || (!isChosen && original.exchange.isEmpty()))
+        return;
+    const bool losesKey = original.routingKey != route.routingKey;
+    if (losesKey)
+        sends.rekeyed.push_back(push.row);
+    // The example is one whose key changes, if there is any.
+    if (sends.rerouted++ == 0 || losesKey)
+        sends.example = {route, plan.original};
 }
 
-void RabbitPreview::countMessage(const PushItem &item, const std::vector<Header> &original)
+void RabbitPreview::countMessage(const PreviewedPush &push)
 {
+    const PushItem &item = push.item;
+    const std::vector<Header> &original = push.original;
     m_large += item.payload.size() > defaultMaxBodyBytes ? 1 : 0;
     ++(item.isRestore ? m_restored : m_redriven);
-    m_hasCeleryTasks = m_hasCeleryTasks || findHeader(item.headers, "task"_L1);
     m_hasAmqp10 = m_hasAmqp10 || isFromAmqp10(original);
     if (item.isRestore)
         return;
     if (const auto history = failures::deathHistory(original);
         !history.empty() && !findHeader(original, movedExchangeHeader)) {
         const EpochMs failedAt = history.front().time.value_or(0);
-        if (std::exchange(m_latestFailures[history.front().queue], failedAt) > failedAt)
-            add(NoteLevel::Warning, "order-unchecked",
-                tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
+        m_contradictsTimestamps |= std::exchange(m_latestFailures[history.front().queue], failedAt) > failedAt;
     }
     m_renewed += findHeader(original, movedExchangeHeader) ? 1 : 0;
-    m_looping += redriveCount(original) >= loopRedrives ? 1 : 0;
     const Header *deaths = findHeader(original, "x-death"_L1);
     if (deaths && deaths->value && deaths->value->contains("\"original-expiration\"")
         && !findProperty(item.headers, "expiration"_L1))
         ++m_lostTtl;
 }
 
-QCoro::Task<> RabbitPreview::checkTimes(const PushItem *item, std::optional<EpochMs> publishedAt)
+QCoro::Task<> RabbitPreview::checkTimes(const PreviewedPush *push)
 {
     constexpr qsizetype quickToRead = qsizetype(16) * 1024;
+    const PushItem *item = &push->item;
     const auto read = [item](const QByteArray &payload) {
         const auto sentAt = failures::firstSentAt(payload);
         const bool isTask = sentAt || findHeader(item->headers, "expires"_L1);
         return std::pair(sentAt, isTask ? FailureRules().read(item->headers, payload).discardedAfter : std::nullopt);
     };
     const auto [statedAt, deadline] = co_await offload(item->payload, read, quickToRead);
-    m_expiredTasks += deadline && *deadline <= QDateTime::currentMSecsSinceEpoch() ? 1 : 0;
-    if (const auto sentAt = statedAt ? statedAt : publishedAt;
-        sentAt && std::exchange(m_latestPublished[item->to.queue], *sentAt) > *sentAt)
-        add(NoteLevel::Warning, "order-unchecked",
-            tr("The original order is unknown: the DLQ is not in the order of the messages' timestamps."));
-}
-
-void RabbitPreview::add(ActionNote::Level level, const char *code, const QString &text)
-{
-    ActionNote note{level, QString::fromLatin1(code), text};
-    if (!std::ranges::contains(m_notes, note))
-        m_notes.push_back(std::move(note));
+    if (deadline && *deadline <= QDateTime::currentMSecsSinceEpoch())
+        m_expiredTasks.push_back(push->row);
+    if (const auto sentAt = statedAt ? statedAt : publishTime(push->original))
+        m_contradictsTimestamps |= std::exchange(m_latestPublished[item->to.queue], *sentAt) > *sentAt;
 }
 
 void RabbitPreview::describeMessages()
 {
-    if (m_looping > 0)
-        add(NoteLevel::Confirm, "redrive-loop",
-            tr("%Ln message(s) already failed after three or more redrives.", nullptr, m_looping));
-    if (const int count = m_changes[CopyChange::UserMoved]; count > 0)
-        add(NoteLevel::Warning, "user-id-moved",
-            tr("Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another "
-               "user's ID.",
-               nullptr, count));
-    if (const int count = m_changes[CopyChange::CcMoved]; count > 0)
-        add(NoteLevel::Warning, "cc-moved",
-            tr("Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.",
-               nullptr, count));
-    if (const int count = m_changes[CopyChange::Expires]; count > 0)
-        add(NoteLevel::Warning, "expires",
-            tr("%Ln message(s) will expire if not consumed in time: the expiration property is set.", nullptr, count));
-    if (m_hasAmqp10)
-        add(NoteLevel::Warning, "amqp-1-0",
-            tr("AMQP 1.0 is in use. The copy of a message that was published with it loses fields such as subject, to "
-               "and group-sequence, and other fields change their type."));
-    if (m_renewed > 0 && m_renewed < m_redriven)
-        add(NoteLevel::Warning, "order-unchecked",
-            tr("The original order is unknown: a renewal or restore moved %Ln message(s) to the end of the DLQ.",
-               nullptr, m_renewed));
-    if (m_expiredTasks > 0)
-        add(NoteLevel::Warning, "task-expired",
-            tr("Workers will discard %Ln task(s): the expires header or max_age option has run out.", nullptr,
-               m_expiredTasks));
-    if (m_large > 0)
-        add(NoteLevel::Warning, "size-unchecked",
-            tr("Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.", nullptr,
-               m_large));
-    if (m_redriven > 0)
-        add(NoteLevel::Info, "adds-headers", tr("Sets the headers x-dlo-redrive-id and x-dlo-redrives."));
-    if (m_restored > 0)
-        add(NoteLevel::Info, "adds-headers",
-            tr("Sets the header x-dlo-redrive-id, and keeps the exchange and routing key in x-dlo-* headers."));
-    if (m_changes[CopyChange::DeathsRemoved] > 0)
-        add(NoteLevel::Info, "removes-deaths", tr("Removes x-death and the broker's other dead-letter headers."));
-    if (m_changes[CopyChange::OriginRemoved] > 0)
-        add(NoteLevel::Info, "removes-origin", tr("Removes x-original-exchange and x-original-routingKey."));
-    if (m_lostTtl > 0)
-        add(NoteLevel::Info, "expiration-not-restored",
-            tr("Does not restore the original expiration of %Ln message(s).", nullptr, m_lostTtl));
+    m_found.addRows(findings::userIdMoved, m_changes[CopyChange::UserMoved]);
+    m_found.addRows(findings::ccMoved, m_changes[CopyChange::CcMoved]);
+    m_found.addRows(findings::expires, m_changes[CopyChange::Expires]);
+    m_found.addRows(findings::taskExpired, m_expiredTasks);
+    m_found.addIf(m_hasAmqp10, findings::amqp10);
+    const bool needsOrder
+        = std::ranges::any_of(m_sends, [](const auto &each) { return each.second.target.queue.singleActiveConsumer; });
+    const auto doubtOrder = [&](bool holds, const QString &why) {
+        m_found.addIf(holds, Finding(finding::orderUnchecked).because(why).warnsIf(needsOrder));
+    };
+    doubtOrder(m_contradictsTimestamps, tr("The DLQ is not in the order of the messages' timestamps."));
+    doubtOrder(m_renewed > 0 && m_renewed < m_redriven,
+               tr("A renewal or restore moved %Ln message(s) to the end of the DLQ.", nullptr, m_renewed));
+    m_found.addCount(findings::sizeUnchecked, m_large);
+    m_found.addCount(finding::addsHeaders, m_redriven, {u"x-dlo-redrive-id, x-dlo-redrives"_s});
+    m_found.addIf(m_restored > 0,
+                  Finding(finding::addsHeaders, m_restored, {u"x-dlo-redrive-id"_s})
+                      .because(tr("The exchange and routing key are kept in x-dlo-* headers.")));
+    m_found.addCount(findings::removesDeaths, std::ssize(m_changes[CopyChange::DeathsRemoved]));
+    m_found.addCount(findings::removesOrigin, std::ssize(m_changes[CopyChange::OriginRemoved]));
+    m_found.addCount(findings::expirationNotRestored, m_lostTtl);
 }
 
 void RabbitPreview::describeRoom(const Sends &sends)
 {
     const Target &target = sends.target;
     const QString &name = target.queue.name;
-    if (target.alarm)
-        add(NoteLevel::Warning, "resource-alarm",
-            tr("The broker has a memory or disk alarm. Nothing can be published until it clears."));
-    else if (!target.alarmChecked)
-        add(NoteLevel::Warning, "alarm-unchecked", tr("Not checked: whether the broker has a memory or disk alarm."));
-    if (!target.existenceChecked)
-        add(NoteLevel::Warning, "destination-unchecked", tr("Not checked: whether “%1” exists.").arg(name));
+    m_found.addIf(bool(target.alarm), findings::resourceAlarm);
+    m_found.addIf(!target.alarm && !target.alarmChecked, findings::alarmUnchecked);
+    m_found.addIf(!target.existenceChecked, {finding::destinationUnchecked, 0, {name}});
     if (sends.fill && sends.fitting < sends.messages)
-        add(NoteLevel::Warning, "destination-full",
-            tr("“%1” has room for %2 of %Ln message(s). Publishing stops when it is full.", nullptr, sends.messages)
-                .arg(name, QLocale().toString(sends.fitting)));
+        m_found.add({findings::destinationFull, sends.messages, {name, QLocale().toString(sends.fitting)}});
     else if (!target.queue.policyKnown)
-        add(NoteLevel::Warning, "room-unchecked",
-            tr("Not checked: whether “%1” has a length limit. A full queue may drop its oldest messages.").arg(name));
+        m_found.add({findings::roomUnchecked, 0, {name}});
     else if (hasLengthLimit(target.queue))
-        add(NoteLevel::Info, "length-limit",
-            tr("“%1” has a length limit. Publishing stops if it becomes full.").arg(name));
+        m_found.add({findings::lengthLimit, 0, {name}});
 }
 
 void RabbitPreview::describeRepeatFailure(const Sends &sends)
 {
     const QString &name = sends.target.queue.name;
-    for (const auto &[outcome, count] : sends.repeatFailures) {
+    for (const auto &[outcome, rows] : sends.repeatFailures) {
+        const auto add = [&](const FindingType &type, const QString &why) {
+            m_found.add(Finding::about(type, rows, {name}).because(why));
+        };
         switch (outcome) {
         case RepeatFailure::SamePath:
             break;
         case RepeatFailure::MoreQueues:
-            add(NoteLevel::Warning, "second-death-differs",
-                tr("A message that fails again in “%1” reaches more queues than the first time.").arg(name));
+            add(findings::secondDeathDiffers, tr("They reach more queues."));
             break;
         case RepeatFailure::OtherPath:
-            add(NoteLevel::Warning, "second-death-differs",
-                tr("A message that fails again in “%1” takes another path than the first time, and may be lost.")
-                    .arg(name));
+            add(findings::secondDeathDiffers, tr("They may be lost."));
             break;
         case RepeatFailure::Unroutable:
-            add(NoteLevel::Warning, "second-death-lost",
-                tr("%Ln message(s) will be lost after another failure in “%1”, which would be routed nowhere.", nullptr,
-                   count)
-                    .arg(name));
+            add(findings::secondDeathLost, tr("They would be routed nowhere."));
             break;
         case RepeatFailure::NoExchange:
-            add(NoteLevel::Warning, "second-death-lost",
-                tr("“%1” has no dead-letter exchange. A message that is rejected there is lost.").arg(name));
+            add(findings::secondDeathLost, tr("It has no dead-letter exchange."));
             break;
         case RepeatFailure::Unchecked:
-            add(NoteLevel::Warning, "second-death-unchecked",
-                tr("Not checked: whether a message that fails again in “%1” returns to a DLQ.").arg(name));
+            add(findings::secondDeathUnchecked, {});
             break;
         }
     }
@@ -399,66 +362,50 @@ void RabbitPreview::describeRepeatFailure(const Sends &sends)
 
 void RabbitPreview::describeRoute(const Sends &sends)
 {
+    const Target &target = sends.target;
     if (!sends.others.queues.isEmpty())
-        add(NoteLevel::Warning, "other-queues",
-            tr("These queues also get a copy: %1.").arg(sends.others.queues.join(u", "_s)));
-    if (sends.others.unknown)
-        add(NoteLevel::Warning, "route-unchecked",
-            tr("Not checked: which queues the chosen exchange and routing key reach."));
+        m_found.add({findings::otherQueues, sends.messages, {sends.others.queues.join(u", "_s)}});
+    m_found.addIf(sends.others.unknown, findings::routeUnchecked);
+    if (!sends.uncertainKeys.empty())
+        m_found.add(Finding::about(findings::routeInferred, sends.uncertainKeys).warnsIf(mayDependOnKey(target)));
     if (sends.rerouted == 0)
         return;
     const PublishRoute &route = sends.example.route;
     const OriginRoute original = sends.example.original.value_or(OriginRoute());
-    const bool keepsKey = original.routingKey == route.routingKey;
-    QStringList text{
-        tr("Publishes %Ln message(s) through “%1” with routing keys such as “%2”.", nullptr, sends.rerouted)
-            .arg(exchangeName(route.exchange), route.routingKey)};
-    if (!sends.isChosen) {
-        const QString &queue = sends.target.queue.name;
-        text << (!sends.target.topology
-                     ? tr("The bindings of the original exchange “%1” could not be read.").arg(original.exchange)
-                     : !sends.target.mayWrite(original.exchange, original.routingKey)
-                     ? tr("This user may not write to the original exchange “%1”.").arg(original.exchange)
-                     : tr("The original exchange “%1” may not deliver to “%2” alone.").arg(original.exchange, queue));
-        if (!keepsKey)
-            text.first() = tr("Replaces the routing key “%1” with “%2”.").arg(original.routingKey, route.routingKey);
-        if (!keepsKey && route.exchange.isEmpty() && !m_hasCeleryTasks)
-            text << tr("To keep the original key, name amq.default as the exchange: BCC then routes the copy.");
-    }
-    add(NoteLevel::Warning, keepsKey ? "exchange-changed" : "routing-key-changed", text.join(u' '));
-    if (sends.example.original)
-        add(NoteLevel::Info, "records-route",
-            tr("Sets the headers x-dlo-original-exchange and x-dlo-original-routing-key."));
+    const QString why = sends.isChosen ? QString()
+        : !target.topology ? tr("The bindings of the original exchange “%1” could not be read.").arg(original.exchange)
+        : !target.mayWrite(original.exchange, original.routingKey)
+        ? tr("This user may not write to the original exchange “%1”.").arg(original.exchange)
+        : tr("The original exchange “%1” may not deliver to “%2” alone.").arg(original.exchange, target.queue.name);
+    if (sends.rekeyed.empty())
+        m_found.add(Finding(findings::exchangeChanged, sends.rerouted, {exchangeName(route.exchange), route.routingKey})
+                        .because(why));
+    else
+        m_found.add(Finding::about(findings::routingKeyChanged, sends.rekeyed, {original.routingKey, route.routingKey})
+                        .because(why)
+                        .warnsIf(!sends.isChosen && !original.routingKey.isEmpty() && mayDependOnKey(target)));
+    m_found.addIf(sends.example.original.has_value(), findings::recordsRoute);
 }
 
 void RabbitPreview::describePass(const QueueFacts &queue, int removals, Pace pace)
 {
-    if (queue.type == QueueType::Stream)
+    if (queue.type == QueueType::Stream || queue.messages() == removals) // then it has no other messages
         return;
     const bool isFree = queue.deliveryLimit == QueueFacts::unlimited;
     if (isFree)
-        add(NoteLevel::Info, "holds-messages",
-            tr("Other messages in “%1” are held meanwhile, then requeued and marked as redelivered.").arg(queue.name));
+        m_found.add({findings::holdsMessages, 0, {queue.name}});
     else if (queue.deliveryLimit)
-        add(NoteLevel::Warning, "costs-deliveries",
-            tr("Each pass over “%1” can cost its other messages one delivery (limit: %2). A message on its last "
-               "delivery is replaced by a copy.")
-                .arg(queue.name, QLocale().toString(*queue.deliveryLimit)));
+        m_found.add({findings::costsDeliveries, 0, {queue.name, QLocale().toString(*queue.deliveryLimit)}});
     else
-        add(NoteLevel::Warning, "delivery-limit-unchecked",
-            tr("Not checked: the delivery limit of “%1”. On a quorum queue, each pass can cost the other messages one "
-               "delivery.")
-                .arg(queue.name));
+        m_found.add({findings::deliveryLimitUnchecked, 0, {queue.name}});
     // A pass ends after half the consumer timeout, and at every pause.
     const std::chrono::duration<double> longest = queue.consumerTimeout.value_or(serverConsumerTimeout) / 2.0;
     const double seconds = pace.perSecond ? removals / *pace.perSecond : 0;
     const double timed = std::clamp(std::ceil(seconds / std::max(longest.count(), 1.0)), 1.0, double(removals));
     const int passes = int(timed) + (pace.hasCanary && removals > 1 ? 3 : 0); // it reads before and after
     if (passes > 1)
-        add(isFree ? NoteLevel::Info : NoteLevel::Warning, "several-passes",
-            tr("The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.", nullptr,
-               passes)
-                .arg(queue.name));
+        m_found.add(Finding(findings::severalPasses, passes, {queue.name})
+                        .warnsIf(!isFree && queue.deliveryLimit && passes >= *queue.deliveryLimit));
 }
 
 } // namespace dlo::rabbitmq

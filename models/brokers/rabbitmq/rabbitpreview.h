@@ -21,10 +21,10 @@ class RabbitPreview : public ActionPreview
 public:
     RabbitPreview(std::shared_ptr<RabbitConnection> rabbit, std::shared_ptr<QueueAccesses> queues);
 
-    QCoro::Task<Result<void>> addPush(PushItem item, std::vector<Header> original) override;
+    QCoro::Task<Result<void>> addPush(PreviewedPush push) override;
     QCoro::Task<Result<void>> checkAccess(QString queue) override;
     void addRemoval(const QString &queue) override { ++m_removals[queue]; }
-    QCoro::Task<std::vector<ActionNote>> notes(Pace pace) override;
+    QCoro::Task<Findings> finish(Pace pace) override;
     [[nodiscard]] bool losesFailures(const QString &queue, bool needsPolicy) const override;
 
 private:
@@ -34,8 +34,10 @@ private:
         std::optional<QueueFill> fill = std::nullopt; //!< with the messages that fit
         int messages = 0;
         int fitting = 0;
-        std::map<RepeatFailure, int> repeatFailures = {};
+        std::map<RepeatFailure, Finding::Rows> repeatFailures = {};
         int rerouted = 0; //!< messages whose original exchange or key is not used
+        Finding::Rows rekeyed = {}; //!< those of them that lose their key
+        Finding::Rows uncertainKeys = {};
         PlannedPush example = {};
         bool isChosen = false; //!< by the user
         Route others = {};
@@ -43,10 +45,10 @@ private:
     QCoro::Task<Result<void>> lookUp(QString queue, qint64 bodyBytes);
     QCoro::Task<Result<PlannedPush>> planWithPermission(const PushItem *item, Target *target);
     QCoro::Task<> checkFurtherKeys();
-    QCoro::Task<> checkTimes(const PushItem *item, std::optional<EpochMs> publishedAt);
-    void countRoute(Sends &sends, const PushItem &item, const PlannedPush &plan);
-    void countMessage(const PushItem &item, const std::vector<Header> &original);
-    void add(ActionNote::Level level, const char *code, const QString &text);
+    QCoro::Task<> checkTimes(const PreviewedPush *push);
+    void countRoute(Sends &sends, const PreviewedPush &push, const PlannedPush &plan);
+    void countMessage(const PreviewedPush &push);
+    void addUncheckedPermission(const QString &exchange);
     void describeMessages();
     void describeRoute(const Sends &sends);
     void describeRoom(const Sends &sends);
@@ -62,17 +64,16 @@ private:
     QHash<QString, EpochMs> m_latestPublished; //!< by destination
     std::map<QString, Sends> m_sends;
     std::map<QString, int> m_removals;
-    std::map<CopyChange, int> m_changes;
+    std::map<CopyChange, Finding::Rows> m_changes;
     int m_redriven = 0;
     int m_restored = 0;
-    int m_looping = 0;
     int m_large = 0;
     int m_lostTtl = 0;
-    int m_expiredTasks = 0;
+    Finding::Rows m_expiredTasks;
     int m_renewed = 0;
-    bool m_hasCeleryTasks = false; //!< they retry through the exchange and key that they arrived with
+    bool m_contradictsTimestamps = false; //!< the order of the DLQ
     bool m_hasAmqp10 = false;
-    std::vector<ActionNote> m_notes;
+    Findings m_found;
 };
 
 } // namespace dlo::rabbitmq

@@ -140,7 +140,14 @@ private:
         return std::nullopt;
     }
 
-    //! Other routes that reach only the destination.
+    //! The original key is one that the consumer subscribed to, and not that of a retry queue.
+    [[nodiscard]] bool isBoundWithOriginalKey() const
+    {
+        return m_original && !m_original->exchange.isEmpty() && !m_original->routingKey.isEmpty()
+            && reached(m_original->exchange, {m_original->routingKey}).queues.contains(m_queue);
+    }
+
+    //! Other routes that reach only the destination, the most faithful first.
     [[nodiscard]] std::vector<PublishRoute> candidates() const
     {
         std::vector<PublishRoute> routes{{{}, m_queue}};
@@ -148,7 +155,7 @@ private:
         if (m_firstKey && reached({}, {*m_firstKey}).goesNowhere() && !m_firstKey->startsWith("amq."_L1)
             && m_firstKey->toUtf8().size() <= maxNameBytes) {
             routes.push_back({{}, m_queue, m_firstKey});
-            routes.push_back({{}, *m_firstKey, m_queue});
+            routes.insert(isBoundWithOriginalKey() ? routes.begin() : routes.end(), {{}, *m_firstKey, m_queue});
         }
         if (m_topology && !m_target.mayWrite({}))
             std::ranges::move(exclusiveRoutes(*m_topology, m_queue, m_firstKey), std::back_inserter(routes));

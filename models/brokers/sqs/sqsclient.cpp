@@ -219,7 +219,7 @@ QCoro::Task<std::optional<std::chrono::seconds>> SqsClient::dedupWindow(QString 
 QCoro::Task<Result<PurgeReceipt>> SqsClient::purge(QString queue, std::optional<QString> group)
 {
     if (queue.isEmpty() || (group && group->isEmpty()))
-        co_return fail(rejected(codeName(ErrorCode::EmptyName)));
+        co_return fail(rejected(ErrorCode::EmptyName));
     if (const auto name = canonicalName(queue); !name)
         co_return fail(name.error());
     if (group)
@@ -244,19 +244,18 @@ QCoro::Task<Result<void>> SqsClient::setPolicy(QString queue, std::optional<Redr
     if (policy
         && canonicalName(policy->deadLetterQueue).value_or(policy->deadLetterQueue)
             == canonicalName(queue).value_or(queue))
-        co_return fail(rejected(codeName(ErrorCode::OwnDeadLetterQueue)));
+        co_return fail(rejected(ErrorCode::OwnDeadLetterQueue));
     if (policy && (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives))
-        co_return fail(rejected(codeName(ErrorCode::ReceiveCount)));
+        co_return fail(rejected(ErrorCode::ReceiveCount));
     const auto source = co_await catalogue->knownFacts(queue);
     const auto target = source && policy ? co_await catalogue->knownFacts(policy->deadLetterQueue) : source;
     if (!target) {
         const bool unknown
             = target.error().kind == ErrorKind::NotFound || target.error().code == ErrorCode::CannotBeAddressed;
-        co_return fail(unknown ? rejected(codeName(ErrorCode::UnknownQueue), target.error().serverText)
-                               : target.error());
+        co_return fail(unknown ? rejected(ErrorCode::UnknownQueue, target.error().serverText) : target.error());
     }
     if (target->fifo != source->fifo)
-        co_return fail(rejected(codeName(ErrorCode::QueueTypeMismatch)));
+        co_return fail(rejected(ErrorCode::QueueTypeMismatch));
     const auto body = writePolicy(source->url, policy ? target->arn : QString(), policy ? policy->maxReceiveCount : 1);
     auto done = co_await sqs->link->change(
         {.operation = operation::setQueueAttributes, .body = body, .queueUrl = source->url}, readNothing);

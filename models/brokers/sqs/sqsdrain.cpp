@@ -87,12 +87,12 @@ QCoro::Task<> SqsDrain::receiveOnce(std::shared_ptr<Round> round, std::chrono::s
 {
     ++round->pending;
     const auto caught = co_await m_hold->receive(wait);
-    if (!caught && caught.error().code.endsWith(u"OverLimit")) {
+    if (!caught && caught.error().code.brokerCode().endsWith(u"OverLimit")) {
         m_overLimit = m_hold->size() > 0;
         if (!m_overLimit) // the messages in flight are all someone else's
             round->error = Error{.kind = ErrorKind::Conflict,
                                  .httpStatus = caught.error().httpStatus,
-                                 .code = codeName(ErrorCode::InFlightLimit),
+                                 .code = ErrorCode::InFlightLimit,
                                  .serverText = caught.error().serverText};
     } else if (!caught) {
         round->error = round->error.value_or(caught.error());

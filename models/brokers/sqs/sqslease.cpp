@@ -56,12 +56,12 @@ QCoro::Task<SqsSearch::Found> SqsLease::receive(DeadLetter letter)
     if (m_sqs->link->isClosed())
         co_return fail(closedError());
     if (!isAddressable(letter))
-        co_return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        co_return fail(rejected(ErrorCode::CannotBeAddressed));
     const auto facts = co_await m_sqs->catalogue->knownFacts(queue);
     if (!facts)
         co_return fail(facts.error());
     if (!facts->deadLetterArn.isEmpty() && !m_sqs->acceptsReadRisks && !m_sqs->readAnyway.contains(queue))
-        co_return fail(rejected(codeName(ErrorCode::ReadingMovesLetters)));
+        co_return fail(rejected(ErrorCode::ReadingMovesLetters));
     auto found = co_await m_sqs->searchOf(queue)->find(letter.rowId);
     if (found && *found)
         m_reserved.insert({queue, letter.rowId});

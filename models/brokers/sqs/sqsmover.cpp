@@ -84,7 +84,7 @@ QCoro::Task<Result<MoveTask>> SqsMover::startMove(MoveRequest request)
     if (!target)
         co_return fail(target.error());
     if (target->fifo != source->fifo)
-        co_return fail(rejected(codeName(ErrorCode::QueueTypeMismatch)));
+        co_return fail(rejected(ErrorCode::QueueTypeMismatch));
     const auto before = co_await moves(request.queue);
     // Without the permission to look it is still safe to start, because SQS refuses a second task.
     if (!before && before.error().kind != ErrorKind::Forbidden)

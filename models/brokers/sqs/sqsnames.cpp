@@ -33,13 +33,12 @@ Result<QString> nameOfQueueUrl(const QString &text, const QueueScope &scope)
     QString name = nameOfUrl(text);
     const bool web = url.scheme() == u"http" || url.scheme() == u"https";
     if (!web || url.hasQuery() || url.hasFragment() || !isQueueName(name))
-        return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        return fail(rejected(ErrorCode::CannotBeAddressed));
     if (!isSameServer(url, scope.endpoint) && !isSameServer(url, scope.sampleUrl)) {
         // AWS has several host names for each region.
         const auto region = QString::fromLatin1(regionOfHost(url.host()));
         if (region.isEmpty() || regionOfHost(scope.endpoint.host()).isEmpty())
-            return fail(
-                rejected(codeName(ErrorCode::QueueUrlOtherServer), url.adjusted(QUrl::RemoveUserInfo).authority()));
+            return fail(rejected(ErrorCode::QueueUrlOtherServer, url.adjusted(QUrl::RemoveUserInfo).authority()));
         if (region != scope.region)
             return fail(rejected(u"other-region"_s, region));
     }
@@ -124,7 +123,7 @@ Result<QString> canonicalQueueName(const QString &queue, const QueueScope &scope
     if (!arn)
         return nameOfQueueUrl(queue, scope);
     if (!isQueueName(arn->name))
-        return fail(rejected(codeName(ErrorCode::CannotBeAddressed)));
+        return fail(rejected(ErrorCode::CannotBeAddressed));
     if (arn->region != scope.region)
         return fail(rejected(u"other-region"_s, arn->region));
     return !scope.account.isEmpty() && arn->account == scope.account ? arn->name : queue;

@@ -47,7 +47,7 @@ QString queueOfCall(const QByteArray &call, const QString &queueUrl, const QByte
 
 Error namePermission(Error error, const QByteArray &operation, const QString &queueUrl, const QByteArray &requestBody)
 {
-    if (error.kind != ErrorKind::Forbidden || !error.code.contains("AccessDenied"_L1))
+    if (error.kind != ErrorKind::Forbidden || !error.code.brokerCode().contains("AccessDenied"_L1))
         return error;
     static const QRegularExpression stated(
         uR"(not authorized to perform:? (sqs|kms):(\w{1,64})(?: on (?:resource: )?arn:[\w-]+:sqs:[\w-]*:\d*:([\w-]+(?:\.fifo)?))?)"_s);
@@ -55,7 +55,7 @@ Error namePermission(Error error, const QByteArray &operation, const QString &qu
     QString action = iamAction(match.hasMatch() ? match.captured(2) : QString::fromLatin1(operation));
     if (match.capturedView(1) == u"kms")
         action = u"kms:"_s + match.captured(2);
-    else if (error.code.startsWith("kms"_L1, Qt::CaseInsensitive))
+    else if (error.code.brokerCode().startsWith("kms"_L1, Qt::CaseInsensitive))
         action = operation.startsWith(operation::sendMessage) ? u"kms:GenerateDataKey"_s : u"kms:Decrypt"_s;
     const QString queue = match.hasCaptured(3) ? match.captured(3) : queueOfCall(operation, queueUrl, requestBody);
     const QString permission = isQueueName(queue) ? QString(action + u' ' + queue) : action;

@@ -61,7 +61,7 @@ QCoro::Task<Result<void>> SqsReader::chooseQueues()
         const auto *facts = catalogue->known(name);
         const bool movesOn = facts && !facts->deadLetterArn.isEmpty() && !m_query.whateverItDoes;
         if (movesOn && m_query.queue)
-            co_return fail(rejected(codeName(ErrorCode::ReadingMovesLetters),
+            co_return fail(rejected(ErrorCode::ReadingMovesLetters,
                                     name + u'\n' + shownName(facts->deadLetterArn, facts->parsedArn())));
         if (movesOn)
             m_unseen += facts->lying().value_or(0); // of all queues, those that it does no harm to are read
@@ -113,8 +113,8 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
         if (!facts)
             co_return fail(facts.error());
         if (!facts->deadLetterArn.isEmpty() && !m_query.whateverItDoes)
-            co_return fail(rejected(codeName(ErrorCode::ReadingMovesLetters),
-                                    shownName(facts->deadLetterArn, facts->parsedArn())));
+            co_return fail(
+                rejected(ErrorCode::ReadingMovesLetters, shownName(facts->deadLetterArn, facts->parsedArn())));
         m_drain.emplace(hold);
         hold->addReader();
     }

@@ -13,7 +13,7 @@ namespace dlo::sqs {
 
 namespace {
 
-Error notHad(const QString &code, const QueueFacts &facts)
+Error notHad(const ErrorId &code, const QueueFacts &facts)
 {
     return {.kind = ErrorKind::Conflict,
             .code = code,
@@ -67,7 +67,7 @@ QCoro::Task<> SqsSearch::run()
     for (const auto &wanted : std::exchange(m_wanted, {})) {
         // It is held, but its timeout is about to expire and could not be extended.
         const bool isThere = end && m_hold->holds(wanted->rowId);
-        wanted->result = isThere ? fail(notHad(codeName(ErrorCode::NotReceived), m_hold->facts())) : end;
+        wanted->result = isThere ? fail(notHad(ErrorCode::NotReceived, m_hold->facts())) : end;
         wanted->found.open();
     }
     Turns::leave(m_hold->turns());
@@ -103,20 +103,20 @@ SqsSearch::Found SqsSearch::judge(const SqsDrain::End &end) const
 {
     const QueueFacts &now = end.facts;
     if (end.missed == 0)
-        return end.countIsStale || !now.visible ? fail(notHad(codeName(ErrorCode::NotReceived), now)) : Found();
+        return end.countIsStale || !now.visible ? fail(notHad(ErrorCode::NotReceived, now)) : Found();
     switch (end.reason) {
     case UnseenReason::InFlightLimit:
-        return fail(notHad(codeName(ErrorCode::InFlightLimit), now));
+        return fail(notHad(ErrorCode::InFlightLimit, now));
     case UnseenReason::LostResponse:
-        return fail(notHad(codeName(ErrorCode::ReceiveResponseLost), now));
+        return fail(notHad(ErrorCode::ReceiveResponseLost, now));
     case UnseenReason::Hidden:
         if (now.inFlight.value_or(0) > m_hold->heldCount())
-            return fail(notHad(codeName(ErrorCode::HeldByAnother), now));
+            return fail(notHad(ErrorCode::HeldByAnother, now));
         return fail(notHad(now.delayed.value_or(0) > 0 ? codeName(ErrorCode::Delayed) : u"behind-its-group"_s, now));
     default:
         break;
     }
-    return fail(notHad(codeName(ErrorCode::NotReceived), now));
+    return fail(notHad(ErrorCode::NotReceived, now));
 }
 
 } // namespace dlo::sqs

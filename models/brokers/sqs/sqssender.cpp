@@ -33,7 +33,7 @@ std::optional<Error> refusalOf(const PushItem &item, const QueueFacts &queue)
                                   : attribute.name);
     }
     if (queue.fifo && item.to.partition.isEmpty())
-        return rejected(codeName(ErrorCode::FifoNeedsGroup));
+        return rejected(ErrorCode::FifoNeedsGroup);
     if (!item.to.partition.isEmpty() && !isToken(item.to.partition))
         return rejected(u"partition-invalid"_s);
     if (queue.fifo && !item.transactionId.isEmpty() && !isToken(item.transactionId))
@@ -51,7 +51,7 @@ QCoro::Task<Result<void>> checkDestination(std::shared_ptr<SqsConnection> sqs, D
     if (const auto error = refusalOf({.to = to}, *facts))
         co_return fail(*error);
     if (const auto most = facts->longestMessage.value_or(longestMessage); bytes > most)
-        co_return fail(rejected(codeName(ErrorCode::TooLarge)));
+        co_return fail(rejected(ErrorCode::TooLarge));
     co_return Result<void>();
 }
 

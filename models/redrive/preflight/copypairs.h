@@ -11,12 +11,13 @@
 
 namespace dlo {
 
-//! Counts dead letters that are sent together with a duplicate or a failed copy of the same message.
+//! Finds dead letters that are sent together with a duplicate or a failed copy of the same message.
 class CopyPairs
 {
 public:
-    //! \a newId: the redrive ID that \a letter is sent with.
-    void add(const DeadLetter &letter, const QString &destination, QStringView newId, const Capabilities &can)
+    //! True for the second of a pair. \a newId: the redrive ID that \a letter is sent with.
+    [[nodiscard]] bool add(const DeadLetter &letter, const QString &destination, QStringView newId,
+                           const Capabilities &can)
     {
         const QStringView carriedId = letter.transactionId;
         std::optional<size_t> message;
@@ -34,23 +35,20 @@ public:
         const bool isCopy = carriedId.startsWith(u"fix-");
         const bool isSecondCopy = isCopy && !can.lettersHaveGroups() && m_copied.contains(sourceOf(carriedId))
             && !m_sent.contains(sourceOf(newId));
-        if (isDuplicate || isSecondCopy || m_copied.contains(sourceOf(newId))
-            || (isCopy && m_sent.contains(sourceOf(carriedId))))
-            ++m_count;
+        const bool isSecond = isDuplicate || isSecondCopy || m_copied.contains(sourceOf(newId))
+            || (isCopy && m_sent.contains(sourceOf(carriedId)));
         m_sent.insert(sourceOf(newId));
         if (isCopy)
             m_copied.insert(sourceOf(carriedId));
+        return isSecond;
     }
     //! For an encrypted message, which a plan file cannot tell from another with its ID. A replay has no \a payload.
-    void addDecrypted(const DeadLetter &letter, QByteArrayView payload)
+    [[nodiscard]] bool addDecrypted(const DeadLetter &letter, QByteArrayView payload)
     {
-        m_count += repeats(qHashMulti(0, letter.address.partitionId, letter.transactionId, payload.size(),
-                                      payload.left(quickToHash)),
-                           0)
-            ? 1
-            : 0;
+        return repeats(
+            qHashMulti(0, letter.address.partitionId, letter.transactionId, payload.size(), payload.left(quickToHash)),
+            0);
     }
-    [[nodiscard]] int count() const { return m_count; }
 
 private:
     static constexpr qsizetype quickToHash = 65'536;
@@ -68,7 +66,6 @@ private:
     std::unordered_map<size_t, EpochMs> m_timestamps;
     QSet<size_t> m_sent;
     QSet<size_t> m_copied;
-    int m_count = 0;
 };
 
 } // namespace dlo

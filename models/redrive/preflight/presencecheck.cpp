@@ -6,7 +6,6 @@
 #include "core/wakeup.h"
 #include "letters/manyletters.h"
 #include "brokers/messageidentity.h"
-#include "redrive/sourceorder.h"
 #include "core/errorcode.h"
 #include "brokers/letterpages.h"
 
@@ -51,14 +50,17 @@ struct PresenceCheck::Pass
     {
         if (isCompleteFor(letter))
             return std::nullopt;
-        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = codeName(ErrorCode::NotSeen)}
-                          : Error{.kind = ErrorKind::Malformed, .code = codeName(ErrorCode::WrongMember)};
+        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = ErrorCode::NotSeen}
+                          : Error{.kind = ErrorKind::Malformed, .code = ErrorCode::WrongMember};
     }
 
     void keep(const DeadLetter &row, const LetterKey &key)
     {
         recent.add(row);
-        order.add(row, selection->contains(key));
+        if (const auto planned = selection->rowOf(key); planned || selection->contains(key))
+            order->addSent(row, planned);
+        else
+            order->addLeft(row);
         if (!row.unknownFields.isEmpty() && selection->contains(key)) {
             withUnknownFields.insert(key);
             unknownFields.append(row.unknownFields);
@@ -103,8 +105,8 @@ struct PresenceCheck::Pass
     KeySet seen;
     bool allRead = true;
     QStringList unreadableIds = {};
-    RecentFailures recent = {};
-    OvertakeCheck order;
+    RecentFailures recent;
+    std::shared_ptr<OvertakeCheck> order = std::make_shared<OvertakeCheck>();
     bool someHidden = false;
     bool atEnd = false;
     std::optional<Error> error = std::nullopt;
@@ -165,10 +167,11 @@ PresenceCheck::PassPtr PresenceCheck::begin(const QPointer<Broker> &broker, Lett
     auto pass = std::make_shared<Pass>();
     pass->broker = broker;
     if (broker)
-        pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
+        *pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
     pass->alive = m_alive;
     pass->clock = m_clock;
     pass->begun = m_clock();
+    pass->recent = RecentFailures(pass->begun);
     pass->limit.setRemainingTime(limit);
     pass->reader = broker ? broker->read(std::move(query), ahead) : nullptr;
     return pass;
@@ -238,14 +241,13 @@ std::vector<RecentFailures> PresenceCheck::recentFailures() const
     return byQueue;
 }
 
-std::optional<Overtaking> PresenceCheck::overtakes() const
+std::vector<std::shared_ptr<const OvertakeCheck>> PresenceCheck::overtakeChecks() const
 {
-    if (m_whole.isEmpty())
-        return std::nullopt;
-    Overtaking worst = Overtaking::No;
-    for (const PassPtr &pass : m_whole)
-        worst = std::max(worst, pass->order.isOvertaken());
-    return worst;
+    std::vector<std::shared_ptr<const OvertakeCheck>> checks;
+    checks.reserve(std::size_t(m_whole.size()));
+    for (const PassPtr &pass : m_whole) // one that is still reading changes its own
+        checks.push_back(pass->reader ? std::make_shared<OvertakeCheck>(*pass->order) : pass->order);
+    return checks;
 }
 
 bool PresenceCheck::hasUnreadableRows() const
@@ -309,8 +311,7 @@ void PresenceCheck::take(Pass &pass, const Result<LetterPage> &page)
     pass.someHidden = page->unseen.value_or(0) > 0;
     pass.atEnd = pass.reader->atEnd();
     if (!pass.atEnd && pass.limit.hasExpired())
-        pass.error = Error{
-            .kind = ErrorKind::Timeout, .code = codeName(ErrorCode::ListTooLong), .component = Component::Program};
+        pass.error = Error{.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program};
 }
 
 } // namespace dlo

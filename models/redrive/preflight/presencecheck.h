@@ -6,7 +6,7 @@
 #include "brokers/broker.h"
 #include "redrive/selection.h"
 #include "redrive/preflight/recentfailures.h"
-#include "redrive/sourceorder.h"
+#include "redrive/preflight/overtakecheck.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -71,8 +71,8 @@ public:
                                                        std::chrono::milliseconds maxAge) const;
     //! Among all rows that lookUp() has read for the selection.
     [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
-    //! The OvertakeCheck of the same rows. Empty: no queue was read.
-    [[nodiscard]] std::optional<Overtaking> overtakes() const;
+    //! Of the same rows, one for each queue that was read.
+    [[nodiscard]] std::vector<std::shared_ptr<const OvertakeCheck>> overtakeChecks() const;
     [[nodiscard]] bool hasUnreadableRows() const;
 
     //! \a letter was removed by us, and with it the dead letters of all groups for the same message: a pass begun

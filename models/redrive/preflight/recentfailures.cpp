@@ -6,11 +6,13 @@
 #include "letters/entrylist.h"
 #include "brokers/failures/errorsignature.h"
 
+#include <algorithm>
+
 namespace dlo {
 
 namespace {
 
-constexpr qsizetype mostErrorTexts = 20'000;
+constexpr qsizetype mostErrorTexts = 100'000;
 
 const QString &queueOfFailure(const DeadLetter &letter)
 {
@@ -22,70 +24,88 @@ std::pair<QString, QString> causeOfFailure(const LetterEntry &entry)
     return {entry.sourceQueue().isEmpty() ? entry.queue() : entry.sourceQueue(), entry.signatures().current};
 }
 
+void addSecond(std::vector<qint64> &seconds, EpochMs at)
+{
+    if (seconds.empty() || seconds.back() != at / 1000)
+        seconds.push_back(at / 1000);
+}
+
+//! The second longest of the latest gaps: that allows for failures in batches, but not for one pause between two
+//! bursts.
+std::optional<qint64> usualGap(std::vector<qint64> &seconds)
+{
+    constexpr size_t fewestGaps = 3;
+    constexpr size_t mostGaps = 20;
+    std::ranges::sort(seconds, std::greater());
+    seconds.erase(std::ranges::unique(seconds).begin(), seconds.end());
+    std::vector<qint64> gaps;
+    for (size_t at = 1; at < seconds.size() && gaps.size() < mostGaps; ++at)
+        gaps.push_back(seconds[at - 1] - seconds[at]);
+    if (gaps.size() < fewestGaps)
+        return std::nullopt;
+    std::ranges::sort(gaps, std::greater());
+    return gaps[1];
+}
+
 } // namespace
 
 bool RecentFailures::isRecent(std::optional<EpochMs> at) const
 {
-    return at && *at > m_now - window.count() && *at < m_now + window.count(); // clocks differ
-}
-
-void RecentFailures::record(const Cause &error, EpochMs at)
-{
-    m_latest = std::max(m_latest.value_or(at), at);
-    if (m_byError.size() < mostErrorTexts || m_byError.contains(error)) {
-        EpochMs &latest = m_byError[error];
-        latest = std::max(latest, at);
-    }
+    constexpr EpochMs history = 3'600'000;
+    constexpr EpochMs clockSkew = 600'000;
+    return at && *at > m_readAt - history && *at < m_readAt + clockSkew;
 }
 
 void RecentFailures::add(const DeadLetter &letter)
 {
-    if (const auto at = letter.failureTime(); at && isRecent(at))
-        record({queueOfFailure(letter), letter.error}, *at);
+    const auto at = letter.failureTime();
+    if (!at || !isRecent(at))
+        return;
+    const Cause error{queueOfFailure(letter), letter.error};
+    if (m_byError.size() < mostErrorTexts || m_byError.contains(error))
+        addSecond(m_byError[error], *at);
 }
 
 void RecentFailures::add(const EntryList &letters)
 {
     for (const auto &entry : letters) {
-        if (const auto at = entry.failureTime(); at && isRecent(at)) {
-            m_latest = std::max(m_latest, at);
-            EpochMs &latest = m_bySignature[causeOfFailure(entry)];
-            latest = std::max(latest, *at);
-        }
+        if (const auto at = entry.failureTime(); at && isRecent(at))
+            addSecond(m_bySignature[causeOfFailure(entry)], *at);
     }
 }
 
-void RecentFailures::add(const RecentFailures &other)
+const QHash<RecentFailures::Cause, EpochMs> &RecentFailures::occurring()
 {
-    for (const auto &[error, at] : other.m_byError.asKeyValueRange()) {
-        if (isRecent(at))
-            record(error, at);
+    if (m_occurring)
+        return *m_occurring;
+    for (const auto &[error, seconds] : std::as_const(m_byError).asKeyValueRange())
+        std::ranges::copy(seconds, std::back_inserter(m_bySignature[{error.first, errorSignature(error.second)}]));
+    QHash<Cause, EpochMs> found;
+    for (auto &&[cause, seconds] : m_bySignature.asKeyValueRange()) {
+        if (const auto gap = usualGap(seconds); gap && m_readAt / 1000 - seconds.front() <= 2 * *gap)
+            found.insert(cause, seconds.front() * 1000);
     }
+    return m_occurring.emplace(std::move(found));
 }
 
-std::optional<EpochMs> RecentFailures::latestLike(const DeadLetter &letter)
+std::optional<EpochMs> RecentFailures::latest()
+{
+    return occurring().isEmpty() ? std::nullopt : std::optional(std::ranges::max(occurring()));
+}
+
+bool RecentFailures::isOccurring(const DeadLetter &letter)
 {
     if (m_signatures.size() == mostErrorTexts)
         m_signatures.clear();
     QString &signature = m_signatures[letter.error];
     if (signature.isEmpty())
         signature = errorSignature(letter.error);
-    return latestOf({queueOfFailure(letter), signature});
+    return occurring().contains({queueOfFailure(letter), signature});
 }
 
-std::optional<EpochMs> RecentFailures::latestLike(const LetterEntry &entry)
+bool RecentFailures::isOccurring(const LetterEntry &entry)
 {
-    return latestOf(causeOfFailure(entry));
-}
-
-std::optional<EpochMs> RecentFailures::latestOf(const Cause &cause)
-{
-    for (const auto errors = std::exchange(m_byError, {}); const auto &[error, at] : errors.asKeyValueRange()) {
-        EpochMs &latest = m_bySignature[{error.first, errorSignature(error.second)}];
-        latest = std::max(latest, at);
-    }
-    const auto found = m_bySignature.constFind(cause);
-    return found == m_bySignature.cend() ? std::nullopt : std::optional(*found);
+    return occurring().contains(causeOfFailure(entry));
 }
 
 } // namespace dlo

@@ -8,42 +8,42 @@
 #include <QDateTime>
 #include <QHash>
 
-#include <chrono>
-
 namespace dlo {
 
 class EntryList;
 class LetterEntry;
 
-/*! The failure causes that are still occurring: those with a dead letter from the last ten minutes, as in Queen's
-    console. A cause is a queue and an errorSignature(). A value; only add() of one letter is cheap enough for the GUI
-    thread. */
+/*! Finds the failure causes that were still occurring when a DLQ was read: the time since their last failure was no
+    longer than twice the usual gap between their failures. A cause is a queue and an errorSignature(). A value; only
+    add() of one letter is cheap enough for the GUI thread. */
 class RecentFailures
 {
 public:
-    static constexpr std::chrono::milliseconds window = std::chrono::minutes(10);
+    explicit RecentFailures(EpochMs readAt = QDateTime::currentMSecsSinceEpoch())
+        : m_readAt(readAt)
+    { }
 
+    [[nodiscard]] EpochMs readAt() const { return m_readAt; }
     void add(const DeadLetter &letter);
     void add(const EntryList &letters);
-    void add(const RecentFailures &other); //!< to which only single letters were added
 
-    //! Of any cause. Empty: none is recent.
-    [[nodiscard]] std::optional<EpochMs> latest() const { return m_latest; }
-    //! Of the cause of \a letter. Call it after the last add().
-    [[nodiscard]] std::optional<EpochMs> latestLike(const DeadLetter &letter);
-    [[nodiscard]] std::optional<EpochMs> latestLike(const LetterEntry &entry);
+    // After the last add():
+    //! The last failure of any cause that is still occurring.
+    [[nodiscard]] std::optional<EpochMs> latest();
+    [[nodiscard]] bool isOccurring(const DeadLetter &letter);
+    [[nodiscard]] bool isOccurring(const LetterEntry &entry);
 
 private:
     using Cause = std::pair<QString, QString>; //!< the queue, and an error or its signature
+    using Seconds = std::vector<qint64>; //!< in which something failed; RabbitMQ's times are no finer
 
     [[nodiscard]] bool isRecent(std::optional<EpochMs> at) const;
-    [[nodiscard]] std::optional<EpochMs> latestOf(const Cause &cause);
-    void record(const Cause &error, EpochMs at);
+    [[nodiscard]] const QHash<Cause, EpochMs> &occurring();
 
-    EpochMs m_now = QDateTime::currentMSecsSinceEpoch();
-    std::optional<EpochMs> m_latest;
-    QHash<Cause, EpochMs> m_byError;
-    QHash<Cause, EpochMs> m_bySignature;
+    EpochMs m_readAt;
+    QHash<Cause, Seconds> m_byError;
+    QHash<Cause, Seconds> m_bySignature;
+    std::optional<QHash<Cause, EpochMs>> m_occurring; //!< with their last failures
     QHash<QString, QString> m_signatures; //!< a cache
 };
 

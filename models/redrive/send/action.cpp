@@ -19,7 +19,7 @@ QString noteOf(const Verdict &verdict)
         return QString::number(*verdict.rowsRemoved);
     if (!verdict.error)
         return {};
-    return verdict.error->serverText.isEmpty() ? verdict.error->code : verdict.error->serverText;
+    return verdict.error->serverText.isEmpty() ? verdict.error->code.text() : verdict.error->serverText;
 }
 
 } // namespace

@@ -8,11 +8,11 @@
 
 namespace dlo {
 
-SendWindow::SendWindow(const RedrivePace &pace, const RedriveClock &clock, std::function<Flow()> flow)
+SendWindow::SendWindow(const RunOptions &pace, const RedriveClock &clock, std::function<Flow()> flow)
     : m_clock(pace.perSecond > 0 ? &clock : nullptr)
     , m_flow(std::move(flow))
     , m_interval(m_clock ? 1e6 / pace.perSecond.value_or(1) : 0)
-    , m_concurrency(pace.atOnce)
+    , m_concurrency(pace.concurrency)
 { }
 
 void SendWindow::close()

@@ -30,7 +30,7 @@ public:
     };
 
     SendWindow() = default; //!< of a single action
-    SendWindow(const RedrivePace &pace, const RedriveClock &clock, std::function<Flow()> flow);
+    SendWindow(const RunOptions &pace, const RedriveClock &clock, std::function<Flow()> flow);
 
     void setRecoveryMode(RecoveryMode mode) { m_mode = mode; }
     //! For good. The clock and the flow function may then be destroyed.

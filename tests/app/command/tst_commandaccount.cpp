@@ -73,7 +73,7 @@ private Q_SLOTS:
                                u"ReceiveMessage:orders"_s,
                                u"SendMessage:orders-dlq"_s};
         QCOMPARE(account.run(u"plan orders-dlq FILE --action republish"_s).code, 0);
-        const auto dry = account.run(u"redrive FILE --dry-run"_s);
+        const auto dry = account.run(u"redrive FILE --dry-run --verbose"_s);
         QVERIFY2(QByteArray(dry.out + dry.error).contains("Not checked: whether the destination"),
                  dry.error.constData());
         QCOMPARE(account.run(u"redrive FILE --run"_s).code, 0);

@@ -32,7 +32,7 @@ class CommandCheckTest : public QObject
         if (!selection)
             return selection.error().code;
         const auto depths = await(surveyDepths(&broker, *selection, group));
-        return depths ? pluginoutput::line(thresholds(), *depths) : depths.error().code;
+        return depths ? pluginoutput::line(thresholds(), *depths) : depths.error().code.text();
     }
     static void bury(practice::PracticeBroker &queen)
     {

@@ -123,9 +123,8 @@ private Q_SLOTS:
         serve();
         bury(8);
         QCOMPARE(plan(u"republish"_s).code, 0);
-        QCOMPARE(warnings(dryRun({u"--json"_s})), QStringList{u"still-occurring"_s});
-        QCOMPARE(warnings(dryRun({u"--json"_s, u"--any-order"_s})),
-                 (QStringList{u"still-occurring"_s, u"unordered"_s}));
+        QCOMPARE(warnings(dryRun({u"--json"_s})), QStringList());
+        QCOMPARE(warnings(dryRun({u"--json"_s, u"--any-order"_s})), QStringList{u"unordered"_s});
         QCOMPARE(dryRun({u"--any-order"_s, u"--keep-order"_s}).code, 2);
     }
 

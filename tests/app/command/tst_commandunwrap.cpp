@@ -49,7 +49,7 @@ private Q_SLOTS:
         };
         const QString file = program.path(u"plan"_s);
 
-        const auto planned = run({u"plan"_s, u"failures"_s, file, u"--action"_s, u"republish"_s});
+        const auto planned = run({u"plan"_s, u"failures"_s, file, u"--action"_s, u"republish"_s, u"--verbose"_s});
         QVERIFY2(planned.error.contains("ErrorCode (2), ErrorMessage (2)") && planned.error.contains("orders (3)"),
                  planned.error.constData());
         const auto tried = run({u"redrive"_s, file, u"--dry-run"_s, u"--json"_s});

@@ -62,9 +62,9 @@ private Q_SLOTS:
 
     void pace()
     {
-        const RedrivePace plan{.atOnce = 3, .perSecond = 5, .canary = Canary{.letters = 2}};
+        const RunOptions plan{.concurrency = 3, .perSecond = 5, .canary = Canary{.letters = 2}};
         QCOMPARE(paceoptions::apply({}, plan)->perSecond, std::optional(5.0));
-        QCOMPARE(paceoptions::apply({}, plan)->atOnce, 3);
+        QCOMPARE(paceoptions::apply({}, plan)->concurrency, 3);
         QVERIFY(!paceoptions::apply(with(u"rate"_s, u"0"_s), plan)->perSecond);
         QCOMPARE(paceoptions::apply(with(u"rate"_s, u"0.5"_s), plan)->perSecond, std::optional(0.5));
         QVERIFY(!paceoptions::apply(with(u"canary"_s, u"0"_s), plan)->canary);

@@ -291,7 +291,7 @@ void TestQueenChanges::replayAnswers()
     } else {
         const auto &error = receipt.error();
         got = (error.mayHaveHappened ? u"unknown "_s : QString())
-            + (error.code == u"wrong-member" ? error.serverText : error.code);
+            + (error.code == u"wrong-member" ? error.serverText : error.code.text());
     }
     QCOMPARE(got, expected);
 }

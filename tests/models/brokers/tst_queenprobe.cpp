@@ -235,7 +235,7 @@ void TestQueenProbe::registry()
     QCOMPARE(defaultBrokerKind(), u"queen"_s);
     const auto code = [](const QString &kind, const QUrl &url, const TlsOptions &tls = {}) {
         const auto broker = makeBroker({.kind = kind, .url = url, .tls = tls});
-        return broker ? QString() : broker.error().code;
+        return broker ? QString() : broker.error().code.text();
     };
     QCOMPARE(code(u"queen"_s, QUrl(u"http://h:6632"_s)), QString());
     QCOMPARE(code(u"pulsar"_s, QUrl(u"http://h:6632"_s)), u"unknown-kind"_s);

@@ -128,7 +128,7 @@ private Q_SLOTS:
         const int requests = practice.broker.requests();
         const auto refusal = [&](std::vector<Header> headers) {
             const auto receipt = await(practice.client->push(itemWith(std::move(headers))));
-            return receipt ? QString() : receipt.error().code;
+            return receipt ? QString() : receipt.error().code.text();
         };
         QCOMPARE(refusal({{.name = u"Type"_s, .value = "x"}}), u"header-name-invalid"_s);
         QCOMPARE(refusal({{.name = QString(), .value = "x"}}), u"header-name-empty"_s);
@@ -275,7 +275,7 @@ private Q_SLOTS:
         const int requests = practice.broker.requests();
         const auto refusal = [&](const QString &queue, const QString &partition = {}) {
             const auto accepted = await(practice.client->accepts({queue, partition}, 1));
-            return accepted ? QString() : accepted.error().code;
+            return accepted ? QString() : accepted.error().code.text();
         };
         QCOMPARE(refusal(u"not yet/Bestellungen.ü"_s, u"a b"_s), QString());
         QCOMPARE(refusal({}), u"no-queue"_s);

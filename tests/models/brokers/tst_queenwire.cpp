@@ -81,7 +81,7 @@ void TestQueenWire::health()
     const auto health = readHealth(recorded(name));
     QString got = health
         ? (health->generation ? generationName(*health->generation) + u' ' + health->version : u"proxy"_s)
-        : health.error().code;
+        : health.error().code.text();
     QCOMPARE(got, expected);
     if (expected == u"not-ready") {
         QCOMPARE(health.error().kind, ErrorKind::Unavailable);

@@ -25,7 +25,8 @@ int main(int argc, char **argv)
     const int number = arguments.value(2).toInt();
     const auto say = [](std::string_view word) { std::cout << word << '\n' << std::flush; };
     QObject::connect(&store, &DraftStore::saved, &app, [say] { say("written"); });
-    QObject::connect(&store, &DraftStore::unusable, &app, [say](const Error &error) { say(error.code.toStdString()); });
+    QObject::connect(&store, &DraftStore::unusable, &app,
+                     [say](const Error &error) { say(error.code.text().toStdString()); });
     QSocketNotifier input(0, QSocketNotifier::Read);
     QObject::connect(&input, &QSocketNotifier::activated, &app, [&store, number] {
         std::string line;

@@ -34,7 +34,7 @@ class DraftStoreTest : public QObject
     {
         DraftFile file(m_file, {});
         const auto read = file.read(u"one"_s, draftKey(number));
-        return read ? read->text->typed : read.error().code;
+        return read ? read->text->typed : read.error().code.text();
     }
     std::unique_ptr<QProcess> helper(int number)
     {

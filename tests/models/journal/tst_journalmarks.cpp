@@ -97,7 +97,7 @@ private Q_SLOTS:
         const DeadLetter letter = test::sampleLetter(1);
         const auto redrive = [&](const JournalEntry &wanted, Step end = Step::Done) {
             const auto id = await(test::claimEntry(&journal, wanted, letter));
-            return id && await(test::releaseEntry(&journal, *id, end)) ? QString() : id.error_or(Error()).code;
+            return id && await(test::releaseEntry(&journal, *id, end)) ? QString() : id.error_or(Error()).code.text();
         };
         const auto isGoneByUs = [&] { return await(priorRemoval(&journal, entry().broker, letter.key())).value(); };
         const auto log = handledMarks(journal, entry().broker)->logMarks(u"cluster"_s);

@@ -49,12 +49,12 @@ Change randomChange(QRandomGenerator &random)
     return changeOf(specifications.at(std::size_t(random.bounded(int(specifications.size())))));
 }
 
-RedrivePace randomPace(QRandomGenerator &random)
+RunOptions randomPace(QRandomGenerator &random)
 {
-    RedrivePace pace{.atOnce = 1 + int(random.bounded(RedrivePace::mostAtOnce)),
-                     .keepOrder = random.bounded(2) == 0,
-                     .stopPartition = random.bounded(2) == 0,
-                     .attempts = 1 + int(random.bounded(9))};
+    RunOptions pace{.concurrency = 1 + int(random.bounded(RunOptions::mostConcurrency)),
+                    .keepOrder = random.bounded(2) == 0,
+                    .stopPartition = random.bounded(2) == 0,
+                    .attempts = 1 + int(random.bounded(9))};
     if (random.bounded(2) == 0)
         pace.perSecond = 0.001 + random.generateDouble() * 1000;
     if (random.bounded(2) == 0)
@@ -66,15 +66,15 @@ RedrivePace randomPace(QRandomGenerator &random)
     return pace;
 }
 
-bool same(const RedrivePace &a, const RedrivePace &b)
+bool same(const RunOptions &a, const RunOptions &b)
 {
     const bool limits = a.failureLimit.has_value() == b.failureLimit.has_value()
         && (!a.failureLimit
             || (a.failureLimit->share == b.failureLimit->share && a.failureLimit->among == b.failureLimit->among));
     const bool canaries = a.canary.has_value() == b.canary.has_value()
         && (!a.canary || (a.canary->letters == b.canary->letters && a.canary->wait == b.canary->wait));
-    return limits && canaries && a.atOnce == b.atOnce && a.perSecond == b.perSecond && a.keepOrder == b.keepOrder
-        && a.stopPartition == b.stopPartition && a.attempts == b.attempts;
+    return limits && canaries && a.concurrency == b.concurrency && a.perSecond == b.perSecond
+        && a.keepOrder == b.keepOrder && a.stopPartition == b.stopPartition && a.attempts == b.attempts;
 }
 
 } // namespace
@@ -97,7 +97,7 @@ PlanHead fullHead()
             .change = changeOf({.kind = ChangeSpecification::Kind::MergePatch, .text = "{ \"version\": 8.0 }"}),
             .reason = u"ticket 4711"_s,
             .knowsSentBefore = true,
-            .pace = {.atOnce = 3,
+            .pace = {.concurrency = 3,
                      .perSecond = 0.1,
                      .keepOrder = true,
                      .stopPartition = true,
@@ -183,7 +183,7 @@ QByteArray planOf(const QString &file, const PlanHead &head, const std::vector<D
 QString refusalOf(const PlanOpening &what)
 {
     const auto opened = openPlan(what);
-    return opened ? QString() : opened.error().error.code;
+    return opened ? QString() : opened.error().error.code.text();
 }
 
 } // namespace dlo::test

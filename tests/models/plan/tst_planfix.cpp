@@ -128,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(begin(planWith({}, Protection::DecryptedByBroker)));
         const qint64 id = m_runner->run();
         const auto rest = interrupt();
-        QCOMPARE(rest ? QString() : rest.error().code, u"run-not-kept"_s);
+        QCOMPARE(rest ? QString() : rest.error().code.text(), u"run-not-kept"_s);
         QVERIFY(await(RunKeeper::giveUp(m_journal.get(), id)));
     }
 };

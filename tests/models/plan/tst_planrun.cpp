@@ -88,7 +88,7 @@ private Q_SLOTS:
 
     void fileChangesInTheMiddle()
     {
-        QVERIFY(fromFile({.action = RedriveAction::Republish, .pace = {.atOnce = 2}}));
+        QVERIFY(fromFile({.action = RedriveAction::Republish, .pace = {.concurrency = 2}}));
         auto &runner = make();
         connect(&runner, &RedriveRunner::progressed, this, [&] {
             if (runner.counts().of(RowState::Done) >= 10)

@@ -26,7 +26,7 @@ private Q_SLOTS:
     {
         setUp(10);
         m_plan.action = RedriveAction::Replay;
-        m_plan.pace.atOnce = 1;
+        m_plan.pace.concurrency = 1;
     }
     void cleanup() { tearDown(); }
     void isKeptUntilItEnds();
@@ -150,7 +150,7 @@ void RunKeeperTest::goesOnAfterADeath()
     QFETCH(int, letters);
     dieAfter(letters);
     auto rest = takeOnly();
-    QVERIFY2(rest, qPrintable(rest ? QString() : rest.error().code));
+    QVERIFY2(rest, qPrintable(rest ? QString() : rest.error().code.text()));
     // The one that was under way is in doubt, and perhaps the one that was written down ahead.
     const auto doubt = rest->before.of(RowState::Unknown);
     QCOMPARE(rest->before.of(RowState::Done), letters);

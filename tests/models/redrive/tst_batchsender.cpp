@@ -145,7 +145,7 @@ private Q_SLOTS:
         BrokerInfo info = m_broker->info();
         info.capabilities.pushed.keepsOrder = isPipelined;
         m_broker->setInfo(info);
-        m_plan.pace.atOnce = 1;
+        m_plan.pace.concurrency = 1;
         loseResponse(2, wasStored);
         make().start();
         QVERIFY(reaches(RedriveRunner::State::Paused));

@@ -6,7 +6,7 @@
 #include "letters/lettertablemodel.h"
 #include "plan/lettersimport.h"
 #include "redrive/preflight/copypairs.h"
-#include "redrive/sourceorder.h"
+#include "redrive/preflight/overtakecheck.h"
 #include "support/fakebroker.h"
 
 #include <QStandardPaths>
@@ -118,19 +118,17 @@ private Q_SLOTS:
         QVERIFY(reuse.add(record(2, 500, 510), "c"));
         QVERIFY(reuse.add(record(3, 105, 140), "d"));
         CopyPairs pairs;
-        pairs.add(record(1, 100, 120), u"orders"_s, u"fix-a-1", {});
-        pairs.add(record(1, 500, 510), u"orders"_s, u"fix-b-1", {});
-        QCOMPARE(pairs.count(), 0);
+        QVERIFY(!pairs.add(record(1, 100, 120), u"orders"_s, u"fix-a-1", {}));
+        QVERIFY(!pairs.add(record(1, 500, 510), u"orders"_s, u"fix-b-1", {}));
         DeadLetter rewritten = record(1, 100, 130);
         rewritten.payload = Slice::of("{ }"_ba);
-        pairs.add(rewritten, u"orders"_s, u"fix-c-1", {});
-        QCOMPARE(pairs.count(), 1);
+        QVERIFY(pairs.add(rewritten, u"orders"_s, u"fix-c-1", {}));
 
         for (const EpochMs failedAt : {140, 520}) {
             OvertakeCheck check(RedriveLanes::Order::OfLog);
-            check.add(record(0, 500, 510), true);
-            check.add(record(3, 105, failedAt), false);
-            QCOMPARE(check.isOvertaken(), failedAt < 500 ? Overtaking::Yes : Overtaking::No);
+            check.addSent(record(0, 500, 510), 0);
+            check.addLeft(record(3, 105, failedAt));
+            QCOMPARE(check.result({record(0, 500, 510)}).sameQueue.certain.size(), failedAt < 500 ? 1U : 0U);
         }
     }
 
@@ -138,21 +136,21 @@ private Q_SLOTS:
     {
         for (const bool hasOffsets : {true, false}) {
             OvertakeCheck check;
-            const auto add = [&](int number, const QString &group, bool isSent) {
+            const auto failed = [&](int number, const QString &group) {
                 DeadLetter letter = test::sampleLetter(number);
                 letter.address = {.queue = u"orders"_s, .partitionId = u"p"_s, .group = group};
                 letter.sequence = hasOffsets ? QString::number(number) : QString();
                 letter.enqueuedAt = number;
-                check.add(letter, isSent);
+                return letter;
             };
-            for (const int number : {8, 10}) {
-                add(number, u"audit"_s, false);
-                add(number, u"billing"_s, true);
-            }
-            add(11, u"audit"_s, false);
-            QCOMPARE(check.isOvertaken(), Overtaking::No);
-            add(9, u"audit"_s, false);
-            QCOMPARE(check.isOvertaken(), Overtaking::Yes);
+            const PlannedLetters sent{failed(8, u"billing"_s), failed(10, u"billing"_s)};
+            for (const int number : {8, 10, 11})
+                check.addLeft(failed(number, u"audit"_s));
+            check.addSent(sent[0], 0);
+            check.addSent(sent[1], 1);
+            QVERIFY(check.result(sent).sameKey.certain.empty());
+            check.addLeft(failed(9, u"audit"_s));
+            QCOMPARE(check.result(sent).sameKey.certain, Finding::Rows{1});
         }
     }
 

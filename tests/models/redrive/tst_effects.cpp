@@ -1,17 +1,15 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/preflight/preflightreport.h"
+#include "models/redrive/queenworld.h"
+#include "support/fakebroker.h"
 
 #include <QTest>
 
-#include <algorithm>
-
 using namespace Qt::StringLiterals;
 using namespace dlo;
-using enum Effect;
 
-using Effects = QList<Effect>;
+using Effects = QStringList;
 
 class EffectsTest : public QObject
 {
@@ -28,6 +26,7 @@ DeadLetter letterOf(const QString &group)
     DeadLetter letter;
     letter.rowId = u"row-"_s + group;
     letter.transactionId = u"tx"_s;
+    letter.payload = Slice::of("{}"_ba);
     letter.address = {u"orders"_s, u"8812"_s, u"pid"_s, group};
     return letter;
 }
@@ -40,27 +39,31 @@ enum Generation
     Raft2
 };
 
-Capabilities capabilitiesOf(Generation generation)
+Effects effectsOf(const RedriveRequest &request, Generation generation)
 {
-    Capabilities capabilities;
-    capabilities.removal = generation == Cpp015 ? RemovalReach::LiveMessage : RemovalReach::AllGroupsRows;
-    if (generation == Pg14)
-        capabilities.replay = ReplayKind::PushThenDelete;
-    else if (generation != Cpp015)
-        capabilities.replay = ReplayKind::AtomicMove;
-    return capabilities;
-}
-
-QList<Effect> sorted(QList<Effect> effects)
-{
-    std::ranges::sort(effects);
+    test::FakeBroker broker;
+    BrokerInfo info = broker.info();
+    info.capabilities.removal = generation == Cpp015 ? RemovalReach::LiveMessage : RemovalReach::AllGroupsRows;
+    info.capabilities.replay = generation == Pg14 ? ReplayKind::PushThenDelete : ReplayKind::AtomicMove;
+    info.capabilities.replayed = info.capabilities.pushed = {};
+    broker.setInfo(info);
+    broker.setLetters({request.letter});
+    broker.setQueues({{.name = u"orders"_s}, {.name = u"typo"_s}});
+    test::Operator who;
+    const PreflightReport report = who.preflight(RedrivePlan::of(request), broker)->report();
+    Effects effects;
+    for (const Finding &found : report.findings) {
+        if (found.array() == FindingArray::Effects && &found.type() != &finding::irreversible)
+            effects.append(found.code());
+    }
+    effects.sort();
     return effects;
 }
 
 constexpr auto replay = RedriveAction::Replay;
 constexpr auto republish = RedriveAction::Republish;
 constexpr auto removal = RedriveAction::Remove;
-const auto copy = Effects{AllGroups};
+const auto copy = Effects{u"all-groups"_s};
 
 } // namespace
 
@@ -78,33 +81,34 @@ void EffectsTest::effects_data()
     const auto plain = Protection::Plain;
     const auto opened = Protection::DecryptedByBroker;
 
-    QTest::newRow("1.4 replay") << Pg14 << replay << true << home << plain << copy + Effects{NotAtomic, MayDuplicate};
+    QTest::newRow("1.4 replay") << Pg14 << replay << true << home << plain
+                                << copy + Effects{u"not-atomic"_s, u"may-duplicate"_s};
     QTest::newRow("1.6 replay") << Pg16 << replay << true << home << plain << copy;
     QTest::newRow("2.x replay") << Raft2 << replay << true << home << plain << copy;
     QTest::newRow("1.6 replay of an encrypted one") << Pg16 << replay << true << home << opened << copy;
     QTest::newRow("1.6 replay elsewhere")
-        << Pg16 << replay << true << elsewhere << plain << copy + Effects{OtherDestination};
+        << Pg16 << replay << true << elsewhere << plain << copy + Effects{u"other-destination"_s};
     QTest::newRow("1.6 replay of an encrypted one elsewhere")
-        << Pg16 << replay << true << elsewhere << opened << copy + Effects{OtherDestination, PlainText};
+        << Pg16 << replay << true << elsewhere << opened << copy + Effects{u"other-destination"_s, u"plain-text"_s};
     QTest::newRow("1.6 replay to a new queue")
-        << Pg16 << replay << true << other << plain << copy + Effects{OtherDestination};
-    QTest::newRow("1.6 republish") << Pg16 << republish << true << home << plain << copy + Effects{NotAtomic};
+        << Pg16 << replay << true << other << plain << copy + Effects{u"other-destination"_s};
+    QTest::newRow("1.6 republish") << Pg16 << republish << true << home << plain << copy + Effects{u"not-atomic"_s};
     QTest::newRow("1.6 republish of an encrypted one")
-        << Pg16 << republish << true << home << opened << copy + Effects{NotAtomic, PlainText};
+        << Pg16 << republish << true << home << opened << copy + Effects{u"not-atomic"_s, u"plain-text"_s};
     QTest::newRow("1.6 republish of an envelope")
-        << Pg16 << republish << true << home << Protection::Envelope << copy + Effects{NotAtomic};
+        << Pg16 << republish << true << home << Protection::Envelope << copy + Effects{u"not-atomic"_s};
     QTest::newRow("0.15 push of what was opened here")
-        << Cpp015 << republish << false << home << Protection::DecryptedHere << copy + Effects{PlainText};
+        << Cpp015 << republish << false << home << Protection::DecryptedHere << copy + Effects{u"plain-text"_s};
     QTest::newRow("1.6 replay of what was opened here")
-        << Pg16 << replay << true << home << Protection::DecryptedHere << copy + Effects{MovesEnvelope};
+        << Pg16 << replay << true << home << Protection::DecryptedHere << copy + Effects{u"moves-envelope"_s};
     QTest::newRow("1.6 replay of an envelope")
-        << Pg16 << replay << true << home << Protection::Envelope << copy + Effects{MovesEnvelope};
+        << Pg16 << replay << true << home << Protection::Envelope << copy + Effects{u"moves-envelope"_s};
     QTest::newRow("1.6 push a copy") << Pg16 << republish << false << home << plain << copy;
     QTest::newRow("1.6 put back") << Pg16 << RedriveAction::Push << true << home << plain << copy;
     QTest::newRow("0.15 republish") << Cpp015 << republish << true << home << plain
-                                    << copy + Effects{NotAtomic, LiveMessage};
+                                    << copy + Effects{u"not-atomic"_s, u"live-message"_s};
     QTest::newRow("0.15 push a copy") << Cpp015 << republish << false << home << plain << copy;
-    QTest::newRow("0.15 delete") << Cpp015 << removal << true << home << plain << Effects{LiveMessage};
+    QTest::newRow("0.15 delete") << Cpp015 << removal << true << home << plain << Effects{u"live-message"_s};
     QTest::newRow("1.6 delete") << Pg16 << removal << true << home << plain << Effects{};
     QTest::newRow("1.6 delete of an encrypted one") << Pg16 << removal << true << home << opened << Effects{};
 }
@@ -119,16 +123,16 @@ void EffectsTest::effects()
     QFETCH(Effects, expected);
     DeadLetter letter = letterOf(u"billing"_s);
     letter.protection = protection;
-    RedriveRequest request{.action = action, .letter = letter, .removeOriginal = removes};
+    RedriveRequest request{.action = action, .letter = letter, .removeOriginal = removes, .reason = u"test"_s};
     if (to != Destination{})
         request.to = to;
     request.payload = protection == Protection::Envelope ? R"({"encrypted":"","iv":"","authTag":""})" : "{}";
-    const auto effects = effectsOf(request, capabilitiesOf(generation));
-    QCOMPARE(Effects(effects.begin(), effects.end()), sorted(expected));
+    expected.sort();
+    QCOMPARE(effectsOf(request, generation), expected);
 
     request.payload = "{}"; // something readable typed in the place of an envelope
     if (action == republish)
-        QCOMPARE(effectsOf(request, capabilitiesOf(generation)).contains(PlainText), protection != Protection::Plain);
+        QCOMPARE(effectsOf(request, generation).contains(u"plain-text"_s), protection != Protection::Plain);
 }
 
 QTEST_GUILESS_MAIN(EffectsTest)

@@ -330,18 +330,18 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
 
 void FidelityPracticeTest::holdAgainst(const PreflightReport &said, const QString &copyId, bool removes)
 {
-    const auto says = [&said](Effect effect) { return std::ranges::contains(said.effects, effect); };
+    const auto says = [&said](const FindingType &type) { return said.findings.contains(type); };
     // Groups that had read it, or let it die.
     for (const auto &group : {u"search"_s, QString::fromLatin1(reads)}) {
         const auto arrived = pop(group);
-        QCOMPARE(arrived.size() == 1 && arrived.front().transactionId == copyId, says(Effect::AllGroups));
+        QCOMPARE(arrived.size() == 1 && arrived.front().transactionId == copyId, says(finding::allGroups));
     }
     // A group that reads all of it only now: the order, and whether the original is there.
     QStringList order;
     for (const auto &message : pop(u"late"_s))
         order.append(message.transactionId);
     QStringList expected{u"first"_s, u"order-7"_s, u"later"_s};
-    if (says(Effect::LiveMessage))
+    if (says(finding::liveMessage))
         expected.removeAt(1);
     if (!copyId.isEmpty())
         expected.append(copyId);
@@ -351,7 +351,7 @@ void FidelityPracticeTest::holdAgainst(const PreflightReport &said, const QStrin
         rows.append(row.address.group);
     rows.sort();
     QStringList left = removes ? QStringList{u"search"_s} : deadIn;
-    if (says(Effect::SideEffects)) {
+    if (says(finding::sideEffects)) {
         QCOMPARE(said.alsoRemoved.keys(), QStringList{u"search"_s});
         left.removeAll(u"search"_s);
     }

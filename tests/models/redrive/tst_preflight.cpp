@@ -208,7 +208,7 @@ void PreflightTest::saysWhatTheRunSays()
     QFETCH(const QString, what);
     m_plan.action = action;
     m_plan.reason = u"seen to"_s;
-    m_plan.pace.atOnce = 1;
+    m_plan.pace.concurrency = 1;
     m_plan.pace.attempts = 1;
     prepare(what);
     m_changesBefore = changes();
@@ -295,7 +295,7 @@ void PreflightTest::restOfPartition()
     });
     m_broker->setLetters(test::thawed(m_plan.letters));
     m_plan.action = RedriveAction::Republish;
-    m_plan.pace = {.atOnce = 1, .keepOrder = true, .stopPartition = true};
+    m_plan.pace = {.concurrency = 1, .keepOrder = true, .stopPartition = true};
     test::refreeze(m_plan.letters, [&](auto &list) { list[10].payload = {}; });
     m_broker->take(m_plan.letters[7].key()); // that stops nothing
     dryRun();
@@ -373,7 +373,7 @@ void PreflightTest::abandonedEntries()
     QCOMPARE(dry(1), Told{RowState::Done});
     QCOMPARE(dry(2), (Told{RowState::Skipped, u"unresolved"_s}));
     QCOMPARE(dry(3), (Told{RowState::Skipped, u"unresolved"_s}));
-    m_plan.pace.atOnce = 1;
+    m_plan.pace.concurrency = 1;
     make();
     QVERIFY(runs());
     for (qsizetype row = 0; row < 5; ++row)

@@ -326,8 +326,8 @@ void PreflightPropertyTest::brokerChangesAsPredicted()
     QCOMPARE(run->alsoRemoved(), report.alsoRemoved);
     QCOMPARE(preview->report().alsoRemoved, report.alsoRemoved);
     QCOMPARE(await(who.journal.runs()).value().front().counts.alsoRemoved, report.counts.alsoRemoved);
-    for (const Effect effect : report.effects)
-        m_seen.insert(u"effect "_s + codeName(effect));
+    for (const Finding &found : report.findings)
+        m_seen.insert(u"effect "_s + found.code());
     compareRemovals(*world, before, *preflight, who);
     compareArrivals(*world, *preflight);
     ++m_rounds;
@@ -369,13 +369,13 @@ void PreflightPropertyTest::compareRemovals(World &world, const std::vector<Dead
         const bool wasSent = sent.contains(numberOf(letter));
         unrecoverable += !kept.isPresent() && !wasSent ? 1 : 0;
         // A message leaves unsent only by a delete, or by force.
-        QVERIFY(wasSent || plan.action == RedriveAction::Remove || report.otherMessages > 0);
+        QVERIFY(wasSent || plan.action == RedriveAction::Remove || report.findings.countOf(finding::otherMessages) > 0);
     }
     QCOMPARE(qsizetype(after.size()) + selected + report.counts.alsoRemoved, qsizetype(before.size()));
     QCOMPARE(selected, report.removed);
     QCOMPARE(unselected, report.alsoRemoved);
     QCOMPARE_LE(unrecoverable, report.irreversible);
-    QVERIFY(report.otherMessages == 0 || plan.sideEffects == SideEffectPolicy::Force);
+    QVERIFY(report.findings.countOf(finding::otherMessages) == 0 || plan.sideEffects == SideEffectPolicy::Force);
     QVERIFY(unselected.isEmpty() || plan.sideEffects != SideEffectPolicy::Skip);
 }
 

@@ -123,7 +123,7 @@ private Q_SLOTS:
 
     void leaseLostAfterThePushIsSentNotRemoved()
     {
-        m_plan.pace.atOnce = 1;
+        m_plan.pace.concurrency = 1;
         m_broker->removes.failNext(leaseLostError());
         make().start();
         QVERIFY(reaches(State::Paused));
@@ -196,7 +196,7 @@ private Q_SLOTS:
     void onlyOneWindowIsJournalledAhead()
     {
         m_plan.action = RedriveAction::Replay;
-        m_plan.pace.atOnce = 2;
+        m_plan.pace.concurrency = 2;
         m_broker->replays.hold();
         make().start();
         QTRY_COMPARE(m_broker->replays.waiting(), 2);

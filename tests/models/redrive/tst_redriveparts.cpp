@@ -190,7 +190,7 @@ void RedrivePartsTest::ruling_data()
     row("done", Outcome::Done, none, {}, false, RowState::Done, false, none, none);
     row("gone", Outcome::Gone, none, {}, false, RowState::Gone, false, none, none);
     row("duplicate", Outcome::Duplicate, none, {}, false, RowState::Duplicate, false, none, none);
-    row("buffered", Outcome::Unknown, u"buffered"_s, {}, false, RowState::Unknown, false, none, none);
+    row("buffered", Outcome::Unknown, u"buffered"_s, {}, false, RowState::Unknown, false, u"buffering"_s, none);
     row("bad payload", Outcome::Refused, u"invalid-json"_s, {}, false, RowState::Refused, false, none, none);
     row("400", Outcome::Refused, none, Rejected, false, RowState::Refused, false, none, none);
     row("403", Outcome::Refused, none, Forbidden, false, RowState::Refused, false, none, none);

@@ -168,7 +168,7 @@ void RedriveRunnerTest::sameLetterTwice()
 void RedriveRunnerTest::notMoreAtOnce()
 {
     m_plan.action = RedriveAction::Republish;
-    m_plan.pace.atOnce = 5;
+    m_plan.pace.concurrency = 5;
     m_broker->pushes.hold();
     m_broker->removes.hold();
     make().start();
@@ -320,7 +320,7 @@ void RedriveRunnerTest::rateIsKept()
 
 void RedriveRunnerTest::retryAfterHoldsAll()
 {
-    m_plan.pace.atOnce = 2;
+    m_plan.pace.concurrency = 2;
     m_broker->replays.answerWith([](const auto &...) -> Result<ReplayReceipt> {
         return fail({.kind = ErrorKind::RateLimited, .httpStatus = 429, .retryAfter = std::chrono::seconds(60)});
     });
@@ -415,7 +415,7 @@ void RedriveRunnerTest::retryTheFailed()
 void RedriveRunnerTest::deletedWhileItRuns()
 {
     m_plan.action = RedriveAction::Republish;
-    m_plan.pace.atOnce = 4;
+    m_plan.pace.concurrency = 4;
     m_broker->pushes.hold();
     make().start();
     QTRY_COMPARE(m_broker->pushes.waiting(), 4);

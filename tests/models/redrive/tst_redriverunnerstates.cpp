@@ -160,7 +160,7 @@ void RedriveRunnerStatesTest::deadNetworkWithRequestsUnderWay()
 {
     tearDown();
     setUp(150);
-    m_plan.pace.atOnce = 3;
+    m_plan.pace.concurrency = 3;
     m_broker->replays.alwaysAnswer(fail(timeout));
     make().start();
     QVERIFY(reaches(State::Paused));
@@ -177,7 +177,7 @@ void RedriveRunnerStatesTest::deadNetworkWithRequestsUnderWay()
 
 void RedriveRunnerStatesTest::oneCutIsNoTrouble()
 {
-    m_plan.pace.atOnce = 16;
+    m_plan.pace.concurrency = 16;
     m_broker->replays.hold();
     for (int i = 0; i < 16; ++i)
         m_broker->replays.failNext(failure);
@@ -190,7 +190,7 @@ void RedriveRunnerStatesTest::oneCutIsNoTrouble()
 
 void RedriveRunnerStatesTest::aShortOutageFailsNoMessage()
 {
-    m_plan.pace.atOnce = m_plan.pace.attempts = 1;
+    m_plan.pace.concurrency = m_plan.pace.attempts = 1;
     for (int i = 0; i < 2; ++i)
         m_broker->replays.failNext({.kind = ErrorKind::Network});
     make().start();
@@ -254,7 +254,7 @@ void RedriveRunnerStatesTest::fullDiskWithSomeBegun()
 {
     if (!FullDisk::isPossible())
         QSKIP("there is no limit for files here");
-    m_plan.pace.atOnce = 1;
+    m_plan.pace.concurrency = 1;
     m_broker->replays.hold();
     make().start();
     const auto begun = [this] {
@@ -298,7 +298,7 @@ void RedriveRunnerStatesTest::fullDiskWithSomeBegun()
 
 void RedriveRunnerStatesTest::failureLimit()
 {
-    m_plan.pace.atOnce = 1;
+    m_plan.pace.concurrency = 1;
     m_plan.pace.failureLimit = FailureLimit{.share = 0.3, .among = 10};
     int asked = 0;
     m_broker->replays.always([&](const auto &...) -> Result<ReplayReceipt> {

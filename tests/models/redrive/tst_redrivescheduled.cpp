@@ -196,7 +196,7 @@ void RedriveScheduledTest::noBurstAfterSleep()
 //! Nothing is lost by it: who logs in again goes on.
 void RedriveScheduledTest::loginExpiredWhileAsleep()
 {
-    m_plan.pace.atOnce = 4;
+    m_plan.pace.concurrency = 4;
     m_plan.pace.perSecond = 10;
     makeManual().start();
     QVERIFY(passUntilSent(5));

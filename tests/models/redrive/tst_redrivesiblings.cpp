@@ -101,7 +101,7 @@ RedrivePlan RedriveSiblingsTest::planFor(Way way)
                                      : RedriveAction::Republish;
     plan.removeOriginal = way != Way::Copy;
     plan.reason = u"test"_s;
-    plan.pace.atOnce = 16; // so that siblings would be under way together
+    plan.pace.concurrency = 16; // so that siblings would be under way together
     auto page = await(m_broker->read({.queue = u"refunds"_s}, ReadAhead::None)->next());
     if (page)
         plan.letters = std::move(page->letters);

@@ -98,7 +98,7 @@ private Q_SLOTS:
         put(record);
         previewAndRun(plan());
         QCOMPARE(bodies(u"orders"_s), QByteArrayList{"{\"v\": 7, \"n\":1.10}"});
-        QVERIFY(messages(u"orders-dlq"_s).empty() && m_report.effects.contains(Effect::Unwrapped));
+        QVERIFY(messages(u"orders-dlq"_s).empty() && m_report.findings.contains(finding::unwrapped));
         QCOMPARE(m_report.changed, 0);
         QCOMPARE(await(m_world->journal.kept(1)).value().payload.bytes(), record);
         QCOMPARE(await(m_world->journal.sentPayload(1)).value().value(), "{\"v\": 7, \"n\":1.10}");
@@ -112,7 +112,7 @@ private Q_SLOTS:
         previewAndRun(plan("{\"v\":3}"));
         QCOMPARE(bodies(u"orders"_s), (QByteArrayList{"{\"v\":3,\"n\":1}", "{\"v\":3,\"n\":2}"}));
         QCOMPARE(bodies(u"orders-dlq"_s), QByteArrayList{lambdaRecord("[1]")});
-        QCOMPARE(m_report.unwrapped, 1);
+        QCOMPARE(m_report.republished.unwrapped, 1);
         QCOMPARE(m_report.samples.at(0).before, "{\"v\":7,\"n\":1}");
     }
 
@@ -137,7 +137,8 @@ private Q_SLOTS:
         putWithErrorHeaders();
         putWithErrorHeaders();
         previewAndRun(plan());
-        QCOMPARE(m_report.strippedHeaders, (QMap<QString, qsizetype>{{u"ErrorCode"_s, 2}, {u"ErrorMessage"_s, 2}}));
+        QCOMPARE(m_report.republished.strippedHeaders,
+                 (QMap<QString, qsizetype>{{u"ErrorCode"_s, 2}, {u"ErrorMessage"_s, 2}}));
         QCOMPARE(messages(u"orders"_s).at(1).attributes.keys(), QStringList{u"tenant"_s});
     }
 
@@ -178,7 +179,7 @@ private Q_SLOTS:
         previewAndRun(made);
         QCOMPARE(bodies(queue), (QByteArrayList{lambdaRecord("{}"), "{}"}));
         QCOMPARE(messages(queue).at(0).attributes.size() + messages(queue).at(1).attributes.size(), 3);
-        QVERIFY(m_report.unwrapped == 0 && m_report.strippedHeaders.isEmpty());
+        QVERIFY(m_report.republished.unwrapped == 0 && m_report.republished.strippedHeaders.isEmpty());
     }
 
     void theIdsOfEarlierVersionsAreRecognised()
@@ -266,7 +267,7 @@ for line in sys.stdin:
         previewAndRun(made);
         QCOMPARE(bodies(u"orders"_s), QByteArrayList{"1"});
         QCOMPARE(bodies(u"retry"_s), (QByteArrayList{"2", "3"}));
-        QCOMPARE(m_report.defaultDestinations, (QMap<QString, qsizetype>{{u"retry"_s, 1}}));
+        QCOMPARE(m_report.republished.defaultDestinations, (QMap<QString, qsizetype>{{u"retry"_s, 1}}));
     }
 
     void aFairQueueHasNoOrder()
@@ -281,7 +282,7 @@ for line in sys.stdin:
         previewAndRun(made);
         QCOMPARE(bodies(u"orders-dlq"_s), QByteArrayList{"oops"});
         QCOMPARE(messages(u"orders"_s).at(1).group, u"tenant-a"_s);
-        QVERIFY(!m_report.effects.contains(Effect::Unordered));
+        QVERIFY(!m_report.findings.contains(finding::unordered));
     }
 };
 

@@ -270,8 +270,7 @@ private Q_SLOTS:
             who.origin, who.journal);
         preview.setBroker(&broker);
         preview.setMode(Preflight::Mode::Preview);
-        preview.setListed(std::make_shared<EntryList>());
-        preview.setCoverage(Preflight::Coverage::Queues);
+        preview.setListed({std::make_shared<EntryList>(), LoadedList::Coverage::Queues});
         preview.start();
         QTRY_COMPARE(preview.state(), Preflight::State::Finished);
         QCOMPARE(preview.row(0).state, RowState::Refused);
@@ -291,7 +290,7 @@ private Q_SLOTS:
         request.sideEffects = SideEffectPolicy::Force;
         QVERIFY(who.preflight(RedrivePlan::of(request), *world.client)
                     ->report()
-                    .effects.contains(Effect::SideEffectsUnchecked));
+                    .findings.contains(finding::sideEffectsUnchecked));
         QCOMPARE(execute(who, *world.client, request).outcome, Outcome::Done);
         QCOMPARE(world.server.deadLetters(world.queue), 4);
     }
@@ -341,9 +340,9 @@ private Q_SLOTS:
         world.bury(u"b"_s, numbered(2), {u"billing"_s});
         Operator who;
         RedrivePlan plan = repair(world, world.letters());
-        QVERIFY(!who.preflight(plan, *world.client)->report().effects.contains(Effect::Unordered));
+        QVERIFY(!who.preflight(plan, *world.client)->report().findings.contains(finding::unordered));
         plan.pace.keepOrder = false;
-        QVERIFY(who.preflight(plan, *world.client)->report().effects.contains(Effect::Unordered));
+        QVERIFY(who.preflight(plan, *world.client)->report().findings.contains(finding::unordered));
     }
 
     void encryptedLettersAreRepairedInMemory_data() { addProfiles({Profile::Cpp015, Profile::Pg16, Profile::Raft2}); }
@@ -427,9 +426,9 @@ private Q_SLOTS:
         RedrivePlan plan{.action = RedriveAction::Republish, .letters = {sampleLetter(1), sampleLetter(2)}};
         const auto report = who.preflight(plan, broker)->report();
         QCOMPARE(report.unknownFields, marked.unknownFields);
-        QCOMPARE(report.withUnknownFields, 1);
+        QCOMPARE(report.findings.countOf(finding::unknownFields), 1);
         plan.action = RedriveAction::Replay;
-        QVERIFY(!who.preflight(plan, broker)->report().effects.contains(Effect::UnknownFields));
+        QVERIFY(!who.preflight(plan, broker)->report().findings.contains(finding::unknownFields));
     }
 
     void secondOperatorPausesTheRun_data()
@@ -522,7 +521,7 @@ private Q_SLOTS:
             letters.push_back(sampleLetter(i));
         broker.setLetters(letters);
         RedrivePlan plan{.letters = letters};
-        plan.pace.atOnce = defaultPace(plan.action, info.capabilities, plan.letters).atOnce;
+        plan.pace.concurrency = defaultPace(plan.action, info.capabilities, plan.letters).concurrency;
         Operator who;
         RedriveRunner run(plan, who.origin, who.journal);
         run.redriver().setBroker(&broker);

@@ -43,7 +43,7 @@ private Q_SLOTS:
     void haltReasons()
     {
         compareCodes<HaltReason>(
-            "auth canary-died canary-failed canary-unchecked cannot-remove destination-full failure-limit "
+            "auth buffering canary-died canary-failed canary-unchecked cannot-remove destination-full failure-limit "
             "held-by-another journal lease-lost network not-connected order-in-doubt other-account "
             "plan-file-changed plan-file-not-read rate-limited read-only second-operator server-redrive-running "
             "tls unavailable");
@@ -51,7 +51,14 @@ private Q_SLOTS:
 
     void effects()
     {
-        compareCodes<Effect>(
+        QStringList codes;
+        for (const FindingType *type : finding::all) {
+            if (type->array == FindingArray::Effects)
+                codes += QString::fromLatin1(type->code);
+        }
+        codes.sort();
+        QCOMPARE(
+            codes.join(u' ').toLatin1(),
             "account-unchecked all-groups already-consumed default-destination destination-is-other-dlq "
             "destination-role-unchecked destination-unchecked destination-unreadable encrypted-again "
             "fills-one-value irreversible json-reprinted keeps-retry-state live-message live-queue "

@@ -26,7 +26,7 @@ class DeadLetterQueuesTest : public QObject, protected sessions::SessionFixture
         m_session->open(std::move(broker));
         QTRY_VERIFY(!m_session->queues().empty());
     }
-    RedriveRunner *republish(std::vector<DeadLetter> letters, const RedrivePace &pace = {})
+    RedriveRunner *republish(std::vector<DeadLetter> letters, const RunOptions &pace = {})
     {
         auto *run
             = m_session->runs().make({.action = RedriveAction::Republish, .letters = std::move(letters), .pace = pace});
@@ -35,7 +35,7 @@ class DeadLetterQueuesTest : public QObject, protected sessions::SessionFixture
         [&] { QTRY_VERIFY(run->state() == State::Finished || run->state() == State::Paused); }();
         return run;
     }
-    static RedrivePace withCanary() { return {.canary = Canary{.letters = 1, .wait = 1ms}}; }
+    static RunOptions withCanary() { return {.canary = Canary{.letters = 1, .wait = 1ms}}; }
 
 private Q_SLOTS:
     void init() { setUp(); }
@@ -65,7 +65,7 @@ private Q_SLOTS:
         preview->setMode(Preflight::Mode::Preview);
         preview->start();
         QTRY_COMPARE(preview->state(), Preflight::State::Finished);
-        QVERIFY(preview->report().effects.contains(Effect::MayOvertake));
+        QVERIFY(preview->report().findings.contains(finding::mayOvertake));
     }
 
     void attributesFromBeforeAPreviewAreReadAgain()
@@ -271,7 +271,7 @@ private Q_SLOTS:
             heldWhenSent += original != dead.end() && !original->hiddenUntil.hasExpired() ? 1 : 0;
         };
         connectTo(std::move(sqs.client));
-        QCOMPARE(republish(letters, {.atOnce = 1})->counts().of(RowState::Done), 40);
+        QCOMPARE(republish(letters, {.concurrency = 1})->counts().of(RowState::Done), 40);
         QCOMPARE(heldWhenSent, 40);
         QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 4);
         QCOMPARE(sqs.stub.queue(u"orders"_s).messages.front().body, uR"({"n":0})"_s);
@@ -305,7 +305,7 @@ private Q_SLOTS:
         const auto letters = sqs.all()->letters;
         sqs.stub.fault(u"DeleteMessage"_s, SqsStub::error("AccessDenied", "403 Forbidden"), 30);
         connectTo(std::move(sqs.client));
-        QCOMPARE(codeName(republish(letters, {.atOnce = 1})->haltReason()), u"cannot-remove"_s);
+        QCOMPARE(codeName(republish(letters, {.concurrency = 1})->haltReason()), u"cannot-remove"_s);
         QVERIFY(sqs.stub.count(u"SendMessage"_s) < 10);
     }
 
@@ -427,7 +427,7 @@ private Q_SLOTS:
             preview->setMode(Preflight::Mode::Preview);
             preview->start();
             const bool ended = QTest::qWaitFor([&] { return preview->state() == Preflight::State::Finished; });
-            return ended ? preview->report().effects : std::set<Effect>();
+            return ended ? preview->report().findings : Findings();
         };
         for (const auto &group : {std::optional<QString>(), std::optional(u"billing"_s)}) {
             m_session->loader().load({.queue = u"orders"_s, .group = group});
@@ -438,13 +438,13 @@ private Q_SLOTS:
                   RedrivePlan::of(RedriveRequest::republish(letter, "{}", letter.home(), false)),
                   RedrivePlan{.action = RedriveAction::Republish, .letters = listed, .removeOriginal = false}}) {
                 const auto effects = effectsOf(plan);
-                QVERIFY(effects.contains(Effect::PresenceUnchecked));
-                QVERIFY(effects.contains(group ? Effect::MayOvertake : Effect::Overtakes));
-                QCOMPARE(effects.contains(Effect::UnknownFields), plan.pushes());
+                QVERIFY(effects.contains(finding::presenceUnchecked));
+                QVERIFY(effects.contains(group ? finding::mayOvertake : finding::overtakes));
+                QCOMPARE(effects.contains(finding::unknownFields), plan.pushes());
             }
             broker->openAll();
             const auto effects = effectsOf({.action = RedriveAction::Republish, .letters = listed});
-            QVERIFY(effects.contains(Effect::Overtakes) && !effects.contains(Effect::PresenceUnchecked));
+            QVERIFY(effects.contains(finding::overtakes) && !effects.contains(finding::presenceUnchecked));
         }
     }
 

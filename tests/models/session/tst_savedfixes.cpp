@@ -49,7 +49,7 @@ class SavedFixesTest : public QObject
     template <typename T>
     static QString codeOf(const Result<T> &result)
     {
-        return result ? u"ok"_s : result.error().code;
+        return result ? u"ok"_s : result.error().code.text();
     }
 
 private Q_SLOTS:

@@ -256,16 +256,10 @@ private Q_SLOTS:
         QVERIFY(sentences::fateReason(FateReason::BrokerRewrites).contains(u"rounded"_s));
     }
 
-    void everyEffectIsSaid()
+    void findingsNameTheirGroups()
     {
-        QSet<QString> seen;
-        for (int i = 0; i <= int(Effect::OtherDestination); ++i) {
-            const auto text = sentences::effect(Effect(i), {});
-            QVERIFY(!text.isEmpty() && !seen.contains(text));
-            seen.insert(text);
-        }
-        const PreflightReport report{.alsoRemoved = {{u"audit"_s, 24}, {u"__QUEUE_MODE__"_s, 1}}};
-        const auto text = sentences::effect(Effect::SideEffects, report);
+        const QString groups = namelist::ofGroups({{u"audit"_s, 24}, {u"__QUEUE_MODE__"_s, 1}});
+        const auto text = sentences::ofFinding({finding::sideEffects, 25, {groups}});
         QVERIFY(text.contains(u"audit (24)"_s) && text.contains(u"no consumer group (queue mode)"_s));
     }
 

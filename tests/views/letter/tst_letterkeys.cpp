@@ -277,10 +277,10 @@ void TestLetterKeys::correctedAndSent()
     m_pane->actions()->republish()->trigger();
     QVERIFY(find<QCheckBox>(u"sendEnvelope"_s)->isHidden());
     const auto effects = [&] { return find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n'); };
-    QVERIFY2(effects().contains(u"sent as plaintext. The destination queue encrypts it again"_s),
+    QVERIFY2(effects().contains(u"sent as plaintext. The destination queue encrypts them again"_s),
              qPrintable(effects()));
     find<QComboBox>(u"sendQueue"_s)->setEditText(u"emails"_s);
-    QVERIFY2(effects().contains(u"stores it unencrypted"_s), qPrintable(effects()));
+    QVERIFY2(effects().contains(u"stores them unencrypted"_s), qPrintable(effects()));
     find<QComboBox>(u"sendQueue"_s)->setEditText(u"elsewhere"_s);
     QVERIFY2(effects().contains(u"unknown whether the destination queue encrypts"_s), qPrintable(effects()));
     find<QComboBox>(u"sendQueue"_s)->setEditText(u"orders"_s);

@@ -42,6 +42,7 @@ protected:
         m_broker = broker.get();
         m_broker->setLetters(m_letters);
         m_broker->setQueues({{.name = u"orders"_s}, {.name = u"emails"_s}});
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}});
         m_window = std::make_unique<QWidget>();
         m_window->resize(900, 600);
         m_window->show();

@@ -66,12 +66,12 @@ private Q_SLOTS:
         PreflightPanel panel(&*m_session, {}, nullptr);
         panel.check(RedrivePlan::of(RedriveRequest::republish(letter, "{}", letter.home(), false)));
         QTRY_VERIFY(panel.report());
-        QVERIFY(panel.report()->effects.contains(Effect::MayOvertake));
+        QVERIFY(panel.report()->findings.contains(finding::mayOvertake));
         auto *read = panel.findChild<QPushButton *>(u"preflightRead"_s);
         QVERIFY(!read->isHidden());
         read->click();
         QTRY_VERIFY(panel.report());
-        QVERIFY(panel.report()->effects.contains(Effect::Overtakes));
+        QVERIFY(panel.report()->findings.contains(finding::overtakes));
     }
 
     void loadedListDoesNotHideAnOutage()
@@ -373,7 +373,7 @@ private Q_SLOTS:
         find<QSpinBox>("paceFirstLetters")->setValue(2);
         find<QSpinBox>("paceFirstSeconds")->setValue(9);
         const auto pace = question()->plan().redrivePlan().pace;
-        QCOMPARE(pace.atOnce, 3);
+        QCOMPARE(pace.concurrency, 3);
         QCOMPARE(pace.perSecond.value(), 7.0);
         QVERIFY(pace.keepOrder && pace.stopPartition);
         QCOMPARE(pace.failureLimit->share, 0.5);

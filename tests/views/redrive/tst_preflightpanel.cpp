@@ -3,6 +3,7 @@
 
 // What the bulk dialog says and asks about side effects, new queues and payloads that cannot be restored.
 
+#include "views/common/colours.h"
 #include "views/send/effectsview.h"
 #include "views/redrive/manyfixture.h"
 #include "views/text/runtexts.h"
@@ -10,6 +11,7 @@
 #include <QCheckBox>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -19,22 +21,25 @@ using test::sampleLetter;
 class LoopingPreview : public ActionPreview
 {
 public:
-    QCoro::Task<Result<void>> addPush(PushItem, std::vector<Header>) override
+    QCoro::Task<Result<void>> addPush(PreviewedPush push) override
     {
-        ++m_pushes;
+        m_pushes.push_back(push.row);
         co_return Result<void>();
     }
     void addRemoval(const QString &) override { ++m_removals; }
-    QCoro::Task<std::vector<ActionNote>> notes(Pace) override
+    QCoro::Task<Findings> finish(Pace) override
     {
-        std::vector<ActionNote> all;
-        all.push_back({ActionNote::Level::Confirm, u"loop"_s, u"%1 in a loop"_s.arg(m_pushes)});
-        all.push_back({ActionNote::Level::Info, u"removals"_s, u"%1 removed"_s.arg(m_removals)});
+        static constexpr FindingType loop{
+            .code = "loop", .level = FindingLevel::Confirm, .text = "%Ln in a loop", .remedy = "Stop."};
+        static constexpr FindingType removals{.code = "removals", .text = "%Ln removed"};
+        Findings all;
+        all.addCount(removals, m_removals);
+        all.addRows(loop, m_pushes);
         co_return all;
     }
 
 private:
-    int m_pushes = 0;
+    Finding::Rows m_pushes;
     int m_removals = 0;
 };
 
@@ -137,11 +142,37 @@ private Q_SLOTS:
         begin(3);
         m_broker->previewAnswer = [] { return std::make_shared<LoopingPreview>(); };
         m_flow->ask(RedriveAction::Republish, entries());
-        QVERIFY2(effects().startsWith(u"3 in a loop\n"_s), qPrintable(effects()));
-        QVERIFY(effects().endsWith(u"\n3 removed"_s));
+        QVERIFY2(effects().startsWith(u"3 in a loop Stop.\n"_s), qPrintable(effects()));
+        QVERIFY(effects().contains(u"\n3 removed\n"_s));
         QVERIFY(!mayConfirm());
         find<QCheckBox>("preflightConfirm")->click();
         QVERIFY(mayConfirm());
+    }
+
+    void overtakingMessagesCanBeLeftOut()
+    {
+        begin(4);
+        for (DeadLetter &letter : m_letters) {
+            letter.address.partition = letter.address.partitionId = u"customer-1"_s;
+            letter.sequence = QString::number(&letter - m_letters.data());
+        }
+        m_broker->setLetters(m_letters);
+        m_broker->setGroups({{.name = m_letters[0].address.group, .queue = m_letters[0].address.queue}});
+        const PlanHead head{.action = RedriveAction::Republish, .pace = {.concurrency = 3, .keepOrder = true}};
+        m_flow->askPlan({.head = head, .letters = {m_letters[0], m_letters[2], m_letters[3]}}, {});
+        QCOMPARE(text("dryRunResult"), u"Dry run: 3 ready, with 1 warning."_s);
+        const QPointer first(question());
+        QCOMPARE(find<QToolButton>("skipMessages")->text(), u"Leave out 2 messages"_s);
+        find<QToolButton>("skipMessages")->click();
+        QTRY_VERIFY(!first);
+        QCOMPARE(text("dryRunResult"), u"Dry run passed: 1 ready."_s);
+        const QPalette band = find<QLabel>("dryRunResult")->palette();
+        QCOMPARE(band.color(QPalette::Window),
+                 colours::state(colours::State::Success, question()->palette()).background);
+        QCOMPARE(question()->plan().head.pace.concurrency, 3);
+        runToEnd();
+        QCOMPARE(m_broker->stored().size(), 1U);
+        QVERIFY(!m_broker->isThere(m_letters[0].key()));
     }
 
     void irreversibleDeleteIsAcknowledgedOrExported()

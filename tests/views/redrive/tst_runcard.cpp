@@ -248,7 +248,7 @@ private Q_SLOTS:
     void pausesResumesAndStops()
     {
         m_broker->replays.hold();
-        start({.pace = {.atOnce = 1}});
+        start({.pace = {.concurrency = 1}});
         QTRY_COMPARE(m_broker->replays.waiting(), 1);
         QTRY_COMPARE(text(), u"Replaying… 0 of 3"_s);
         press("runCardPause");

@@ -193,7 +193,7 @@ private Q_SLOTS:
         m_fixture->broker->replays.hold();
         RedrivePlan plan;
         plan.letters = test::decryptedLetters(2);
-        plan.pace.atOnce = 1;
+        plan.pace.concurrency = 1;
         RedriveRunner *run = m_fixture->workspace.session(m_id)->runs().make(plan);
         run->start();
         QTRY_COMPARE(m_fixture->broker->replays.waiting(), 1);

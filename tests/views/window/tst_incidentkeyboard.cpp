@@ -130,7 +130,7 @@ private Q_SLOTS:
             payload.replace("\"version\":7}", "\"version\":3}");
         const int broken = int(expected.size());
         const int listed = m_broker->deadLetters(u"orders"_s, u"billing"_s);
-        QCOMPARE_GT(broken, RedrivePace().atOnce + 1);
+        QCOMPARE_GT(broken, RunOptions().concurrency + 1);
         const QString offered = u"Apply to %1 similar messages…"_s.arg(broken - 1);
 
         press(Qt::CTRL | Qt::Key_K);

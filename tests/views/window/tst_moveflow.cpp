@@ -178,13 +178,17 @@ private Q_SLOTS:
         auto info = broker().info();
         info.capabilities.replayed.set(Trait::EnqueuedAt, Fate::Kept, FateReason::NotEstablished);
         broker().setInfo(info);
-        auto letters = test::sampleLetters(3, u"orders-dead"_s);
+        auto letters = test::sampleLetters(4, u"orders-dead"_s);
         for (auto &letter : letters)
             letter.sourceQueue = u"orders"_s;
         letters[0].enqueuedAt = 1;
         letters[1].enqueuedAt = QDateTime::currentMSecsSinceEpoch();
-        letters[0].failedAt = letters[1].enqueuedAt;
         letters[2].enqueuedAt = std::nullopt;
+        letters[3].enqueuedAt = letters[1].enqueuedAt;
+        for (EpochMs at = QDateTime::currentMSecsSinceEpoch(); auto &letter : letters) {
+            letter.error = u"timed out"_s;
+            letter.failedAt = std::exchange(at, at - 60'000);
+        }
         broker().setLetters(letters);
         broker().setQueues({{.name = u"orders"_s, .fifo = false, .retentionSeconds = 3600},
                             {.name = u"orders-dead"_s, .sources = {u"orders"_s}, .fifo = false}});
@@ -194,7 +198,7 @@ private Q_SLOTS:
         QTRY_VERIFY(m_session->letters().letter(0) && m_session->letters().letter(0)->enqueuedAt == 1);
         QTRY_VERIFY(action()->isEnabled());
         action()->trigger();
-        QTRY_VERIFY(text("moveExpiry").contains(u"1 message of 3 listed"_s));
+        QTRY_VERIFY(text("moveExpiry").contains(u"1 message of 4 listed"_s));
         QVERIFY(text("moveExpiry").contains(u"could not be checked for 1 message"_s));
         QTRY_VERIFY(text("moveStillFailing").contains(u"still failing"_s));
         const auto *move = m_fixture->find<QPushButton>("moveConfirm");

@@ -109,7 +109,7 @@ void TestEzghMessages::notPushed()
     EzghPractice practice({.options = everythingConfirmed});
     const auto receipt = await(practice.client->push(item));
     QVERIFY(!receipt);
-    QTEST(receipt.error().code, "code");
+    QTEST(receipt.error().code.text(), "code");
     QVERIFY(!receipt.error().mayHaveHappened);
     QVERIFY(practice.lying(names::orders).empty() && practice.lying(names::payments).empty());
 }

@@ -73,7 +73,7 @@ private:
     template <typename T>
     static QByteArray word(const Result<T> &result, T wanted, const char *yes, const char *no)
     {
-        return result ? QByteArray(*result == wanted ? yes : no) : result.error().code.toUtf8();
+        return result ? QByteArray(*result == wanted ? yes : no) : result.error().code.text().toUtf8();
     }
 
     QString m_topic;

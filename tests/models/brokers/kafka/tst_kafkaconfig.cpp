@@ -107,7 +107,7 @@ private Q_SLOTS:
             BrokerEndpoint endpoint = endpointAt(u"127.0.0.1:1"_s, {{key, value}});
             endpoint.credential.kind = CredentialKind::UserLogin;
             const auto made = makeBroker(endpoint);
-            return made ? QString() : made.error().code;
+            return made ? QString() : made.error().code.text();
         };
         QCOMPARE(codeWith(u"saslMechanism"_s, u"SCRAM-SHA-512"_s), QString());
         QCOMPARE(codeWith(u"saslMechanism"_s, u"GSSAPI"_s), u"bad-option"_s);

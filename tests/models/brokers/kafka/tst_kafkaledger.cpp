@@ -365,7 +365,7 @@ private Q_SLOTS:
         LedgerDesk desk(m_kafka, m_dlq, m_team);
         const auto marks = desk.marks();
         QVERIFY(!marks);
-        QCOMPARE(marks.error().code.toUtf8(), code);
+        QCOMPARE(marks.error().code.text().toUtf8(), code);
         QVERIFY(marks.error().serverText.startsWith(m_team));
         QCOMPARE(desk.reserve(desk.letter(0)), code);
         QCOMPARE(desk.settle(desk.letter(0)), code);

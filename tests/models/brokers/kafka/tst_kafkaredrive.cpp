@@ -3,6 +3,7 @@
 
 #include "brokers/brokerregistry.h"
 #include "brokers/kafka/kafkaclient.h"
+#include "brokers/kafka/kafkafindings.h"
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkasender.h"
@@ -167,14 +168,13 @@ private Q_SLOTS:
             Preflight preflight(stale, m_origin, colleague);
             preflight.setBroker(m_client.get());
             preflight.setMode(Preflight::Mode::Preview);
-            preflight.setListed(std::make_shared<EntryList>());
-            preflight.setCoverage(Preflight::Coverage::Queues);
+            preflight.setListed({std::make_shared<EntryList>(), LoadedList::Coverage::Queues});
             preflight.start();
             QTRY_COMPARE(preflight.state(), Preflight::State::Finished);
-            const auto &notes = preflight.report().notes;
+            const auto &notes = preflight.report().findings;
             const bool isSent = action == RedriveAction::Push;
-            QCOMPARE(std::ranges::contains(notes, "origin-redriven"_L1, &ActionNote::code), isSent);
-            QCOMPARE(std::ranges::contains(notes, "handled-since"_L1, &ActionNote::code), !isSent);
+            QCOMPARE(std::ranges::contains(notes, "origin-redriven"_L1, &Finding::code), isSent);
+            QCOMPARE(std::ranges::contains(notes, "handled-since"_L1, &Finding::code), !isSent);
         }
     }
 
@@ -235,13 +235,23 @@ private Q_SLOTS:
     {
         m_kafka->addTopic(m_pay, 3, {{u"cleanup.policy"_s, u"compact"_s}});
         m_kafka->append(m_dlt, {.key = "k"_ba, .headers = originHeaders()});
-        QCOMPARE(noteCodes(plan()).first(3), (QStringList{u"compacted"_s, u"tombstones"_s, u"no-consumers"_s}));
+        Findings found = preview(plan()).findings;
+        QVERIFY(found.warnsOf(findings::tombstones) && found.contains(findings::noConsumers));
+        QVERIFY(found.contains(findings::compacted) && !found.warnsOf(findings::compacted)); // it has no newer value
+        m_kafka->state().groups = {{.name = u"other"_s}};
+        QVERIFY(preview(plan()).findings.warnsOf(findings::noConsumers));
         m_kafka->state().groups
             = {{.name = u"bill"_s, .offsets = {{.topic = m_pay}}}, {.name = u"audit"_s, .offsets = {{.topic = m_pay}}}};
-        QVERIFY(preview(plan()).notes.at(2).text.endsWith("audit, bill."_L1));
+        found = preview(plan()).findings;
+        QVERIFY(found.warnsOf(finding::allGroups)
+                && found.find(finding::allGroups)->text().endsWith(u"“audit”, “bill”."));
         m_kafka->topic(m_pay).denied = {Call::Config};
         m_kafka->failNext(Call::Groups, {.kind = ErrorKind::Forbidden});
-        QCOMPARE(noteCodes(plan()).first(2), (QStringList{u"config-unchecked"_s, u"groups-unchecked"_s}));
+        found = preview(plan()).findings;
+        QVERIFY(found.contains(findings::configUnchecked) && found.contains(finding::groupsUnchecked));
+        m_kafka->topic(m_pay).denied = {Call::Offsets};
+        found = preview(plan()).findings;
+        QVERIFY(found.contains(findings::newerUnchecked) && found.warnsOf(findings::compacted));
     }
 
     void importedTypedHeadersBecomeBytes()
@@ -593,7 +603,7 @@ private Q_SLOTS:
             header.value = header.value.value_or(verdict.newTransactionId.toUtf8());
         m_kafka->append(failsInto, {.headers = headers});
         const auto died = await(watch.countFailedAgain(m_client.get(), {{verdict, letter}}));
-        QCOMPARE(died ? QString::number(*died) : died.error().code, expected);
+        QCOMPARE(died ? QString::number(*died) : died.error().code.text(), expected);
     }
 
 private:
@@ -684,8 +694,10 @@ private:
     {
         QStringList codes;
         const PreflightReport report = preview(wanted);
-        for (const ActionNote &note : report.notes)
-            codes.append(note.code);
+        for (const Finding &note : report.findings) {
+            if (note.array() == FindingArray::Notes)
+                codes.append(note.code());
+        }
         return codes;
     }
     //! Leaves an unknown outcome in the journal, as a crash would.

@@ -30,7 +30,7 @@ QString amqpOutcome(QCoro::Task<Result<T>> task)
     const Result<T> result = await(std::move(task));
     if (result)
         return QStringLiteral("ok");
-    return result.error().mayHaveHappened ? QString(result.error().code + u'?') : result.error().code;
+    return result.error().mayHaveHappened ? QString(result.error().code + u'?') : result.error().code.text();
 }
 
 inline std::vector<rabbitmq::Delivery> amqpTake(rabbitmq::AmqpHolder &holder, const rabbitmq::TakeRequest &request)

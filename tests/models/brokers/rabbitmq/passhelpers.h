@@ -48,7 +48,7 @@ inline Result<RemoveStatus> settled(Lease &lease, const DeadLetter &letter)
 template <typename T>
 QString codeOf(const Result<T> &result)
 {
-    return result ? QStringLiteral("no error") : result.error().code;
+    return result ? QStringLiteral("no error") : result.error().code.text();
 }
 
 } // namespace dlo::test

@@ -161,7 +161,7 @@ private Q_SLOTS:
     {
         QFETCH(int, reply);
         QFETCH(QByteArray, text);
-        QTEST(errorOfReply(reply, text).code, "code");
+        QTEST(errorOfReply(reply, text).code.text(), "code");
     }
 };
 

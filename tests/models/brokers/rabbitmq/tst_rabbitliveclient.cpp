@@ -78,7 +78,7 @@ class TestRabbitLiveClient : public QObject
     static QString explained(const Error &error)
     {
         const auto text = descriptor().explain(error, [](const QString &plain) { return plain; });
-        return text ? text->what + u' ' + text->next : error.code;
+        return text ? text->what + u' ' + text->next : error.code.text();
     }
 
 private Q_SLOTS:

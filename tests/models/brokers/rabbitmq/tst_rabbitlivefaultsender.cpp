@@ -32,8 +32,8 @@ private Q_SLOTS:
         server.setMemoryAlarm(true);
         const PushItem item{.to = {.queue = u"work"_s}, .payload = "during"};
         const auto preview = broker.preview();
-        QVERIFY(await(preview->addPush(item, {})));
-        QVERIFY(std::ranges::contains(await(preview->notes({})), u"resource-alarm"_s, &ActionNote::code));
+        QVERIFY(await(preview->addPush({item})));
+        QVERIFY(std::ranges::contains(await(preview->finish({})), u"resource-alarm"_s, &Finding::code));
         const Error error = await(broker.push(item)).error_or(Error());
         QCOMPARE(error.code, rabbitmq::amqperror::blocked);
         QVERIFY(!error.mayHaveHappened);

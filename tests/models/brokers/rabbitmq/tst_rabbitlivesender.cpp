@@ -56,8 +56,8 @@ class TestRabbitLiveSender : public QObject
         QMap<QString, QString> notes;
         if (QTest::qWaitFor([&] { return preflight.state() != Preflight::State::Running; }, 30'000)) {
             m_report = preflight.report();
-            for (const ActionNote &note : m_report.notes)
-                notes.insert(note.code, note.text);
+            for (const Finding &note : m_report.findings)
+                notes.insert(note.code(), note.text());
         }
         return notes;
     }
@@ -138,8 +138,8 @@ private Q_SLOTS:
         m_server->declareQueue(u"other"_s);
         const auto plan = planFor(u"dlq"_s);
         const auto notes = preview(plan);
-        for (const auto &code : {u"cc-moved"_s, u"adds-bcc"_s, u"adds-headers"_s, u"removes-deaths"_s,
-                                 u"expiration-not-restored"_s, u"holds-messages"_s, u"routing-key-changed"_s})
+        for (const auto &code : {u"cc-moved"_s, u"adds-headers"_s, u"removes-deaths"_s, u"expiration-not-restored"_s,
+                                 u"exchange-changed"_s})
             QVERIFY2(notes.contains(code), qPrintable(code));
         QCOMPARE(m_server->ready(u"work"_s), 0);
         run(plan, 1);
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QVERIFY(!arrived[0].properties.contains("expiration"_L1));
         QCOMPARE(arrived[0].headers.keys(),
                  QStringList({u"n"_s, u"x-dlo-cc"_s, u"x-dlo-original-exchange"_s, u"x-dlo-original-routing-key"_s,
-                              u"x-dlo-redrive-id"_s, u"x-dlo-redrives"_s, u"x-dlo-routing-key"_s}));
+                              u"x-dlo-queue"_s, u"x-dlo-redrive-id"_s, u"x-dlo-redrives"_s}));
         QCOMPARE(m_server->ready(u"audit"_s) + m_server->ready(u"other"_s) + m_server->ready(u"dlq"_s), 0);
     }
 
@@ -168,7 +168,7 @@ private Q_SLOTS:
             QCOMPARE(dead[0].headers.value("x-dlo-redrives"_L1).toInt(), redrives);
         }
         QVERIFY(preview(planFor(u"dlq"_s)).contains(u"redrive-loop"_s));
-        QCOMPARE(m_report.toConfirm().size(), 1);
+        QCOMPARE(m_report.findings.toConfirm().size(), 1);
     }
 
     void keyThatNamesAQueueIsNotAddedAsBcc()
@@ -317,11 +317,11 @@ private Q_SLOTS:
         const RabbitPasses passes(rabbit);
         const auto check = std::make_shared<RabbitPreview>(rabbit, passes.queues());
         const PushItem item{.to = {.queue = u"work"_s}, .payload = "1"};
-        QVERIFY(await(check->addPush(item, {})));
+        QVERIFY(await(check->addPush({item})));
         check->addRemoval(u"work"_s);
         QStringList codes;
-        for (const ActionNote &note : await(check->notes({})))
-            codes.append(note.code);
+        for (const Finding &note : await(check->finish({})))
+            codes.append(note.code());
         for (const auto &code : {u"room"_s, u"alarm"_s, u"second-death"_s, u"delivery-limit"_s})
             QVERIFY2(codes.contains(code + "-unchecked"_L1), qPrintable(code));
         QVERIFY(await(sendMessage(rabbit, item)));
@@ -335,6 +335,8 @@ private Q_SLOTS:
         m_server->deadLetter(u"work"_s, u"dlq"_s, RabbitServer::numbered(9));
         m_server->awaitStatistics(u"dlq"_s);
         auto plan = planFor(u"dlq"_s);
+        QVERIFY(!preview(plan).contains(u"costs-deliveries"_s)); // the DLQ has no other messages
+        plan.letters = plan.letters.without({8});
         QVERIFY(preview(plan).value(u"costs-deliveries"_s).contains("(limit: 9)"_L1));
         QVERIFY(!preview(plan).contains(u"several-passes"_s));
         plan.pace.perSecond = 0.125;

@@ -24,7 +24,7 @@ QByteArray printsKeys(const QByteArray &id, const QByteArray &more = {})
 
 QByteArray idOf(const Result<AwsKeys> &keys)
 {
-    return keys ? keys->accessKeyId : keys.error().code.toUtf8();
+    return keys ? keys->accessKeyId : keys.error().code.text().toUtf8();
 }
 
 QByteArray ssoEntry(const QJsonObject &changes = {})
@@ -182,7 +182,7 @@ void TestAwsSignIn::processFailures()
     machine.script(u"tool"_s, script);
     machine.write(u"config"_s, "[default]\ncredential_process = tool");
     const Error error = await(machine.credentials()->keys()).error_or(Error());
-    QTEST(error.code, "code");
+    QTEST(error.code.text(), "code");
     QCOMPARE(error.kind, ErrorKind::Auth);
     QVERIFY(!error.serverText.contains("hush"_L1));
     const QString text
@@ -325,7 +325,7 @@ void TestAwsSignIn::cliFailures()
                   "[default]\nrole_arn=a\nmfa_serial=m\nsource_profile=default\n"
                   "aws_access_key_id=A\naws_secret_access_key=s");
     const Error error = await(machine.credentials()->keys()).error_or(Error());
-    QTEST(error.code, "code");
+    QTEST(error.code.text(), "code");
     const auto text = explainSignIn(error, [](const QString &said) { return said; });
     QVERIFY(text && text->what.contains("mfa_serial"_L1));
 }

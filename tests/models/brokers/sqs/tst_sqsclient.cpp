@@ -325,7 +325,7 @@ void TestSqsClient::pushes()
     const QByteArray payload = "{ \"a\" : 1.10 }\n\xC3\xA9";
     const auto receipt = await(sqs.client->push(
         {.to = {u"orders"_s, {}}, .transactionId = u"fix-1"_s, .payload = payload, .headers = attributes}));
-    QVERIFY2(receipt.has_value(), qPrintable(receipt ? QString() : receipt.error().code));
+    QVERIFY2(receipt.has_value(), qPrintable(receipt ? QString() : receipt.error().code.text()));
     QCOMPARE(receipt->status, PushStatus::Queued);
     QVERIFY(receipt->transactionId.isEmpty()); // a standard queue takes none
     const auto &message = sqs.stub.queue(u"orders"_s).messages.back();
@@ -645,7 +645,7 @@ void TestSqsClient::policies()
     sqs.stub.add(u"returns"_s);
     sqs.stub.add(u"x.fifo"_s);
     const auto set = await(sqs.client->setPolicy(queue, policy));
-    QCOMPARE(set ? QString() : set.error().code, code);
+    QCOMPARE(set ? QString() : set.error().code.text(), code);
     QCOMPARE(sqs.stub.count(u"SetQueueAttributes"_s), code.isEmpty() ? 1 : 0);
     if (!code.isEmpty())
         return;

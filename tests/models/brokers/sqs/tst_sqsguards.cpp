@@ -102,7 +102,7 @@ private Q_SLOTS:
                                              {.endpoint = QUrl(u"https://sqs.eu-west-1.amazonaws.com"_s),
                                               .region = u"eu-west-1"_s,
                                               .account = ownAccount});
-        QTEST(name ? *name : name.error().code, "nameOrCode");
+        QTEST(name ? *name : name.error().code.text(), "nameOrCode");
     }
 
     void destinationMayBeUrlOrArn()

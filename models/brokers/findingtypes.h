@@ -1,0 +1,507 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/finding.h"
+
+#include <array>
+
+//! The findings that do not belong to one broker. Scripts depend on their codes and arrays.
+namespace dlo::finding {
+
+// Removal
+inline constexpr FindingType liveQueue{
+    .code = "live-queue",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "No queue is known to use this one as its DLQ. These may be live messages."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "If it is a DLQ, mark it as one."),
+    .option = "`mark QUEUE`"};
+inline constexpr FindingType irreversible{.code = "irreversible",
+                                          .level = FindingLevel::Warning,
+                                          .mayBeNote = true,
+                                          .array = FindingArray::Effects,
+                                          .text = QT_TRANSLATE_NOOP("Finding", "This cannot be undone."),
+                                          .remedy = QT_TRANSLATE_NOOP("Finding", "Export the messages first."),
+                                          .option = "`export --decrypted`"};
+inline constexpr FindingType sideEffects{
+    .code = "side-effects",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Also deletes unselected dead letters of the same messages: %1."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too, or skip the messages with side effects."),
+    .option = "--side-effects skip"};
+inline constexpr FindingType otherMessages{
+    .code = "other-messages",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "This includes %Ln different message(s) that only share the transaction ID and will not be sent."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too, or do not force the delete."),
+    .option = "--side-effects allow"};
+inline constexpr FindingType sideEffectsUnchecked{
+    .code = "side-effects-unchecked",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding", "The queue has unreadable entries. Any of them may also be deleted, with no copy in the trash."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Do not force the delete."),
+    .option = "--side-effects allow"};
+inline constexpr FindingType removalDeferred{
+    .code = "removal-deferred",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding",
+        "A sent message stays in the DLQ until you republish or delete the other message with its transaction ID."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct what the other message is refused for.")};
+inline constexpr FindingType liveMessage{
+    .code = "live-message",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding",
+        "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Keep the originals until every group has caught up."),
+    .option = "`plan --keep-original`"};
+inline constexpr FindingType notAtomic{.code = "not-atomic",
+                                       .level = FindingLevel::Note,
+                                       .array = FindingArray::Effects,
+                                       .text = QT_TRANSLATE_NOOP("Finding", "The copy is sent first.")};
+inline constexpr FindingType receivesOthers{
+    .code = "receives-others",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "A message must be received before it can be deleted. This temporarily hides other "
+                              "messages in the queue and increases their receive count.")};
+inline constexpr FindingType presenceUnchecked{
+    .code = "presence-unchecked",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the DLQ has changed since it was read.")};
+
+// Order
+inline constexpr FindingType overtakes{
+    .code = "overtakes",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Out of order: %Ln message(s) overtake an older one that stays in the DLQ."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older messages too, or leave these out.")};
+inline constexpr FindingType orderAfterRedrive{
+    .code = "order-after-redrive",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "The original order of %Ln message(s) is unknown: messages that failed again after a "
+                                "redrive have lost their place in the DLQ."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and redrive them one at a time in the right order.")};
+inline constexpr FindingType orderUnchecked{
+    .code = "order-unchecked",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "The original order is not certain."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive the messages of one key separately, in the right order.")};
+inline constexpr FindingType unordered{
+    .code = "unordered",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Order is not preserved: an older message may arrive after a newer one."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Send them in order."),
+    .option = "--keep-order"};
+inline constexpr FindingType mayOvertake{
+    .code = "may-overtake",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding", "Not checked: whether this overtakes an older message. The list is incomplete or out of date.")};
+
+// Destination
+inline constexpr FindingType newQueue{
+    .code = "new-queue",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "The broker has no queue %1. Sending creates it, and it may have no consumers."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check the name of the destination."),
+    .option = "`plan --to-queue QUEUE`"};
+inline constexpr FindingType destinationIsOtherDlq{
+    .code = "destination-is-other-dlq",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "The destination is a DLQ, so the messages may never reach a consumer."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Choose the queue that the consumer reads."),
+    .option = "`plan --to-queue QUEUE`"};
+inline constexpr FindingType allGroups{
+    .code = "all-groups",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Every consumer group of “%1” gets the copy."),
+    .remedy = QT_TRANSLATE_NOOP("Finding",
+                                "If they cannot handle a duplicate, choose a queue that only the failed group reads."),
+    .option = "`plan --to-queue QUEUE`"};
+inline constexpr FindingType otherDestination{
+    .code = "other-destination",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "The destination differs from the source.")};
+inline constexpr FindingType defaultDestination{
+    .code = "default-destination",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Messages without a source queue go to the DLQ's default destination: %1.")};
+inline constexpr FindingType destinationUnchecked{.code = "destination-unchecked",
+                                                  .level = FindingLevel::Note,
+                                                  .array = FindingArray::Effects,
+                                                  .text
+                                                  = QT_TRANSLATE_NOOP("Finding", "Not checked: whether “%1” exists.")};
+inline constexpr FindingType destinationUnreadable{
+    .code = "destination-unreadable",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "Not checked: whether the destination exists and accepts messages of this size. Its "
+                              "attributes could not be read.")};
+inline constexpr FindingType destinationRoleUnchecked{
+    .code = "destination-role-unchecked",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the destination is itself a DLQ.")};
+inline constexpr FindingType permissionUnchecked{
+    .code = "permission-unchecked",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "Not checked: the permission to send. Without it, the messages stay in the DLQ.")};
+inline constexpr FindingType accountUnchecked{
+    .code = "account-unchecked",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the plan does not specify which account it is for.")};
+inline constexpr FindingType serverRedriveUnchecked{
+    .code = "server-redrive-unchecked",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether a server-side redrive of this DLQ is running.")};
+
+// Content
+inline constexpr FindingType violatesSchema{
+    .code = "violates-schema",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "The queue's JSON Schema rejects %Ln payload(s)."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
+inline constexpr FindingType schemaUnchecked{
+    .code = "schema-unchecked",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "Not checked: %Ln payload(s) against the queue's JSON Schema. The payload or the "
+                                "schema cannot be read as JSON.")};
+inline constexpr FindingType fillsOneValue{
+    .code = "fills-one-value",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Several messages lack %1, and all get the same value."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "If each needs its own, look the values up in a CSV file."),
+    .option = "`plan --lookup FILE`"};
+inline constexpr FindingType unknownFields{
+    .code = "unknown-fields",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "Republishing drops fields of %Ln message(s) that this version does not recognise: %1."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "A replay keeps these fields."),
+    .option = "`plan --action replay`"};
+inline constexpr FindingType numbersMayBeRounded{
+    .code = "numbers-may-be-rounded",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "The broker may have rounded long numbers in %Ln message(s)."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "If exact values matter, check them with the producer.")};
+inline constexpr FindingType jsonReprinted{
+    .code = "json-reprinted",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.")};
+inline constexpr FindingType mappingFindsNothing{
+    .code = "mapping-finds-nothing",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "The failure mapping finds no %1 in any message, so the copies have none."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the connection's failure mapping.")};
+inline constexpr FindingType keepsRetryState{
+    .code = "keeps-retry-state",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Keeps this retry state, which may stop retries or hide the next error: %1."),
+    .remedy = QT_TRANSLATE_NOOP("Finding",
+                                "Remove a header with the line “strip = NAME” in the connection's failure mapping, or "
+                                "a field with a payload change.")};
+inline constexpr FindingType resetsRetryState{.code = "resets-retry-state",
+                                              .level = FindingLevel::Note,
+                                              .array = FindingArray::Effects,
+                                              .text = QT_TRANSLATE_NOOP("Finding", "Resets this retry state: %1.")};
+inline constexpr FindingType unwrapped{
+    .code = "unwrapped",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Unwraps %Ln failure record(s): only the original message is sent.")};
+inline constexpr FindingType stripsHeaders{
+    .code = "strips-headers",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "Removes these error and retry headers: %1.")};
+
+// Encryption
+inline constexpr FindingType plainText{
+    .code = "plain-text",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Choose a destination that encrypts, or turn its encryption on.")};
+inline constexpr FindingType sentDecrypted{
+    .code = "sent-decrypted",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding", "Encrypted payloads are sent as plain text. Anyone who can read the destination can read them."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Turn plain text off to encrypt them again.")};
+inline constexpr FindingType mixedEncryption{
+    .code = "mixed-encryption",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "These messages differ in what is encrypted. A value for a field that is missing or not "
+                              "encrypted is sent as plain text."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Repair each kind of message separately.")};
+inline constexpr FindingType movesEnvelope{
+    .code = "moves-envelope",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding",
+        "The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker's key does "
+        "not match, consumers receive the envelope, and an encrypting queue encrypts it a second time."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Republish with your key instead."),
+    .option = "`plan --action republish`"};
+inline constexpr FindingType encryptedAgain{
+    .code = "encrypted-again",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding", "Edited payloads are encrypted again with their key or codec, which may also set headers.")};
+
+// Duplicates and repeat failures
+inline constexpr FindingType alreadyConsumed{
+    .code = "already-consumed",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have "
+                                "logged them, or may have processed them."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Ask their owners, and leave the records out if they were processed.")};
+inline constexpr FindingType mayDuplicate{
+    .code = "may-duplicate",
+    .level = FindingLevel::Note,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_NOOP("Finding", "If the response is lost, retrying may create a duplicate.")};
+inline constexpr FindingType stillOccurring{
+    .code = "still-occurring",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Cause still occurring: %Ln unchanged message(s) may fail again."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or try a few messages as a canary."),
+    .option = "--canary 1"};
+inline constexpr FindingType redriveLoop{
+    .code = "redrive-loop",
+    .level = FindingLevel::Confirm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) already failed after three or more redrives."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or confirm that you want to redrive again."),
+    .option = "--yes-redrive-again"};
+inline constexpr FindingType noDeadLetterQueue{
+    .code = "no-dead-letter-queue",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "A message that fails again in “%1” may reach no DLQ."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Give the queue a DLQ first.")};
+inline constexpr FindingType originalAndCopy{
+    .code = "original-and-copy",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Sends %Ln message(s) twice: a duplicate or a failed copy is selected too."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and leave one of each pair out.")};
+inline constexpr FindingType identicalSent{
+    .code = "identical-sent",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding",
+        "Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check with the consumer how many it has received.")};
+
+// Changes
+inline constexpr FindingType changesNothing{
+    .code = "changes-nothing",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "The change has no effect on %Ln message(s)."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the change, or leave them out.")};
+inline constexpr FindingType changesEnvelope{
+    .code = "changes-envelope",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "The change applies to the envelope, not to the message inside it."),
+    .remedy = QT_TRANSLATE_NOOP(
+        "Finding", "To change the message, edit it in the decoded view, or list decoders in a change file.")};
+
+// Consumer groups and message properties
+inline constexpr FindingType conflatingGroup{
+    .code = "conflating-group",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "Consumer group “%1” conflates: it receives only the newest message of a partition. "
+                                "%Ln redriven message(s) can hide a newer message, or each other."),
+    .remedy = QT_TRANSLATE_NOOP(
+        "Finding", "Let the group catch up, and redrive only what is still the latest state of its partition.")};
+inline constexpr FindingType groupMissing{
+    .code = "group-missing",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "Consumer group “%1”, in which %Ln message(s) failed, no longer reads “%2”. If it "
+                                "subscribes again to new messages only, it never receives the copies."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Start its consumer first.")};
+inline constexpr FindingType groupsUnchecked{
+    .code = "groups-unchecked",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: which consumer groups read “%1”. Each of them gets the copy.")};
+inline constexpr FindingType traceIdLost{
+    .code = "trace-id-lost",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "The copy does not have the original's trace ID.")};
+inline constexpr FindingType producerChanged{
+    .code = "producer-changed",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "The copy does not name the original's producer.")};
+
+// Server-side redrives
+inline constexpr FindingType expiresOnArrival{
+    .code = "expires-on-arrival",
+    .level = FindingLevel::Confirm,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "%Ln message(s) will be lost on arrival: older than the destination's retention period."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
+    .option = "`plan --action republish`"};
+inline constexpr FindingType expiryUnknown{
+    .code = "expiry-unknown",
+    .level = FindingLevel::Confirm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Expiry could not be checked for %Ln message(s)."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
+    .option = "`plan --action republish`"};
+inline constexpr FindingType expiryNotCounted{
+    .code = "expiry-not-counted",
+    .level = FindingLevel::Confirm,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding",
+        "Messages older than the destination's retention period are lost on arrival. They were not all counted."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
+    .option = "`plan --action republish`"};
+inline constexpr FindingType readOnly{
+    .code = "read-only",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "The redrive cannot be started on this connection."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Use a connection that may write, or unlock this one."),
+    .option = "--unlock NAME"};
+inline constexpr FindingType allUnchanged{
+    .code = "all-unchanged",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding",
+        "All messages are sent unchanged. The journal has no entry per message, and the trash keeps no copy.")};
+inline constexpr FindingType destinationNotChecked{
+    .code = "destination-not-checked",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "Could not check that the destination exists.")};
+inline constexpr FindingType statusNotRead{
+    .code = "status-not-read",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "Could not list the redrives of this DLQ, so progress may not be available.")};
+
+// Copies on brokers with headers
+inline constexpr FindingType addsHeaders{.code = "adds-headers",
+                                         .level = FindingLevel::Note,
+                                         .text = QT_TRANSLATE_NOOP("Finding", "Sets these headers: %1.")};
+
+inline constexpr std::array all{&liveQueue,
+                                &irreversible,
+                                &sideEffects,
+                                &otherMessages,
+                                &sideEffectsUnchecked,
+                                &removalDeferred,
+                                &liveMessage,
+                                &notAtomic,
+                                &receivesOthers,
+                                &presenceUnchecked,
+                                &overtakes,
+                                &orderAfterRedrive,
+                                &orderUnchecked,
+                                &unordered,
+                                &mayOvertake,
+                                &newQueue,
+                                &destinationIsOtherDlq,
+                                &allGroups,
+                                &otherDestination,
+                                &defaultDestination,
+                                &destinationUnchecked,
+                                &destinationUnreadable,
+                                &destinationRoleUnchecked,
+                                &permissionUnchecked,
+                                &accountUnchecked,
+                                &serverRedriveUnchecked,
+                                &violatesSchema,
+                                &schemaUnchecked,
+                                &fillsOneValue,
+                                &unknownFields,
+                                &numbersMayBeRounded,
+                                &jsonReprinted,
+                                &mappingFindsNothing,
+                                &keepsRetryState,
+                                &resetsRetryState,
+                                &unwrapped,
+                                &stripsHeaders,
+                                &plainText,
+                                &sentDecrypted,
+                                &mixedEncryption,
+                                &movesEnvelope,
+                                &encryptedAgain,
+                                &alreadyConsumed,
+                                &mayDuplicate,
+                                &stillOccurring,
+                                &redriveLoop,
+                                &noDeadLetterQueue,
+                                &originalAndCopy,
+                                &identicalSent,
+                                &changesNothing,
+                                &changesEnvelope,
+                                &conflatingGroup,
+                                &groupMissing,
+                                &groupsUnchecked,
+                                &traceIdLost,
+                                &producerChanged,
+                                &expiresOnArrival,
+                                &expiryUnknown,
+                                &expiryNotCounted,
+                                &readOnly,
+                                &allUnchanged,
+                                &destinationNotChecked,
+                                &statusNotRead,
+                                &addsHeaders};
+
+} // namespace dlo::finding

@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/finding.h"
+
+#include <array>
+
+//! What only Kafka's preview reports.
+namespace dlo::kafka::findings {
+
+// Order
+inline constexpr FindingType newerRecord{
+    .code = "newer-record",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding",
+        "“%1” has a newer record with the key of %Ln message(s). The old value would arrive after the new one."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard those that are out of date.")};
+inline constexpr FindingType newerUnchecked{
+    .code = "newer-unchecked",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "Not checked: whether “%1” has newer records with the same keys. It could not be read, "
+                              "or has too many new records.")};
+inline constexpr FindingType compacted{
+    .code = "compacted",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "“%1” is compacted. Each copy replaces the latest value of its key, which may be newer."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the keys have no newer values.")};
+inline constexpr FindingType tombstones{
+    .code = "tombstones",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln record(s) with a null value will delete the key from “%1”."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out if the keys are still in use.")};
+inline constexpr FindingType partitionByKey{
+    .code = "partition-by-key",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Partitions %Ln record(s) in “%1” by key, with %2."),
+    .remedy = QT_TRANSLATE_NOOP("Finding",
+                                "Set the producers' partitioner in the connection's options, or name the header with "
+                                "the original partition in its failure mapping."),
+    .option = "--option partitioner=NAME"};
+inline constexpr FindingType partitionAny{
+    .code = "partition-any",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Sends %Ln record(s) without a key to any partition of “%1”.")};
+
+// Destination
+inline constexpr FindingType sourceInDoubt{
+    .code = "source-in-doubt",
+    .level = FindingLevel::Warning,
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "The headers name “%1” as the source, but the records may have failed in “%2”."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination."),
+    .option = "`plan --to-queue QUEUE`"};
+inline constexpr FindingType noConsumers{
+    .code = "no-consumers",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text = QT_TRANSLATE_NOOP("Finding", "No consumer group that this user can see reads “%1”."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination, and start its consumer first.")};
+inline constexpr FindingType configUnchecked{
+    .code = "config-unchecked",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the size limit, retention and compaction of “%1”.")};
+inline constexpr FindingType restores{
+    .code = "restores",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Adds %Ln new open record(s) to the dead-letter topic “%1”.")};
+
+// Copies
+inline constexpr FindingType headerTypesLost{
+    .code = "header-types-lost",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding",
+        "Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the consumer can read them as bytes.")};
+inline constexpr FindingType timestampReplaced{
+    .code = "timestamp-replaced",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "“%1” uses LogAppendTime, so the broker replaces kept timestamps."),
+    .remedy = QT_TRANSLATE_NOOP(
+        "Finding", "If consumers need the original time, add it as a header, and stop keeping timestamps."),
+    .option = "--option keepTimestamps=no"};
+inline constexpr FindingType timestampExpired{
+    .code = "timestamp-expired",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker "
+                                "may delete the copy before it is consumed."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Stop keeping timestamps."),
+    .option = "--option keepTimestamps=no"};
+inline constexpr FindingType compresses{
+    .code = "compresses",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Compresses %Ln record(s) to fit the size limit of “%1”.")};
+
+// Handled marks
+inline constexpr FindingType originRedriven{
+    .code = "origin-redriven",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "The shared ledger shows an earlier redrive of %Ln message(s) from another dead "
+                                "letter. Consumers get a duplicate."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard them.")};
+inline constexpr FindingType handledSince{
+    .code = "handled-since",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Skips %Ln message(s) handled since the list was read."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Someone else is working on this DLQ. Agree who will continue.")};
+inline constexpr FindingType notInLedger{
+    .code = "not-in-ledger",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "The shared ledger does not record this."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Discard any open originals, or a colleague may send them again.")};
+inline constexpr FindingType originUnchecked{
+    .code = "origin-unchecked",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP(
+        "Finding", "Not checked: whether a colleague has redriven these messages for another consumer group.")};
+inline constexpr FindingType marksLocal{
+    .code = "marks-local",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding", "Handled marks are on this computer only. Set a ledger topic to share them.")};
+inline constexpr FindingType recordStays{
+    .code = "record-stays",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "Kafka cannot delete single records. They stay in “%1” until retention removes them, and "
+                              "other consumers still see them.")};
+
+inline constexpr std::array all{&newerRecord,      &newerUnchecked,  &compacted,       &tombstones,
+                                &partitionByKey,   &partitionAny,    &sourceInDoubt,   &noConsumers,
+                                &configUnchecked,  &restores,        &headerTypesLost, &timestampReplaced,
+                                &timestampExpired, &compresses,      &originRedriven,  &handledSince,
+                                &notInLedger,      &originUnchecked, &marksLocal,      &recordStays};
+
+} // namespace dlo::kafka::findings

@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/kafka/keyhistory.h"
+
+#include "brokers/kafka/kafkaletter.h"
+
+#include <QDeadlineTimer>
+
+#include <algorithm>
+
+namespace dlo::kafka {
+
+namespace {
+
+size_t contentHash(QByteArrayView key, QByteArrayView value)
+{
+    constexpr qsizetype quickToHash = 65'536;
+    return qHashMulti(0, key, value.size(), value.left(quickToHash));
+}
+
+//! Keeps the newest part of each range, so that they have about \a most records together. False if any was cut.
+bool limitRanges(std::vector<OffsetRange> &ranges, qint64 most)
+{
+    qint64 total = 0;
+    for (const OffsetRange &range : ranges)
+        total += range.end - range.begin;
+    if (total <= most)
+        return true;
+    for (OffsetRange &range : ranges)
+        range.begin = range.end - 1 - qint64(double(range.end - range.begin - 1) * double(most) / double(total));
+    return false;
+}
+
+} // namespace
+
+void KeyHistory::addCopy(quint32 row, QByteArrayView key, QByteArrayView uneditedValue, const Original &original)
+{
+    const Copy &copy = m_copies.emplace_back(row, qHash(key), contentHash(key, uneditedValue), original);
+    m_latest.insert(copy.key, {});
+    if (original.offset >= 0)
+        m_positions.insert({original.partition, original.offset});
+    else
+        m_unplaced[copy.content].time = std::max(m_unplaced[copy.content].time, original.time);
+}
+
+QCoro::Task<Result<std::vector<OffsetRange>>> KeyHistory::rangesSinceOriginals(std::shared_ptr<KafkaConnection> kafka,
+                                                                               QString topic) const
+{
+    constexpr EpochMs usualLag = 600'000; // between a record and its failure
+    QHash<int, qint64> firsts;
+    for (const auto &[partition, offset] : m_positions)
+        firsts.insert(partition, std::min(firsts.value(partition, offset), offset));
+    auto listing = kafka->transport->offsets(topic);
+    if (!m_unplaced.isEmpty()) {
+        const EpochMs earliest = std::ranges::min(m_unplaced, {}, &Original::time).time.value_or(0);
+        const auto byTime = co_await kafka->transport->offsetsAt(topic, std::max<EpochMs>(0, earliest - usualLag));
+        if (!byTime)
+            co_return fail(byTime.error());
+        for (int partition = 0; const qint64 offset : *byTime) {
+            if (offset >= 0)
+                firsts.insert(partition, std::min(firsts.value(partition, offset), offset));
+            ++partition;
+        }
+    }
+    auto ranges = co_await listing;
+    if (!ranges)
+        co_return ranges;
+    for (OffsetRange &range : *ranges)
+        range.begin = std::max(range.begin, firsts.value(range.partition, range.end));
+    std::erase_if(*ranges, [](const OffsetRange &range) { return range.begin >= range.end; });
+    co_return ranges;
+}
+
+QCoro::Task<bool> KeyHistory::read(std::shared_ptr<KafkaConnection> kafka, QString topic)
+{
+    constexpr qint64 mostRecords = 50'000;
+    constexpr qsizetype stepRecords = 2000;
+    constexpr qsizetype stepBytes = 4 << 20;
+    auto ranges = co_await rangesSinceOriginals(kafka, topic);
+    if (!ranges || ranges->empty())
+        co_return ranges.has_value();
+    const bool isWhole = limitRanges(*ranges, mostRecords);
+    const auto fetch = kafka->transport->fetch(topic, *ranges);
+    std::optional<QDeadlineTimer> limit; // starts once the connections are made
+    while (!limit || !limit->hasExpired()) {
+        const auto step = co_await fetch->next(stepRecords, stepBytes);
+        if (!step)
+            co_return false;
+        for (const Record &record : step->records)
+            addRecord(record);
+        if (step->atEnd)
+            co_return isWhole;
+        if (!limit)
+            limit.emplace(std::chrono::seconds(3));
+    }
+    co_return false;
+}
+
+void KeyHistory::addRecord(const Record &record)
+{
+    constexpr size_t sampleSize = 500;
+    const auto isRedriveId
+        = [](const RecordHeader &header) { return QLatin1StringView(header.name) == redriveIdHeader; };
+    // The copy of a newer record follows that record, and the copy of an older one does no harm.
+    if (!record.key || std::ranges::any_of(record.headers, isRedriveId))
+        return;
+    if (m_placedKeys.size() < sampleSize && !record.key->isEmpty())
+        m_placedKeys.emplace_back(QByteArray(record.key->constData(), record.key->size()), record.partition);
+    const auto latest = m_latest.find(qHash(QByteArrayView(*record.key)));
+    if (latest == m_latest.end() || m_positions.contains({record.partition, record.offset}))
+        return;
+    const auto original = m_unplaced.find(contentHash(*record.key, record.value.value_or(QByteArray())));
+    if (original != m_unplaced.end() && (!original->time || record.timestamp <= original->time))
+        *original = {record.partition, record.offset, original->time};
+    else if (latest->partition == record.partition || latest->time <= record.timestamp)
+        *latest = {record.partition, record.offset, record.timestamp};
+}
+
+Finding::Rows KeyHistory::superseded() const
+{
+    Finding::Rows rows;
+    for (const Copy &copy : m_copies) {
+        const Original latest = m_latest.value(copy.key);
+        const Original original = copy.original.offset >= 0 ? copy.original : m_unplaced.value(copy.content);
+        const bool isNewer = original.partition == latest.partition ? latest.offset > original.offset
+                                                                    : original.time && latest.time > original.time;
+        if (isNewer)
+            rows.push_back(copy.row);
+    }
+    return rows;
+}
+
+std::optional<bool> KeyHistory::follows(Partitioner partitioner, int partitions) const
+{
+    if (m_placedKeys.empty())
+        return std::nullopt;
+    const auto misplaced = std::ranges::count_if(m_placedKeys, [&](const auto &placed) {
+        return predictedPartition(partitioner, placed.first, partitions) != placed.second;
+    });
+    return misplaced * 4 <= std::ssize(m_placedKeys); // some may be from before partitions were added
+}
+
+} // namespace dlo::kafka

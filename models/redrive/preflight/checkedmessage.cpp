@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/checkedmessage.h"
+
+#include "change/chain/decoderchain.h"
+#include "json/jsonprecision.h"
+#include "payload/envelope.h"
+#include "redrive/fidelity.h"
+#include "redrive/outcomes.h"
+
+namespace dlo {
+
+void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
+{
+    const DeadLetter planned = plan.letters[row];
+    auto made = plan.requestFor(planned, rules.republish);
+    if (made)
+        return prepare(*std::move(made), rules);
+    hasRequest = false;
+    verdict.letter = planned.key();
+    close(Outcome::Refused, made.error());
+}
+
+void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
+{
+    request = std::move(made);
+    verdict = request.verdict();
+    isOpen = hasRequest = true;
+    isKnown = rules.known.mayContain(verdict.letter);
+    if (isSent())
+        inspectCopy(rules.can);
+    if (request.action == RedriveAction::Replay)
+        checkSchema(QByteArray::fromRawData(letter().payload.view().data(), letter().payload.size()), rules);
+    if (!request.pushes())
+        return;
+    message = prepareMessage(request, rules.can, rules.check, rules.key, rules.republish);
+    const OutgoingMessage &content = message.content;
+    verdict.newTransactionId = message.item.transactionId;
+    isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
+    isChanged = content.payload != content.unedited;
+    checkSchema(content.isSentDecrypted ? request.payload : content.payload, rules);
+    isMissed = rules.hasChange && request.payload == content.unedited;
+    const auto chain = rules.republish.chainOf(letter());
+    mayBeDecrypted = chain && chain->mayDecrypt() && letter().protection != Protection::Envelope;
+    changesEnvelope = isChanged && !chain && changesOnlyEnvelope(content.unedited, content.payload);
+    constexpr RedriveLanes::Row allCompared = 2000; // then a sample
+    if (isChanged && !rules.hasValuePerMessage && (row < allCompared || row % 97 == 0))
+        filled = filledFields(content.unedited, content.payload, rules.republish.schemasOf(letter(), queue()));
+}
+
+void CheckedMessage::inspectCopy(const Capabilities &can)
+{
+    const DeadLetter &own = letter();
+    // A broker that moves the message itself keeps it encrypted where the queue is (queen-http.md section 9).
+    isPlainText = request.action == RedriveAction::Replay ? isMoved() && own.protection == Protection::DecryptedByBroker
+                                                          : own.protection != Protection::Plain
+            && (isMoved() || !own.protectionAssumed) && !envelope::looksLikeOne(request.payload);
+    isReprinted = payloadRuleOf(own, request.action, can).why == FateReason::BrokerReprints;
+    mayBeRounded = isReprinted && (!own.payload.isPresent() || mayHaveRoundedNumbers(own.payload.view()));
+}
+
+void CheckedMessage::checkSchema(const QByteArray &payload, const Rules &rules)
+{
+    QStringList queues{verdict.letter.queue};
+    if (queue() != verdict.letter.queue)
+        queues += queue();
+    if (rules.schemas && rules.schemas->hasAny(queues))
+        schema = rules.schemas->check(queues, payload, rules.republish.schemasOf(letter(), queue()));
+}
+
+void CheckedMessage::close(Outcome outcome, const LetterRefusal &why, const std::optional<Error> &error)
+{
+    verdict.outcome = outcome;
+    verdict.code = why.code;
+    verdict.detail = why.detail;
+    verdict.error = error;
+    verdict.letterGone = outcome == Outcome::Gone;
+    isOpen = false;
+}
+
+void CheckedMessage::failToRead(Error error)
+{
+    error.mayHaveHappened = false;
+    close(outcomeOf(error), {}, error);
+}
+
+bool CheckedMessage::isMoved() const
+{
+    return request.to && (request.destination() != letter().home() || !letter().address.partition);
+}
+
+bool CheckedMessage::isEdited() const
+{
+    return (isChanged && request.payload != message.content.unedited) || request.headers.has_value();
+}
+
+} // namespace dlo

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/consumergroupcheck.h"
+
+#include "brokers/brokerregistry.h"
+
+namespace dlo {
+
+void ConsumerGroupCheck::add(const CheckedMessage &message)
+{
+    if (!message.isSent() || can().deadLetterQueues)
+        return;
+    Target &target = m_targets[message.queue()];
+    target.rows.push_back(message.row);
+    const DeadLetter &letter = message.letter();
+    const QString &id = letter.messageId.isEmpty() ? letter.rowId : letter.messageId;
+    target.messages.insert(id);
+    const Address &from = letter.address;
+    // A broker may list other failures, such as those of its timers, under a name of its own.
+    if (from.queue != message.queue() || from.group.isEmpty() || from.group == u"__timer__")
+        return;
+    target.rowsOfGroup[from.group].push_back(message.row);
+    target.failedIn[from.group].insert(id);
+    for (const QString &group : message.otherFailedGroups)
+        target.failedIn[group].insert(id);
+}
+
+void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
+                                     const std::vector<ConsumerGroup> &groups)
+{
+    QSet<QString> readers;
+    QMap<QString, qsizetype> duplicates; // by group
+    for (const ConsumerGroup &group : groups) {
+        if (group.queue != queue)
+            continue;
+        readers.insert(group.name);
+        // In another queue, the copy is new to every group.
+        if (const auto processed = target.messages.size() - target.failedIn.value(group.name).size();
+            processed > 0 && !target.failedIn.isEmpty())
+            duplicates.insert(group.name, processed);
+        if (group.conflates)
+            findings().add(Finding::about(finding::conflatingGroup, target.rows, {groupDisplayName(group.name)}));
+    }
+    const QString detail = tr("These groups did not fail the original, so they process it twice: %1.");
+    findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue})
+                       .because(duplicates.isEmpty() ? QString() : detail.arg(namelist::ofGroups(duplicates)))
+                       .warnsIf(!duplicates.isEmpty()));
+    for (const auto &[group, rows] : target.rowsOfGroup.asKeyValueRange()) {
+        if (!readers.contains(group))
+            findings().add(Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue}));
+    }
+}
+
+QCoro::Task<> ConsumerGroupCheck::finish()
+{
+    auto &groups = context().readings->groups;
+    if (!m_targets.isEmpty() && !groups && broker() && can().can(Ability::ListGroups)) {
+        if (auto listed = co_await broker()->groups())
+            groups = *std::move(listed);
+    }
+    for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange()) {
+        if (groups) {
+            checkTarget(queue, target, *groups);
+        } else {
+            findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue}).warnsIf(false));
+            findings().add({finding::groupsUnchecked, 0, {queue}});
+        }
+    }
+}
+
+} // namespace dlo

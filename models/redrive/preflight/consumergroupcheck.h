@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+
+#include <QCoreApplication>
+
+namespace dlo {
+
+//! Who receives the copies, on brokers whose dead letters belong to consumer groups.
+class ConsumerGroupCheck final : public PreflightCheck
+{
+    Q_DECLARE_TR_FUNCTIONS(ConsumerGroupCheck)
+public:
+    using PreflightCheck::PreflightCheck;
+
+    void add(const CheckedMessage &message) override;
+    QCoro::Task<> finish() override;
+
+private:
+    struct Target
+    {
+        Finding::Rows rows = {};
+        QSet<QString> messages = {}; //!< one message has a row for each group that failed it
+        QHash<QString, QSet<QString>> failedIn = {}; //!< the messages, by group
+        QMap<QString, Finding::Rows> rowsOfGroup = {}; //!< of those that go back to their queue
+    };
+
+    void checkTarget(const QString &queue, const Target &target, const std::vector<ConsumerGroup> &groups);
+
+    QMap<QString, Target> m_targets;
+};
+
+} // namespace dlo

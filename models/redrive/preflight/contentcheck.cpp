@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/contentcheck.h"
+
+#include "change/readablepayload.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+namespace dlo {
+
+void ContentCheck::add(const CheckedMessage &message)
+{
+    if (!message.isSent())
+        return;
+    ++m_sent;
+    report().republished.add(message.message.content, message.queue());
+    const bool isPlain = message.letter().protection == Protection::Plain;
+    if (message.schema.isViolated.value() == Observed::Yes) {
+        if (m_invalid.empty() && isPlain)
+            m_invalidExample = message.schema.example;
+        m_invalid.push_back(message.row);
+    }
+    m_unvalidated += message.schema.isViolated.value() == Observed::Unknown ? 1 : 0;
+    m_reprinted += message.isReprinted ? 1 : 0;
+    if (message.mayBeRounded)
+        m_rounded.push_back(message.row);
+    if (message.request.pushes() && !message.unknownFields.isEmpty()) {
+        m_withUnknownFields.push_back(message.row);
+        report().unknownFields.append(message.unknownFields);
+        report().unknownFields.removeDuplicates();
+    }
+    if (plan().action == RedriveAction::Push && isPlain
+        && size_t(report().pushed.size()) < PreflightReport::mostSamples)
+        report().pushed.append(message.message.content.payload);
+    checkChange(message);
+    checkEncryption(message);
+}
+
+void ContentCheck::checkChange(const CheckedMessage &message)
+{
+    if (message.isMissed)
+        m_missed.push_back(message.row);
+    if (message.changesEnvelope)
+        m_changedEnvelopes.push_back(message.row);
+    for (const FilledField &field : message.filled) {
+        if (m_filled.contains(field) && !m_filledTwice.contains(field.first))
+            m_filledTwice.append(field.first);
+        m_filled.insert(field);
+    }
+    if (message.isChanged && size_t(report().changed++) < PreflightReport::mostSamples)
+        addSample(message);
+}
+
+void ContentCheck::checkEncryption(const CheckedMessage &message)
+{
+    const OutgoingMessage &content = message.message.content;
+    const Protection protection = message.letter().protection;
+    report().mayDecrypt |= message.mayBeDecrypted;
+    if (content.plainText)
+        ++(content.isSentDecrypted ? m_sentDecrypted : m_encryptedAgain);
+    if (const auto &places = content.encryptedPlaces; message.isChanged)
+        m_mixesEncryption |= std::exchange(m_encryptedPlaces, places).value_or(places) != places;
+    // The broker has not decrypted it, so it moves the envelope itself (queen-http.md section 9).
+    if (plan().action == RedriveAction::Replay
+        && (protection == Protection::Envelope || protection == Protection::DecryptedHere))
+        m_movedEnvelopes.push_back(message.row);
+}
+
+void ContentCheck::addSample(const CheckedMessage &message)
+{
+    const OutgoingMessage &content = message.message.content;
+    if (message.letter().protection != Protection::Plain || content.plainText)
+        return report().samples.push_back({message.verdict.letter, true});
+    const SchemaContext schemas = RepublishRules::of(broker(), plan().ids).schemasOf(message.letter(), message.queue());
+    report().samples.push_back({message.verdict.letter, false, content.unedited, content.payload, schemas});
+}
+
+//! Where these are headers, the copy has them.
+void ContentCheck::describeLostProperties()
+{
+    if (can().deadLetterQueues || plan().action == RedriveAction::Push)
+        return;
+    const CopyRules &rules = plan().pushes() ? can().pushed : can().replayed;
+    if (rules.of(Trait::TraceId).fate == Fate::Lost)
+        findings().addCount(finding::traceIdLost, m_sent);
+    if (const Fate fate = rules.of(Trait::Producer).fate; fate == Fate::Lost || fate == Fate::New)
+        findings().addCount(finding::producerChanged, m_sent);
+}
+
+QCoro::Task<> ContentCheck::decodeSamples()
+{
+    auto decoding = QtConcurrent::run([samples = report().samples] mutable {
+        for (PreflightReport::Sample &sample : samples) {
+            const auto before = readPayload(sample.before, sample.schemas);
+            const auto after = readPayload(sample.after, sample.schemas);
+            if (before && after && !before->isDecrypted && before->text != after->text)
+                std::tie(sample.before, sample.after) = std::pair(before->text, after->text);
+        }
+        return samples;
+    });
+    report().samples = co_await qCoro(decoding).takeResult();
+}
+
+QCoro::Task<> ContentCheck::finish()
+{
+    const bool replayKeepsNumbers
+        = can().can(Ability::Replay) && can().replayed.of(Trait::Payload).why != FateReason::BrokerReprints;
+    findings().addRows(finding::unknownFields, m_withUnknownFields, {namelist::quoted(report().unknownFields)});
+    if (!m_rounded.empty())
+        findings().add(Finding::about(finding::numbersMayBeRounded, std::move(m_rounded))
+                           .because(replayKeepsNumbers ? tr("A replay keeps the exact numbers.") : QString()));
+    if (!m_invalid.empty())
+        findings().add(
+            Finding::about(finding::violatesSchema, std::move(m_invalid))
+                .because(m_invalidExample.isEmpty() ? QString() : tr("For example: %1").arg(m_invalidExample)));
+    findings().addIf(!m_filledTwice.isEmpty(), {finding::fillsOneValue, 0, {namelist::quoted(m_filledTwice)}});
+    findings().addRows(finding::changesNothing, std::move(m_missed));
+    findings().addRows(finding::changesEnvelope, std::move(m_changedEnvelopes));
+    findings().addRows(finding::movesEnvelope, std::move(m_movedEnvelopes));
+    findings().addCount(finding::sentDecrypted, m_sentDecrypted);
+    findings().addIf(m_mixesEncryption, {finding::mixedEncryption, report().changed});
+    findings().addCount(finding::schemaUnchecked, m_unvalidated);
+    findings().addCount(finding::jsonReprinted, m_reprinted);
+    findings().addCount(finding::encryptedAgain, m_encryptedAgain);
+    report().republished.describe(findings(), plan().copy.keepsRetryState);
+    describeLostProperties();
+    if (context().isDryRun && !report().samples.empty())
+        co_await decodeSamples();
+}
+
+} // namespace dlo

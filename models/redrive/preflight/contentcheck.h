@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+
+#include <QCoreApplication>
+
+namespace dlo {
+
+//! How the copies differ from their dead letters, and whether they are valid.
+class ContentCheck final : public PreflightCheck
+{
+    Q_DECLARE_TR_FUNCTIONS(ContentCheck)
+public:
+    using PreflightCheck::PreflightCheck;
+
+    void add(const CheckedMessage &message) override;
+    QCoro::Task<> finish() override;
+
+private:
+    void checkChange(const CheckedMessage &message);
+    void checkEncryption(const CheckedMessage &message);
+    void addSample(const CheckedMessage &message);
+    void describeLostProperties();
+    QCoro::Task<> decodeSamples();
+
+    Finding::Rows m_invalid;
+    QString m_invalidExample;
+    qsizetype m_unvalidated = 0;
+    Finding::Rows m_rounded;
+    Finding::Rows m_withUnknownFields;
+    Finding::Rows m_missed;
+    Finding::Rows m_changedEnvelopes;
+    Finding::Rows m_movedEnvelopes;
+    QSet<FilledField> m_filled;
+    QStringList m_filledTwice;
+    std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
+    qsizetype m_sent = 0;
+    qsizetype m_reprinted = 0;
+    qsizetype m_sentDecrypted = 0;
+    qsizetype m_encryptedAgain = 0;
+    bool m_mixesEncryption = false;
+};
+
+} // namespace dlo

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/destinationcheck.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+void DestinationCheck::add(const CheckedMessage &message)
+{
+    const DeadLetter &letter = message.letter();
+    if (can().deadLetterQueues && plan().action != RedriveAction::Push)
+        m_dlqs.insert(letter.address.queue);
+    if (!message.isSent())
+        return;
+    ++report().destinations[{message.queue(), plan().to ? plan().to->partition : QString()}];
+    Target &target = m_targets[message.queue()];
+    target.isElsewhere |= plan().action == RedriveAction::Push || message.queue() != letter.address.queue;
+    target.plainTexts += message.isPlainText ? 1 : 0;
+    target.hasMoved |= message.isPlainText && message.queue() != letter.home().queue;
+    m_moved += message.isMoved() && (!can().deadLetterQueues || !letter.sourceQueue.isEmpty()) ? 1 : 0;
+    m_restoresWithoutSource |= !plan().to && message.request.pushes() && context().isRestore(message);
+}
+
+QCoro::Task<QueueRole> DestinationCheck::roleOf(QString queue)
+{
+    QHash<QString, QueueRole> &roles = context().readings->roles;
+    if (broker() && !roles.contains(queue)) {
+        const auto role = co_await broker()->role(queue);
+        roles.insert(queue, role.value_or(QueueRole::Unknown));
+    }
+    co_return roles.value(queue, QueueRole::Unknown);
+}
+
+QCoro::Task<> DestinationCheck::checkRoles()
+{
+    for (const QString &dlq : std::as_const(m_dlqs))
+        findings().addIf(co_await roleOf(dlq) != QueueRole::DeadLetter, finding::liveQueue);
+    findings().addIf(m_restoresWithoutSource, finding::destinationIsOtherDlq);
+    if (!can().deadLetterQueues || plan().action != RedriveAction::Republish)
+        co_return;
+    for (const QStringList queues = m_targets.keys(); const QString &queue : queues) {
+        const QueueRole role = co_await roleOf(queue);
+        findings().addIf(role == QueueRole::DeadLetter, finding::destinationIsOtherDlq);
+        findings().addIf(role == QueueRole::Unknown && !plan().to, finding::destinationRoleUnchecked);
+    }
+}
+
+void DestinationCheck::checkTarget(const QString &queue, const Target &target)
+{
+    const auto &queues = context().readings->queues;
+    const Queue *known = nullptr;
+    if (queues) {
+        const auto found = std::ranges::find(*queues, queue, &Queue::name);
+        known = found == queues->cend() ? nullptr : &*found;
+    }
+    // A push creates a queue, unless dead letters have queues of their own.
+    if (target.isElsewhere && !known && !can().deadLetterQueues) {
+        if (queues)
+            report().newQueues.append(queue);
+        else
+            findings().add(
+                Finding(finding::destinationUnchecked, 0, {queue}).because(tr("If it does not, sending creates it.")));
+    }
+    if (target.plainTexts == 0)
+        return;
+    const auto encrypts = known ? known->encrypted : std::nullopt;
+    const QString detail = !encrypts ? tr("It is unknown whether the destination queue encrypts them at rest.")
+        : *encrypts ? tr("The destination queue encrypts them again, but only if the broker has a key.")
+                    : tr("The destination queue stores them unencrypted.");
+    findings().add(
+        Finding(finding::plainText, target.plainTexts).because(detail).warnsIf(!encrypts.value_or(!target.hasMoved)));
+}
+
+QCoro::Task<> DestinationCheck::finish()
+{
+    co_await checkRoles();
+    // Where dead letters have queues of their own, Broker::accepts() refuses a destination that does not exist.
+    if (!context().readings->queues && !can().deadLetterQueues && can().can(Ability::ListQueues) && broker()
+        && !m_targets.isEmpty() && (plan().to || plan().pushes())) {
+        if (auto queues = co_await broker()->queues())
+            context().readings->queues = *std::move(queues);
+    }
+    for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange())
+        checkTarget(queue, target);
+    if (!report().newQueues.isEmpty())
+        findings().add({finding::newQueue, 0, {namelist::quoted(report().newQueues)}});
+    findings().addCount(finding::otherDestination, m_moved);
+    findings().addIf(!m_targets.isEmpty() && can().deadLetterQueues && can().settlement == Settlement::Delete,
+                     finding::permissionUnchecked);
+}
+
+} // namespace dlo

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/duplicatecheck.h"
+
+#include "journal/entries/twinremovals.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+void DuplicateCheck::add(const CheckedMessage &message)
+{
+    if (!message.isSent())
+        return;
+    ++m_sent;
+    const DeadLetter &letter = message.letter();
+    const bool isRepublished = plan().action == RedriveAction::Republish;
+    if (isRepublished && m_pairs.add(letter, message.queue(), message.message.item.transactionId, can()))
+        m_seconds.push_back(message.row);
+    if (letter.protection == Protection::DecryptedByBroker && letter.messageId.isEmpty()
+        && m_pairs.addDecrypted(letter, message.request.payload))
+        m_seconds.push_back(message.row);
+    if (!isRepublished || !message.isKnown || !broker())
+        return;
+    if (const auto twins = broker()->twinsOf(message.verdict.letter); twins && twins->count > 1)
+        m_twins.insert(twins->content, message.verdict.letter);
+}
+
+//! Identical messages are renumbered, so only their count shows that a broker crash has brought some back.
+QCoro::Task<> DuplicateCheck::findReturnedTwins()
+{
+    const auto countOf = [this](const LetterKey &key) {
+        return broker() ? broker()->twinsOf(key).value_or(Broker::Twins()).count : 0;
+    };
+    for (const auto &[content, key] : std::as_const(m_twins).asKeyValueRange()) {
+        if (!context().journal)
+            co_return;
+        const JournalEntry entry{.broker = context().origin.broker, .letter = key};
+        const auto removed = co_await twinRemovals(context().journal, entry, content);
+        const auto accountsForAll
+            = [&](const TwinRemoval &each) { return countOf(each.letter) >= std::ssize(*removed) + countOf(key); };
+        if (!removed || (!removed->empty() && std::ranges::none_of(*removed, accountsForAll)))
+            co_return findings().add(finding::identicalSent);
+    }
+}
+
+QCoro::Task<> DuplicateCheck::finish()
+{
+    findings().addRows(finding::originalAndCopy, std::move(m_seconds));
+    // Our own pushes carry an ID that the broker knows again; its own old replay does not (queen-http.md 3.1).
+    if (plan().action == RedriveAction::Replay && can().replay == ReplayKind::PushThenDelete)
+        findings().addCount(finding::mayDuplicate, m_sent);
+    co_await findReturnedTwins();
+}
+
+} // namespace dlo

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+#include "redrive/preflight/copypairs.h"
+
+namespace dlo {
+
+//! Whether a consumer would get a message that it has had already.
+class DuplicateCheck final : public PreflightCheck
+{
+public:
+    using PreflightCheck::PreflightCheck;
+
+    void add(const CheckedMessage &message) override;
+    QCoro::Task<> finish() override;
+
+private:
+    QCoro::Task<> findReturnedTwins();
+
+    CopyPairs m_pairs;
+    Finding::Rows m_seconds; //!< of those pairs
+    QHash<QString, LetterKey> m_twins; //!< one of each set of identical messages, by Broker::Twins::content
+    qsizetype m_sent = 0;
+};
+
+} // namespace dlo

@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/ordercheck.h"
+
+#include "brokers/queueroles.h"
+#include "letters/entrylist.h"
+#include "redrive/plantotals.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+namespace dlo {
+
+OrderCheck::OrderCheck(PreflightContext &shared)
+    : PreflightCheck(shared)
+    , m_isSent(plan().letters.size())
+    , m_withinPlan(RedriveLanes::orderOf(can()))
+{
+    if (shared.usesLoadedList() && plan().action != RedriveAction::Remove)
+        std::ignore = compareWithLoadedList(); // beside the other checks
+}
+
+void OrderCheck::add(const CheckedMessage &message)
+{
+    if (!message.isSent())
+        return;
+    m_isSent[message.row] = true;
+    if (plan().pushes())
+        m_withinPlan.addSent(message.letter(), message.row, message.row);
+    checkPositions(message);
+    checkRedrives(message, orderKeyOf(message.letter()));
+    if (plan().pace.keepOrder && m_offsetReuse.add(message.letter(), message.message.content.unedited))
+        m_reusesOffsets = true;
+}
+
+void OrderCheck::addLeft(RedriveLanes::Row row)
+{
+    if (plan().pushes())
+        m_withinPlan.addLeft(plan().letters[row], row);
+}
+
+void OrderCheck::checkPositions(const CheckedMessage &message)
+{
+    const DeadLetter &letter = message.letter();
+    const Destination &to = message.verdict.to;
+    const bool keepsOrder = plan().pace.keepOrder;
+    const bool isRecord = letter.isLogRecord();
+    const bool isAtRisk = keepsOrder
+        ? letter.sequence.isEmpty() && (isRecord || (!letter.address.group.isEmpty() && !letter.enqueuedAt))
+        : can().listsInQueueOrder || can().numbersPartitions || !to.partition.isEmpty();
+    if (!isAtRisk || m_lacksPositions)
+        return;
+    // Without positions, the order is known only within one consumer group, or one partition of the DLQ.
+    // A record that names its source but no offset there may have passed through retry topics.
+    const auto partition
+        = keepsOrder && isRecord ? std::pair(to.queue, to.partition) : RedriveLanes::partitionOf(letter);
+    const QString &list = isRecord ? letter.address.partitionId : letter.address.group;
+    if (const auto earlier = m_lists.constFind(partition); earlier == m_lists.cend())
+        m_lists.insert(partition, list);
+    else if (!keepsOrder)
+        m_unordered.insert(to.queue);
+    else
+        m_lacksPositions = *earlier != list || (isRecord && !letter.sourceQueue.isEmpty());
+}
+
+void OrderCheck::checkRedrives(const CheckedMessage &message, std::optional<size_t> key)
+{
+    const bool isCounted = plan().pace.keepOrder && !context().isRestore(message)
+        && (can().deadLetterQueues || !context().readings->redrives.value_or(QHash<LetterKey, int>()).isEmpty());
+    const int redrives = isCounted ? context().redrivesOf(message) : 0;
+    if (key) {
+        const auto earlier = m_redrivesOfKey.constFind(*key);
+        m_sharingKey += earlier == m_redrivesOfKey.cend() ? 0 : 1;
+        if (earlier != m_redrivesOfKey.cend() && *earlier != redrives)
+            m_afterRedrive.sameKey.afterRedrive.push_back(message.row);
+        m_redrivesOfKey.insert(*key, redrives);
+    }
+    if (!isCounted)
+        return;
+    const auto lane = RedriveLanes::partitionOf(message.letter());
+    if (m_redrivesInLane.value(lane, redrives) != redrives)
+        m_afterRedrive.sameQueue.afterRedrive.push_back(message.row);
+    m_redrivesInLane.insert(lane, redrives);
+}
+
+QFuture<Overtaking> OrderCheck::compareWithLoadedList() const
+{
+    PreflightReadings &readings = *context().readings;
+    const LoadedList &list = context().listed;
+    if (std::exchange(readings.coverage, list.coverage) == list.coverage && readings.overtakesListed)
+        return *readings.overtakesListed;
+    return readings.overtakesListed.emplace(
+        QtConcurrent::run([letters = plan().letters, listed = list.entries, order = RedriveLanes::orderOf(can())] {
+            const Selection planned(letters);
+            const auto isPlanned = [&planned](const LetterEntry &entry) { return planned.contains(entry); };
+            if (std::all_of(listed->begin(), listed->end(), isPlanned))
+                return Overtaking();
+            QSet<RedriveLanes::Partition> partitions;
+            for (size_t row = 0; row < letters.size(); ++row)
+                partitions.insert(RedriveLanes::partitionOf(letters.columns(row)));
+            OvertakeCheck check(order);
+            for (const auto &entry : *listed) {
+                // The records of one key can be in several partitions.
+                if (order != RedriveLanes::Order::OfLog
+                    && !partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry))))
+                    continue;
+                if (isPlanned(entry))
+                    check.addSent(entry.letter(), planned.rowOf(entry.key()), entry.listPosition());
+                else
+                    check.addLeft(entry.letter(), entry.listPosition());
+            }
+            return check.result(letters);
+        }));
+}
+
+QCoro::Task<> OrderCheck::findOvertaken()
+{
+    const LoadedList &list = context().listed;
+    const auto presence = context().readings->presence;
+    const bool isPush = plan().action == RedriveAction::Push;
+    const bool isFreeToRead = can().reading == ReadEffect::None;
+    bool isIncomplete = false;
+    // Nothing else reads the DLQ for a push, whose messages may still be in it.
+    if (const DeadLetter first = plan().letters.front();
+        isPush && !list.entries && isFreeToRead && !first.address.partitionId.isEmpty()) {
+        const auto found
+            = co_await presence->lookUp(context().broker, first, PreflightContext::readingAge, Redriver::listTimeout);
+        isIncomplete = !found && found.error().kind != ErrorKind::NotFound;
+    }
+    const auto read = presence->overtakeChecks();
+    if (read.empty() && list.entries) {
+        const Overtaking listed = co_await compareWithLoadedList();
+        m_afterRedrive.merge(listed);
+    }
+    auto comparing = QtConcurrent::run([this, &read] {
+        Overtaking found = std::move(m_afterRedrive);
+        found.merge(m_withinPlan.result(plan().letters));
+        for (const auto &check : read)
+            found.merge(check->result(plan().letters));
+        found.keepOnly(m_isSent);
+        return found;
+    });
+    auto found = co_await qCoro(comparing).takeResult();
+    const Findings described = co_await Overtaking::describe(std::move(found), broker(), plan().letters);
+    for (const Finding &each : described)
+        findings().add(each);
+
+    const auto isPlanned = [this](const LetterEntry &entry) { return entry.key() == plan().letters.anyKey(); };
+    const bool isUnlisted = read.empty() && list.entries && list.coverage == LoadedList::Coverage::None && !isFreeToRead
+        && plan().pace.keepOrder && !isPush && std::none_of(list.entries->begin(), list.entries->end(), isPlanned);
+    const bool isUnread
+        = isFreeToRead && context().isPresenceUnchecked && list.coverage != LoadedList::Coverage::Queues;
+    findings().addIf(!described.warnsOf(finding::overtakes)
+                         && (isIncomplete || isUnlisted || isUnread || presence->hasUnreadableRows()),
+                     finding::mayOvertake);
+}
+
+//! The message groups of a standard queue have no order.
+QCoro::Task<> OrderCheck::findUnordered()
+{
+    QHash<QString, bool> &isStandard = context().readings->isStandard;
+    const bool hasQueueTypes = can().deadLetterQueues && !can().numbersPartitions && !can().listsInQueueOrder;
+    for (const QString &queue : std::as_const(m_unordered)) {
+        if (hasQueueTypes && broker() && !isStandard.contains(queue)) {
+            const QStringList names{queue};
+            const auto found = co_await broker()->queuesNamed(names);
+            isStandard.insert(queue, found && isStandardQueue(*found, queue));
+        }
+        if (!isStandard.value(queue))
+            findings().add(Finding(finding::unordered, m_sharingKey).warnsIf(m_sharingKey > 0 || hasQueueTypes));
+    }
+}
+
+QCoro::Task<> OrderCheck::finish()
+{
+    if (!std::ranges::contains(m_isSent, true))
+        co_return;
+    findings().addIf(m_reusesOffsets,
+                     Finding(finding::orderUnchecked, m_sharingKey)
+                         .because(tr("Source offsets were reused, as after a topic is recreated."))
+                         .warnsIf(m_sharingKey > 0));
+    findings().addIf(
+        m_lacksPositions,
+        Finding(finding::orderUnchecked).because(tr("The messages have no source offsets.")).warnsIf(false));
+    co_await findUnordered();
+    co_await findOvertaken();
+}
+
+} // namespace dlo

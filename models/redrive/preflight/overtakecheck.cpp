@@ -1,0 +1,210 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/overtakecheck.h"
+
+#include "brokers/broker.h"
+#include "brokers/findingtypes.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace dlo {
+
+namespace {
+
+std::pair<qint64, QString> messageInAllGroups(const DeadLetter &letter)
+{
+    if (!letter.sequence.isEmpty())
+        return {letter.sequence.toLongLong(), {}};
+    return {letter.enqueuedAt.value_or(0), letter.messageId + letter.transactionId};
+}
+
+} // namespace
+
+void Overtaking::merge(const Overtaking &other)
+{
+    for (const auto scope : {&Overtaking::sameKey, &Overtaking::sameQueue}) {
+        for (const auto list : {&Rows::certain, &Rows::afterRedrive})
+            std::ranges::copy(other.*scope.*list, std::back_inserter(this->*scope.*list));
+    }
+    isUnchecked = isUnchecked || other.isUnchecked;
+}
+
+void Overtaking::keepOnly(const std::vector<bool> &isSent)
+{
+    for (Finding::Rows *rows : {&sameKey.certain, &sameKey.afterRedrive, &sameQueue.certain, &sameQueue.afterRedrive})
+        std::erase_if(*rows, [&isSent](quint32 row) { return !isSent[row]; });
+}
+
+QCoro::Task<Findings> Overtaking::describe(Overtaking found, QPointer<Broker> broker, PlannedLetters letters)
+{
+    const Finding::Rows &any = found.sameQueue.certain.empty() ? found.sameQueue.afterRedrive : found.sameQueue.certain;
+    if (!any.empty() && broker && broker->info().capabilities.listsInQueueOrder) {
+        const QStringList names{letters[any.front()].home().queue};
+        const auto sources = (co_await broker->queuesNamed(names)).value_or(std::vector<Queue>());
+        if (std::ranges::any_of(sources, &Queue::hasSingleActiveConsumer))
+            std::swap(found.sameKey, found.sameQueue);
+    }
+    Findings findings;
+    const auto add = [&](const FindingType &type, Finding::Rows Rows::*list) {
+        const bool matters = !(found.sameKey.*list).empty();
+        Finding::Rows &rows = (matters ? found.sameKey : found.sameQueue).*list;
+        if (!rows.empty())
+            findings.add(Finding::about(type, std::move(rows)).warnsIf(matters));
+    };
+    add(finding::overtakes, &Rows::certain);
+    add(finding::orderAfterRedrive, &Rows::afterRedrive);
+    if (found.isUnchecked)
+        findings.add(Finding(finding::orderUnchecked)
+                         .because(QCoreApplication::translate(
+                             "Finding", "Dead letters of other consumer groups stay, and have no offsets to compare."))
+                         .warnsIf(false));
+    co_return findings;
+}
+
+//! A record that failed before another was produced is the older one, even if its topic was recreated since.
+std::optional<EpochMs> OvertakeCheck::comparableTime(const DeadLetter &letter, bool isSent) const
+{
+    if (m_order == RedriveLanes::Order::OfLog && letter.enqueuedAt && letter.failureTime() > letter.enqueuedAt)
+        return isSent ? letter.enqueuedAt : letter.failureTime();
+    return m_order == RedriveLanes::Order::OfQueue ? letter.enqueuedAt : std::nullopt;
+}
+
+SourcePosition OvertakeCheck::positionOf(const DeadLetter &letter, Row place) const
+{
+    if (m_order == RedriveLanes::Order::OfLog && !letter.sequence.isEmpty()) // duplicates are one message
+        return {letter.sequence.size(), letter.sequence, {}, {}, {}, {}, {}, 0};
+    return sourcePositionOf(letter, place, m_order);
+}
+
+//! Null if \a letter has no place in any order.
+OvertakeCheck::Lane *OvertakeCheck::laneFor(const DeadLetter &letter, bool isSent, std::optional<Row> row)
+{
+    const bool isOrdered = m_order == RedriveLanes::Order::OfQueue || m_order == RedriveLanes::Order::OfLog
+        || !letter.address.group.isEmpty() || (!letter.sequence.isEmpty() && !letter.origin().partition.isEmpty());
+    if (!isOrdered || !letter.handling.isOpen())
+        return nullptr;
+    m_hasLeft = m_hasLeft || !isSent;
+    const bool isRecord = letter.isLogRecord();
+    if (const auto key = isRecord ? orderKeyOf(letter) : std::nullopt) {
+        const bool hasOffset = !letter.sequence.isEmpty();
+        const QString &partitionId = letter.address.partitionId;
+        m_keyed.push_back({*key, qHashMulti(0, hasOffset, hasOffset ? letter.origin().partition : partitionId),
+                           hasOffset ? letter.sequence.toLongLong()
+                                     : QStringView(letter.messageId).mid(partitionId.size() + 1).toLongLong(),
+                           comparableTime(letter, isSent), letter.failedAt.value_or(0), knownRedrives(letter), isSent,
+                           row});
+    }
+    Partition &partition = m_partitions[RedriveLanes::partitionOf(letter)];
+    if (!letter.address.group.isEmpty() || isRecord) {
+        partition.groups.insert(letter.failedGroup());
+        partition.hasPositions &= !letter.sequence.isEmpty() || (letter.enqueuedAt && !isRecord);
+        (isSent ? partition.sent : partition.left).push_back(messageInAllGroups(letter));
+    }
+    return &partition.lanes[{letter.sourceQueue, letter.failedGroup()}][knownRedrives(letter)];
+}
+
+void OvertakeCheck::addSent(const DeadLetter &letter, std::optional<Row> row, std::optional<Row> place)
+{
+    const Row at = place.value_or(m_places++);
+    if (Lane *lane = laneFor(letter, true, row); lane && row)
+        lane->sent.emplace_back(*row, at);
+}
+
+void OvertakeCheck::addLeft(const DeadLetter &letter, std::optional<Row> place)
+{
+    const Row at = place.value_or(m_places++);
+    Lane *lane = laneFor(letter, false, std::nullopt);
+    if (!lane)
+        return;
+    if (auto position = positionOf(letter, at); !lane->oldestLeft || position < *lane->oldestLeft)
+        lane->oldestLeft = std::move(position);
+    lane->earliestLeft = std::min(lane->earliestLeft, comparableTime(letter, false).value_or(lane->earliestLeft));
+}
+
+std::optional<OvertakeCheck::Message> OvertakeCheck::Partition::oldestLeftInAllGroups() const
+{
+    if (groups.size() < 2 || left.empty() || sent.empty())
+        return std::nullopt;
+    const QSet<Message> copied(sent.begin(), sent.end());
+    std::optional<Message> oldest;
+    for (const Message &message : left) {
+        if ((!oldest || message < *oldest) && !copied.contains(message))
+            oldest = message;
+    }
+    return oldest;
+}
+
+void OvertakeCheck::compareLanes(const Partition &partition, const PlannedLetters &letters, Overtaking &found) const
+{
+    auto oldestOfAll = partition.oldestLeftInAllGroups();
+    if (oldestOfAll && !partition.hasPositions) {
+        found.isUnchecked = true;
+        oldestOfAll.reset();
+    }
+    for (const auto &byRedrives : partition.lanes | std::views::values) {
+        const auto lanesWithLeft
+            = std::ranges::count_if(byRedrives, [](const auto &each) { return each.second.oldestLeft.has_value(); });
+        if (lanesWithLeft == 0 && !oldestOfAll)
+            continue;
+        for (const Lane &lane : byRedrives | std::views::values) {
+            for (const auto &[row, place] : lane.sent) {
+                const DeadLetter letter = letters[row];
+                // Records are compared by their keys instead.
+                Overtaking::Rows &rows = !letter.isLogRecord() && orderKeyOf(letter) ? found.sameKey : found.sameQueue;
+                if ((lane.oldestLeft && *lane.oldestLeft < positionOf(letter, place))
+                    || lane.earliestLeft < comparableTime(letter, true)
+                    || (oldestOfAll && *oldestOfAll < messageInAllGroups(letter)))
+                    rows.certain.push_back(row);
+                else if (lanesWithLeft > (lane.oldestLeft ? 1 : 0))
+                    rows.afterRedrive.push_back(row);
+            }
+        }
+    }
+}
+
+void OvertakeCheck::compareKeys(Overtaking::Rows &found) const
+{
+    std::vector<KeyedRecord> records = m_keyed;
+    std::ranges::sort(records, {},
+                      [](const KeyedRecord &of) { return std::tuple(of.key, of.log, of.offset, !of.isSent); });
+    for (const auto ofKey :
+         records | std::views::chunk_by([](const auto &a, const auto &b) { return a.key == b.key; })) {
+        std::map<std::pair<size_t, int>, KeyedRecord> oldestLeft; // by log and redrives
+        const KeyedRecord *sent = nullptr; // it precedes the other dead letters of its message
+        for (const KeyedRecord &record : ofKey) {
+            if (record.isSent)
+                sent = &record;
+            else if (!sent || sent->log != record.log || sent->offset != record.offset) {
+                KeyedRecord &oldest = oldestLeft.try_emplace({record.log, record.redrives}, record).first->second;
+                oldest.time = record.time && oldest.time ? std::min(record.time, oldest.time) : oldest.time;
+            }
+        }
+        for (const KeyedRecord &record : ofKey) {
+            const auto precedes = [&record](const KeyedRecord &left) {
+                return left.redrives == record.redrives
+                    && ((left.log == record.log ? left.offset < record.offset : left.failedAt < record.failedAt)
+                        || (left.time && left.time < record.time));
+            };
+            const auto lostItsPlace = [&record](const KeyedRecord &left) { return left.redrives != record.redrives; };
+            if (record.row && std::ranges::any_of(oldestLeft | std::views::values, precedes))
+                found.certain.push_back(*record.row);
+            else if (record.row && std::ranges::any_of(oldestLeft | std::views::values, lostItsPlace))
+                found.afterRedrive.push_back(*record.row);
+        }
+    }
+}
+
+Overtaking OvertakeCheck::result(const PlannedLetters &letters) const
+{
+    Overtaking found;
+    if (!m_hasLeft)
+        return found;
+    for (const Partition &partition : m_partitions | std::views::values)
+        compareLanes(partition, letters, found);
+    compareKeys(found.sameKey);
+    return found;
+}
+
+} // namespace dlo

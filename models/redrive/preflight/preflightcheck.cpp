@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/preflightcheck.h"
+
+#include "brokers/messageidentity.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+int PreflightContext::redrivesOf(const CheckedMessage &message) const
+{
+    const LetterKey &key = message.verdict.letter;
+    int redrives = knownRedrives(message.letter());
+    if (readings->redrives && !readings->redrives->isEmpty())
+        redrives = std::max(redrives, readings->redrives->value(addressOf(key).value_or(key)));
+    for (const Header &header : message.message.content.ownHeaders) { // a file may have only this
+        if (header.value && header.name == QLatin1StringView("x-dlo-redrives"))
+            redrives = std::max(redrives, header.value->toInt());
+    }
+    return redrives;
+}
+
+} // namespace dlo

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/removalcheck.h"
+
+#include "journal/entries/journalrow.h"
+#include "redrive/preconditions.h"
+
+namespace dlo {
+
+void RemovalCheck::add(const CheckedMessage &message)
+{
+    ++m_processed;
+    if (!message.request.removes() || message.removal.kind == RemovalDecision::Kind::Defer)
+        return;
+    const DeadLetter &own = message.letter();
+    const bool deletes = !message.isSent();
+    const auto isLost = [](const DeadLetter &row) { return journalrow::payloadKept(row) != journalrow::Kept; };
+    const bool isReadLater = plan().payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept;
+    const bool isReplaced = (message.isChanged || message.message.content.isUnwrapped) && own.payload.isPresent();
+    ++report().removed;
+    report().irreversible += (deletes || isReplaced) && !isReadLater && isLost(own) ? 1 : 0;
+    report().withSideEffects += message.verdict.alsoRemoved.isEmpty() ? 0 : 1;
+    for (const TakenAlong &other : message.removal.takenAlong) {
+        report().irreversible += (deletes || other.isOtherMessage) && isLost(other.letter) ? 1 : 0;
+        report().removed += other.isSideEffect ? 0 : 1;
+        m_otherMessages += other.isOtherMessage ? 1 : 0;
+    }
+    m_unchecked += message.removal.mayBeMore ? 1 : 0;
+}
+
+QCoro::Task<> RemovalCheck::finish()
+{
+    if (const qsizetype lost = report().irreversible; lost > 0)
+        findings().add(Finding(finding::irreversible, lost)
+                           .because(tr("The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not "
+                                       "provided by the broker.",
+                                       nullptr, int(lost))));
+    if (!report().alsoRemoved.isEmpty())
+        findings().add({finding::sideEffects, report().withSideEffects, {namelist::ofGroups(report().alsoRemoved)}});
+    findings().addCount(finding::otherMessages, m_otherMessages);
+    findings().addCount(finding::sideEffectsUnchecked, m_unchecked);
+    if (preconditions::reach(can(), plan().action, plan().removeOriginal) == RemovalReach::LiveMessage)
+        findings().addCount(finding::liveMessage, m_processed);
+    const bool removes = m_processed > 0 && removesLetter(plan().action, plan().removeOriginal);
+    // What else an acknowledgement costs depends on the queue: the broker's preview says it.
+    findings().addIf(removes && can().deadLetterQueues && can().settlement == Settlement::Delete,
+                     finding::receivesOthers);
+    const bool hasTwoSteps
+        = plan().action == RedriveAction::Replay ? can().replay == ReplayKind::PushThenDelete : plan().pushes();
+    findings().addIf(removes && hasTwoSteps,
+                     Finding(finding::notAtomic)
+                         .because(report().settlement == Settlement::MarkHandled
+                                      ? tr("Then the original is marked as redriven. It stays on the broker.")
+                                      : tr("Then the original is deleted. If that fails, it stays in the DLQ.")));
+    co_return;
+}
+
+} // namespace dlo

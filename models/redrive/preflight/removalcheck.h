@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+
+#include <QCoreApplication>
+
+namespace dlo {
+
+//! What removing the dead letters takes with it, and what the trash cannot bring back.
+class RemovalCheck final : public PreflightCheck
+{
+    Q_DECLARE_TR_FUNCTIONS(RemovalCheck)
+public:
+    using PreflightCheck::PreflightCheck;
+
+    void add(const CheckedMessage &message) override;
+    QCoro::Task<> finish() override;
+
+private:
+    qsizetype m_processed = 0;
+    qsizetype m_otherMessages = 0; //!< different messages with the same transaction ID
+    qsizetype m_unchecked = 0;
+};
+
+} // namespace dlo

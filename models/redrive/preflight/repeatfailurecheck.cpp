@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/repeatfailurecheck.h"
+
+#include "letters/entrylist.h"
+#include "redrive/failurequeues.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+namespace dlo {
+
+RepeatFailureCheck::RepeatFailureCheck(PreflightContext &shared)
+    : PreflightCheck(shared)
+{
+    const bool isListed = shared.listed.entries && shared.listed.coverage != LoadedList::Coverage::None;
+    if (const EpochMs readAt = isListed ? shared.listed.readAt : plan().madeAt; readAt > 0)
+        m_planned = RecentFailures(readAt);
+}
+
+void RepeatFailureCheck::add(const CheckedMessage &message)
+{
+    constexpr int loopingRedrives = 3;
+    if (!message.isSent())
+        return;
+    const DeadLetter &letter = message.letter();
+    if (context().listed.coverage == LoadedList::Coverage::None)
+        m_planned.add(letter);
+    if (context().isRestore(message))
+        return;
+    if (context().redrivesOf(message) >= loopingRedrives)
+        m_looping.push_back(message.row);
+    m_needsPolicy[message.queue()] |= can().deadLetterQueues && failurequeues::wasMovedByPolicy(letter);
+    if (!message.isEdited()
+        && (message.queue() == letter.home().queue || (can().deadLetterQueues && letter.sourceQueue.isEmpty())))
+        m_unchanged.push_back(message.row);
+}
+
+QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
+{
+    constexpr EpochMs longestCurrent = 60'000; // the cause may have been fixed since an older read
+    auto reads = context().readings->presence->recentFailures();
+    const bool isRead = !reads.empty();
+    const auto listed = isRead ? nullptr : context().listed.entries;
+    if (!isRead)
+        reads.push_back(std::move(m_planned));
+    auto searching = QtConcurrent::run([this, &reads, listed] {
+        if (listed)
+            reads.front().add(*listed);
+        std::erase_if(reads, [](RecentFailures &read) { return !read.latest(); });
+        std::ranges::sort(m_unchanged); // the order in memory
+        std::erase_if(m_unchanged, [&](quint32 row) {
+            return std::ranges::none_of(reads, [&](RecentFailures &read) {
+                return plan().letters.visit(row, [&read](const auto &letter) { return read.isOccurring(letter); });
+            });
+        });
+    });
+    co_await qCoro(searching).waitForFinished();
+    if (m_unchanged.empty())
+        co_return;
+    const bool isCurrent = context().startedAt - reads.front().readAt() <= longestCurrent;
+    findings().add(Finding::about(finding::stillOccurring, std::move(m_unchanged))
+                       .because(isCurrent ? QString() : tr("That was so when the DLQ was last read."))
+                       .warnsIf(isCurrent));
+}
+
+QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
+{
+    QString why;
+    if (!can().deadLetterQueues && broker()) {
+        if ((co_await broker()->mayDropFailures(queue)).value_or(false))
+            why = tr("Its DLQ is turned off.");
+    } else if (needsPolicy && !context().preview && broker()) { // a broker's own preview knows its routes
+        const QStringList names{broker()->canonicalName(queue).value_or(queue)};
+        const auto found = (co_await broker()->cachedQueues(names, context().startedAt)).value_or(std::vector<Queue>());
+        const auto destination = std::ranges::find(found, names.front(), &Queue::name);
+        if (destination != found.end() && destination->pending && !destination->policy
+            && !destination->isDeadLetterQueue())
+            why = tr("It has no redrive policy, so the message stays there until it expires.");
+    }
+    if (!why.isEmpty())
+        findings().add(Finding(finding::noDeadLetterQueue, 0, {queue}).because(why));
+    if (!why.isEmpty() || (context().preview && context().preview->losesFailures(queue, needsPolicy)))
+        report().unverifiable.insert(queue);
+}
+
+QCoro::Task<> RepeatFailureCheck::finish()
+{
+    findings().addRows(finding::redriveLoop, std::move(m_looping));
+    for (const auto &[queue, needsPolicy] : std::as_const(m_needsPolicy).asKeyValueRange())
+        co_await checkWayBack(queue, needsPolicy);
+    if (!m_unchanged.empty())
+        co_await findOccurringCauses();
+}
+
+} // namespace dlo

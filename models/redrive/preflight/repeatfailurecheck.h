@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+
+#include <QCoreApplication>
+
+namespace dlo {
+
+//! Whether the messages are likely to fail again, and whether they would then reach a DLQ.
+class RepeatFailureCheck final : public PreflightCheck
+{
+    Q_DECLARE_TR_FUNCTIONS(RepeatFailureCheck)
+public:
+    explicit RepeatFailureCheck(PreflightContext &shared);
+
+    void add(const CheckedMessage &message) override;
+    QCoro::Task<> finish() override;
+
+private:
+    QCoro::Task<> findOccurringCauses();
+    QCoro::Task<> checkWayBack(QString queue, bool needsPolicy);
+
+    Finding::Rows m_looping;
+    Finding::Rows m_unchanged; //!< that go back to where they failed
+    RecentFailures m_planned; //!< for when the DLQ is not read
+    //! By destination: the broker dead-lettered one of its messages, so its consumer does not move failures itself.
+    QMap<QString, bool> m_needsPolicy;
+};
+
+} // namespace dlo

@@ -1,0 +1,121 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ordinary Kafka setups."""
+
+import base64
+import json
+import unittest
+
+from healthy_case import ORDERS, REDRIVEN, HealthyCase, body
+from kafka_case import KafkaCase, spring_headers
+
+
+def connect_headers(topic, partition, offset):
+    origin = {"topic": topic, "partition": partition, "offset": offset}
+    failure = {"connector.name": "sink", "exception.message": "No response"}
+    return {
+        f"__connect.errors.{name}": str(value).encode()
+        for name, value in (origin | failure).items()
+    }
+
+
+def own_headers(topic, partition, offset):
+    origin = {"topic": topic, "partition": partition, "offset": offset}
+    return {f"x-original-{name}": str(value).encode() for name, value in origin.items()}
+
+
+def no_headers(*_):
+    return {}
+
+
+class HealthyKafka(HealthyCase, KafkaCase):
+    def fail_orders(self, headers, dlq="payments-dlt", key="order-{n}"):
+        self.create("payments", dlq)
+        self.dlq = self.prefix + dlq
+        sent = [
+            {"key": key.format(n=n, third=n % 3).encode(), "value": body(n).encode()}
+            for n in ORDERS
+        ]
+        self.kafka.produce(self.source, sent)
+        stored = {
+            json.loads(base64.b64decode(each["value"]))["n"]: each
+            for each in self.call("records", self.source)
+        }
+        for number, record in enumerate(sent):
+            origin = (stored[number]["partition"], stored[number]["offset"])
+            record["headers"] = [
+                {"name": name, "value": value}
+                for name, value in headers(self.source, *origin).items()
+            ]
+        self.kafka.produce(self.dlq, sent)
+        self.commit("billing", self.source)
+
+    def commit(self, group, topic):
+        ends = {
+            each["partition"]: each["offset"] + 1
+            for each in self.call("records", topic)
+        }
+        for partition, end in ends.items():
+            self.call("commit", self.prefix + group, topic, partition, end)
+
+    def assert_delivered(self, redriven=REDRIVEN):
+        stored = [(partition, value["n"]) for partition, value in self.stored()]
+        self.assertCountEqual([n for _, n in stored], [*ORDERS, *redriven])
+        self.assertEqual(len(set(stored)), len(ORDERS))  # each in its own partition
+
+    def test_spring(self):
+        self.fail_orders(spring_headers)
+        self.commit("billing-dlt", self.dlq)  # the default handler, which only logs
+        self.assert_quiet_redrive()
+        self.assert_delivered()
+
+    def test_connect(self):
+        self.fail_orders(connect_headers, "payments-dlq")
+        self.assert_quiet_redrive()
+        self.assert_delivered()
+
+    def test_own_dlq_with_headers(self):
+        self.fail_orders(own_headers, "payments.dlq")
+        self.assert_quiet_redrive()
+        self.assert_delivered()
+
+    def test_own_dlq_without_headers(self):
+        self.fail_orders(no_headers, "payments.dlq")
+        self.assert_quiet_redrive()
+        self.assert_delivered()
+
+    def test_records_that_overtake_their_key_can_be_skipped(self):
+        self.fail_orders(spring_headers, key="customer-{third}")
+        self.plan_cause()
+        self.assertRegex(self.warnings()["overtakes"], "4 messages.*--skip overtakes")
+        self.assertEqual(self.warnings("--skip", "overtakes"), {})
+        self.execute("--run", "--skip", "overtakes")
+        self.assert_delivered([n for n in ORDERS if n % 3])
+
+    def check_newer_record(self, headers):
+        self.fail_orders(headers)
+        newer = {"key": b"order-1", "value": body(100).encode()}
+        self.kafka.produce(self.source, [newer])
+        self.plan_cause()
+        self.assertRegex(self.warnings()["newer-record"], r"\b1 message\b")
+        self.execute("--run", "--skip", "newer-record")
+        numbers = [value["n"] for _, value in self.stored()]
+        self.assertCountEqual(numbers, [*ORDERS, 100, *REDRIVEN[1:]])
+
+    def test_newer_record_is_found_by_its_offset(self):
+        self.check_newer_record(spring_headers)
+
+    def test_newer_record_is_found_without_offsets(self):
+        self.check_newer_record(no_headers)
+
+    def test_advice_for_a_dlq_consumer_loses_nothing(self):
+        self.fail_orders(spring_headers)
+        self.commit("reprocessor", self.dlq)
+        self.plan_cause()
+        advice = self.warnings()["already-consumed"]
+        self.assertIn("may only have logged them", advice)
+        self.assertNotIn("discard", advice)
+
+
+if __name__ == "__main__":
+    unittest.main()

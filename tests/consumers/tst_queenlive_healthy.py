@@ -1,0 +1,101 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ordinary Queen setups."""
+
+import json
+import unittest
+
+from consumer_case import records
+from healthy_case import ORDERS, REDRIVEN, HealthyCase, body, error_of, warnings_in
+from queen_tenant import Tenant
+
+
+class HealthyQueen(HealthyCase):
+    dlq = "orders"
+
+    def setUp(self):
+        super().setUp()
+        self.queen = self.enterContext(Tenant())
+        tenant = ("--option", f"tenant={self.queen.id}")
+        self.connection = ("--url", self.queen.server.url, *tenant)
+
+    def fail_orders(self, numbers=ORDERS, partition="Default", groups=("billing",)):
+        for n in numbers:
+            sent = [(f"t{n}", body(n))]
+            self.queen.dead_letter("orders", partition, sent, groups, error_of(n))
+
+    def arrived(self):
+        return [json.loads(each["data"])["n"] for each in self.queen.arrived("orders")]
+
+    def check_one_group(self, action, group="billing"):
+        self.fail_orders(groups=(group,))
+        self.assert_quiet_redrive(action)
+        self.assertEqual(self.arrived(), REDRIVEN)
+
+    def test_replay_with_one_group(self):
+        self.check_one_group("replay")
+
+    def test_republish_in_queue_mode(self):
+        self.check_one_group("republish", "__QUEUE_MODE__")
+
+    def test_named_partition_has_an_order(self):
+        self.fail_orders([5, 6, 7], "customer-1")
+        self.plan_cause()
+        self.assertEqual(list(self.warnings()), ["overtakes"])
+        self.execute("--run", "--skip", "overtakes")
+        self.assertEqual(self.arrived(), [5])
+
+    def test_group_that_processed_the_message_is_named(self):
+        self.fail_orders([1, 2])
+        self.queen.acknowledge(
+            self.queen.pop("orders", "Default", "audit", 10), "audit"
+        )
+        self.plan_cause()
+        self.assertRegex(self.warnings()["all-groups"], r"twice: audit \(2\)\.")
+
+    def test_message_that_failed_in_every_group(self):
+        self.fail_orders([1], "customer-1", ("billing", "audit"))
+        self.assert_quiet_redrive(count=1)
+        self.assertEqual(self.arrived(), [1])
+        self.assertEqual(self.queen.dead_ids("orders"), [])
+
+    def test_conflating_group(self):
+        self.fail_orders([1], "hotel-1")
+        self.queen.push("orders", "hotel-1", [("t2", body(2))])
+        group = "consumerGroup=sync&subscriptionMode=all&conflation=true"
+        self.queen.api("GET", f"pop/queue/orders/partition/hotel-1?{group}")
+        self.plan_cause("replay")
+        self.assertIn("“sync”", self.warnings()["conflating-group"])
+        groups = records(self.command("groups", "--json").stdout)
+        self.assertEqual(
+            [each["group"] for each in groups if each["conflates"]], ["sync"]
+        )
+
+    def test_deleted_group(self):
+        self.fail_orders([1])
+        self.queen.api("DELETE", "consumer-groups/billing")
+        self.plan_cause("replay")
+        self.assertEqual(list(self.warnings()), ["group-missing"])
+
+    def test_dlq_that_is_turned_off(self):
+        self.fail_orders([1])
+        off = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}
+        self.queen.configure("orders", off)
+        self.plan_cause("replay")
+        [warning] = warnings_in(self.execute("--run"))
+        self.assertEqual(warning["code"], "no-dead-letter-queue")
+        self.letters()
+        [run] = records(self.program.run("runs", "--json").stdout)
+        self.assertIsNone(run["diedAgainCheckedAtMs"])
+
+    def test_import_of_the_brokers_own_list(self):
+        self.fail_orders([1, 2])
+        listed = self.queen.api("GET", "dlq?queue=orders")
+        (self.program.home / "dlq.json").write_text(json.dumps(listed, indent=2))
+        self.command("import", "dlq.json", "plan.jsonl")
+        self.execute("--run")
+        self.assertEqual(self.arrived(), [1, 2])
+
+
+if __name__ == "__main__":
+    unittest.main()
