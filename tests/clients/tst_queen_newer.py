@@ -251,6 +251,17 @@ class NewerQueenTest(unittest.TestCase):
         self.redrive("replay")
         self.assertEqual(self.arrived(), [2, 10])
 
+    def test_listing_of_the_broker_is_imported(self):
+        self.start()
+        payloads = [{"n": 1}, {"n": 2}]
+        for payload in payloads:
+            self.dead_letter(payload)
+        listing = self.call("GET", "/api/v1/dlq?queue=orders")[1]
+        (self.program.home / "dump.json").write_text(json.dumps(listing, indent=2))
+        self.dlo("import", "dump.json", "plan.jsonl")
+        self.dlo("redrive", "plan.jsonl", "--run")
+        self.assertCountEqual(self.arrived(), payloads)
+
     def test_selection_that_overtakes(self):
         self.start()
         for age in ("older", "newer"):
