@@ -108,6 +108,27 @@ class HealthyKafka(HealthyCase, KafkaCase):
     def test_newer_record_is_found_without_offsets(self):
         self.check_newer_record(no_headers)
 
+    def check_newer_record_that_failed(self, headers):
+        self.fail_orders(headers)
+        newer = {"key": b"order-1", "value": body(99).encode()}
+        self.kafka.produce(self.source, [newer])
+        [stored] = [
+            each
+            for each in self.call("records", self.source)
+            if base64.b64decode(each["value"]) == newer["value"]
+        ]
+        origin = headers(self.source, stored["partition"], stored["offset"])
+        newer["headers"] = [{"name": n, "value": v} for n, v in origin.items()]
+        self.kafka.produce(self.dlq, [newer])
+        self.plan_cause()
+        self.assertEqual(self.warnings(), {})
+
+    def test_newer_record_that_failed_too_is_no_harm(self):
+        self.check_newer_record_that_failed(spring_headers)
+
+    def test_newer_record_that_failed_too_is_no_harm_without_offsets(self):
+        self.check_newer_record_that_failed(no_headers)
+
     def test_advice_for_a_dlq_consumer_loses_nothing(self):
         self.fail_orders(spring_headers)
         self.commit("reprocessor", self.dlq)

@@ -67,6 +67,7 @@ private:
     void countOrigin(Sends &sends, const PreviewedPush &push, const Record &record);
     QCoro::Task<> findRedrivenOrigins();
     QCoro::Task<> checkKeys(QString topic, Sends *sends);
+    QCoro::Task<> excludeFailedRecords(QString topic, KeyHistory *history);
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
     void describeGroups(const QString &topic, const Sends &sends, const Result<std::vector<GroupInfo>> &groups);
@@ -242,11 +243,29 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
     co_return std::as_const(m_found);
 }
 
+//! What cannot be read in time counts as processed, so the warning stays.
+QCoro::Task<> KafkaPreview::excludeFailedRecords(QString topic, KeyHistory *history)
+{
+    const QDeadlineTimer limit(std::chrono::seconds(5));
+    for (const QString &dlq : std::as_const(m_sources)) {
+        const LetterQuery query{.queue = dlq};
+        for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
+            const auto page = co_await reader->next();
+            if (!page || limit.hasExpired())
+                co_return;
+            for (const DeadLetter &letter : page->letters)
+                history->addFailed(letter, topic);
+        }
+    }
+}
+
 //! Reads the destination, which shows newer records and how its producers choose partitions.
 QCoro::Task<> KafkaPreview::checkKeys(QString topic, Sends *sends)
 {
     KeyHistory &history = sends->history;
     const bool isChecked = history.isEmpty() || co_await history.read(m_kafka, topic);
+    if (!history.superseded().empty())
+        co_await excludeFailedRecords(topic, &history);
     m_found.addRows(findings::newerRecord, history.superseded(), {topic});
     m_found.addIf(!isChecked, {findings::newerUnchecked, 0, {topic}});
     if (isCompacted(sends->config.value_or(TopicConfig())))

@@ -37,7 +37,7 @@ bool limitRanges(std::vector<OffsetRange> &ranges, qint64 most)
 void KeyHistory::addCopy(quint32 row, QByteArrayView key, QByteArrayView uneditedValue, const Original &original)
 {
     const Copy &copy = m_copies.emplace_back(row, qHash(key), contentHash(key, uneditedValue), original);
-    m_latest.insert(copy.key, {});
+    m_keys.insert(copy.key);
     if (original.offset >= 0)
         m_positions.insert({original.partition, original.offset});
     else
@@ -107,21 +107,43 @@ void KeyHistory::addRecord(const Record &record)
         return;
     if (m_placedKeys.size() < sampleSize && !record.key->isEmpty())
         m_placedKeys.emplace_back(QByteArray(record.key->constData(), record.key->size()), record.partition);
-    const auto latest = m_latest.find(qHash(QByteArrayView(*record.key)));
-    if (latest == m_latest.end() || m_positions.contains({record.partition, record.offset}))
+    const size_t key = qHash(QByteArrayView(*record.key));
+    if (!m_keys.contains(key) || m_positions.contains({record.partition, record.offset}))
         return;
-    const auto original = m_unplaced.find(contentHash(*record.key, record.value.value_or(QByteArray())));
+    const size_t content = contentHash(*record.key, record.value.value_or(QByteArray()));
+    const auto original = m_unplaced.find(content);
     if (original != m_unplaced.end() && (!original->time || record.timestamp <= original->time))
         *original = {record.partition, record.offset, original->time};
-    else if (latest->partition == record.partition || latest->time <= record.timestamp)
-        *latest = {record.partition, record.offset, record.timestamp};
+    else
+        m_others.push_back({key, content, {record.partition, record.offset, record.timestamp}});
+}
+
+void KeyHistory::addFailed(const DeadLetter &letter, const QString &topic)
+{
+    const MessageOrigin origin = letter.origin();
+    const auto key = std::ranges::find(letter.headers, recordKeyRow, &Header::name);
+    if (!letter.sourceQueue.isEmpty() && letter.sourceQueue != topic)
+        return;
+    if (!origin.partition.isEmpty() && !origin.position.isEmpty()) {
+        m_positions.insert({origin.partition.toInt(), origin.position.toLongLong()});
+    } else if (key != letter.headers.end() && key->value) {
+        if (const size_t content = contentHash(*key->value, letter.payload.view()); !m_unplaced.contains(content))
+            ++m_failedContents[content];
+    }
 }
 
 Finding::Rows KeyHistory::superseded() const
 {
+    QHash<size_t, Original> latestByKey;
+    for (auto failed = m_failedContents; const auto &[key, content, place] : m_others) {
+        if (m_positions.contains({place.partition, place.offset}) || (failed.contains(content) && failed[content]-- > 0))
+            continue;
+        if (Original &latest = latestByKey[key]; latest.partition == place.partition || latest.time <= place.time)
+            latest = place;
+    }
     Finding::Rows rows;
     for (const Copy &copy : m_copies) {
-        const Original latest = m_latest.value(copy.key);
+        const Original latest = latestByKey.value(copy.key);
         const Original original = copy.original.offset >= 0 ? copy.original : m_unplaced.value(copy.content);
         const bool isNewer = original.partition == latest.partition ? latest.offset > original.offset
                                                                     : original.time && latest.time > original.time;
