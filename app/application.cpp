@@ -186,12 +186,27 @@ std::expected<void, QString> Application::openSaved(const QString &name, const E
         m_workspace->open(profile->id, **given, false);
     else
         m_workspace->open(profile->id);
+    // Its keychain entry may take longer than those of the connections that alert rules open.
+    const auto chosen = std::make_shared<QMetaObject::Connection>();
+    if (!m_workspace->session(profile->id)) {
+        *chosen = connect(m_workspace.get(), &Workspace::sessionOpened, this,
+                          [this, chosen, id = profile->id](Session *session) {
+                              if (session->profile().id == id && disconnect(*chosen))
+                                  m_workspace->setCurrent(session);
+                          });
+    }
     return {};
 }
 
 void Application::startInTray()
 {
     m_window->alertTray()->startHidden();
+}
+
+void Application::start()
+{
+    m_window->show();
+    m_alerts->connections().begin();
 }
 
 void Application::announce()

@@ -61,6 +61,8 @@ public:
     [[nodiscard]] std::expected<void, QString> openSaved(const QString &name, const EnvironmentCredential &environment);
     //! Instead of showing the window: in the tray, where there is one; see AlertTray::startHidden().
     void startInTray();
+    //! Shows the window, and opens the connections that alert rules watch.
+    void start();
     //! Prints "painted" when the window was painted first and "letters N" when a list of dead letters is complete.
     void announce();
 

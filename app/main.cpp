@@ -131,12 +131,12 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
             return int(dlo::ExitCode::Usage);
         }
     }
+    if (wanted.mode == CommandLine::Mode::Practice)
+        office.openPractice();
     if (wanted.tray)
         office.startInTray();
     else
-        office.window().show();
-    if (wanted.mode == CommandLine::Mode::Practice)
-        office.openPractice();
+        office.start();
     const int code = app.exec();
     releaseHeldMessages(office.workspace());
     return code;

@@ -253,21 +253,6 @@
     </message>
 </context>
 <context>
-    <name>CheckObstacle</name>
-    <message>
-        <source>Redriven messages may still be in “%1”.</source>
-        <translation>Erneut gesendete Nachrichten können noch in „%1“ liegen.</translation>
-    </message>
-    <message>
-        <source>A message that fails in “%1” may not reach a DLQ, or may not stay there.</source>
-        <translation>Eine Nachricht, die in „%1“ fehlschlägt, erreicht möglicherweise keine DLQ oder bleibt nicht dort.</translation>
-    </message>
-    <message>
-        <source>Some dead letters cannot be told from redriven messages. Have the consumer keep the headers of a message that it dead-letters, and add its source and offset.</source>
-        <translation>Manche Dead Letters lassen sich nicht von erneut gesendeten Nachrichten unterscheiden. Lassen Sie den Consumer die Header einer Nachricht behalten, die er in die DLQ schreibt, und ihre Quelle und ihren Offset hinzufügen.</translation>
-    </message>
-</context>
-<context>
     <name>CheckText</name>
     <message>
         <source>Cannot read the file %1.</source>
@@ -1086,10 +1071,6 @@
         <translation>Prüfen Sie das Ziel.</translation>
     </message>
     <message>
-        <source>No consumer group that this user can see reads “%1”.</source>
-        <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“.</translation>
-    </message>
-    <message>
         <source>Check the destination, and start its consumer first.</source>
         <translation>Prüfen Sie das Ziel, und starten Sie zuerst seinen Consumer.</translation>
     </message>
@@ -1433,6 +1414,18 @@
     <message>
         <source>Not checked: the delivery limit of “%1”. On a quorum queue, each pass can cost the other messages one delivery.</source>
         <translation>Nicht geprüft: das Zustelllimit von „%1“. In einer Quorum-Queue kann jeder Durchlauf die anderen Nachrichten eine Zustellung kosten.</translation>
+    </message>
+    <message>
+        <source>The run will pause after its canary, because %1.</source>
+        <translation>Der Lauf wird nach seinem Canary pausieren. Grund: %1.</translation>
+    </message>
+    <message>
+        <source>Correct that first, or send without a canary.</source>
+        <translation>Beheben Sie das zuerst, oder senden Sie ohne Canary.</translation>
+    </message>
+    <message>
+        <source>No consumer group that this user can see reads “%1”. Share groups cannot be seen.</source>
+        <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“. Share Groups sind nicht sichtbar.</translation>
     </message>
 </context>
 <context>
@@ -3210,6 +3203,10 @@
         <source>It has no redrive policy, so the message stays there until it expires.</source>
         <translation>Die Queue hat keine Redrive-Richtlinie, daher bleibt die Nachricht dort, bis sie abläuft.</translation>
     </message>
+    <message>
+        <source>Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Its command messenger:failed:retry has no such risk.</source>
+        <translation>Symfony Messenger verwirft eine Nachricht, die mit ihrem SentToFailureTransportStamp fehlschlägt. Sein Befehl messenger:failed:retry hat dieses Risiko nicht.</translation>
+    </message>
 </context>
 <context>
     <name>SendErrorTr</name>
@@ -3885,14 +3882,6 @@
     <message>
         <source>Paused: the messages are held by another consumer or an interrupted run.</source>
         <translation>Pausiert: Die Nachrichten sind durch einen anderen Consumer oder einen unterbrochenen Lauf gesperrt.</translation>
-    </message>
-    <message>
-        <source>Paused: could not check whether the canary failed again.</source>
-        <translation>Pausiert: Ob der Canary erneut fehlgeschlagen ist, ließ sich nicht prüfen.</translation>
-    </message>
-    <message>
-        <source>Check the DLQ manually. %1</source>
-        <translation>Prüfen Sie die DLQ manuell. %1</translation>
     </message>
     <message>
         <source>Paused: the journal cannot be written. Nothing is sent without it.</source>
@@ -7326,46 +7315,6 @@
             <numerusform>vor %Ln Tagen geprüft</numerusform>
         </translation>
     </message>
-    <message>
-        <source>cannot check while offline</source>
-        <translation>offline nicht prüfbar</translation>
-    </message>
-    <message>
-        <source>Checks resume when the broker is reachable.</source>
-        <translation>Die Prüfung wird fortgesetzt, sobald der Broker erreichbar ist.</translation>
-    </message>
-    <message>
-        <source>no automatic check on this broker</source>
-        <translation>keine automatische Prüfung bei diesem Broker</translation>
-    </message>
-    <message>
-        <source>no permission to check</source>
-        <translation>keine Berechtigung zum Prüfen</translation>
-    </message>
-    <message>
-        <source>The broker refuses to list the dead letters.</source>
-        <translation>Der Broker verweigert das Auflisten der Dead Letters.</translation>
-    </message>
-    <message>
-        <source>last check failed</source>
-        <translation>letzte Prüfung fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>check incomplete</source>
-        <translation>Prüfung unvollständig</translation>
-    </message>
-    <message>
-        <source>Some recent dead letters were unreadable, too deep in the DLQ, or of unknown origin.</source>
-        <translation>Einige neuere Dead Letters waren unlesbar, lagen zu tief in der DLQ oder sind unbekannter Herkunft.</translation>
-    </message>
-    <message>
-        <source>cannot be checked</source>
-        <translation>nicht prüfbar</translation>
-    </message>
-    <message>
-        <source>The broker did not report the ID of every message sent.</source>
-        <translation>Der Broker hat nicht für jede gesendete Nachricht eine ID gemeldet.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln resolved later</source>
         <translation>
@@ -7379,21 +7328,6 @@
             <numerusform>%Ln ungeklärt</numerusform>
             <numerusform>%Ln ungeklärt</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failed again so far</source>
-        <translation>
-            <numerusform>bisher %Ln erneut fehlgeschlagen</numerusform>
-            <numerusform>bisher %Ln erneut fehlgeschlagen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>not checked yet</source>
-        <translation>noch nicht geprüft</translation>
-    </message>
-    <message>
-        <source>not checked</source>
-        <translation>nicht geprüft</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -8483,10 +8417,6 @@
         <translation>Pausiert. %1</translation>
     </message>
     <message>
-        <source>The DLQ could not be read. The check is retried later.</source>
-        <translation>Die DLQ konnte nicht gelesen werden. Die Prüfung wird später wiederholt.</translation>
-    </message>
-    <message>
         <source>Cannot connect or sign in for %1</source>
         <comment>duration</comment>
         <translation>Verbindung oder Anmeldung nicht möglich, Dauer: %1</translation>
@@ -8494,10 +8424,6 @@
     <message>
         <source>Transaction ID: %1.</source>
         <translation>Transaktions-ID: %1.</translation>
-    </message>
-    <message>
-        <source>This broker&apos;s DLQs are read only on request. Each complete read checks for repeat failures.</source>
-        <translation>Die DLQs dieses Brokers werden nur auf Anforderung gelesen. Jedes vollständige Lesen prüft auf erneute Fehlschläge.</translation>
     </message>
     <message>
         <source>The broker removed the dead letter, but the copy is only in its spool and may never arrive.</source>
@@ -8784,10 +8710,6 @@
         <translation>Sobald die Kopie bestätigt ist, wird das Original gelöscht.</translation>
     </message>
     <message>
-        <source>A repeat failure may have been lost, or could not be attributed. Check with the consumer.</source>
-        <translation>Ein erneuter Fehlschlag ging möglicherweise verloren oder ließ sich nicht zuordnen. Prüfen Sie den Consumer.</translation>
-    </message>
-    <message>
         <source>Resolved manually in the journal: the message arrived in %1.</source>
         <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen.</translation>
     </message>
@@ -8831,6 +8753,22 @@
         <source>Wait for that to end, and resolve the unfinished actions. %1</source>
         <translation>Warten Sie, bis das endet, und klären Sie die offenen Aktionen. %1</translation>
     </message>
+    <message>
+        <source>Canary: consumed; the wait is not over yet</source>
+        <translation>Canary: konsumiert; die Wartezeit läuft noch</translation>
+    </message>
+    <message>
+        <source>Canary: %1</source>
+        <translation>Canary: %1</translation>
+    </message>
+    <message>
+        <source>Paused: it is not known whether the canary has held.</source>
+        <translation>Pausiert: Ob der Canary gehalten hat, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Resume sends all the rest.</source>
+        <translation>„Fortsetzen“ sendet alle übrigen.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -8857,6 +8795,207 @@
     <message>
         <source>%1:// is not supported.</source>
         <translation>%1:// wird nicht unterstützt.</translation>
+    </message>
+</context>
+<context>
+    <name>Verification</name>
+    <message>
+        <source>Held (estimated)</source>
+        <translation>Gehalten (geschätzt)</translation>
+    </message>
+    <message>
+        <source>Held (observed)</source>
+        <translation>Gehalten (beobachtet)</translation>
+    </message>
+    <message>
+        <source>Waiting: %1</source>
+        <translation>Wartet: %1</translation>
+    </message>
+    <message>
+        <source>Cannot tell: %1</source>
+        <translation>Nicht feststellbar: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Failed again: %Ln message(s)</source>
+        <translation>
+            <numerusform>Erneut fehlgeschlagen: %Ln Nachricht</numerusform>
+            <numerusform>Erneut fehlgeschlagen: %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Failed again: %Ln message(s) so far</source>
+        <translation>
+            <numerusform>Erneut fehlgeschlagen: bisher %Ln Nachricht</numerusform>
+            <numerusform>Erneut fehlgeschlagen: bisher %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2 s left)</source>
+        <translation>%1 (noch %2 s)</translation>
+    </message>
+    <message>
+        <source>not checked yet</source>
+        <translation>noch nicht geprüft</translation>
+    </message>
+    <message>
+        <source>the copies may still be in flight in “%1”</source>
+        <translation>die Kopien können in „%1“ noch in Verarbeitung sein</translation>
+    </message>
+    <message>
+        <source>the copies may be waiting for a retry in “%1”</source>
+        <translation>die Kopien können in „%1“ auf einen neuen Versuch warten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) to go in “%1”</source>
+        <translation>
+            <numerusform>noch %Ln Nachricht in „%1“</numerusform>
+            <numerusform>noch %Ln Nachrichten in „%1“</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>group “%1” has %Ln message(s) to go in “%2”</source>
+        <translation>
+            <numerusform>Gruppe „%1“ hat in „%2“ noch %Ln Nachricht vor sich</numerusform>
+            <numerusform>Gruppe „%1“ hat in „%2“ noch %Ln Nachrichten vor sich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>group “%1” has not passed the copies in “%2”</source>
+        <translation>Gruppe „%1“ hat die Kopien in „%2“ noch nicht gelesen</translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has no consumer, and %Ln message(s) to go</source>
+        <translation>
+            <numerusform>„%1“ hat keinen Consumer und noch %Ln Nachricht</numerusform>
+            <numerusform>„%1“ hat keinen Consumer und noch %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>group “%1” has no members, and %Ln message(s) to go in “%2”</source>
+        <translation>
+            <numerusform>Gruppe „%1“ hat keine Mitglieder und in „%2“ noch %Ln Nachricht vor sich</numerusform>
+            <numerusform>Gruppe „%1“ hat keine Mitglieder und in „%2“ noch %Ln Nachrichten vor sich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the copies were consumed, but “%1” has not been read since</source>
+        <translation>die Kopien wurden konsumiert, aber „%1“ wurde seitdem nicht gelesen</translation>
+    </message>
+    <message>
+        <source>the broker is not connected</source>
+        <translation>der Broker ist nicht verbunden</translation>
+    </message>
+    <message>
+        <source>no check was completed within a week</source>
+        <translation>innerhalb einer Woche wurde keine Prüfung abgeschlossen</translation>
+    </message>
+    <message>
+        <source>the broker reports no message counts for “%1”</source>
+        <translation>der Broker meldet keine Nachrichtenzahlen für „%1“</translation>
+    </message>
+    <message>
+        <source>no visible consumer group reads “%1”</source>
+        <translation>keine sichtbare Consumer-Gruppe liest „%1“</translation>
+    </message>
+    <message>
+        <source>no visible consumer group “%1” reads “%2”</source>
+        <translation>keine sichtbare Consumer-Gruppe „%1“ liest „%2“</translation>
+    </message>
+    <message>
+        <source>“%1” may hold failed copies</source>
+        <translation>„%1“ kann fehlgeschlagene Kopien enthalten</translation>
+    </message>
+    <message>
+        <source>a consumer has published a copy to “%1” again</source>
+        <translation>ein Consumer hat eine Kopie erneut in „%1“ veröffentlicht</translation>
+    </message>
+    <message>
+        <source>a dead letter in “%1” may be one of the copies</source>
+        <translation>ein Dead Letter in „%1“ kann eine der Kopien sein</translation>
+    </message>
+    <message>
+        <source>some messages in “%1” are hidden or unreadable</source>
+        <translation>manche Nachrichten in „%1“ sind verborgen oder unlesbar</translation>
+    </message>
+    <message>
+        <source>“%1” could not be read</source>
+        <translation>„%1“ konnte nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>it is unknown whether some messages were sent</source>
+        <translation>bei manchen Nachrichten ist unbekannt, ob sie gesendet wurden</translation>
+    </message>
+    <message>
+        <source>the broker did not report the ID of every copy</source>
+        <translation>der Broker hat nicht für jede Kopie eine ID gemeldet</translation>
+    </message>
+    <message>
+        <source>the broker has restarted, which loses transient messages</source>
+        <translation>der Broker wurde neu gestartet, wobei transiente Nachrichten verloren gehen</translation>
+    </message>
+    <message>
+        <source>a purge, a server-side redrive or retention may have removed a repeat failure</source>
+        <translation>ein Leeren, ein serverseitiger Redrive oder die Aufbewahrungsfrist kann einen erneuten Fehlschlag entfernt haben</translation>
+    </message>
+    <message>
+        <source>a repeat failure may have gone unseen</source>
+        <translation>ein erneuter Fehlschlag kann unbemerkt geblieben sein</translation>
+    </message>
+    <message>
+        <source>no DLQ of “%1” is known to keep a message that fails</source>
+        <translation>für „%1“ ist keine DLQ bekannt, die eine fehlgeschlagene Nachricht behält</translation>
+    </message>
+    <message>
+        <source>Start the consumer.</source>
+        <translation>Starten Sie den Consumer.</translation>
+    </message>
+    <message>
+        <source>Its delay is unknown, so it must be seen empty. If it holds no retries, mark it as live.</source>
+        <translation>Ihre Verzögerung ist unbekannt, daher muss sie einmal leer sein. Enthält sie keine Wiederholungen, markieren Sie sie als Live-Queue.</translation>
+    </message>
+    <message>
+        <source>Reading it has side effects. Choose Check now, or use the verify command.</source>
+        <translation>Das Lesen hat Nebeneffekte. Wählen Sie „Jetzt prüfen“, oder verwenden Sie den Befehl verify.</translation>
+    </message>
+    <message>
+        <source>Checks resume when it is reachable.</source>
+        <translation>Die Prüfung wird fortgesetzt, sobald er erreichbar ist.</translation>
+    </message>
+    <message>
+        <source>Check that the queue exists and that this user may see its statistics.</source>
+        <translation>Prüfen Sie, ob die Queue existiert und dieser Benutzer ihre Statistik sehen darf.</translation>
+    </message>
+    <message>
+        <source>Start the consumer, or let this user describe its group. Kafka share groups cannot be seen.</source>
+        <translation>Starten Sie den Consumer, oder geben Sie diesem Benutzer Describe auf seine Gruppe. Share Groups von Kafka sind nicht sichtbar.</translation>
+    </message>
+    <message>
+        <source>Mark it as a DLQ so that it is searched, or mark it as live.</source>
+        <translation>Markieren Sie sie als DLQ, damit sie durchsucht wird, oder als Live-Queue.</translation>
+    </message>
+    <message>
+        <source>Have the consumer keep the headers of a message that it dead-letters.</source>
+        <translation>Lassen Sie den Consumer die Header einer Nachricht behalten, die er in die DLQ schreibt.</translation>
+    </message>
+    <message>
+        <source>Check again when no other client holds them.</source>
+        <translation>Prüfen Sie erneut, wenn kein anderer Client sie hält.</translation>
+    </message>
+    <message>
+        <source>Check the connection and this user&apos;s permissions.</source>
+        <translation>Prüfen Sie die Verbindung und die Berechtigungen dieses Benutzers.</translation>
+    </message>
+    <message>
+        <source>Resolve the unfinished actions.</source>
+        <translation>Klären Sie die offenen Aktionen.</translation>
+    </message>
+    <message>
+        <source>Check the consumer&apos;s log.</source>
+        <translation>Prüfen Sie das Log des Consumers.</translation>
+    </message>
+    <message>
+        <source>It needs a DLQ that is not full and has no consumer. If you marked its DLQ, set this queue as the default destination.</source>
+        <translation>Sie braucht eine DLQ, die nicht voll ist und keinen Consumer hat. Haben Sie ihre DLQ markiert, legen Sie diese Queue als Standardziel fest.</translation>
     </message>
 </context>
 <context>
@@ -9399,10 +9538,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>S&amp;chwellenwert</translation>
     </message>
     <message>
-        <source>By default, an alert recovers at 80% of the threshold, so a value that fluctuates around the threshold raises only one alert</source>
-        <translation>Standardmäßig gilt ein Alarm bei 80 % des Schwellenwerts als behoben, damit ein schwankender Wert nur einen Alarm auslöst</translation>
-    </message>
-    <message>
         <source>Qu&amp;eue</source>
         <translation>&amp;Queue</translation>
     </message>
@@ -9498,6 +9633,10 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>Age is measured from the failure time, or from the send time if the message has no failure time.</source>
         <translation>Das Alter zählt ab dem Fehlerzeitpunkt oder, wenn die Nachricht keinen hat, ab dem Sendezeitpunkt.</translation>
     </message>
+    <message>
+        <source>Recover only at a lower value, so that a value that fluctuates around the threshold raises only one alert</source>
+        <translation>Erst bei einem niedrigeren Wert als behoben werten, damit ein um den Schwellenwert schwankender Wert nur einen Alarm auslöst</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRuleStore</name>
@@ -9576,6 +9715,14 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     <message>
         <source>The server responded with status %1.</source>
         <translation>Der Server hat mit Status %1 geantwortet.</translation>
+    </message>
+    <message>
+        <source>The desktop notification could not be shown: there is no tray or notification service.</source>
+        <translation>Die Desktop-Benachrichtigung konnte nicht angezeigt werden: Es gibt weder einen Infobereich noch einen Benachrichtigungsdienst.</translation>
+    </message>
+    <message>
+        <source>Alerts still appear in this window. A command or a webhook can notify you instead.</source>
+        <translation>Alarme erscheinen weiterhin in diesem Fenster. Stattdessen kann ein Befehl oder ein Webhook Sie benachrichtigen.</translation>
     </message>
 </context>
 <context>
@@ -15430,6 +15577,14 @@ Nicht verfügbar: %2</translation>
         <source>The live-queue guard does not apply to a marked queue: its messages are treated like any other dead letters.</source>
         <translation>Der Schutz für Live-Queues gilt für markierte Queues nicht: Ihre Nachrichten werden wie die jeder anderen DLQ behandelt.</translation>
     </message>
+    <message>
+        <source>Mark it as &amp;live instead, so that checks do not take it for an error queue</source>
+        <translation>Stattdessen als &amp;Live-Queue markieren, damit Prüfungen sie nicht für eine Fehler-Queue halten</translation>
+    </message>
+    <message>
+        <source>&amp;Mark as live</source>
+        <translation>Als Live-Queue &amp;markieren</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MaskNotice</name>
@@ -17546,8 +17701,8 @@ Nicht verfügbar: %2</translation>
         <translation>Ansehen…</translation>
     </message>
     <message>
-        <source>Messages that were not yet consumed may still fail.</source>
-        <translation>Noch nicht konsumierte Nachrichten können noch fehlschlagen.</translation>
+        <source>New errors: %1</source>
+        <translation>Neue Fehler: %1</translation>
     </message>
 </context>
 <context>
@@ -19342,6 +19497,20 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::UnwatchedNotice</name>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln alert rule(s) not being evaluated. Not connected: %1.</source>
+        <translation>
+            <numerusform>%Ln Alarmregel wird nicht ausgewertet. Nicht verbunden: %1.</numerusform>
+            <numerusform>%Ln Alarmregeln werden nicht ausgewertet. Nicht verbunden: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::VerdictBanner</name>
     <message>
         <source>Details</source>
@@ -19756,10 +19925,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die ausgewählte Queue als DLQ behandeln und ihr Standardziel festlegen</translation>
     </message>
     <message>
-        <source>R&amp;emove DLQ mark</source>
-        <translation>DLQ-Markierung ent&amp;fernen</translation>
-    </message>
-    <message>
         <source>Remove the selected queue&apos;s DLQ mark and default destination</source>
         <translation>DLQ-Markierung und Standardziel der ausgewählten Queue entfernen</translation>
     </message>
@@ -19794,6 +19959,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Find &amp;queue</source>
         <translation>&amp;Queue suchen</translation>
+    </message>
+    <message>
+        <source>R&amp;emove mark</source>
+        <translation>Markierung ent&amp;fernen</translation>
     </message>
 </context>
 <context>

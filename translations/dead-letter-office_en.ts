@@ -836,13 +836,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln failed again so far</source>
-        <translation>
-            <numerusform>%Ln failed again so far</numerusform>
-            <numerusform>%Ln failed again so far</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln attempt(s)</source>
         <translation>
             <numerusform>%Ln attempt</numerusform>
@@ -938,6 +931,51 @@
         <translation>
             <numerusform>%Ln dead letter belongs to a message that is already selected. All consumer groups receive every copy.</numerusform>
             <numerusform>%Ln dead letters belong to a message that is already selected. All consumer groups receive every copy.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Verification</name>
+    <message numerus="yes">
+        <source>Failed again: %Ln message(s)</source>
+        <translation>
+            <numerusform>Failed again: %Ln message</numerusform>
+            <numerusform>Failed again: %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Failed again: %Ln message(s) so far</source>
+        <translation>
+            <numerusform>Failed again: %Ln message so far</numerusform>
+            <numerusform>Failed again: %Ln messages so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) to go in “%1”</source>
+        <translation>
+            <numerusform>%Ln message to go in “%1”</numerusform>
+            <numerusform>%Ln messages to go in “%1”</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>group “%1” has %Ln message(s) to go in “%2”</source>
+        <translation>
+            <numerusform>group “%1” has %Ln message to go in “%2”</numerusform>
+            <numerusform>group “%1” has %Ln messages to go in “%2”</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” has no consumer, and %Ln message(s) to go</source>
+        <translation>
+            <numerusform>“%1” has no consumer, and %Ln message to go</numerusform>
+            <numerusform>“%1” has no consumer, and %Ln messages to go</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>group “%1” has no members, and %Ln message(s) to go in “%2”</source>
+        <translation>
+            <numerusform>group “%1” has no members, and %Ln message to go in “%2”</numerusform>
+            <numerusform>group “%1” has no members, and %Ln messages to go in “%2”</numerusform>
         </translation>
     </message>
 </context>
@@ -1736,6 +1774,16 @@
         <translation>
             <numerusform>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute, enter its name.</numerusform>
             <numerusform>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minutes, enter its name.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::UnwatchedNotice</name>
+    <message numerus="yes">
+        <source>%Ln alert rule(s) not being evaluated. Not connected: %1.</source>
+        <translation>
+            <numerusform>%Ln alert rule is not being evaluated. Not connected: %1.</numerusform>
+            <numerusform>%Ln alert rules are not being evaluated. Not connected: %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -53,6 +53,7 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         runcommand.cpp
         runcommand.h
         runscommand.cpp
+        verifycommand.cpp
         skipoption.cpp skipoption.h
         samemessage.cpp
         samemessage.h

@@ -45,6 +45,8 @@ QCoro::Task<ExitCode> runFixes(CommandContext *context);
 QCoro::Task<ExitCode> runHelp(CommandContext *context);
 [[nodiscard]] CommandPage runsPage();
 QCoro::Task<ExitCode> runRuns(CommandContext *context);
+[[nodiscard]] CommandPage verifyPage();
+QCoro::Task<ExitCode> runVerify(CommandContext *context);
 [[nodiscard]] CommandPage journalPage();
 QCoro::Task<ExitCode> runJournal(CommandContext *context);
 [[nodiscard]] CommandPage groupsPage();

@@ -21,7 +21,7 @@
 #include "session/decryptionkeys.h"
 #include "storage/lockedfile.h"
 #include "views/text/sentences.h"
-#include "repeats/readcheck.h"
+#include "verification/verifier.h"
 #include "change/chain/queuedecoders.h"
 #include "session/schemastore.h"
 #include "core/errorcode.h"
@@ -174,11 +174,11 @@ Journal &CommandContext::journalForReading()
     return m_scratchJournal ? *m_scratchJournal : journal();
 }
 
-std::unique_ptr<ReadCheck> CommandContext::readCheck(Broker &broker)
+std::unique_ptr<Verifier> CommandContext::verifier(Broker &broker)
 {
     for (const auto &connection : m_connections) {
         if (connection->broker.get() == &broker && hasJournalContent(journalFile()))
-            return std::make_unique<ReadCheck>(broker, journal(), brokerKey(connection->profile));
+            return std::make_unique<Verifier>(journal(), brokerKey(connection->profile));
     }
     return nullptr;
 }

@@ -28,8 +28,8 @@ namespace dlo {
 class DecryptionKeys;
 class Journal;
 class ProfileStore;
-class ReadCheck;
 class SecretStore;
+class Verifier;
 
 //! Where a command finds what the window keeps; each folder is made when it is needed.
 struct CommandFolders
@@ -69,7 +69,7 @@ public:
     [[nodiscard]] Journal &journalForReading();
     [[nodiscard]] QString journalFile() const;
     //! For one read of \a broker, which open() returned. Null while there is no journal.
-    [[nodiscard]] std::unique_ptr<ReadCheck> readCheck(Broker &broker);
+    [[nodiscard]] std::unique_ptr<Verifier> verifier(Broker &broker);
     //! The ID of \a profile. For one that is not saved, those of the saved connections to its broker.
     [[nodiscard]] QStringList savedIdsOf(const ConnectionProfile &profile);
     //! \a plan with the decryption keys that were entered in the window.

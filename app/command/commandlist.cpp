@@ -27,6 +27,7 @@ const std::vector<CommandEntry> &commandList()
         {reopenPage(), runReopen},
         {purgePage(), runPurge},
         {runsPage(), runRuns},
+        {verifyPage(), runVerify},
         {resumePage(), runResume},
         {journalPage(), runJournal},
         {resolvePage(), runResolve},

@@ -46,7 +46,7 @@ QString optionProblem(const BrokerDescriptor &broker, const QString &key, const 
 {
     if (key == failureMappingOption)
         return FailureRules::mappingProblem(value);
-    QStringList keys{deadLetterQueuesOption, failureMappingOption, keepFailureDataOption};
+    QStringList keys{deadLetterQueuesOption, liveQueuesOption, failureMappingOption, keepFailureDataOption};
     for (const BrokerOption &option : broker.options()) {
         if (option.type == BrokerOption::Type::Settings && option.validate
             && option.validate(key + u'=' + value).isEmpty())

@@ -70,6 +70,10 @@ QByteArray nameOf(ExitCode code)
         return "not-found";
     case ExitCode::Output:
         return "output";
+    case ExitCode::Waiting:
+        return "waiting";
+    case ExitCode::CannotTell:
+        return "cannot-tell";
     }
     return "signal";
 }

@@ -28,6 +28,8 @@ enum class ExitCode : std::uint8_t
     Journal = 9, //!< the journal cannot be used, and nothing is sent without it
     NotFound = 10, //!< no such queue, letter or entry, or several that fit
     Output = 11, //!< what was to be written was not: a closed pipe, a full disk, a file that is there already
+    Waiting = 12, //!< `verify`: the consumers have not passed the copies yet
+    CannotTell = 13, //!< `verify`: there is no evidence either way
 };
 
 //! For an error that ends a command.

@@ -7,6 +7,8 @@
 
 #include <utility>
 
+#include <QDateTime>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -35,8 +37,42 @@ LetterStream::LetterStream(CommandContext &context, Broker &broker, const Letter
     , m_query(withCanonicalName(broker, query))
     , m_pages(queryForBroker(broker, m_query))
     , m_reader(broker.read(queryForBroker(broker, m_query), ahead))
-    , m_check(context.readCheck(broker))
+    , m_verifier(context.verifier(broker))
 { }
+
+bool LetterStream::isWholeList() const
+{
+    const ReadRange range = queryForBroker(m_broker, m_query).range;
+    return !m_query.group && !range.since && !range.until && range.states != StateFilter::Handled;
+}
+
+//! Every read records the repeat failures that it sees. A whole list also verifies the redrives from its DLQ.
+QCoro::Task<> LetterStream::beginVerification()
+{
+    const Verifier::Scope scope{.since = QDateTime::currentMSecsSinceEpoch()
+                                    - std::chrono::milliseconds(trackingPeriod).count(),
+                                .origin = m_query.queue.value_or(QString())};
+    if (!co_await m_verifier->load(&m_broker, scope))
+        m_verifier.reset();
+    else if (isWholeList())
+        std::ignore = co_await m_verifier->readProgress(&m_broker); // its errors are stored
+    m_beganAt = QDateTime::currentMSecsSinceEpoch();
+}
+
+QCoro::Task<> LetterStream::concludeVerification()
+{
+    m_verifier->noteRead(m_query.queue.value_or(QString()), m_beganAt, m_unseen > 0 || unreadable() > 0);
+    std::ignore = co_await m_verifier->conclude(&m_broker, Verifier::Reading::Harmless);
+    QStringList reasons;
+    for (const auto &[id, redrive] : m_verifier->redrives()) {
+        if (redrive.isChecked && !redrive.wasHeld)
+            reasons += QString(redrive.latest.text() + u". "_s + redrive.latest.advice()).trimmed();
+    }
+    reasons.removeDuplicates();
+    if (!reasons.isEmpty())
+        m_out.remark(u"repeat-failures-unchecked"_s,
+                     u"This read cannot rule out repeat failures. "_s + reasons.join(u' '));
+}
 
 QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
 {
@@ -61,8 +97,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
         }
         m_mayRead = true;
     }
-    if (m_check && !std::exchange(m_hasBegun, true))
-        co_await m_check->begin();
+    if (m_verifier && !std::exchange(m_hasBegun, true))
+        co_await beginVerification();
     while (!m_reader->atEnd()) {
         auto page = co_await m_reader->next();
         if (!page)
@@ -71,17 +107,10 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
             co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::EndlessPages});
         m_unseen = page->unseen.value_or(0);
         m_report = page->report;
-        if (m_check) {
-            co_await m_check->take(&page->letters);
-            const ReadRange range = queryForBroker(m_broker, m_query).range;
-            const bool isWhole = !m_query.group && !range.since && !range.until && range.states != StateFilter::Handled;
-            if (m_reader->atEnd() && isWhole && unreadable() == 0) {
-                const QStringList reasons = co_await m_check->finish(m_query.queue.value_or(QString()), m_unseen);
-                if (!reasons.isEmpty())
-                    m_out.remark(u"repeat-failures-unchecked"_s,
-                                 u"This read cannot rule out repeat failures. "_s + reasons.join(u' '));
-            }
-        }
+        if (m_verifier)
+            co_await m_verifier->search(&page->letters);
+        if (m_verifier && m_reader->atEnd() && isWholeList())
+            co_await concludeVerification();
         if (m_observer)
             std::ranges::for_each(page->letters, m_observer);
         std::erase_if(page->letters, [this](const DeadLetter &letter) {

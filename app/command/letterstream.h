@@ -5,7 +5,7 @@
 
 #include "brokers/broker.h"
 #include "brokers/letterpages.h"
-#include "repeats/readcheck.h"
+#include "verification/verifier.h"
 #include "command/commandcontext.h"
 
 #include <QCoroTask>
@@ -40,6 +40,10 @@ public:
     [[nodiscard]] qint64 unseen() const { return m_unseen; } //!< LetterPage::unseen, at the end
 
 private:
+    [[nodiscard]] bool isWholeList() const;
+    QCoro::Task<> beginVerification();
+    QCoro::Task<> concludeVerification();
+
     CommandOutput &m_out;
     Broker &m_broker;
     LetterQuery m_query;
@@ -51,7 +55,8 @@ private:
     ReadReport m_report;
     bool m_mayRead = false;
     bool m_hasBegun = false;
-    std::unique_ptr<ReadCheck> m_check; //!< null without a journal
+    EpochMs m_beganAt = 0;
+    std::unique_ptr<Verifier> m_verifier; //!< null without a journal
 };
 
 } // namespace dlo

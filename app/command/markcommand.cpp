@@ -13,16 +13,18 @@ namespace dlo {
 
 namespace {
 
-void printMark(CommandOutput &out, const QString &queue, bool marked, const QString &destination = {})
+void printMark(CommandOutput &out, const QString &queue, bool marked, const QString &destination = {},
+               bool isLive = false)
 {
     if (out.isJson())
         out.record(JsonRecord()
                        .text("queue", queue)
                        .flag("marked", marked)
                        .textOrNull("defaultDestination", destination)
+                       .flag("live", isLive)
                        .take());
     else if (!marked)
-        out.line(u"Removed the DLQ mark from %1."_s.arg(queue));
+        out.line(isLive ? u"Marked %1 as live."_s.arg(queue) : u"Removed the mark from %1."_s.arg(queue));
     else if (destination.isEmpty())
         out.line(u"Marked %1 as a DLQ, without a default destination."_s.arg(queue));
     else
@@ -75,18 +77,24 @@ QCoro::Task<ExitCode> addMark(CommandContext *context, ConnectionProfile profile
     if (checked->problem != queuemarking::Check::Problem::None)
         co_return reportMarkProblem(out, *checked);
 
+    const bool isLive = context->arguments().has(u"live"_s);
     const QStringList names{checked->queue};
     const auto queues = co_await broker.queuesNamed(names);
     if (context->isInterrupted())
         co_return out.fail({.kind = ErrorKind::Cancelled, .code = u"stopped"_s});
-    const auto saved
-        = context->changeOptions(profile.id, [&](auto &options) { queuemarking::mark(options, broker, *checked); });
+    const auto saved = context->changeOptions(profile.id, [&](auto &options) {
+        if (isLive)
+            queuemarking::markLive(options, broker, checked->queue);
+        else
+            queuemarking::mark(options, broker, *checked);
+    });
     if (!saved)
         co_return out.fail(saved.error());
     for (const QString &name : checked->unverified)
         out.warn(u"queue-not-checked"_s, u"Could not check that queue \"%1\" exists."_s.arg(name));
-    warnOfMarkRisk(out, queuemarking::riskOf(queues.value_or(std::vector<Queue>()), checked->queue));
-    printMark(out, checked->queue, true, checked->destination);
+    if (!isLive)
+        warnOfMarkRisk(out, queuemarking::riskOf(queues.value_or(std::vector<Queue>()), checked->queue));
+    printMark(out, checked->queue, !isLive, checked->destination, isLive);
     co_return ExitCode::Done;
 }
 
@@ -95,7 +103,7 @@ QCoro::Task<ExitCode> removeMark(CommandContext *context, ConnectionProfile prof
 {
     CommandOutput &out = context->out();
     const Broker *broker = nullptr;
-    if (!deadLetterMarks(profile.options).contains(queue)) {
+    if (!deadLetterMarks(profile.options).contains(queue) && !liveQueues(profile.options).contains(queue)) {
         const auto opened = co_await context->open(profile);
         if (!opened)
             co_return opened.error();
@@ -123,6 +131,7 @@ CommandPage markPage()
 {
     std::vector<CommandOption> options{
         {u"to-queue"_s, u"QUEUE"_s, u"The default destination, for messages that name no source queue."_s},
+        {u"live"_s, {}, u"Mark it as a live queue instead, whatever its name suggests."_s},
         {u"remove"_s, {}, u"Remove the mark."_s}};
     // A mark needs a saved connection, so the options that describe an unsaved one are left out.
     for (const CommandOption &option : connectionOptions()) {
@@ -133,14 +142,15 @@ CommandPage markPage()
             .arguments = u"QUEUE"_s,
             .least = 1,
             .most = 1,
-            .summary = u"Mark a queue as a DLQ, or remove the mark."_s,
+            .summary = u"Mark a queue as a DLQ or as live, or remove the mark."_s,
             .description
             = u"Use this for a DLQ that no redrive policy points to, such as one of Lambda, SNS or EventBridge. QUEUE "
               "is a name, ID, URL or ARN. A marked queue has a DLQ depth and alerts, and the live-queue guard no "
-              "longer applies to it.\n\n"
+              "longer applies to it. With --live, `check`, `verify` and the canary no longer take the queue for an "
+              "error or retry queue.\n\n"
               "The mark is saved with the connection and replaces any earlier mark of the queue. Nothing changes on "
               "the broker, so this also works on read-only and production connections.\n\n"
-              "JSON: one object with queue, marked and defaultDestination."_s,
+              "JSON: one object with queue, marked (as a DLQ), defaultDestination and live."_s,
             .options = options + commonOptions()};
 }
 
@@ -150,6 +160,8 @@ QCoro::Task<ExitCode> runMark(CommandContext *context)
     const bool remove = arguments.has(u"remove"_s);
     if (remove && arguments.has(u"to-queue"_s))
         co_return context->out().failUsage(u"--remove cannot be combined with --to-queue."_s);
+    if (arguments.has(u"live"_s) && (remove || arguments.has(u"to-queue"_s)))
+        co_return context->out().failUsage(u"--live cannot be combined with --remove or --to-queue."_s);
     const auto saved = context->profiles();
     if (!saved)
         co_return saved.error();

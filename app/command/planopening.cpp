@@ -87,6 +87,10 @@ ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connectio
             {.code = codeName(VerdictCode::OtherAccount)});
     const Permission able
         = preconditions::ability(info.capabilities, plan.action, plan.to.has_value(), plan.removeOriginal);
+    if (able.reason == Reason::NotInThisVersion && plan.action == RedriveAction::Replay && plan.to)
+        return context.out().fail(
+            ExitCode::Refused, u"This broker version cannot replay to another queue. Plan with --action republish."_s,
+            {.code = u"not-able"_s});
     return able ? ExitCode::Done : refuse(context, able);
 }
 

@@ -172,14 +172,17 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
                                     parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)));
 }
 
-ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error)
+ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error,
+                            QString why)
 {
     const bool isAllDone = counts.of(RowState::Done) + m_withOthers == counts.matched();
     auto code = isAllDone && counts.possibleDuplicates == 0 ? ExitCode::Done : ExitCode::Incomplete;
     if (halt != HaltReason::None) {
-        const QString why = error && halt != HaltReason::LeaseLost ? u' ' + sentences::ofError(*error).what : QString();
+        if (why.isEmpty() && error && halt != HaltReason::LeaseLost)
+            why = sentences::ofError(*error).what;
         const bool isElsewhere = error && isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error);
-        code = m_out.fail(codeOf(halt), (isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + why,
+        code = m_out.fail(codeOf(halt),
+                          QString((isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + u' ' + why).trimmed(),
                           error.value_or(Error{.code = codeName(halt)}));
     }
     const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;

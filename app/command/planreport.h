@@ -31,8 +31,10 @@ public:
     //! \a run: of the journal; none for one that only tries.
     void sum(std::optional<qint64> run, const RedriveCounts &counts, HaltReason halt,
              const QMap<QString, qsizetype> &alsoRemoved = {}, const PreflightReport *preflight = nullptr);
-    //! The exit code; says why it stopped by itself, when it did (\a halt, see RedriveRunner).
-    [[nodiscard]] ExitCode result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error);
+    //! The exit code; says why it stopped by itself, when it did (\a halt, see RedriveRunner). \a why replaces the text
+    //! of \a error.
+    [[nodiscard]] ExitCode result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error,
+                                  QString why = {});
 
 private:
     void print(qsizetype index, const LetterKey &letter, const RedriveRow &row, bool isDryRun);

@@ -3,12 +3,16 @@
 
 #include "command/planrun.h"
 
+#include "brokers/curlcommand.h"
+#include "command/jsonrecord.h"
 #include "core/platform.h"
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
 #include "views/text/preflightsentences.h"
 #include "core/errorcode.h"
+
+#include <QRegularExpression>
 
 #include <utility>
 
@@ -48,8 +52,7 @@ RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
     connect(&m_context, &CommandContext::interrupted, m_runner.get(), &RedriveRunner::cancel);
     // To a terminal more often than into the log of a night.
     m_progress.setInterval(platform::isTerminal(platform::standardError) ? 1'000 : 10'000);
-    connect(&m_progress, &QTimer::timeout, this,
-            [this] { m_report.progress(counts(), m_runner->rate(), m_runner->timeLeft()); });
+    connect(&m_progress, &QTimer::timeout, this, &PlanRun::reportProgress);
     return m_runner.get();
 }
 
@@ -105,7 +108,11 @@ QCoro::Task<ExitCode> PlanRun::run()
     }
     m_progress.start();
     ProgressLine line(m_context.out());
-    line.follow([this] { return PlanReport::progressText(counts(), m_runner->rate(), m_runner->timeLeft()); });
+    line.follow([this] {
+        return m_runner->state() == RedriveRunner::State::Watching
+            ? sentences::canaryProgress(m_runner->canaryStatus())
+            : PlanReport::progressText(counts(), m_runner->rate(), m_runner->timeLeft());
+    });
     co_await m_over;
     line.clear();
     m_progress.stop();
@@ -119,9 +126,54 @@ QCoro::Task<ExitCode> PlanRun::run()
     if (m_runner->finishedWithinCanary())
         m_context.out().warn(u"canary-skipped"_s, sentences::finishedWithinCanary());
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
-    if (counts().of(RowState::NotStarted) > 0)
-        m_context.out().note(u"To resume: dead-letter-office resume %1"_s.arg(m_runner->run()));
-    co_return m_report.result(counts(), m_runner->haltReason(), m_runner->haltError());
+    const bool isUnchecked = m_runner->haltReason() == HaltReason::CanaryUnchecked;
+    const auto canary = isUnchecked ? m_runner->canaryStatus() : std::nullopt;
+    const QString why
+        = canary && !canary->error ? QString(canary->text() + u". "_s + canary->advice()).trimmed() : QString();
+    const ExitCode code = m_report.result(counts(), m_runner->haltReason(), m_runner->haltError(), why);
+    printNextSteps();
+    co_return code;
+}
+
+void PlanRun::reportProgress()
+{
+    const bool isWatching = m_runner->state() == RedriveRunner::State::Watching;
+    if (!isWatching || m_context.out().isJson())
+        m_report.progress(counts(), m_runner->rate(), m_runner->timeLeft());
+    if (isWatching && !m_context.out().showsProgress()) {
+        const QString text = sentences::canaryProgress(m_runner->canaryStatus());
+        m_context.out().note(text, JsonRecord().raw("canary", JsonRecord().text("message", text).take()).take());
+    }
+}
+
+//! The commands repeat the options without which they would not work.
+void PlanRun::printNextSteps()
+{
+    const auto repeated = [this](const QStringList &names) {
+        QString words;
+        for (const QString &name : names) {
+            for (const QString &value : m_context.arguments().values(name)) {
+                static const QRegularExpression plain(uR"(^[\w@%+=:,./-]*$)"_s);
+                words += u" --"_s + name;
+                if (!value.isEmpty())
+                    words += u' ' + (value.contains(plain) ? value : shellQuoted(value));
+            }
+        }
+        return words;
+    };
+    const QString run = QString::number(m_runner->run())
+        + repeated({u"connection"_s, u"url"_s, u"kind"_s, u"option"_s, u"client-config"_s, u"region"_s, u"profile"_s,
+                    u"ca-file"_s, u"proxy"_s, u"read-anyway"_s});
+    const QString resume = u"dead-letter-office resume "_s + run + repeated({u"unlock"_s});
+    CommandOutput &out = m_context.out();
+    if (counts().of(RowState::Done) > 0 && m_runner->plan().action != RedriveAction::Remove)
+        out.note(u"To see whether the fix holds: dead-letter-office verify "_s + run);
+    if (counts().of(RowState::NotStarted) == 0)
+        return;
+    if (m_runner->haltReason() == HaltReason::CanaryUnchecked) // another canary would pause too
+        out.note(u"To resume without a canary: %1 --canary 0"_s.arg(resume));
+    else
+        out.note(u"To resume: "_s + resume);
 }
 
 void PlanRun::onState()

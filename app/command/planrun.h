@@ -37,6 +37,8 @@ private:
     QCoro::Task<bool> review();
     ExitCode notLaunched(const Error &error);
     void onProgress(const QList<qsizetype> &rows);
+    void reportProgress();
+    void printNextSteps();
     void onState();
     [[nodiscard]] RedriveCounts counts() const { return m_launcher->keeper().counts(); } //!< of the whole plan
 

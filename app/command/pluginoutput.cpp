@@ -62,9 +62,11 @@ GapText gapTextOf(const SurveyedDepth &depth)
         return {codeName(ErrorCode::LiveQueue), u"not known to be a DLQ; name its DLQ, or see the mark command"_s};
     case SurveyedDepth::Gap::RoleUncertain:
         return {codeName(ErrorCode::QueueRoleUnknown),
-                u"may be a DLQ; if it is, use the mark command, and otherwise check without it"_s};
+                u"may be a DLQ; use the mark command, with --live if it is not"_s};
     case SurveyedDepth::Gap::NoRoute:
         return {u"dead-letters-lost"_s, u"its failed messages reach no DLQ"_s};
+    case SurveyedDepth::Gap::TurnedOff:
+        return {u"dlq-turned-off"_s, u"its DLQ is turned off"_s};
     case SurveyedDepth::Gap::NoQueueList:
         return {u"discovery-incomplete"_s, u"the queues cannot be listed; name the DLQs to check"_s};
     case SurveyedDepth::Gap::NoSuchGroup:
@@ -78,7 +80,7 @@ QString summaryOf(const DepthCheck &check, std::vector<SurveyedDepth> depths)
 {
     constexpr std::size_t mostNamedInSummary = 5;
     std::ranges::stable_sort(depths, std::greater(), [&check](const SurveyedDepth &each) {
-        return std::pair(severityOf(check.statusOf(each)), each.depth);
+        return std::tuple(severityOf(check.statusOf(each)), each.gap == SurveyedDepth::Gap::TurnedOff, each.depth);
     });
     QStringList parts;
     for (const SurveyedDepth &each : std::span(depths).first(std::min(depths.size(), mostNamedInSummary))) {
@@ -140,7 +142,7 @@ QByteArray record(const DepthCheck &check, const std::vector<SurveyedDepth> &dep
     std::optional<QString> firstCode;
     for (const SurveyedDepth &each : depths) {
         const auto code = gapTextOf(each).code;
-        firstCode = firstCode ? firstCode : code;
+        firstCode = firstCode || each.gap == SurveyedDepth::Gap::TurnedOff ? firstCode : code;
         queues += JsonRecord()
                       .text("queue", each.queue)
                       .textOrNull("group", each.group)

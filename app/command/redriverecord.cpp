@@ -164,7 +164,26 @@ QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row
     return record.take();
 }
 
-QByteArray ofRun(const RunRecord &run, std::optional<EpochMs> checkedAt)
+QByteArray ofVerification(const Verification &verification)
+{
+    const bool hasPassed = verification.state() == Verification::State::Held;
+    return JsonRecord()
+        .text("state", codeName(verification.state()))
+        .textOrNull("evidence",
+                    !hasPassed                     ? QString()
+                        : verification.isEstimated ? u"estimated"_s
+                                                   : u"observed"_s)
+        .textOrNull("reason", codeName(verification.reason))
+        .textOrNull("queue", verification.queue)
+        .textOrNull("group", verification.group)
+        .number("ahead", verification.ahead)
+        .number("failedAgain", verification.failedAgain)
+        .number("atMs", verification.at > 0 ? std::optional(verification.at) : std::nullopt)
+        .text("message", QString(verification.text() + u". "_s + verification.advice()).trimmed())
+        .take();
+}
+
+QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary)
 {
     JsonRecord counts;
     counts.number("matched", run.counts.matched());
@@ -184,7 +203,8 @@ QByteArray ofRun(const RunRecord &run, std::optional<EpochMs> checkedAt)
         .text("planFile", run.planFile)
         .raw("counts", counts.take())
         .number("diedAgain", run.diedAgain)
-        .number("diedAgainCheckedAtMs", checkedAt)
+        .number("diedAgainCheckedAtMs", summary.checkedAt)
+        .raw("verification", summary.sentCount() > 0 ? ofVerification(summary.verification) : "null"_ba)
         .number("alsoRemoved", run.counts.alsoRemoved)
         .number("possibleDuplicates", run.counts.possibleDuplicates)
         .number("overtaken", run.counts.overtaken)

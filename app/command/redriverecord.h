@@ -6,6 +6,7 @@
 #include "command/exitcode.h"
 #include "journal/journal.h"
 #include "journal/redriveresult.h"
+#include "repeats/redrivesummary.h"
 
 #include <QByteArray>
 
@@ -26,7 +27,8 @@ namespace redriverecord {
 
 //! A letter of a run, by its place in the plan.
 [[nodiscard]] QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row);
-[[nodiscard]] QByteArray ofRun(const RunRecord &run, std::optional<EpochMs> checkedAt);
+[[nodiscard]] QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary);
+[[nodiscard]] QByteArray ofVerification(const Verification &verification);
 
 //! Of a purge or the start of a server-side redrive.
 [[nodiscard]] ExitCode exitCodeOfQueueAction(const Verdict &verdict);

@@ -111,6 +111,8 @@ QString commandsHelp()
             "  9      The journal is unusable, so nothing can be sent.\n"
             "  10     No such queue, message, entry or run, or more than one matches.\n"
             "  11     The output could not be written, or the file already exists.\n"
+            "  12     verify: the consumers have not passed the copies yet.\n"
+            "  13     verify: it cannot be told whether the redrive has held.\n"
             "  128+n  Stopped by signal n (130 for SIGINT, 143 for SIGTERM).\n\n"
             "check has the exit codes of a monitoring plugin instead; see its help.\n"_s;
     return help;

@@ -15,16 +15,13 @@ namespace dlo {
 
 namespace {
 
-QString repeatFailuresOf(const RunRecord &run, const RedriveSummary &summary)
+QString verificationOf(const RedriveSummary &summary)
 {
-    if (summary.checkedAt)
-        return u", %1 failed again as of %2 (unconsumed messages may still fail)"_s.arg(
-            QString::number(run.diedAgain), sentences::utcTime(*summary.checkedAt));
-    if (run.diedAgain > 0)
-        return u", %1 failed again so far"_s.arg(run.diedAgain);
-    if (run.action == RedriveAction::Remove || run.counts.of(RowState::Done) == 0)
+    const Verification &verification = summary.verification;
+    if (summary.sentCount() == 0)
         return {};
-    return summary.isInDoubt ? u", repeat failures may have gone unseen"_s : u", repeat failures not checked"_s;
+    return u". "_s + verification.text()
+        + (verification.at > 0 ? u", as of "_s + sentences::utcTime(verification.at) : QString());
 }
 
 QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
@@ -41,8 +38,7 @@ QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
     const QString progress = u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                                     QString::number(counts.matched()),
                                                                     QString::number(counts.of(RowState::NotStarted)))
-        + others + (run.state == RunRecord::State::Open ? u" at last update"_s : QString())
-        + repeatFailuresOf(run, summary);
+        + others + (run.state == RunRecord::State::Open ? u" at last update"_s : QString()) + verificationOf(summary);
     return {QString::number(run.id),
             sentences::utcTime(run.at),
             redriverecord::nameOf(run),
@@ -65,7 +61,7 @@ CommandPage runsPage()
           "out of "
           "date; `journal` is authoritative.\n\n"
           "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
-          "stopped), action, name, broker, connection, connectionId, who, planFile, counts, diedAgain (the number of messages that were seen to fail again) and diedAgainCheckedAtMs (when a complete read of the DLQ, such as by `list`, last checked that; null if none has)."_s,
+          "stopped), action, name, broker, connection, connectionId, who, planFile, counts, diedAgain (the number of messages that were seen to fail again), diedAgainCheckedAtMs (when the DLQs were last searched after the consumers had passed the copies; null until then) and verification (the latest result of `verify` or of another check; null if nothing was sent)."_s,
         .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
 }
 
@@ -85,7 +81,7 @@ QCoro::Task<ExitCode> runRuns(CommandContext *context)
     QList<QStringList> rows{u"RUN,BEGUN (UTC),STATE,ACTION,PROGRESS,CONNECTION,NAME"_s.split(u',')};
     for (const RunRecord &run : *runs) {
         if (context->out().isJson())
-            context->out().record(redriverecord::ofRun(run, byId.value(run.id).checkedAt));
+            context->out().record(redriverecord::ofRun(run, byId.value(run.id)));
         else
             rows.append(runRow(run, byId.value(run.id)));
     }

@@ -245,7 +245,7 @@ QCoro::Task<bool> Incident::applyToSimilar()
 QCoro::Task<bool> Incident::verify()
 {
     Driver::say(u"Verify"_s);
-    const QString clean = u"%L1 republished · 0 failed again · checked"_s.arg(similar());
+    const QString clean = u"%L1 republished · Held (observed) · checked"_s.arg(similar());
     const auto isClean = [this, clean] { return m_driver.text("runCardText").startsWith(clean); };
     if (!co_await m_driver.until(isClean, u"the card says “%1 …”"_s.arg(clean))) {
         Driver::say(u"  It says: "_s + m_driver.text("runCardText"));

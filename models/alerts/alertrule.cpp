@@ -21,9 +21,7 @@ bool hasLimit(AlertKind kind)
 
 qint64 clearLevel(const AlertRule &rule)
 {
-    constexpr qint64 usualPercent = 80;
-    const auto usual = rule.limit / 100 * usualPercent + rule.limit % 100 * usualPercent / 100;
-    return std::min(rule.clearBelow.value_or(usual), rule.limit);
+    return std::min(rule.clearBelow.value_or(rule.limit), rule.limit);
 }
 
 bool sameQuestion(const AlertRule &one, const AlertRule &other)

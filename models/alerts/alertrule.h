@@ -78,7 +78,7 @@ struct AlertRule
     //! It is raised above this: dead letters, dead letters a minute, or seconds. Of no meaning to a new error and to
     //! what died again.
     qint64 limit = 100;
-    std::optional<qint64> clearBelow = std::nullopt; //!< it ends at or below this; empty: 80 % of the limit
+    std::optional<qint64> clearBelow = std::nullopt; //!< it ends at or below this; empty: the limit
     std::chrono::seconds holdFor{0}; //!< above the limit for so long before it is raised
     std::chrono::seconds quietFor{900}; //!< none again for the same queue (and group) after one ended
     std::optional<QuietHours> quietHours = std::nullopt; //!< it is listed then, and told afterwards if it still lasts

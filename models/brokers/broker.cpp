@@ -10,6 +10,16 @@ Error missingAbilityError()
     return {.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")};
 }
 
+QCoro::Task<Result<std::vector<PartitionLag>>> Broker::partitionLags(QString /*queue*/, QString /*group*/)
+{
+    co_return fail({.kind = ErrorKind::RouteMissing});
+}
+
+QCoro::Task<std::optional<EpochMs>> Broker::startedAt()
+{
+    co_return std::nullopt;
+}
+
 QCoro::Task<Result<bool>> Broker::mayDropFailures([[maybe_unused]] QString queue)
 {
     co_return false;

@@ -59,6 +59,9 @@ public:
     //! queuesOption. queues() includes these even if it cannot list them. Set by makeBroker(); may change later.
     [[nodiscard]] const QStringList &addedQueues() const { return m_addedQueues; }
     void setAddedQueues(QStringList queues) { m_addedQueues = std::move(queues); }
+    //! liveQueuesOption. Set by makeBroker(); may change later.
+    [[nodiscard]] const QStringList &liveQueues() const { return m_liveQueues; }
+    void setLiveQueues(QStringList queues) { m_liveQueues = std::move(queues); }
     //! May be null, and may be set after probe(). Set by makeBroker() from the endpoint.
     [[nodiscard]] const std::shared_ptr<RescueLog> &rescueLog() const { return m_rescueLog; }
     void setRescueLog(std::shared_ptr<RescueLog> log) { m_rescueLog = std::move(log); }
@@ -82,6 +85,10 @@ public:
     //! By queue, why its latest lookup failed although queues(), depth() or accepts() went on without it.
     [[nodiscard]] virtual QMap<QString, Error> lookupErrors() const { return {}; }
     virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() = 0;
+    //! Of the partitions of \a queue that \a group has read so far. RouteMissing unless partitions have names.
+    virtual QCoro::Task<Result<std::vector<PartitionLag>>> partitionLags(QString queue, QString group);
+    //! When a server of the broker was last started, by this computer's clock. Empty: unknown.
+    virtual QCoro::Task<std::optional<EpochMs>> startedAt();
     //! Whether \a queue holds dead letters. Always DeadLetter without Capabilities::deadLetterQueues.
     virtual QCoro::Task<Result<QueueRole>> role(QString queue);
     //! The name under which this connection lists \a queue, which may be given by name, id, URL or ARN. Makes no
@@ -189,6 +196,7 @@ private:
     FailureRules m_failureRules;
     DeadLetterMarks m_deadLetterMarks;
     QStringList m_addedQueues;
+    QStringList m_liveQueues;
     bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
     std::shared_ptr<QueueDecoders> m_decoders;

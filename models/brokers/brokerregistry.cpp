@@ -99,6 +99,7 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
         (*broker)->setFailureRules(FailureRules::fromOptions(endpoint.options));
         (*broker)->setDeadLetterMarks(deadLetterMarks(endpoint.options));
         (*broker)->setAddedQueues(enteredQueues(endpoint.options));
+        (*broker)->setLiveQueues(liveQueues(endpoint.options));
         (*broker)->setRescueLog(endpoint.rescues);
     }
     return broker;

@@ -33,6 +33,19 @@ void setDeadLetterMarks(QMap<QString, QString> &options, const DeadLetterMarks &
         options.insert(deadLetterQueuesOption, lines.join(u'\n'));
 }
 
+QStringList liveQueues(const QMap<QString, QString> &options)
+{
+    return options.value(liveQueuesOption).split(u'\n', Qt::SkipEmptyParts);
+}
+
+void setLiveQueues(QMap<QString, QString> &options, const QStringList &queues)
+{
+    if (queues.isEmpty())
+        options.remove(liveQueuesOption);
+    else
+        options.insert(liveQueuesOption, queues.join(u'\n'));
+}
+
 void setEnteredQueues(QMap<QString, QString> &options, const QStringList &queues)
 {
     if (queues.isEmpty())

@@ -18,6 +18,12 @@ inline constexpr QLatin1StringView queuesOption("queues");
 //! Queues that the user marked as DLQs, one a line: the name, then optionally a tab and the default destination.
 inline constexpr QLatin1StringView deadLetterQueuesOption("deadLetterQueues");
 
+//! The queues that the user marked as live, one per line. Checks do not take them for error or retry queues.
+inline constexpr QLatin1StringView liveQueuesOption("liveQueues");
+[[nodiscard]] QStringList liveQueues(const QMap<QString, QString> &options);
+//! Writes liveQueuesOption, or removes it if there are no queues.
+void setLiveQueues(QMap<QString, QString> &options, const QStringList &queues);
+
 //! The default destination, which may be empty, of each marked DLQ.
 using DeadLetterMarks = QMap<QString, QString>;
 [[nodiscard]] DeadLetterMarks deadLetterMarks(const QMap<QString, QString> &options);

@@ -145,7 +145,7 @@ inline constexpr FindingType allGroups{
     .text = QT_TRANSLATE_NOOP("Finding", "Every consumer group of “%1” gets the copy."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "If they cannot handle a duplicate, choose a queue that only the failed group reads."),
-    .option = "`plan --to-queue QUEUE`"};
+    .option = "`plan --action republish --to-queue QUEUE`"};
 inline constexpr FindingType otherDestination{
     .code = "other-destination",
     .level = FindingLevel::Note,
@@ -336,6 +336,12 @@ inline constexpr FindingType noDeadLetterQueue{
     .level = FindingLevel::Warning,
     .text = QT_TRANSLATE_NOOP("Finding", "A message that fails again in “%1” may reach no DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Give the queue a DLQ first.")};
+inline constexpr FindingType canaryUnverifiable{
+    .code = "canary-unverifiable",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "The run will pause after its canary, because %1."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct that first, or send without a canary."),
+    .option = "--canary 0"};
 inline constexpr FindingType originalAndCopy{
     .code = "original-and-copy",
     .level = FindingLevel::Warning,
@@ -366,6 +372,7 @@ inline constexpr FindingType changesEnvelope{
 inline constexpr FindingType conflatingGroup{
     .code = "conflating-group",
     .level = FindingLevel::Warning,
+    .mayBeNote = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1” conflates: it receives only the newest message of a partition. "
                                 "%Ln redriven message(s) can hide a newer message, or each other."),
@@ -486,6 +493,7 @@ inline constexpr std::array all{&liveQueue,
                                 &stillOccurring,
                                 &redriveLoop,
                                 &noDeadLetterQueue,
+                                &canaryUnverifiable,
                                 &originalAndCopy,
                                 &identicalSent,
                                 &changesNothing,

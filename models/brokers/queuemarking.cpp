@@ -131,13 +131,22 @@ void mark(Options &options, const Broker &broker, const Check &checked)
         add(options, broker, checked.destination);
 }
 
+void markLive(Options &options, const Broker &broker, const QString &queue)
+{
+    unmark(options, &broker, queue);
+    setLiveQueues(options, liveQueues(options) << queue);
+}
+
 bool unmark(Options &options, const Broker *broker, const QString &queue)
 {
     auto marks = deadLetterMarks(options);
     const auto removed
         = marks.removeIf([&](DeadLetterMarks::iterator each) { return isSameQueue(broker, each.key(), queue); });
     setDeadLetterMarks(options, marks);
-    return removed > 0;
+    QStringList live = liveQueues(options);
+    const auto removedLive = live.removeIf([&](const QString &each) { return isSameQueue(broker, each, queue); });
+    setLiveQueues(options, live);
+    return removed + removedLive > 0;
 }
 
 bool isAdded(const Options &options, const Broker &broker, const QString &queue)

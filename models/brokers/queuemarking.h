@@ -42,7 +42,9 @@ enum class Risk : std::uint8_t
 
 //! Replaces any earlier mark of the queue. Where queues cannot be listed, adds the queue and its destination.
 void mark(Options &options, const Broker &broker, const Check &checked);
-//! False: it was not marked. Without a \a broker, only the name as stored is found.
+//! Replaces any earlier mark of the queue.
+void markLive(Options &options, const Broker &broker, const QString &queue);
+//! Removes either mark. False: it had none. Without a \a broker, only the name as stored is found.
 bool unmark(Options &options, const Broker *broker, const QString &queue);
 [[nodiscard]] bool isAdded(const Options &options, const Broker &broker, const QString &queue);
 void add(Options &options, const Broker &broker, const QString &queue);

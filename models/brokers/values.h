@@ -73,6 +73,13 @@ struct Queue
     //! Not known to be a DLQ, but discovery could not rule that out.
     bool isRoleUncertain = false;
     qint64 notPending = 0; //!< messages in flight or delayed, where \c pending leaves them out
+    qint64 delayed = 0; //!< messages that no consumer gets yet, where the broker counts them
+    //! How many messages its consumers have completed so far. It may start again from 0.
+    std::optional<qint64> acknowledged = std::nullopt;
+    //! How long a message that fails every delivery takes to reach the DLQ, by the queue's settings.
+    std::optional<qint64> timeToDlqMs = std::nullopt;
+    bool isTemporary = false; //!< it belongs to one client, and goes with it
+    QString futureDlq = {}; //!< the error queue that a framework will create at the first failure
     bool isFull = false; //!< at a length limit, so that further dead letters are lost
     bool hasSingleActiveConsumer = false; //!< so the order of its messages matters
 
@@ -110,6 +117,15 @@ struct ConsumerGroup
     QMap<int, qint64> committed = {}; //!< on a partitioned log: the next offset to read, by partition
     qint64 unreadPartitions = 0; //!< on such a log: those with records but no offset, which lag leaves out
     bool conflates = false; //!< it receives only the newest message of a partition
+};
+
+//! How far a consumer group is in one named partition.
+struct PartitionLag
+{
+    QString partition = {};
+    qint64 lag = 0; //!< messages
+    std::optional<qint64> lagMs = std::nullopt; //!< the age of the oldest of them
+    std::optional<qint64> consumed = std::nullopt; //!< so far
 };
 
 //! Where partitions have names, that of a message whose producer names none. It implies no order.

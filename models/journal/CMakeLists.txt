@@ -24,8 +24,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/journalrow.h
         journalworker.cpp
         journalworker.h
-        kinship.cpp
-        kinship.h
+        repeatmatch.cpp
+        repeatmatch.h
         entries/letterhistory.cpp
         entries/letterhistory.h
         entries/letterrecord.cpp
@@ -36,8 +36,6 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         redriveresult.cpp
         redriveresult.h
         runrecord.h
-        sentletters.cpp
-        sentletters.h
         trash/trashemptying.cpp
         trash/trashemptying.h
         trash/trashfile.cpp

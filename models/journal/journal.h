@@ -7,7 +7,7 @@
 #include "core/result.h"
 #include "core/secret.h"
 #include "journal/alertrecord.h"
-#include "journal/kinship.h"
+#include "journal/repeatmatch.h"
 #include "journal/runrecord.h"
 #include "journal/verdict.h"
 

@@ -121,9 +121,18 @@ QStringList version9()
         "PRIMARY KEY (alert, target)) WITHOUT ROWID"_s};
 }
 
+QStringList version10()
+{
+    return {u"CREATE TABLE verifications (run INTEGER NOT NULL, entry INTEGER NOT NULL, at INTEGER NOT NULL, "
+            "covers INTEGER NOT NULL, reason TEXT NOT NULL, queue TEXT NOT NULL, consumer_group TEXT NOT NULL, "
+            "ahead INTEGER, until INTEGER, estimated INTEGER NOT NULL, progress TEXT NOT NULL, "
+            "PRIMARY KEY (run, entry)) WITHOUT ROWID"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions = {version2, version3, version4, version5, version6, version7, version8, version9};
+constexpr std::array versions
+    = {version2, version3, version4, version5, version6, version7, version8, version9, version10};
 
 QStringList migrationFrom(int stored)
 {

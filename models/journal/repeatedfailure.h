@@ -5,7 +5,7 @@
 
 #include "brokers/values.h"
 #include "journal/journal.h"
-#include "journal/kinship.h"
+#include "journal/repeatmatch.h"
 
 #include <QString>
 

@@ -51,8 +51,8 @@ Result<std::optional<JournalEntry>> cameOf(JournalFile &file, const QString &bro
             {broker, letter.transactionId});
         if (found) {
             std::erase_if(*found, [&letter](const JournalEntry &entry) {
-                return kinship::queueOf(entry) != letter.queue || entry.letter == letter
-                    || !kinship::failedAfter(letter.failedAt, entry.at);
+                return repeatmatch::destinationOf(entry) != letter.queue || entry.letter == letter
+                    || !repeatmatch::failedAfter(letter.failedAt, entry.at);
             });
         }
     }
@@ -144,13 +144,7 @@ QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const
 
 Result<void> noteDoubt(JournalFile &file, qint64 run, qint64 entry)
 {
-    // -1 is RepeatCheck::inDoubt.
     return file.query(u"INSERT OR REPLACE INTO repeat_checks VALUES (?,?,-1)"_s, {run, run == 0 ? entry : 0}).result();
-}
-
-QCoro::Task<Result<void>> noteDoubt(Journal *journal, qint64 run)
-{
-    return callJournal(journal, [run](JournalFile &file) { return noteDoubt(file, run, 0); });
 }
 
 } // namespace dlo::repeatfailures

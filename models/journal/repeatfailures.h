@@ -32,9 +32,7 @@ QCoro::Task<Result<std::vector<JournalEntry>>> takeUnannounced(QPointer<Journal>
 QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> journal, QString broker, EpochMs since);
 //! After how many redrives in a row each dead letter is back, by addressOf() or else by key.
 QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker);
-//! A copy of \a run may have failed unseen, so no later read counts as a check.
-QCoro::Task<Result<void>> noteDoubt(Journal *journal, qint64 run);
-//! \a entry counts only outside a run.
+//! A copy may fail unseen, so no check can find that the redrive has held. \a entry counts only outside a run.
 [[nodiscard]] Result<void> noteDoubt(JournalFile &file, qint64 run, qint64 entry);
 
 } // namespace dlo::repeatfailures

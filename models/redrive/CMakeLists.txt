@@ -15,7 +15,9 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         payloadrecovery.h
         preconditions.cpp
         preconditions.h
-        preflight/brokercheck.cpp preflight/brokercheck.h
+        preflight/brokercheck.cpp
+        preflight/canarycheck.cpp
+        preflight/canarycheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
         preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
         preflight/contentcheck.cpp preflight/contentcheck.h
@@ -78,12 +80,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         copysearch.h
         sourceorder.cpp
         sourceorder.h
-        copymatcher.cpp
-        copymatcher.h
         canarywatch.cpp
         canarywatch.h
-        failurequeues.cpp
-        failurequeues.h
         preflight/payloadchecks.cpp
         preflight/payloadchecks.h
         serverredrivecheck.cpp
@@ -103,4 +101,4 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         changerefusal.cpp
         changerefusal.h
     OPTIMISE send/*.cpp
-    LINK dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)
+    LINK dlo_verification dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

@@ -17,17 +17,11 @@ CanaryTrial::CanaryTrial(const std::optional<Canary> &canary, CanaryWatch watch)
     , m_watch(std::move(watch))
 { }
 
-QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan)
+QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan, qint64 run)
 {
     if (m_phase != Phase::Sending || !m_sent.empty() || !broker || std::ssize(plan->letters) <= m_canary.letters)
         co_return;
-    if (broker->info().capabilities.hasExchanges) {
-        // RabbitMQ counts unacknowledged messages every five seconds, and loses transient ones when it restarts.
-        m_canary.wait = std::max<std::chrono::milliseconds>(m_canary.wait, std::chrono::seconds(6));
-        m_outagePoll = std::make_unique<QTimer>();
-        m_outagePoll->callOnTimeout([this, broker] { lookForOutage(broker); });
-        m_outagePoll->start(std::chrono::seconds(2));
-    }
+    m_statisticsAge = std::chrono::seconds(broker->info().capabilities.statisticsSeconds);
     auto listing = QtConcurrent::run([plan, rules = RepublishRules::of(broker, plan->ids)] {
         QSet<CanaryWatch::Route> routes;
         CanaryWatch::FailedGroups groups;
@@ -41,20 +35,10 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
     });
     const auto [routes, groups] = co_await qCoro(listing).takeResult();
     m_watch.setFailedGroups(groups);
-    m_watch.setPlannedAt(plan->madeAt);
+    m_watch.setRun(run, plan->madeAt);
     // A broker without DLQs of their own records the failures itself, under the IDs that were sent.
     if (broker && broker->info().capabilities.deadLetterQueues)
         co_await m_watch.takeBaseline(broker, routes);
-}
-
-QCoro::Task<> CanaryTrial::lookForOutage(QPointer<Broker> broker)
-{
-    if (m_phase != Phase::Waiting || m_outage || !broker)
-        co_return;
-    const auto alive = weak_from_this();
-    const auto depths = co_await broker->depth();
-    if (!alive.expired() && !depths && depths.error().kind == ErrorKind::Network)
-        m_outage = depths.error();
 }
 
 bool CanaryTrial::allowsAnother(qsizetype underWay) const
@@ -65,7 +49,7 @@ bool CanaryTrial::allowsAnother(qsizetype underWay) const
 void CanaryTrial::noteEnded(const RedriveRow &row, const DeadLetter &letter)
 {
     if ((row.state == RowState::Done || row.state == RowState::SentNotRemoved) && row.verdict)
-        m_sent.push_back({*row.verdict, letter, QDateTime::currentMSecsSinceEpoch()});
+        m_sent.push_back({*row.verdict, letter});
     else if (isFailure(row.state))
         ++m_failed;
 }
@@ -77,28 +61,95 @@ bool CanaryTrial::review(Time now)
         return false;
     }
     if (int(m_sent.size()) >= m_canary.letters) {
-        m_phase = Phase::Waiting;
-        m_due = now + m_canary.wait;
+        m_sentAt = m_checkedAt = now;
+        keepWaiting(now);
     }
     return true;
 }
 
-QCoro::Task<Result<int>> CanaryTrial::check(Broker *broker)
+void CanaryTrial::keepWaiting(Time now)
+{
+    using namespace std::chrono_literals;
+    m_phase = Phase::Waiting;
+    const Time waitEnd = m_sentAt + std::max<Time>(m_canary.wait, m_statisticsAge);
+    // A broker that samples its counts is polled often, so that a restart is noticed.
+    const Time usual = m_statisticsAge > 0s ? Time(2s) : std::clamp<Time>((now - m_sentAt) / 10, 1s, 30s);
+    const Time next = now + std::max(usual, now - m_checkedAt);
+    if (m_canary.look)
+        m_due = waitEnd;
+    else
+        m_due = std::min(next, m_hasSearched ? limit() : waitEnd);
+}
+
+CanaryTrial::Time CanaryTrial::limit() const
+{
+    constexpr int waits = 10;
+    return std::max({m_sentAt + m_canary.wait * waits, m_sentAt + m_statisticsAge * 5, m_estimatedEnd});
+}
+
+QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> broker, Time now)
 {
     m_phase = Phase::Checking;
     if (!m_canary.look) {
-        const auto failed = co_await m_watch.countFailedAgain(broker, m_sent);
-        co_return failed == 0 && m_outage ? fail(*m_outage) : failed;
+        co_await Turns::enter(m_turns);
+        auto failed = co_await verify(broker, now);
+        Turns::leave(m_turns);
+        co_return failed;
     }
     std::vector<Verdict> verdicts;
     std::ranges::transform(m_sent, std::back_inserter(verdicts), &CanaryWatch::Sent::verdict);
-    co_return co_await m_canary.look(verdicts);
+    co_return (co_await m_canary.look(verdicts)).transform([](int failed) { return std::optional(failed); });
+}
+
+//! Searches the DLQs at the end of the wait, when the consumers have passed the canary, and at the limit.
+QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> broker, Time now)
+{
+    using namespace std::chrono_literals;
+    using State = Verification::State;
+    m_checkedAt = now;
+    const bool hasWaited = now >= m_sentAt + std::max<Time>(m_canary.wait, m_statisticsAge);
+    bool searches = hasWaited && (!m_hasSearched || now >= limit());
+    Result<Verification> status;
+    if (!searches) {
+        status = co_await m_watch.progress(broker, m_sent);
+        searches = hasWaited && status && status->state() != State::Waiting;
+    }
+    if (!searches && m_statisticsAge > 0s && broker) { // a restart loses transient dead letters
+        Result<void> reached = status.transform([](const auto &) { });
+        if (status && status->reason == Verification::Reason::None)
+            reached = (co_await broker->depth()).transform([](const auto &) { });
+        if (!reached && reached.error().kind == ErrorKind::Network)
+            m_outage = reached.error();
+    }
+    if (searches)
+        status = co_await m_watch.check(broker, m_sent);
+    m_hasSearched = m_hasSearched || searches;
+    m_status = status ? std::optional(*status) : std::nullopt;
+    if (const auto until = status ? status->until : std::nullopt) {
+        const Time end = now + std::chrono::milliseconds(*until - QDateTime::currentMSecsSinceEpoch());
+        if (end - m_sentAt <= 15min)
+            m_estimatedEnd = std::max(m_estimatedEnd, end + 15s);
+    }
+    if (!searches)
+        co_return std::nullopt;
+    if (!status)
+        co_return fail(status.error());
+    if (status->state() == State::FailedAgain)
+        co_return int(status->failedAgain);
+    if (m_outage) {
+        m_status.reset();
+        co_return fail(*m_outage);
+    }
+    if (status->state() == State::Held)
+        co_return 0;
+    if (status->state() == State::Waiting && now < limit())
+        co_return std::nullopt;
+    co_return fail(CanaryWatch::errorOf(*status));
 }
 
 void CanaryTrial::finish(int died)
 {
     m_phase = Phase::Over;
-    m_outagePoll.reset();
     m_died = died;
 }
 

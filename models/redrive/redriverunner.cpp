@@ -221,7 +221,7 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
     else if (isMoving.value() == Observed::Unknown && outcomeOf({.kind = kind}) == Outcome::Failed)
         halt(kind == ErrorKind::Network ? HaltReason::Network : HaltReason::Unavailable, isMoving.reason());
     else
-        co_await trial->prepare(broker, m_plan);
+        co_await trial->prepare(broker, m_plan, m_run);
     if (!self)
         co_return;
     m_isChecking = false;
@@ -574,13 +574,19 @@ QCoro::Task<> RedriveRunner::checkCanary()
 {
     const QPointer<RedriveRunner> self(this);
     const auto trial = m_canary; // Canary::look must outlive its call
-    const auto died = co_await trial->check(m_redriver.broker());
+    const auto died = co_await trial->check(m_redriver.broker(), m_clock->now());
     if (!self || m_canary->phase() != CanaryTrial::Phase::Checking)
         co_return; // stopped meanwhile
-    m_canary->finish(died.value_or(0));
+    if (died && !*died) {
+        m_canary->keepWaiting(m_clock->now());
+        setAlarm();
+        Q_EMIT progressed({});
+        co_return;
+    }
+    m_canary->finish(died.value_or(0).value_or(0));
     if (!died)
         halt(HaltReason::CanaryUnchecked, died.error());
-    else if (*died > 0)
+    else if (m_canary->died() > 0)
         halt(HaltReason::CanaryDied);
     else
         m_state = State::Running;
@@ -654,6 +660,11 @@ qsizetype RedriveRunner::overtaken() const
 int RedriveRunner::canaryDied() const
 {
     return m_canary->died();
+}
+
+std::optional<Verification> RedriveRunner::canaryStatus() const
+{
+    return m_canary->status();
 }
 
 bool RedriveRunner::finishedWithinCanary() const

@@ -7,6 +7,7 @@
 #include "redrive/redriveclock.h"
 #include "redrive/redriveplan.h"
 #include "redrive/redriver.h"
+#include "verification/verification.h"
 
 #include <QList>
 #include <QMap>
@@ -96,6 +97,7 @@ public:
     [[nodiscard]] std::chrono::milliseconds heldFor() const;
     //! How many canary messages failed again.
     [[nodiscard]] int canaryDied() const;
+    [[nodiscard]] std::optional<Verification> canaryStatus() const; //!< CanaryTrial::status()
     [[nodiscard]] bool finishedWithinCanary() const; //!< so there was no wait and no check
     //! The same plan for the rows that are in one of \a states.
     [[nodiscard]] RedrivePlan planFor(const QList<RowState> &states) const;

@@ -1,10 +1,6 @@
 # Detects redriven messages that have failed again.
 dlo_add_library(NAME repeats ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        checktracker.h
-        checktracker.cpp
-        readcheck.h
-        readcheck.cpp
         lettermatcher.h
         lettermatcher.cpp
         redrivesummary.h
@@ -13,7 +9,8 @@ dlo_add_library(NAME repeats ROOT ${PROJECT_SOURCE_DIR}/models
         latestredrive.cpp
         runnote.h
         runnote.cpp
-        repeatcheck.h
+        verificationwatch.h
+        verificationwatch.cpp
         repeatfailuremonitor.h
         repeatfailuremonitor.cpp
         repeatfailuretracker.h

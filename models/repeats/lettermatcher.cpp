@@ -18,12 +18,12 @@ LetterMatcher::LetterMatcher(QThreadPool *pool, QObject *parent)
     , m_state(std::make_shared<State>())
 { }
 
-void LetterMatcher::follow(std::vector<SentLetters::Sent> sent)
+void LetterMatcher::follow(std::vector<CopyIndex::Copy> sent)
 {
     if (sent.empty())
         return;
     add([sent = std::move(sent)](State &state) {
-        for (const SentLetters::Sent &each : sent)
+        for (const CopyIndex::Copy &each : sent)
             state.add(each);
         return std::vector<Match>();
     });
@@ -79,7 +79,6 @@ QCoro::Task<void> LetterMatcher::workOff()
             co_return;
     }
     m_working = false;
-    Q_EMIT idle();
 }
 
 } // namespace dlo

@@ -5,7 +5,7 @@
 
 #include "core/secret.h"
 #include "letters/letterstore.h"
-#include "redrive/copymatcher.h"
+#include "verification/copymatcher.h"
 #include "letters/letterlist.h"
 
 #include <QCoroTask>
@@ -29,7 +29,7 @@ class LetterMatcher : public QObject
 public:
     struct Match
     {
-        SentLetters::Sent sent = {};
+        CopyIndex::Copy sent = {};
         MatchedBy by = MatchedBy::TransactionId;
         LetterStore::Entry letter = {};
     };
@@ -38,7 +38,7 @@ public:
     explicit LetterMatcher(QThreadPool *pool, QObject *parent = nullptr);
 
     //! Looks for these from now on.
-    void follow(std::vector<SentLetters::Sent> sent);
+    void follow(std::vector<CopyIndex::Copy> sent);
     //! Leaves those alone that were sent earlier.
     void forgetBefore(EpochMs at);
     //! What is found is told, and not looked for any more.
@@ -48,7 +48,6 @@ public:
 
 Q_SIGNALS:
     void found(const std::vector<dlo::LetterMatcher::Match> &matches); //!< at least one
-    void idle(); //!< nothing is left to be done
 
 private:
     using State = CopyMatcher;

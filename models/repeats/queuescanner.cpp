@@ -3,7 +3,7 @@
 
 #include "repeats/queuescanner.h"
 
-#include "journal/kinship.h"
+#include "journal/repeatmatch.h"
 #include "session/session.h"
 
 #include <QDateTime>
@@ -32,7 +32,6 @@ void QueueScanner::onState()
 {
     if (m_session.state() == Session::State::Connecting) {
         m_refused = false;
-        m_hasFailed = false;
         m_troubleUntil.reset();
     }
     scanNext();
@@ -48,41 +47,17 @@ void QueueScanner::onDepths()
     scanNext();
 }
 
-CheckState QueueScanner::state() const
+bool QueueScanner::canScan() const
 {
-    if (!m_session.isReady() || m_session.isUnreachable())
-        return CheckState::Offline;
-    const Capabilities &can = m_session.info().capabilities;
     // With separate DLQs, a repeat failure is not in the queue that a scan reads.
-    if (can.reading != ReadEffect::None || can.deadLetterQueues)
-        return CheckState::Unsupported;
-    if (m_refused || !can.can(Ability::ListLetters))
-        return CheckState::Forbidden;
-    return m_hasFailed || m_session.depth().error() ? CheckState::Failed : CheckState::Possible;
-}
-
-bool QueueScanner::canScanNow() const
-{
-    const CheckState current = state();
-    const bool isThrottled = m_isThrottled && m_troubleUntil > now();
-    return (current == CheckState::Possible || current == CheckState::Failed) && !m_session.depth().error()
-        && !isThrottled;
-}
-
-void QueueScanner::scanNow(const QHash<QString, EpochMs> &queues)
-{
-    if (!canScanNow())
-        return;
-    m_troubleUntil.reset();
-    for (const auto &[queue, since] : queues.asKeyValueRange())
-        m_plan.request(queue, since, now());
-    scanNext();
+    return m_session.isReady() && !m_session.isUnreachable() && m_session.canReadFreely()
+        && !m_session.info().capabilities.deadLetterQueues && !m_refused && !m_session.depth().error();
 }
 
 //! What is in the way now passes with a sampling or a change of the session's state, which both come here.
 void QueueScanner::scanNext()
 {
-    if (m_isScanning || !canScanNow() || m_troubleUntil > now())
+    if (m_isScanning || !canScan() || m_troubleUntil > now())
         return;
     if (const auto what = m_plan.begin(now()))
         scan(*what);
@@ -94,12 +69,8 @@ QCoro::Task<void> QueueScanner::scan(ScanSchedule::Scan what)
 {
     const QPointer self(this);
     m_isScanning = true;
-    DlqReading reading{.queue = what.queue, .beganAt = QDateTime::currentMSecsSinceEpoch()};
-    Q_EMIT began();
     const LetterQuery query{.queue = what.queue};
     std::optional<EpochMs> newest;
-    std::optional<EpochMs> oldest;
-    bool sawAllRows = true;
     bool isFarEnough = false;
     bool whole = true;
     auto reader = m_session.read(query);
@@ -112,14 +83,12 @@ QCoro::Task<void> QueueScanner::scan(ScanSchedule::Scan what)
             noteError(page.error());
             break;
         }
-        sawAllRows = sawAllRows && page->tellsAll();
         isFarEnough = reader->atEnd();
         std::erase_if(page->letters, [&](const DeadLetter &letter) { return !query.matches(letter); });
         for (const DeadLetter &letter : page->letters) {
             if (letter.failedAt) {
                 newest = std::max(newest, letter.failedAt);
-                oldest = std::min(oldest.value_or(*letter.failedAt), *letter.failedAt);
-                isFarEnough = isFarEnough || !kinship::failedAfter(*letter.failedAt, what.since);
+                isFarEnough = isFarEnough || !repeatmatch::failedAfter(*letter.failedAt, what.since);
             }
         }
         Q_EMIT seen(LetterStore::Entry::ofAll(std::move(page->letters)));
@@ -127,29 +96,18 @@ QCoro::Task<void> QueueScanner::scan(ScanSchedule::Scan what)
             co_return;
     }
     reader.reset();
-    m_hasFailed = !whole;
-    if (whole) {
+    if (whole)
         m_plan.done(what.queue, newest);
-        reading.isComplete = sawAllRows && isFarEnough;
-        if (reading.isComplete)
-            reading.coversFrom = what.since;
-        else if (sawAllRows && oldest)
-            reading.coversFrom = *oldest + kinship::clockTolerance + 1;
-        Q_EMIT read(reading);
-    } else {
+    else
         m_plan.failed(what.queue);
-    }
     m_isScanning = false;
-    Q_EMIT ended();
-    if (self)
-        scanNext();
+    scanNext();
 }
 
 void QueueScanner::noteError(const Error &error)
 {
     m_refused
         = error.kind == ErrorKind::Auth || error.kind == ErrorKind::Forbidden || error.kind == ErrorKind::RouteMissing;
-    m_isThrottled = error.kind == ErrorKind::RateLimited || error.retryAfter;
     m_troubleUntil = now() + std::max(m_intervals.trouble, error.retryAfter.value_or(0ms));
 }
 

@@ -6,7 +6,6 @@
 #include "letters/letterstore.h"
 #include "repeats/scanintervals.h"
 #include "repeats/scanschedule.h"
-#include "repeats/repeatcheck.h"
 
 #include <QCoroTask>
 #include <QElapsedTimer>
@@ -33,27 +32,17 @@ public:
     //! See ScanSchedule::noteSent().
     void noteSent(const QString &queue, EpochMs at, bool isNews) { m_plan.noteSent(queue, at, isNews, now()); }
     void forget(const QString &queue) { m_plan.forget(queue); }
-    void forgetFailure() { m_hasFailed = false; } //!< another read has succeeded since
     //! Begins one that is due. To be called when all that is to be noted was noted.
     void scanNext();
     [[nodiscard]] bool isScanning() const { return m_isScanning; }
 
-    //! Possible, or what keeps it from scanning.
-    [[nodiscard]] CheckState state() const;
-    //! False where a scan would have side effects or be refused, and while the broker asks for fewer requests.
-    [[nodiscard]] bool canScanNow() const;
-    //! Scans each of \a queues back to its time, without waiting for the pace. Only if canScanNow().
-    void scanNow(const QHash<QString, EpochMs> &queues);
-
 Q_SIGNALS:
     void seen(const std::vector<dlo::LetterStore::Entry> &letters); //!< a page
-    void began(); //!< a scan
-    void read(const dlo::DlqReading &reading); //!< before ended(), unless the scan failed
-    void ended(); //!< a scan
 
 private:
     void onDepths();
     void onState();
+    [[nodiscard]] bool canScan() const;
     QCoro::Task<void> scan(ScanSchedule::Scan what);
     void noteError(const Error &error);
     [[nodiscard]] ScanSchedule::Time now() const { return ScanSchedule::Time(m_clock.elapsed()); }
@@ -64,8 +53,6 @@ private:
     QElapsedTimer m_clock;
     QTimer m_timer;
     std::optional<ScanSchedule::Time> m_troubleUntil;
-    bool m_isThrottled = false; //!< until m_troubleUntil
-    bool m_hasFailed = false; //!< the last scan
     bool m_refused = false;
     bool m_isScanning = false;
 };

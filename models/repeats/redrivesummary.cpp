@@ -10,8 +10,10 @@
 #include "journal/journalworker.h"
 #include "journal/runtable.h"
 #include "journal/outcometable.h"
+#include "verification/verificationstore.h"
 
 #include <QCoroFuture>
+#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QSqlDatabase>
@@ -26,6 +28,13 @@
 #include <ranges>
 
 using namespace Qt::StringLiterals;
+
+qsizetype dlo::RedriveSummary::sentCount() const
+{
+    return run.action == RedriveAction::Remove
+        ? 0
+        : run.counts.of(RowState::Done) + run.counts.of(RowState::SentNotRemoved);
+}
 
 namespace dlo::redrivesummary {
 
@@ -81,54 +90,36 @@ RunNote readNote(Sql &sql, const RunRecord &run)
     return note;
 }
 
-std::optional<EpochMs> readCheck(Sql &sql, RedriveId id)
+//! \a hasSentAfter: whether a message of the redrive was sent after a time, which voids a check.
+void readVerification(Sql &sql, RedriveSummary &summary, const std::function<bool(EpochMs)> &hasSentAfter,
+                      bool hasUnknown)
 {
-    return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=? AND at>0"_s, {id.run, id.entry});
-}
-
-bool isInDoubt(Sql &sql, RedriveId id)
-{
-    return sql.number(u"SELECT at FROM repeat_checks WHERE run=? AND entry=?"_s, {id.run, id.entry})
-        == RepeatCheck::inDoubt;
-}
-
-//! By broker, the entry of the latest purge or server-side redrive of any of \a dlqs.
-QHash<QString, qint64> lastEmptied(Sql &sql, const QStringList &dlqs)
-{
-    QHash<QString, qint64> entries;
-    for (const auto &row : sql.rows(u"SELECT broker, id, letter_key FROM entries INDEXED BY single_actions WHERE run=0 "
-                                    "AND action IN ('purge','move-all') AND step NOT IN ('refused','failed') "
-                                    "ORDER BY broker, id"_s,
-                                    {})) {
-        if (const auto key = readLetterKey(row.value(2).toString()); !key || dlqs.contains(key->queue))
-            entries.insert(row.value(0).toString(), row.value(1).toLongLong());
+    using Reason = Verification::Reason;
+    const auto record = verificationstore::read(sql.file, summary.id());
+    const auto checkedAt = verificationstore::checkedAt(sql.file, summary.id());
+    if (!record || !checkedAt) {
+        sql.result = fail(record ? checkedAt.error() : record.error());
+        return;
     }
-    return entries;
-}
-
-bool mayHaveLostFailures(Sql &sql, const RepeatCheck &check, const QHash<QString, qint64> &emptied,
-                         qint64 retentionSeconds)
-{
-    if (emptied.isEmpty() && retentionSeconds == noLimit)
-        return false;
-    const auto [run, entry] = check.redrive;
-    const auto found = sql.rows(u"SELECT broker, id, at FROM entries WHERE %1 ORDER BY id LIMIT 1"_s.arg(
-                                    run == 0 ? "id=?"_L1 : "run=? AND run<>0"_L1),
-                                {run == 0 ? entry : run});
-    if (found.empty())
-        return false;
-    const QSqlRecord &first = found.front();
-    return emptied.value(first.value(0).toString()) > first.value(1).toLongLong()
-        || (check.at - readCheck(sql, check.redrive).value_or(first.value(2).toLongLong())) / 1000 >= retentionSeconds;
+    const EpochMs covers = record->covers > 0 ? record->covers : checkedAt->value_or(0);
+    const bool isCurrent = covers > 0 && !hasSentAfter(covers);
+    Verification &result = summary.verification;
+    result = isCurrent || record->isInDoubt ? record->result : Verification();
+    summary.checkedAt = isCurrent && !hasUnknown ? *checkedAt : std::nullopt;
+    const std::chrono::milliseconds age(QDateTime::currentMSecsSinceEpoch() - summary.run.changedAt);
+    if (hasUnknown) // a copy whose outcome is unknown is not followed
+        result.combine({.reason = Reason::UnknownOutcome});
+    else if (summary.run.diedAgain > 0 && summary.run.diedAgain >= summary.sentCount())
+        result.reason = Reason::None;
+    else if (age > trackingPeriod && result.reason != Reason::None)
+        result.combine({.reason = Reason::Expired});
+    result.failedAgain = summary.run.diedAgain;
 }
 
 //! \a sentUntil limits the search for messages that were sent after the check.
 RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
 {
-    RedriveSummary summary{.run = run,
-                           .note = readNote(sql, run),
-                           .checkedAt = readCheck(sql, {.run = run.id}),
-                           .isInDoubt = isInDoubt(sql, {.run = run.id})};
+    RedriveSummary summary{.run = run, .note = readNote(sql, run)};
     summary.run.diedAgain
         = sql.number(u"SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=? AND died_at IS NOT NULL"_s,
                      {run.id})
@@ -137,16 +128,18 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
                                     "WHERE broker=? AND run=? AND step IN %1"_s.arg(journalrow::openSteps),
                                     {run.broker, run.id})
                              .value_or(0);
-    if (summary.checkedAt
-        && sql.number(u"SELECT 1 FROM entries INDEXED BY followed WHERE broker=? AND changed_at>? AND changed_at<=? "
-                      "AND run=? AND %1 LIMIT 1"_s.arg(journalrow::isFollowed),
-                      {run.broker, *summary.checkedAt, sentUntil, run.id}))
-        summary.checkedAt.reset();
-    if (summary.unresolved > 0 // a copy whose outcome is unknown is not followed
+    const auto hasSentAfter = [&](EpochMs at) {
+        return sql
+            .number(u"SELECT 1 FROM entries INDEXED BY followed WHERE broker=? AND changed_at>? AND changed_at<=? "
+                    "AND run=? AND %1 LIMIT 1"_s.arg(journalrow::isFollowed),
+                    {run.broker, at, sentUntil, run.id})
+            .has_value();
+    };
+    const bool hasUnknown = summary.unresolved > 0
         && sql.number(u"SELECT 1 FROM entries INDEXED BY one_open_entry WHERE broker=? AND run=? AND step IN %1 "
                       "AND step IN ('sending','unknown') LIMIT 1"_s.arg(journalrow::openSteps),
-                      {run.broker, run.id}))
-        summary.checkedAt.reset();
+                      {run.broker, run.id});
+    readVerification(sql, summary, hasSentAfter, hasUnknown);
     return summary;
 }
 
@@ -195,13 +188,10 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, cons
                                    .diedAgain = entry.diedAgainAt ? 1 : 0,
                                    .isWorkedOn = isInFlight},
                            .entry = entry.id,
-                           .note = {.queues = {kinship::queueOf(entry)}},
-                           .unresolved = isOpen(entry.step) ? 1 : 0,
-                           .checkedAt = readCheck(sql, {.entry = entry.id}),
-                           .isInDoubt = isInDoubt(sql, {.entry = entry.id})};
+                           .note = {.queues = {repeatmatch::destinationOf(entry)}},
+                           .unresolved = isOpen(entry.step) ? 1 : 0};
     summary.run.counts.set(state, 1);
-    if (summary.checkedAt < entry.changedAt)
-        summary.checkedAt.reset();
+    readVerification(sql, summary, [&entry](EpochMs at) { return entry.changedAt > at; }, state == RowState::Unknown);
     return summary;
 }
 
@@ -277,33 +267,6 @@ QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, Saved
         return file.query(u"INSERT OR REPLACE INTO run_notes VALUES (?,?,?,?,?)"_s, values).result();
     };
     co_return co_await callJournal(journal, write);
-}
-
-QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks, const QStringList &dlqs,
-                                      const std::vector<Queue> &queues)
-{
-    qint64 retentionSeconds = noLimit;
-    for (const Queue &queue : queues) {
-        if (queue.retentionSeconds && dlqs.contains(queue.name))
-            retentionSeconds = std::min(retentionSeconds, *queue.retentionSeconds);
-    }
-    return callJournal(&journal, [checks = std::move(checks), dlqs, retentionSeconds](JournalFile &file) {
-        Sql sql{file};
-        QStringList rows; // one statement, so that the disk is synchronised once
-        const auto emptied = lastEmptied(sql, dlqs);
-        for (RepeatCheck check : checks) {
-            if (check.unlessCheckedSince && readCheck(sql, check.redrive) >= check.unlessCheckedSince)
-                continue;
-            if (mayHaveLostFailures(sql, check, emptied, retentionSeconds))
-                check.at = std::min(check.at, RepeatCheck::withdrawn);
-            rows.append(u"(%1,%2,%3)"_s.arg(check.redrive.run).arg(check.redrive.entry).arg(check.at));
-        }
-        return rows.isEmpty() || !sql.result
-            ? sql.result
-            : file.database().run(
-                  u"INSERT INTO repeat_checks VALUES %1 ON CONFLICT DO UPDATE SET at=excluded.at WHERE at>=0"_s.arg(
-                      rows.join(u',')));
-    });
 }
 
 } // namespace dlo::redrivesummary

@@ -5,8 +5,8 @@
 
 #include "core/result.h"
 #include "journal/runrecord.h"
-#include "repeats/repeatcheck.h"
 #include "repeats/runnote.h"
+#include "verification/verification.h"
 
 #include <QCoroTask>
 #include <QPointer>
@@ -27,9 +27,10 @@ struct RedriveSummary
     qsizetype unresolved = 0; //!< entries that are still open
     //! When the last completed check for repeat failures began, if that was after the last message was sent.
     std::optional<EpochMs> checkedAt = std::nullopt;
-    bool isInDoubt = false; //!< RepeatCheck::inDoubt
+    Verification verification = {}; //!< only if sentCount() > 0
 
     [[nodiscard]] RedriveId id() const { return {run.id, entry}; }
+    [[nodiscard]] qsizetype sentCount() const; //!< messages that consumers may have received
 };
 
 //! Reads and writes summaries. Errors are those of Journal. GUI thread.
@@ -51,10 +52,6 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal);
 //! Stores RunNote::of(\a plan), which it works out on a worker.
 QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, SavedPlan plan);
-/*! Withdraws a check if one of \a dlqs may have lost a repeat failure: to a purge or server-side redrive in the
-   journal, or to its retention period, which is looked up in \a queues. */
-QCoro::Task<Result<void>> storeChecks(Journal &journal, std::vector<RepeatCheck> checks, const QStringList &dlqs = {},
-                                      const std::vector<Queue> &queues = {});
 
 } // namespace redrivesummary
 

@@ -32,7 +32,6 @@ void RepeatFailureMonitor::begin(Session *session)
     auto follower = std::make_unique<RepeatFailureTracker>(*session, m_workspace.journal(), m_pool, m_intervals);
     connect(follower.get(), &RepeatFailureTracker::diedAgain, this,
             [this, session](const RepeatedFailure &what) { Q_EMIT diedAgain(session, what); });
-    connect(follower.get(), &RepeatFailureTracker::checked, this, [this, session] { Q_EMIT checked(session); });
     m_followers.insert_or_assign(session, std::move(follower));
 }
 

@@ -35,7 +35,6 @@ public:
 
 Q_SIGNALS:
     void diedAgain(dlo::Session *session, const dlo::RepeatedFailure &what);
-    void checked(dlo::Session *session); //!< RepeatFailureTracker::checked()
 
 private:
     void begin(Session *session);

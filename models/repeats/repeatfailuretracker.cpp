@@ -3,11 +3,8 @@
 
 #include "repeats/repeatfailuretracker.h"
 
-#include "brokers/queueroles.h"
 #include "journal/journal.h"
 #include "session/session.h"
-#include "repeats/readcheck.h"
-#include "repeats/redrivesummary.h"
 #include "journal/repeatfailures.h"
 
 #include <QCoroFuture>
@@ -30,16 +27,6 @@ constexpr size_t notedTogether = 256; // as many as the journal writes in one go
 constexpr EpochMs overlap = 10'000;
 constexpr auto expiryInterval = 1h; // so often
 
-QFuture<ReadCheck::Routes> routesOf(const auto &followed)
-{
-    return QtConcurrent::run([followed] {
-        ReadCheck::Routes routes;
-        for (const auto &each : followed)
-            ReadCheck::add(routes, each.sent);
-        return routes;
-    });
-}
-
 } // namespace
 
 RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, QThreadPool *pool,
@@ -51,6 +38,7 @@ RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, Q
     , m_intervals(pace)
     , m_matcher(pool)
     , m_scanner(session, pace)
+    , m_verification(session, journal, pace)
 {
     m_sinceExpiry.start();
     m_readTimer.setSingleShot(true);
@@ -61,15 +49,14 @@ RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, Q
     connect(&journal, &Journal::changed, this, &RepeatFailureTracker::readSoon);
     connect(&session.loader(), &LetterLoader::changed, this, &RepeatFailureTracker::onList);
     connect(&m_scanner, &QueueScanner::seen, this, &RepeatFailureTracker::take);
-    connect(&m_scanner, &QueueScanner::began, this, [this] { m_addedBeforeScan = m_checks.added(); });
-    connect(&m_scanner, &QueueScanner::read, this,
-            [this](const DlqReading &reading) { m_readings.emplace_back(reading, m_addedBeforeScan); });
-    connect(&m_scanner, &QueueScanner::ended, this, &RepeatFailureTracker::recordChecks);
+    connect(&m_verification, &VerificationWatch::found, this, [this](const DlqSearch::Failure &failure) {
+        m_foundErrors.insert(failure.entry, failure.error);
+        readSoon();
+    });
     connect(&m_matcher, &LetterMatcher::found, this, [this](const std::vector<LetterMatcher::Match> &matches) {
         m_found.insert(m_found.end(), matches.cbegin(), matches.cend());
         note();
     });
-    connect(&m_matcher, &LetterMatcher::idle, this, &RepeatFailureTracker::recordChecks);
     m_tickTimer.start();
     read();
 }
@@ -77,146 +64,23 @@ RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, Q
 bool RepeatFailureTracker::isIdle() const
 {
     return m_hasRead && !m_stale && !m_reading && !m_noting && !m_scanner.isScanning() && !m_matcher.isBusy()
-        && m_scans == 0;
+        && m_verification.isIdle();
 }
 
-CheckState RepeatFailureTracker::checkState(RedriveId redrive) const
+QStringList RepeatFailureTracker::newErrorsOf(RedriveId redrive) const
 {
-    const CheckState ofBroker = m_scanner.state();
-    const CheckState ofRedrive = m_checks.stateOf(redrive);
-    if (ofBroker == CheckState::Unsupported && ofRedrive != CheckState::Possible)
-        return ofRedrive; // opening the DLQ would not help
-    return ofBroker == CheckState::Possible ? ofRedrive : ofBroker;
+    const auto errors = m_newErrors.find(redrive);
+    return errors == m_newErrors.end() ? QStringList() : errors->second;
 }
 
-QString RepeatFailureTracker::obstacleOf(RedriveId redrive) const
+void RepeatFailureTracker::announce(const RepeatedFailure &failure)
 {
-    for (const auto queues = m_checks.queuesOf(redrive);
-         const auto &[destination, obstacle] : m_obstacles.asKeyValueRange()) {
-        if (queues.contains(destination))
-            return obstacle.text();
-    }
-    return {};
-}
-
-bool RepeatFailureTracker::canCheckNow(RedriveId redrive) const
-{
-    return m_scanner.canScanNow() && !m_checks.queuesOf(redrive).isEmpty();
-}
-
-void RepeatFailureTracker::checkNow(RedriveId redrive)
-{
-    m_scanner.scanNow(m_checks.queuesOf(redrive));
-}
-
-//! A reading is a check only once its letters are matched and the repeat failures among them are in the journal.
-QCoro::Task<void> RepeatFailureTracker::recordChecks()
-{
-    if ((m_readings.empty() && m_lists.empty()) || m_reading || m_noting || m_matcher.isBusy() || !m_waiting.empty())
-        co_return;
-    std::vector<RepeatCheck> checks;
-    QStringList dlqs;
-    for (const auto &[reading, addedBefore] : std::exchange(m_readings, {})) {
-        std::ranges::move(m_checks.finish(reading, addedBefore), std::back_inserter(checks));
-        dlqs.append(reading.queue);
-    }
-    const QPointer self(this);
-    auto lists = std::exchange(m_lists, {});
-    for (ListRead &list : lists) {
-        if (!list.includesHandled && m_session.policy().listsHandled() && !m_followed.isEmpty()) {
-            addHandled(std::move(list));
-            continue;
-        }
-        std::optional<EpochMs> unattributedAt;
-        if (const Capabilities &can = m_session.info().capabilities; can.deadLetterQueues && m_journal) {
-            ++m_scans;
-            auto scan = QtConcurrent::run(newestUnattributed, list.letters, m_followed, matchRules());
-            unattributedAt = co_await scan;
-            if (!self)
-                co_return;
-            --m_scans;
-        }
-        if (const QStringList others
-            = m_checks.otherPlaces(list.queue.value_or(QString()), m_session.info().capabilities, m_session.queues());
-            !others.isEmpty() && m_session.client()) {
-            ++m_scans;
-            list.queues = (co_await m_session.client()->queuesNamed(others)).value_or(list.queues);
-            if (!self)
-                co_return;
-            --m_scans;
-        }
-        ++m_scans;
-        const QPointer<Broker> broker = m_session.client();
-        const QPointer<Journal> journal = m_journal;
-        auto collecting = routesOf(m_followed);
-        const auto routes = co_await collecting;
-        const auto survey = co_await ReadCheck::survey(broker, routes, journal);
-        if (!self)
-            co_return;
-        --m_scans;
-        const auto ofList = m_checks.finishList(
-            list.beganAt,
-            [&](const QString &origin, const QString &queue) {
-                if (!survey || survey->obstacles.contains(queue) || !covers(list, origin, queue))
-                    return false;
-                dlqs += repeatFailureQueuesOf(m_session.info().capabilities, m_session.queues(), origin, queue);
-                return true;
-            },
-            unattributedAt);
-        if (!ofList.empty())
-            m_scanner.forgetFailure();
-        checks.insert(checks.end(), ofList.cbegin(), ofList.cend());
-        m_obstacles = survey ? survey->obstacles : CheckObstacles();
-        std::ranges::copy(m_checks.withdraw(m_obstacles), std::back_inserter(checks));
-    }
-    if (checks.empty() || !m_journal)
-        co_return;
-    const auto stored = co_await redrivesummary::storeChecks(*m_journal, std::move(checks), dlqs, m_session.queues());
-    if (self && stored)
-        Q_EMIT checked();
-}
-
-QCoro::Task<void> RepeatFailureTracker::addHandled(ListRead list)
-{
-    const QPointer self(this);
-    const QPointer<Broker> broker = m_session.client();
-    ++m_scans;
-    auto collecting = routesOf(m_followed);
-    const auto routes = co_await collecting;
-    auto handled = co_await ReadCheck::handledSince(broker, list.queue.value_or(QString()), routes);
-    auto entries = co_await QtConcurrent::run(
-        [&handled] { return handled ? LetterEntry::ofAll(std::move(*handled)) : std::vector<LetterEntry>(); });
-    if (!self)
-        co_return;
-    --m_scans;
-    if (!handled || !broker)
-        co_return;
-    std::ranges::copy(entries, std::back_inserter(list.letters));
-    list.includesHandled = true;
-    if (!entries.empty())
-        take(LetterList(std::move(entries)));
-    m_lists.push_back(std::move(list));
-    recordChecks();
-}
-
-//! CopyMatcher::latestSendTime() of the newest dead letter that may be a copy. On a worker.
-std::optional<EpochMs> RepeatFailureTracker::newestUnattributed(const EntryList &letters,
-                                                                const QHash<qint64, Followed> &followed,
-                                                                const CopyMatcher::Rules &rules)
-{
-    std::optional<EpochMs> newest;
-    if (followed.isEmpty())
-        return newest;
-    CopyMatcher matcher;
-    matcher.setRules(rules);
-    for (const Followed &each : followed)
-        matcher.add(each.sent);
-    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-    for (const LetterEntry &entry : letters) {
-        if (const DeadLetter letter = entry.letter(); matcher.match(letter).isCopy.value() != Observed::No)
-            newest = std::max(newest.value_or(0), matcher.latestSendTime(letter).value_or(now));
-    }
-    return newest;
+    constexpr qsizetype mostErrors = 3;
+    const JournalEntry &entry = failure.sent;
+    QStringList &errors = m_newErrors[{entry.run, entry.run == 0 ? entry.id : 0}];
+    if (errors.size() < mostErrors && !failure.errorText.isEmpty() && !errors.contains(failure.errorText))
+        errors += failure.errorText;
+    Q_EMIT diedAgain(failure);
 }
 
 CopyMatcher::Rules RepeatFailureTracker::matchRules() const
@@ -224,17 +88,6 @@ CopyMatcher::Rules RepeatFailureTracker::matchRules() const
     auto rules = CopyMatcher::Rules::of(m_session.client(), m_journal ? m_journal->idKey() : Secret());
     rules.can = m_session.info().capabilities; // also while it is disconnected
     return rules;
-}
-
-bool RepeatFailureTracker::covers(const ListRead &list, const QString &origin, const QString &queue) const
-{
-    const Capabilities &can = m_session.info().capabilities;
-    const QStringList places = repeatFailureQueuesOf(can, m_session.queues(), origin, queue);
-    if (!list.queue)
-        return !places.isEmpty() && std::ranges::none_of(places, [&](const QString &place) {
-            return isLiveQueue(can, m_session.queues(), place);
-        });
-    return showsRepeatFailures(*list.queue, list.queues, places);
 }
 
 void RepeatFailureTracker::readSoon()
@@ -273,11 +126,12 @@ QCoro::Task<void> RepeatFailureTracker::read()
                 break;
             drop(entry.id);
             if (entry.at >= today - m_intervals.followFor.count())
-                Q_EMIT diedAgain({.sent = entry,
-                                  .letter = entry.diedAs,
-                                  .failedAt = entry.diedAs.failedAt,
-                                  .transactionId = entry.diedAs.transactionId,
-                                  .by = entry.diedBy});
+                announce({.sent = entry,
+                          .letter = entry.diedAs,
+                          .failedAt = entry.diedAs.failedAt,
+                          .errorText = m_foundErrors.take(entry.id),
+                          .transactionId = entry.diedAs.transactionId,
+                          .by = entry.diedBy});
         }
         if (!self)
             co_return;
@@ -287,29 +141,26 @@ QCoro::Task<void> RepeatFailureTracker::read()
         takeList(0); // what was listed meanwhile
     takeWaiting();
     m_scanner.scanNext();
-    if (self)
-        recordChecks();
 }
 
 void RepeatFailureTracker::follow(const std::vector<JournalEntry> &entries)
 {
-    std::vector<SentLetters::Sent> sent;
+    std::vector<CopyIndex::Copy> sent;
     for (const JournalEntry &entry : entries) {
         if (const auto known = m_followed.find(entry.id); known != m_followed.end()) {
             // A check that began before an entry's last step does not count for it, so another one is needed.
             if (std::exchange(known->changedAt, entry.changedAt) != entry.changedAt)
-                m_scanner.noteSent(known->sent.queue, entry.at, true);
+                m_verification.noteSent();
             continue;
         }
-        sent.push_back(SentLetters::Sent::of(entry));
+        sent.push_back(CopyIndex::Copy::of(entry));
         const QString &queue = sent.back().queue;
-        const RedriveId redrive{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
-        m_followed.insert(entry.id, {sent.back(), redrive, entry.changedAt});
-        m_checks.add(redrive, queue, entry.at, !entry.newTransactionId.isEmpty() || !entry.newMessageId.isEmpty(),
-                     entry.letter.queue);
+        m_followed.insert(entry.id, {queue, entry.at, entry.changedAt});
         ++m_perQueue[queue];
         m_scanner.noteSent(queue, entry.at, m_hasRead);
     }
+    if (!sent.empty())
+        m_verification.noteSent();
     m_matcher.follow(std::move(sent));
 }
 
@@ -319,8 +170,7 @@ void RepeatFailureTracker::drop(qint64 id)
     const auto followed = m_followed.constFind(id);
     if (followed == m_followed.cend())
         return;
-    const QString queue = followed->sent.queue;
-    m_checks.remove(followed->redrive, queue);
+    const QString queue = followed->queue;
     m_followed.erase(followed);
     if (--m_perQueue[queue] > 0)
         return;
@@ -335,7 +185,7 @@ void RepeatFailureTracker::dropExpired()
     m_sinceExpiry.start();
     const EpochMs before = QDateTime::currentMSecsSinceEpoch() - m_intervals.followFor.count();
     for (const qint64 id : m_followed.keys()) {
-        if (m_followed[id].sent.at < before)
+        if (m_followed[id].sentAt < before)
             drop(id);
     }
     m_matcher.forgetBefore(before);
@@ -368,20 +218,9 @@ void RepeatFailureTracker::onList()
         takeList(m_taken);
     else if (!loads)
         takeList(std::exchange(m_refreshing, false) ? 0 : m_taken);
-    if (wasListing && !loads && loader.unseen() > 0 && !loader.followsAction() && m_journal) {
-        auto checks = m_checks.withdraw(loader.query().queue.value_or(QString()), m_session.info().capabilities,
-                                        m_session.queues());
-        QCoro::connect(redrivesummary::storeChecks(*m_journal, std::move(checks)), this, [this] { Q_EMIT checked(); });
-    }
-    if (!wasListing || !loader.tellsAll() || loader.query().group || loader.followsAction())
-        return;
-    m_lists.push_back({.queue = loader.query().queue,
-                       .beganAt = loader.startedAt(),
-                       .letters = m_session.letters().store().entries()});
-    if (m_stale)
-        read();
-    else
-        recordChecks();
+    if (wasListing && loader.tellsAll() && !loader.query().group && !m_followed.isEmpty())
+        m_verification.takeList(loader.query().queue.value_or(QString()), loader.startedAt(),
+                                m_session.letters().store().entries());
 }
 
 void RepeatFailureTracker::takeList(quint64 fromSerial)
@@ -433,18 +272,17 @@ QCoro::Task<void> RepeatFailureTracker::note()
             const auto entry = co_await m_journal->entry(match.sent.id);
             if (!self || !entry) // the journal reports its own errors
                 continue;
-            Q_EMIT diedAgain({.sent = *entry,
-                              .letter = match.letter.key(),
-                              .failedAt = match.letter.failedAt().value_or(0),
-                              .errorText = match.letter.error(),
-                              .transactionId = match.letter.transactionId(),
-                              .by = match.by});
+            announce({.sent = *entry,
+                      .letter = match.letter.key(),
+                      .failedAt = match.letter.failedAt().value_or(0),
+                      .errorText = match.letter.error(),
+                      .transactionId = match.letter.transactionId(),
+                      .by = match.by});
         }
         if (!self)
             co_return;
     }
     m_noting = false;
-    recordChecks();
 }
 
 //! Those that nobody had journalled before.
@@ -476,9 +314,6 @@ void RepeatFailureTracker::followAgain(const LetterMatcher::Match &match)
 {
     if (!m_journal)
         return;
-    m_readings.clear();
-    m_lists.clear();
-    m_addedBeforeScan = 0; // the scan in progress may be the one that found it
     m_matcher.follow({match.sent});
     m_scanner.noteSent(match.sent.queue, match.sent.at, true);
 }

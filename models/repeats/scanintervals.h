@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "verification/verification.h"
+
 #include <chrono>
 
 namespace dlo {
@@ -10,7 +12,7 @@ namespace dlo {
 //! Tests use shorter ones.
 struct ScanIntervals
 {
-    std::chrono::milliseconds followFor = std::chrono::days(7); //!< how long a sent message is tracked
+    std::chrono::milliseconds followFor = trackingPeriod; //!< how long a sent message is tracked
     std::chrono::milliseconds betweenScans = std::chrono::seconds(30); //!< of one queue
     std::chrono::milliseconds settling = std::chrono::seconds(15); //!< from a send to its scan
     std::chrono::milliseconds reading = std::chrono::seconds(1); //!< between journal reads during a run

@@ -27,18 +27,6 @@ void ScanSchedule::noteSent(const QString &queue, EpochMs at, bool isNews, Time 
     want(state, isNews ? now + m_settling : now);
 }
 
-void ScanSchedule::request(const QString &queue, EpochMs since, Time now)
-{
-    const auto found = m_queues.find(queue);
-    if (found == m_queues.end())
-        return;
-    found->since = std::min(found->since, since);
-    found->sentMeanwhile = true; // a scan in progress must not advance "since"
-    if (found->dueAt && *found->dueAt > now)
-        found->dueAfterRequest = found->dueAt;
-    found->dueAt = now;
-}
-
 void ScanSchedule::noteDepth(const QString &queue, std::optional<qint64> depth, Time now)
 {
     const auto found = m_queues.find(queue);
@@ -69,7 +57,7 @@ std::optional<ScanSchedule::Scan> ScanSchedule::begin(Time now)
     }
     if (first == m_queues.end())
         return std::nullopt;
-    first->dueAt = std::exchange(first->dueAfterRequest, std::nullopt);
+    first->dueAt.reset();
     first->begunAt = now;
     first->sentMeanwhile = false;
     return Scan{.queue = first.key(), .since = first->since};

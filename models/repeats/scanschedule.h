@@ -32,8 +32,6 @@ public:
 
     //! Something was sent \a at (by the wall clock). \a isNews: just now, and not before this was begun.
     void noteSent(const QString &queue, EpochMs at, bool isNews, Time now);
-    //! The user asked: due now, whatever the pace, and back to \a since.
-    void request(const QString &queue, EpochMs since, Time now);
     //! As it was sampled; nothing: unknown.
     void noteDepth(const QString &queue, std::optional<qint64> depth, Time now);
 
@@ -61,8 +59,6 @@ private:
     {
         EpochMs since = 0;
         std::optional<Time> dueAt = std::nullopt; //!< wanted
-        //! A requested scan may be too early for the consumers, so it does not replace the one that was planned.
-        std::optional<Time> dueAfterRequest = std::nullopt;
         std::optional<Time> begunAt = std::nullopt;
         std::optional<Time> sentAt = std::nullopt; //!< last, as far as it was news
         std::optional<qint64> depth = std::nullopt; //!< the last that was told

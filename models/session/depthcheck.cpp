@@ -44,7 +44,7 @@ QString CheckRange::toString() const
 CheckStatus DepthCheck::statusOf(const SurveyedDepth &depth) const
 {
     if (!depth.depth)
-        return CheckStatus::Unknown;
+        return depth.gap == SurveyedDepth::Gap::TurnedOff ? CheckStatus::Ok : CheckStatus::Unknown;
     if (critical && critical->alerts(*depth.depth))
         return CheckStatus::Critical;
     if (warning && warning->alerts(*depth.depth))
@@ -61,7 +61,8 @@ void DepthCheck::dropHarmless(std::vector<SurveyedDepth> &depths) const
 
 CheckStatus DepthCheck::statusOf(const std::vector<SurveyedDepth> &depths) const
 {
-    auto worst = depths.empty() ? CheckStatus::Unknown : CheckStatus::Ok;
+    const auto isTurnedOff = [](const SurveyedDepth &each) { return each.gap == SurveyedDepth::Gap::TurnedOff; };
+    auto worst = std::ranges::all_of(depths, isTurnedOff) ? CheckStatus::Unknown : CheckStatus::Ok;
     for (const SurveyedDepth &depth : depths)
         worst = std::ranges::max(worst, statusOf(depth), {}, severityOf);
     return worst;

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 #include <map>
-#include <QDeadlineTimer>
+#include <span>
 
 using namespace Qt::StringLiterals;
 
@@ -84,8 +84,7 @@ QCoro::Task<SurveyedDepth> depthOfGroup(Broker *broker, SurveyedDepth whole, boo
 //! A listing examines only some queues of a large broker. Asking for the others by name continues with them.
 QCoro::Task<> completeDiscovery(Broker *broker, std::vector<Queue> *queues)
 {
-    const QDeadlineTimer deadline(std::chrono::seconds(10));
-    for (qsizetype before = std::numeric_limits<qsizetype>::max(); !deadline.hasExpired();) {
+    for (qsizetype before = std::numeric_limits<qsizetype>::max();;) {
         QHash<QString, Queue *> uncertain;
         for (Queue &queue : *queues) {
             if (queue.isRoleUncertain && !queue.isDeadLetterQueue() && !queue.pending)
@@ -112,6 +111,11 @@ void addUnmatchedTerms(std::vector<SurveyedDepth> &depths, const QueueSelection 
     for (const QueueSelection::Term &term : selection.terms) {
         if (std::ranges::any_of(term.queues, [&](const QString &queue) { return surveyed.contains(queue); }))
             continue;
+        if (const QStringList future = selection.futureDlqs.filter(term.pattern); !future.isEmpty()) {
+            for (const QString &dlq : future)
+                depths.push_back({.queue = dlq, .depth = 0});
+            continue;
+        }
         Gap gap = term.isWildcard ? Gap::NoDlqMatches : Gap::NoSuchQueue;
         if (!term.queues.isEmpty() && !group.isEmpty())
             gap = Gap::NoSuchGroup;
@@ -121,29 +125,36 @@ void addUnmatchedTerms(std::vector<SurveyedDepth> &depths, const QueueSelection 
     }
 }
 
-//! Those that a redrive policy or a DLQ mark names but the listing lacks, and those of named Queen queues that are
-//! turned off.
-QCoro::Task<> addMissingDlqs(Broker *broker, const QueueSelection *selection, std::vector<SurveyedDepth> *depths)
+//! Those that a redrive policy or a DLQ mark names but the broker lacks.
+void addMissingDlqs(const Broker *broker, const QueueSelection *selection, std::vector<SurveyedDepth> *depths)
+{
+    QSet<QString> missing = selection->policyDlqs;
+    for (const QString &mark : broker->deadLetterMarks().keys()) {
+        if (const QString name = broker->canonicalName(mark).value_or(mark); selection->coversByPattern(name))
+            missing.insert(name);
+    }
+    missing.removeIf([selection](const QString &name) { return selection->listedNames.contains(name); });
+    for (const QString &name : std::as_const(missing))
+        depths->push_back({.queue = name, .gap = SurveyedDepth::Gap::NotReported});
+}
+
+//! A Queen queue whose DLQ is turned off has a depth of 0, whatever fails.
+QCoro::Task<> findTurnedOffDlqs(Broker *broker, const QueueSelection *selection, std::vector<SurveyedDepth> *depths)
 {
     using Gap = SurveyedDepth::Gap;
-    QSet<QString> missing;
-    for (const Queue &queue : selection->queues) {
-        if (queue.policy && selection->terms.empty())
-            missing.insert(queue.policy->deadLetterQueue);
-    }
-    if (selection->terms.empty() && broker->info().capabilities.deadLetterQueues) {
-        for (const QString &name : broker->deadLetterMarks().keys())
-            missing.insert(broker->canonicalName(name).value_or(name));
-    }
-    for (const Queue &queue : selection->queues)
-        missing.remove(queue.name);
-    for (const QString &name : std::as_const(missing))
-        depths->push_back({.queue = name, .gap = Gap::NotReported});
-    for (SurveyedDepth &each : *depths) {
-        if (broker->info().capabilities.deadLetterQueues || each.depth != 0 || !selection->isNamed(each.queue))
-            continue;
-        if ((co_await broker->mayDropFailures(each.queue)).value_or(false))
-            each = {.queue = each.queue, .group = each.group, .gap = Gap::NoRoute};
+    constexpr size_t together = 12;
+    for (size_t first = 0; first < depths->size(); first += together) {
+        std::vector<std::pair<SurveyedDepth *, QCoro::Task<Result<bool>>>> lookups;
+        for (SurveyedDepth &each : std::span(*depths).subspan(first, std::min(together, depths->size() - first))) {
+            if (each.depth == 0)
+                lookups.emplace_back(&each, broker->mayDropFailures(each.queue));
+        }
+        for (auto &[each, lookup] : lookups) {
+            if ((co_await lookup).value_or(false))
+                *each = {.queue = each->queue,
+                         .group = each->group,
+                         .gap = selection->isNamed(each->queue) ? Gap::NoRoute : Gap::TurnedOff};
+        }
     }
 }
 
@@ -189,10 +200,13 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         SurveyedDepth each{.queue = queue.name, .group = group, .depth = countIn(*counts, queue.name, group)};
         if (errors.contains(queue.name))
             each.error = errors.value(queue.name);
+        if (broker->liveQueues().contains(queue.name) && queue.sources.isEmpty() && !selection.isNamed(queue.name)
+            && queue.deadLetterFault == DeadLetterFault::None)
+            continue;
         // An unread queue may be a DLQ. One that is denied is outside what these credentials monitor.
         const bool mayBeDlq = each.error && (each.error->kind != ErrorKind::Forbidden || selection.isNamed(queue.name));
         if (broker->info().capabilities.deadLetterQueues && !queue.isDeadLetterQueue() && !mayBeDlq) {
-            if (queue.deadLetterFault != DeadLetterFault::None && !selection.isNamed(queue.name))
+            if (queue.deadLetterFault != DeadLetterFault::None && !queue.isTemporary && !selection.isNamed(queue.name))
                 depths.push_back({.queue = queue.name, .gap = Gap::NoRoute});
             else if (queue.isRoleUncertain && !selection.isNamed(queue.name))
                 depths.push_back(
@@ -213,8 +227,15 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
         each.isFull = queue.isFull;
         depths.push_back(std::move(each));
     }
-    co_await addMissingDlqs(broker, &selection, &depths);
+    if (broker->info().capabilities.deadLetterQueues)
+        addMissingDlqs(broker, &selection, &depths);
+    else
+        co_await findTurnedOffDlqs(broker, &selection, &depths);
     addUnmatchedTerms(depths, selection, group);
+    if (depths.empty() && selection.terms.empty()) {
+        for (const QString &dlq : std::as_const(selection.futureDlqs))
+            depths.push_back({.queue = dlq, .depth = 0});
+    }
     const bool needsList
         = selection.terms.empty() || std::ranges::any_of(selection.terms, &QueueSelection::Term::isWildcard);
     if (needsList && !broker->info().capabilities.can(Ability::ListQueues))

@@ -22,6 +22,7 @@ struct SurveyedDepth
         RoleUncertain, //!< Queue::isRoleUncertain
         NoQueueList, //!< stands for the DLQs that could not be discovered
         NoRoute, //!< of a queue whose failed messages reach no DLQ
+        TurnedOff, //!< of a queue that was not named, and that is set to have no DLQ
     };
     QString queue = {}; //!< the user's text, if it matches nothing
     QString group = {};

@@ -126,6 +126,8 @@ Result<void> ProfileStore::put(const ConnectionProfile &profile)
         // The connection dialog does not edit DLQ marks.
         if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(deadLetterQueuesOption))
             setDeadLetterMarks(clean.options, deadLetterMarks(found->options));
+        if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(liveQueuesOption))
+            setLiveQueues(clean.options, liveQueues(found->options));
         if (found == m_profiles.end())
             m_profiles.push_back(clean);
         else

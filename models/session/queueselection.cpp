@@ -23,14 +23,13 @@ bool hasQueueWildcard(const QString &text)
 QueueSelection::Term matchQueues(const Broker &broker, const QString &text, const QStringList &names)
 {
     const QString name = typedvalue::nameAmong(broker.canonicalName(text).value_or(text), names);
+    const QRegularExpression pattern(QRegularExpression::anchoredPattern(
+        QRegularExpression::escape(text).replace("\\*"_L1, ".*"_L1).replace("\\?"_L1, "."_L1)));
     if (names.contains(name))
-        return {.text = text, .queues = {name}};
+        return {.text = text, .queues = {name}, .pattern = pattern};
     if (!hasQueueWildcard(text))
-        return {.text = text};
-    const QString pattern = QRegularExpression::escape(text).replace("\\*"_L1, ".*"_L1).replace("\\?"_L1, "."_L1);
-    return {.text = text,
-            .queues = names.filter(QRegularExpression(QRegularExpression::anchoredPattern(pattern))),
-            .isWildcard = true};
+        return {.text = text, .pattern = pattern};
+    return {.text = text, .queues = names.filter(pattern), .isWildcard = true, .pattern = pattern};
 }
 
 QCoro::Task<Result<std::vector<Queue>>> readNamedQueues(Broker *broker, QStringList texts)
@@ -77,6 +76,14 @@ QCoro::Task<Result<QueueSelection>> selectQueues(Broker *broker, QStringList tex
         const auto &term = selection.terms.emplace_back(matchQueues(*broker, text, names));
         matched.unite({term.queues.cbegin(), term.queues.cend()});
     }
+    for (const Queue &queue : selection.queues) {
+        selection.listedNames.insert(queue.name);
+        if (queue.policy
+            && (selection.coversByPattern(queue.name) || selection.coversByPattern(queue.policy->deadLetterQueue)))
+            selection.policyDlqs.insert(queue.policy->deadLetterQueue);
+        if (!queue.futureDlq.isEmpty())
+            selection.futureDlqs += queue.futureDlq;
+    }
     if (!texts.isEmpty())
         std::erase_if(selection.queues, [&matched](const Queue &queue) { return !matched.contains(queue.name); });
     co_return selection;
@@ -86,6 +93,13 @@ bool QueueSelection::isNamed(const QString &queue) const
 {
     return std::ranges::any_of(terms,
                                [&](const Term &term) { return !term.isWildcard && term.queues.contains(queue); });
+}
+
+bool QueueSelection::coversByPattern(const QString &queue) const
+{
+    return terms.empty() || std::ranges::any_of(terms, [&](const Term &term) {
+               return term.isWildcard && queue.contains(term.pattern);
+           });
 }
 
 QSet<QString> queuesFeeding(const std::vector<Queue> &queues, const QString &queue)

@@ -88,10 +88,12 @@ void Session::setQueueOptions(const QMap<QString, QString> &options)
     const auto added = enteredQueues(options);
     setDeadLetterMarks(m_profile.options, marks);
     setEnteredQueues(m_profile.options, added);
+    setLiveQueues(m_profile.options, liveQueues(options));
     for (Broker *broker : {m_broker.get(), m_waiting && *m_waiting ? (*m_waiting)->get() : nullptr}) {
         if (broker) {
             broker->setDeadLetterMarks(marks);
             broker->setAddedQueues(added);
+            broker->setLiveQueues(liveQueues(options));
         }
     }
     const QPointer<Session> self(this);

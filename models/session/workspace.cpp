@@ -25,6 +25,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
 {
     auto options = profile.options;
     options.remove(deadLetterQueuesOption);
+    options.remove(liveQueuesOption);
     options.remove(queuesOption);
     return options;
 }
@@ -112,6 +113,7 @@ void Workspace::applyQueueOptions()
         const auto &current = open->profile().options;
         if (stored == nullptr
             || (deadLetterMarks(stored->options) == deadLetterMarks(current)
+                && liveQueues(stored->options) == liveQueues(current)
                 && enteredQueues(stored->options) == enteredQueues(current)))
             continue;
         const auto options = stored->options;

@@ -64,6 +64,7 @@ Q_SIGNALS:
     void idChanged(qint64 id, qint64 journalId);
     //! The desktop is to show it. \a test: somebody tries out the rule.
     void notify(const dlo::AlertRecord &alert, bool test);
+    void notificationFailed(); //!< emitted by whoever handles notify(), if the desktop has no way to show it
     //! See CommandRunner::ended() and WebhookNotifier::ended().
     void told(const dlo::AlertRecord &alert, const QString &code, const QString &detail);
     void notKept(const dlo::Error &error); //!< the journal could not be written

@@ -133,13 +133,31 @@ void WatchStart::begin()
 QCoro::Task<void> WatchStart::openAll()
 {
     const QPointer self(this);
+    m_isOpening = true;
     for (const auto &profile : wanted()) {
         if (!m_workspace.session(profile.id))
             co_await open(profile);
         if (!self)
             co_return;
     }
+    m_isOpening = false;
     Q_EMIT opened();
+}
+
+WatchStart::Unwatched WatchStart::unwatched() const
+{
+    Unwatched found{.connections = wanted()};
+    std::erase_if(found.connections, [this](const ConnectionProfile &profile) {
+        Session *session = m_workspace.session(profile.id);
+        if (!session)
+            return m_isOpening;
+        return session->state() != Session::State::Closed && !failureOf(*session);
+    });
+    found.rules = std::ranges::count_if(m_rules.rules(), [&found](const AlertRule &rule) {
+        return std::ranges::any_of(found.connections,
+                                   [&rule](const auto &each) { return alertrules::monitors(rule, each.id); });
+    });
+    return found;
 }
 
 QStringList WatchStart::notWatched() const

@@ -37,6 +37,13 @@ public:
     QCoro::Task<void> retry();
     //! Names of the connections that a rule wants watched and that are not open and answering now.
     [[nodiscard]] QStringList notWatched() const;
+    struct Unwatched
+    {
+        qsizetype rules = 0;
+        std::vector<ConnectionProfile> connections = {};
+    };
+    //! The rules that are not evaluated on all their connections. One that is still being opened does not count.
+    [[nodiscard]] Unwatched unwatched() const;
     //! By profile ID: why the keychain gave no secret for a connection that begin() was to open.
     [[nodiscard]] const QHash<QString, Error> &unopened() const { return m_unopened; }
     //! Why \a session delivers no depths: it failed to connect, or its last poll failed.
@@ -62,6 +69,7 @@ private:
     QHash<QString, Attempts> m_attempts; //!< by profile ID, since it last worked
     QTimer m_retry;
     bool m_isRetrying = false;
+    bool m_isOpening = false;
 };
 
 } // namespace dlo

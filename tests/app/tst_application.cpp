@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "alerts/alertrulestore.h"
 #include "application.h"
 
 #include "command/environmentcredential.h"
@@ -62,6 +63,29 @@ private Q_SLOTS:
         QVERIFY(office.openSaved(u"shop"_s, environment));
         QVERIFY(office.workspace().current());
         QTRY_VERIFY(!office.workspace().current()->queues().empty());
+    }
+
+    void startOpensTheConnectionsOfAlertRules()
+    {
+        practice::PracticeBroker broker({.letters = 3});
+        QVERIFY(broker.start());
+        const QTemporaryDir dir;
+        ProfileStore saved(dir.filePath(u"connections.json"_s));
+        AlertRuleStore rules(dir.filePath(u"alerts.json"_s));
+        QVERIFY(saved.load() && rules.load());
+        for (const QString &id : {u"watched"_s, u"other"_s})
+            QVERIFY(saved.put({.id = id, .name = id, .url = broker.url()}));
+        AlertRule rule;
+        rule.id = rule.name = u"depth"_s;
+        rule.connection = u"watched"_s;
+        rule.limit = 1000;
+        QVERIFY(rules.put(rule));
+
+        Application office({.config = dir.path(), .data = dir.path()}, std::make_unique<MemorySecretStore>(), {});
+        office.start();
+        QTRY_VERIFY(office.workspace().session(u"watched"_s));
+        QTRY_VERIFY(!office.workspace().session(u"watched"_s)->queues().empty());
+        QVERIFY(!office.workspace().session(u"other"_s));
     }
 
     void unusableJournalIsToldAtTheStart()

@@ -19,6 +19,8 @@
 #include "support/await.h"
 #include "views/window/mainwindow.h"
 #include "repeats/redrivesummary.h"
+#include "journal/journalworker.h"
+#include "verification/verificationstore.h"
 
 #include <QDirIterator>
 #include <QDockWidget>
@@ -318,9 +320,11 @@ private Q_SLOTS:
             QCOMPARE(runs.front().note.queues, QStringList{u"orders"_s});
             QCOMPARE(runs.front().unresolved, 1);
             QVERIFY(!runs.front().note.change && !runs.front().checkedAt);
-            QVERIFY(await(redrivesummary::storeChecks(journal, {{{.run = 2}, checkedAt}})));
+            const verificationstore::Record held{
+                {.run = 2}, {.reason = Verification::Reason::None, .at = checkedAt}, checkedAt};
+            QVERIFY(await(callJournal(&journal, verificationstore::write, held)));
         }
-        QCOMPARE(storedVersion(), 9);
+        QCOMPARE(storedVersion(), 10);
         Journal journal(path);
         QCOMPARE(await(redrivesummary::runs(&journal)).value()[1].checkedAt, std::optional(checkedAt));
     }

@@ -66,7 +66,7 @@ class Relay(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class EvidenceChecks:
+class EvidenceCase:
     """For a test with `program`, `connection` (through relay()), a `dlq` with messages, and fail_again()."""
 
     selection = ()
@@ -99,6 +99,8 @@ class EvidenceChecks:
     def last_run(self):
         return json.loads(self.program.run("runs", "--json").stdout.splitlines()[0])
 
+
+class EvidenceChecks(EvidenceCase):
     def each_fault(self, *more):
         rng = random.Random(os.environ.get("DLO_TEST_SEED", "8812"))
         self.assertTrue(self.proxy.routes)

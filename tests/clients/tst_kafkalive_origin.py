@@ -518,13 +518,13 @@ class OriginTest(JavaClientCase):
         retry, _ = self.create("billing_retry_5m", "billing")
         self.assertIn("not-attributed", self.canary_returns_to(retry))
 
-    def test_copy_in_an_unmarked_error_topic_prevents_a_check(self):
+    def test_copy_in_an_unmarked_error_topic_has_failed_again(self):
         self.copy_fields = {"timestamp": int(time.time() - 3600) * 1000}
         self.fill(record("0", *streams(self.source)))
         self.execute()
         self.return_copy(*self.create("order-failures"))
         self.lines("list", self.dlq, *self.broker)
-        self.assertIsNone(self.lines("runs")[0]["diedAgainCheckedAtMs"])
+        self.assertEqual(self.lines("runs")[0]["diedAgain"], 1)
 
     def test_topic_that_is_named_like_a_dlq_is_not_ok(self):
         self.hide_other_tests()

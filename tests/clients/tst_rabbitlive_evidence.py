@@ -5,30 +5,12 @@
 import unittest
 
 from evidence_case import EvidenceChecks
-from rabbit_case import RabbitCase, numbered, records
+from rabbit_case import numbered, records
+from rabbit_evidence_case import RabbitEvidenceCase
 from rabbit_vhost import message, wait_for
 
 
-class Rabbit(EvidenceChecks, RabbitCase):
-    dlq = "graveyard"  # only the topology shows what it is
-
-    def setUp(self):
-        super().setUp()
-        self.program.env["DLO_USER"] = self.rabbit.user
-        self.connection = (
-            "--url",
-            self.rabbit.url,
-            "--option",
-            f"managementUrl={self.relay(self.rabbit.management_url)}",
-        )
-        self.rabbit.declare_dlq("other", "other.dlq")
-        self.rabbit.declare_dlq("orders", self.dlq)
-        self.rabbit.dead_letter("orders", self.dlq, numbered(3))
-        self.rabbit.await_statistics(self.dlq)
-
-    def fail_again(self):
-        self.rabbit.reject_all("orders", self.dlq)
-
+class Rabbit(EvidenceChecks, RabbitEvidenceCase):
     def test_filter_sees_the_original_routing_key(self):
         self.rabbit.channel.queue_bind("orders", "amq.topic", "order.*")
         self.rabbit.channel.basic_publish("amq.topic", "order.paid", b"{}")
@@ -103,122 +85,12 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.rabbit.start_consumer("other.dlq")
         self.dlo("check", "--critical", "2", codes=(2,))
 
-    def canary(self, consume, expected):
-        self.dlo("plan", self.dlq, "p", "--action", "republish")
-        run = self.program.start(
-            "redrive",
-            "p",
-            "--run",
-            "--json",
-            "--canary",
-            "1",
-            "--canary-wait",
-            "8",
-            *self.connection,
-        )
-        wait_for(lambda: self.rabbit.ready("orders"), "the canary")
-        if consume:
-            consume(self.rabbit.take("orders")[0])
-        self.assertIn(expected, run.communicate()[0])
-        self.assertEqual(
-            self.rabbit.total("orders"),
-            2 if run.returncode == 0 else 0 if consume else 1,
-        )
-
-    def test_canary_without_headers_in_an_error_queue(self):
-        self.rabbit.declare_queue("orders_error")
-        self.canary(
-            lambda copy: self.rabbit.publish("orders_error", [message(copy.body)]),
-            "canary-died",
-        )
-        self.assertEqual(self.last_run()["diedAgain"], 1)
-
-    def test_canary_in_the_shared_error_queue(self):
-        self.rabbit.declare_queue("error")
-        self.rabbit.await_statistics("error")
-        self.canary(
-            lambda copy: self.rabbit.publish("error", [message(copy.body)]),
-            "canary-died",
-        )
-
-    def test_canary_in_a_shared_delay_queue(self):
-        delay = {"x-message-ttl": 600000, "x-dead-letter-exchange": ""}
-        self.rabbit.declare_queue("hold", arguments=delay)
-        self.canary(
-            lambda copy: self.rabbit.publish("hold", [message(copy.body)]),
-            "in-retry-queue",
-        )
-
-    def test_canary_with_its_own_ttl_in_a_delay_queue(self):
-        self.rabbit.declare_queue("hold", arguments={"x-dead-letter-exchange": ""})
-        self.canary(
-            lambda copy: self.rabbit.publish(
-                "hold", [message(copy.body, expiration="600000")]
-            ),
-            "in-retry-queue",
-        )
-
-    def test_departures_hide_no_canary_in_a_retry_queue(self):
-        self.fill("retry.5m", numbered(1))
-
-        def swap(copy):
-            self.rabbit.take("retry.5m")
-            self.rabbit.publish("retry.5m", [message(copy.body)])
-
-        self.canary(swap, "in-retry-queue")
-
-    def test_canary_in_a_parking_lot(self):
-        lot = "orders.parkingLot"
-        self.rabbit.declare_queue(lot)
-        self.canary(
-            lambda copy: self.rabbit.publish(lot, [message(copy.body)]), "canary-died"
-        )
-
-    def test_canary_in_a_queue_that_may_hold_failures(self):
-        lot = "orders.parked"
-        self.rabbit.declare_queue(lot)
-        self.canary(
-            lambda copy: self.rabbit.publish(lot, [message(copy.body)]),
-            "not-attributed",
-        )
-        self.dlo("list", self.dlq)
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
-
     def test_dlq_without_a_source_is_not_ok(self):
         self.fill("gone-dlq", numbered(9))
         self.rabbit.start_consumer("gone-dlq")
         self.rabbit.await_statistics("gone-dlq")
         found = self.dlo("check", "--critical", "5", codes=(3,))
         self.assertIn("gone-dlq", found.stdout)
-
-    def test_canary_pauses_for_an_unknown_arrival(self):
-        self.canary(
-            lambda _: self.rabbit.publish(self.dlq, [message("failed")]),
-            "not-attributed",
-        )
-
-    def test_canary_passes_although_another_message_fails(self):
-        self.canary(
-            lambda _: self.rabbit.dead_letter("orders", self.dlq, [message("other")]),
-            '"done":3',
-        )
-
-    def test_canary_whose_failure_would_be_lost(self):
-        self.connection += ("--option", f"deadLetterQueues={self.dlq}")
-        self.rabbit.channel.exchange_delete("orders.dlx")
-        self.canary(lambda _: None, "no-dead-letter-queue")
-        self.dlo("list", self.dlq)
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
-
-    def test_destination_that_lost_its_policy_is_no_evidence(self):
-        self.dlq = "orders.dlq"
-        self.rabbit.connection.channel().queue_delete("orders")
-        self.fail_in_orders(numbered(3))
-        self.rabbit.connection.channel().queue_delete("orders")
-        self.rabbit.declare_queue("orders")
-        self.canary(lambda _: None, "no-dead-letter-queue")
-        self.dlo("list", self.dlq)
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_route_that_was_missing_during_the_run_is_no_evidence(self):
         self.connection += ("--option", f"deadLetterQueues={self.dlq}")
@@ -230,21 +102,22 @@ class Rabbit(EvidenceChecks, RabbitCase):
         self.dlo("list", self.dlq)
         self.assertIn("gone unseen", self.program.run("runs").stdout)
 
-    def test_unacknowledged_copies_withdraw_an_early_check(self):
-        self.republish()
-        self.rabbit.await_statistics(self.dlq)
-        self.dlo("list", self.dlq)
-        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
-        self.rabbit.start_consumer("orders")
-        wait_for(
-            lambda: "in “orders”" in self.dlo("list", self.dlq, "--verbose").stderr,
-            "statistics",
+    def test_temporary_queue_and_future_error_queue_are_ok(self):
+        self.rabbit.channel.queue_declare(
+            "", exclusive=True, arguments={"x-dead-letter-exchange": "gone"}
         )
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+        self.dlo("check", "--critical", "1000")
+        self.rabbit.declare_queue("submit")
+        self.dlo("check", "*_error", "--critical", "0", codes=(3,))
+        self.rabbit.declare_exchange("submit", "fanout")
+        self.rabbit.bind("submit", "submit", "")
+        found = self.dlo("check", "*_error", "--critical", "0")
+        self.assertIn("submit_error: 0", found.stdout)
 
     def test_marked_dlq_that_does_not_exist_is_not_ok(self):
         check = ("check", "--critical", "1000", "--option", "deadLetterQueues=mrogue")
-        self.assertIn("mrogue", self.dlo(*check, codes=(3,)).stdout)
+        for pattern in ((), ("*r*",)):
+            self.assertIn("mrogue", self.dlo(*check, *pattern, codes=(3,)).stdout)
 
     def test_broken_dead_letter_route_is_not_ok(self):
         self.rabbit.declare_queue("mail", arguments={"x-dead-letter-exchange": "gone"})
@@ -266,40 +139,12 @@ class Rabbit(EvidenceChecks, RabbitCase):
             )
             self.dlo(*check, codes=(3,))
 
-    def test_deleted_destination_is_no_evidence(self):
-        self.connection += ("--option", f"deadLetterQueues={self.dlq}")
-        self.dlo("plan", self.dlq, "p", "--action", "republish")
-        canary = ("--canary", "1", "--canary-wait", "8")
-        run = self.program.start("redrive", "p", "--run", *canary, *self.connection)
-        wait_for(lambda: self.rabbit.ready("orders"), "the canary")
-        self.rabbit.channel.queue_delete("orders")
-        self.assertIn("No DLQ of", run.communicate()[0])
-        self.dlo("list", self.dlq)
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
-
     def test_drained_dlq_is_no_evidence(self):
         self.republish()
         self.rabbit.start_consumer(self.dlq)
         self.rabbit.await_statistics(self.dlq)
         self.dlo("list", self.dlq, "--read-anyway")
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
-
-    def test_purged_dlq_is_no_evidence(self):
-        self.republish()
-        self.rabbit.await_statistics(self.dlq)
-        self.dlo("list", self.dlq)
-        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
-        self.fail_again()
-        self.dlo("purge", self.dlq, "--yes", "--reason", "obsolete")
-        self.dlo("list", self.dlq)
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
-
-    def test_purge_of_another_dlq_prevents_no_check(self):
-        self.republish()
-        self.rabbit.dead_letter("other", "other.dlq", numbered(1))
-        self.dlo("purge", "other.dlq", "--yes", "--reason", "obsolete")
-        self.dlo("list", self.dlq)
-        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_doubt_outlasts_the_dead_letter(self):
         self.republish()
@@ -309,26 +154,6 @@ class Rabbit(EvidenceChecks, RabbitCase):
             self.dlo("list", self.dlq)
             self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
             self.rabbit.take(self.dlq)
-
-    def test_hidden_messages_withdraw_a_check(self):
-        self.republish()
-        self.rabbit.await_statistics(self.dlq)
-        self.dlo("list", self.dlq)
-        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
-        self.fail_again()
-        for _ in range(3):
-            self.rabbit.channel.basic_get(self.dlq)
-        self.rabbit.await_statistics(self.dlq)
-        self.dlo("list", self.dlq, codes=(6,))
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
-
-    def test_canary_needs_a_consumer(self):
-        self.canary(None, "not-consumed")
-
-    def test_unacknowledged_canary_is_not_consumed(self):
-        self.rabbit.start_consumer("orders")
-        self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
-        self.assertEqual(self.rabbit.total("orders"), 1)
 
 
 if __name__ == "__main__":

@@ -76,6 +76,7 @@ class MainJob(DesktopCase):
     # For a removed and for a republished message: the trash's action, and a pattern for its history.
     when_removed: tuple[str, str]
     when_republished: tuple[str, str]
+    verification: str  # the state that the run reaches
     never_said: str  # a pattern for what is true only of other brokers
 
     def fill_in_broker(self, form):
@@ -222,7 +223,7 @@ class MainJob(DesktopCase):
 
     def check_for_repeat_failures(self):
         self.app.key("F5")
-        self.card(f"{self.run_size} republished · 0 failed again · checked ")
+        self.card(f"{self.run_size} republished · {self.verification}")
         self.check_counts(self.open)
 
     def remove_one(self):
@@ -248,7 +249,7 @@ class MainJob(DesktopCase):
         self.assertEqual(action, f"Republish {self.run_size} messages")
         self.assertEqual(patch, "/version: 7 → 3")
         self.assertEqual(outcome, f"{self.run_size} republished")
-        self.assertRegex(repeats, "^0 failed again · checked ")
+        self.assertRegex(repeats, f"^{self.verification}")
         self.assertEqual((status, connection), ("Finished", CONNECTION))
         self.assertNotRegex(app.texts(runs), self.never_said)
         self.close(runs)

@@ -17,8 +17,6 @@ from waiting import wait_for
 RECORDS = 27
 TRACE = [{"name": "trace", "value": b"\xff\x00"}, {"name": "trace", "value": None}]
 NO_VALUE = "Could not resolve method parameter"
-# The program looks for repeat failures by itself 15 s after a run (models/watch/followpace.h).
-OLD_CHECK = re.compile(r"checked ((1[7-9]|[2-5]\d) s|\d+ min) ago")
 
 
 def decoded(text):
@@ -40,6 +38,7 @@ class KafkaTest(EncryptedJob):
     remove = "Discard"
     when_removed = ("Discarded", "The message stays on the broker")
     when_republished = ("Republished and marked", "marked as redriven")
+    verification = "Held"
     never_said = r"\bDeleted\b|(was|and) deleted"
 
     def test_spring_dead_letter_topic(self):
@@ -123,17 +122,6 @@ class KafkaTest(EncryptedJob):
     def fill_in_broker(self, form):
         self.enter("URL", f"kafka://{self.kafka.bootstrap}", form)
         self.app.find("Kafka", "combo box", form)
-
-    def check_for_repeat_failures(self):
-        """The copies stay readable in the source topic, where they are not failures."""
-        super().check_for_repeat_failures()
-
-        def has_aged():
-            card = self.card(f"{self.run_size} republished · ").name
-            self.assertNotRegex(card, r"[1-9]\d* failed again")
-            return OLD_CHECK.search(card)
-
-        self.app.wait(has_aged, "the check to age")
 
     def dead_letters(self):
         return [

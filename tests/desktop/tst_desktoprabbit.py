@@ -41,6 +41,7 @@ class RabbitTest(EncryptedJob):
     remove = "Delete"
     when_removed = ("Deleted", r"Deleted\. A copy is kept in the trash")
     when_republished = ("Republished and deleted", "The dead letter was deleted")
+    verification = "Waiting"  # nothing consumes the copies
     never_said = "(?i)stays on the broker|marked|discarded|reopen"
 
     def test_quorum_queue(self):

@@ -17,5 +17,7 @@ dlo_add_library(NAME views_alerts ROOT ${PROJECT_SOURCE_DIR}
         durationfield.cpp
         durationfield.h
         webhookfields.cpp
+        unwatchednotice.cpp
+        unwatchednotice.h
         webhookfields.h
     LINK dlo_views_connections dlo_views_common dlo_watch)

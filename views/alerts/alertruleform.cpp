@@ -167,8 +167,9 @@ void AlertRuleForm::buildWhat()
     m_form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
     qobject_cast<QLabel *>(m_form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
     addProblem(Fault::Limit);
-    m_ownClear->setToolTip(tr("By default, an alert recovers at 80% of the threshold, so a value that fluctuates "
-                              "around the threshold raises only one alert"));
+    m_ownClear->setToolTip(
+        tr("Recover only at a lower value, so that a value that fluctuates around the threshold raises "
+           "only one alert"));
     m_form->addRow(QString(), inARow({m_ownClear, m_clear, m_clearAge}, this));
     addProblem(Fault::ClearBelow);
     connect(m_name, &QLineEdit::textEdited, this, &AlertRuleForm::note);

@@ -64,6 +64,14 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
         if (const int row = m_list->currentRow(); row >= 0)
             tryOut(m_rules[std::size_t(row)]);
     });
+    connect(&watch, &AlertWatch::notificationFailed, this, [this] {
+        if (m_tried.isEmpty())
+            return;
+        m_testFailed = true;
+        m_banner->show(Banner::Kind::Error,
+                       {tr("The desktop notification could not be shown: there is no tray or notification service."),
+                        tr("Alerts still appear in this window. A command or a webhook can notify you instead.")});
+    });
     connect(&watch, &AlertWatch::told, this, &AlertRulesDialog::noteTried);
     connect(m_form, &AlertRuleForm::webhookTestRequested, this, &AlertRulesDialog::testWebhook);
     if (const auto &problem = watch.webhookSecrets().problem())

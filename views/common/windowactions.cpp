@@ -63,7 +63,7 @@ WindowActions::WindowActions(QObject *parent)
                         tr("Set a queue's DLQ and maximum receive count")))
     , markQueue(add("actionMarkQueue", "letter", tr("Mark a&s DLQ…"), keys("Ctrl+Alt+Q"),
                     tr("Treat the selected queue as a DLQ and set its default destination")))
-    , unmarkQueue(add("actionUnmarkQueue", "revert", tr("R&emove DLQ mark"), keys("Ctrl+Alt+U"),
+    , unmarkQueue(add("actionUnmarkQueue", "revert", tr("R&emove mark"), keys("Ctrl+Alt+U"),
                       tr("Remove the selected queue's DLQ mark and default destination")))
     , addQueue(add("actionAddQueue", "new", tr("&Add queue…"), keys("Ctrl+Shift+N"),
                    tr("Add a queue to a connection that cannot list its queues")))

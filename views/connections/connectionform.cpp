@@ -232,6 +232,7 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     m_credential->setCurrentIndex(qMax(0, m_credential->findData(int(profile.credentialKind))));
     auto brokerOptions = profile.options;
     brokerOptions.remove(deadLetterQueuesOption); // ProfileStore::put() keeps the current marks
+    brokerOptions.remove(liveQueuesOption);
     m_failures->takeFrom(brokerOptions);
     options().setOptions(brokerOptions);
     m_proxy->setSetting(profile.proxy);

@@ -16,6 +16,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/theme.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
 #include <QDialogButtonBox>
@@ -147,6 +148,8 @@ MarkDialog::MarkDialog(const QString &queue, Session &session, ProfileStore &pro
     : QueueDialog(session, profiles, tr("&Mark as DLQ"), parent)
     , m_queue(queue)
     , m_destination(new QComboBox(this))
+    , m_isLive(checkBox("markLive"_L1, tr("Mark it as &live instead, so that checks do not take it for an error queue"),
+                        this))
 {
     setObjectName(u"markDialog"_s);
     const auto &queues = session.queues();
@@ -180,8 +183,16 @@ MarkDialog::MarkDialog(const QString &queue, Session &session, ProfileStore &pro
     form()->addRow(new PlainLabel(tr("Messages that name no source queue are redriven to the default destination. The "
                                      "mark is saved with this connection; nothing changes on the broker."),
                                   PlainLabel::Fit::Wrap, this));
+    form()->addRow(m_isLive);
     addWarning(queuemarking::riskOf(queues, queue));
     watch(m_destination->lineEdit());
+    setTabOrder(m_destination, m_isLive);
+    connect(m_isLive, &QCheckBox::toggled, this, [this, text = confirmButton()->text()](bool isLive) {
+        m_destination->setEnabled(!isLive);
+        confirmButton()->setText(isLive ? tr("&Mark as live") : text);
+        if (auto *warning = findChild<Banner *>())
+            warning->setVisible(!isLive);
+    });
     resize(queueDialogWidth, heightForWidth(queueDialogWidth));
 }
 
@@ -207,12 +218,15 @@ void MarkDialog::addWarning(queuemarking::Risk risk)
 
 QString MarkDialog::destination() const
 {
-    return m_destination->currentText();
+    return m_isLive->isChecked() ? QString() : m_destination->currentText();
 }
 
 void MarkDialog::apply(queuemarking::Options &options, const Broker &broker, const queuemarking::Check &checked) const
 {
-    queuemarking::mark(options, broker, checked);
+    if (m_isLive->isChecked())
+        queuemarking::markLive(options, broker, checked.queue);
+    else
+        queuemarking::mark(options, broker, checked);
 }
 
 AddQueueDialog::AddQueueDialog(Session &session, ProfileStore &profiles, QWidget *parent)

@@ -8,6 +8,7 @@
 #include <QDialog>
 #include <QPointer>
 
+class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QLineEdit;
@@ -70,6 +71,7 @@ private:
 
     QString m_queue;
     QComboBox *m_destination;
+    QCheckBox *m_isLive;
 };
 
 //! objectName "addQueueDialog".

@@ -82,7 +82,9 @@ void QueueMarkController::reflect()
         return;
     const auto unless = [](bool possible, const QString &reason) { return possible ? QString() : reason; };
     WindowActions::permit(m_actions.markQueue, unless(!queue.isEmpty(), tr("Select a queue.")));
-    WindowActions::permit(m_actions.unmarkQueue, unless(marked, tr("Select a queue that you marked.")));
+    WindowActions::permit(m_actions.unmarkQueue,
+                          unless(marked || liveQueues(session->profile().options).contains(queue),
+                                 tr("Select a queue that you marked.")));
     WindowActions::permit(m_actions.addQueue,
                           unless(!session->can(Ability::ListQueues), tr("This connection lists all its queues.")));
     const bool added = !queue.isEmpty() && queuemarking::isAdded(session->profile().options, *session->client(), queue);

@@ -207,7 +207,12 @@ Headline headline(const std::vector<OverviewConnection> &connections)
     int growing = 0;
     bool isTotalKnown = true;
     bool isAllKnown = true; // of where it is going
+    const auto isReal
+        = [](const OverviewConnection &each) { return each.state != State::Closed && each.profile.instance.isEmpty(); };
+    const bool hasReal = std::ranges::any_of(connections, isReal);
     for (const OverviewConnection &connection : connections) {
+        if (hasReal && !connection.profile.instance.isEmpty()) // the practice broker
+            continue;
         open += connection.state != State::Closed ? 1 : 0;
         calm += connection.isCalm() ? 1 : 0;
         isTotalKnown = isTotalKnown && !connection.mayHaveMoreDlqs;

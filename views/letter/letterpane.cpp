@@ -372,8 +372,11 @@ void LetterPane::onEnded(const Verdict &verdict, const QString &connection)
 
 void LetterPane::onActed(const Verdict &verdict)
 {
-    if (verdict.letterGone && verdict.letter == m_current->key())
-        m_goneByRun = verdict.letter;
+    if (!verdict.letterGone || verdict.letter != m_current->key())
+        return;
+    m_goneByRun = verdict.letter;
+    if (m_current->isGone()) // the list may have lost it first
+        onGoneChanged(true);
 }
 
 void LetterPane::onGoneChanged(bool gone)

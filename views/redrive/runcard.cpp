@@ -4,6 +4,7 @@
 #include "views/redrive/runcard.h"
 
 #include "core/displaytime.h"
+#include "masking/displaymask.h"
 #include "repeats/latestredrive.h"
 #include "repeats/repeatfailuremonitor.h"
 #include "repeats/repeatfailuretracker.h"
@@ -12,6 +13,7 @@
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/text/runtexts.h"
+#include "views/text/visibletext.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -22,7 +24,6 @@
 #include <QToolButton>
 
 #include <utility>
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -32,19 +33,12 @@ namespace {
 
 constexpr int cardBarSteps = 1000;
 
-//! Every group gets the copies and may fail them. A lag that cannot be read counts as a backlog.
-bool hasBacklog(const Session &session, const RedriveSummary &summary)
+QString newErrorsText(QStringList errors)
 {
-    const auto &catalogue = session.catalogue();
-    const auto lags
-        = [&](const ConsumerGroup &group) { return group.lag != 0 || catalogue.hasUnreadPartitions(group); };
-    const auto isBehind = [&](const QString &queue) {
-        auto groups = catalogue.groups() | std::views::filter([&](const auto &group) { return group.queue == queue; });
-        return groups.empty() || std::ranges::any_of(groups, lags);
-    };
-    const RunNote &note = summary.note;
-    return catalogue.groupsError() || note.queues.isEmpty() || std::ranges::any_of(note.queues, isBehind)
-        || (note.mayHaveMoreQueues && std::ranges::any_of(catalogue.queues(), isBehind, &Queue::name));
+    constexpr qsizetype longest = 200;
+    for (QString &error : errors)
+        error = visible(error.section(u'\n', 0, 0).left(longest));
+    return RunCard::tr("New errors: %1").arg(errors.join(u"; "_s));
 }
 
 //! Which redrive it is, for the tooltip.
@@ -127,7 +121,7 @@ void RunCard::connectButtons()
     });
     connect(m_check, &QToolButton::clicked, this, [this] {
         if (const auto &summary = m_latest->summary(); summary && follower())
-            follower()->checkNow(summary->id());
+            follower()->verification().checkNow(summary->id());
     });
     connect(m_trash, &QToolButton::clicked, m_flow, &BulkRedriveController::trashRequested);
     connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
@@ -136,7 +130,6 @@ void RunCard::connectButtons()
 void RunCard::setWatch(RepeatFailureMonitor &watch)
 {
     m_watch = &watch;
-    connect(&watch, &RepeatFailureMonitor::checked, m_latest, &LatestRedrive::refresh);
     refresh();
 }
 
@@ -183,49 +176,19 @@ void RunCard::refresh()
         status.text = m_flow->line();
         subject = pane->windowTitle();
     } else if (summary && session) {
+        RedriveSummary shown = *summary;
         const bool isOnline = session->state() == Session::State::Ready && !session->isUnreachable();
-        const CheckState check = follower() ? follower()->checkState(summary->id())
-            : isOnline                      ? CheckState::Possible
-                                            : CheckState::Offline;
-        const QString obstacle = follower() && !summary->checkedAt ? follower()->obstacleOf(summary->id()) : QString();
-        status = runstatus::of(*summary, obstacle.isEmpty() ? check : CheckState::Incomplete,
-                               QDateTime::currentMSecsSinceEpoch());
-        if (status.kind == RunStatus::Kind::Clean && summary->run.action != RedriveAction::Remove
-            && (check == CheckState::Unsupported || awaitsConsumers(*m_flow->session(), *summary))) {
-            status.kind = RunStatus::Kind::Unchecked;
-            status.hint = (tr("Messages that were not yet consumed may still fail.") + u' ' + status.hint).trimmed();
-        }
-        if (!obstacle.isEmpty() && status.kind == RunStatus::Kind::Unchecked)
-            status.hint = obstacle;
+        if (!isOnline && shown.verification.state() == Verification::State::Waiting)
+            shown.verification = {.reason = Verification::Reason::Offline};
+        status = runstatus::of(shown, QDateTime::currentMSecsSinceEpoch());
+        if (const QStringList errors = follower() ? follower()->newErrorsOf(shown.id()) : QStringList();
+            !errors.isEmpty() && DisplayMask::active().isEmpty()) // an error may quote a masked value
+            status.hint = QString(status.hint + u' ' + newErrorsText(errors)).trimmed();
         subject = cardSubject(*summary);
     }
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));
     showButtons(pane);
     showStatus(status);
-}
-
-//! Only a check that began after the backlog had gone says anything about the copies.
-bool RunCard::awaitsConsumers(Session &session, const RedriveSummary &summary)
-{
-    if (m_lagReadFor != summary.run.changedAt) { // the cached lag may be older than the copies
-        if (std::exchange(m_lagRequestedFor, summary.run.changedAt) != summary.run.changedAt)
-            session.catalogue().refreshGroups();
-        if (session.catalogue().isReadingGroups())
-            return true;
-        m_lagReadFor = summary.run.changedAt;
-    }
-    constexpr EpochMs shortestPause = 2000;
-    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-    const bool hadBacklog = std::exchange(m_hasBacklog, hasBacklog(session, summary));
-    if (m_hasBacklog && now - m_backlogAt > std::max(shortestPause, (now - summary.run.changedAt) / 4)) {
-        m_backlogAt = now;
-        session.catalogue().refreshGroups();
-    } else if (hadBacklog && !m_hasBacklog) {
-        m_backlogAt = now;
-        if (follower() && follower()->canCheckNow(summary.id()))
-            follower()->checkNow(summary.id());
-    }
-    return m_hasBacklog || summary.checkedAt < m_backlogAt;
 }
 
 void RunCard::showButtons(const ProgressPane *pane)
@@ -242,7 +205,9 @@ void RunCard::showButtons(const ProgressPane *pane)
 
     const RedriveSummary *summary = !pane && m_latest->summary() ? &*m_latest->summary() : nullptr;
     m_resolve->setVisible(summary && summary->unresolved > 0 && !summary->run.isWorkedOn && m_unfinished);
-    m_check->setVisible(summary && follower() && follower()->canCheckNow(summary->id()));
+    m_check->setVisible(summary && summary->sentCount() > summary->run.diedAgain && follower()
+                        && follower()->verification().canCheckNow()
+                        && summary->verification.reason != Verification::Reason::Expired);
     m_trash->setVisible(summary && summary->run.action == RedriveAction::Remove
                         && summary->run.counts.of(RowState::Done) > 0);
     m_details->setText(pane && pane->status().kind == RunStatus::Kind::Halted ? tr("Review…") : tr("Details…"));

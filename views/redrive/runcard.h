@@ -17,7 +17,6 @@ class QToolButton;
 namespace dlo {
 
 class RepeatFailureTracker;
-class Session;
 class RepeatFailureMonitor;
 class LatestRedrive;
 class BulkRedriveController;
@@ -54,7 +53,6 @@ private:
     //! The pane to report, or null if the journal's latest redrive matters more.
     [[nodiscard]] ProgressPane *shownPane() const;
     void refresh();
-    bool awaitsConsumers(Session &session, const RedriveSummary &summary);
     void showButtons(const ProgressPane *pane);
     void showStatus(const RunStatus &status);
     void applyColours();
@@ -76,10 +74,6 @@ private:
     QToolButton *m_trash = nullptr;
     QToolButton *m_details = nullptr;
     QTimer m_tick;
-    EpochMs m_lagRequestedFor = 0; //!< RunRecord::changedAt, like the next
-    EpochMs m_lagReadFor = 0;
-    bool m_hasBacklog = false;
-    qint64 m_backlogAt = 0; //!< when it was last read, or ended
 };
 
 } // namespace dlo

@@ -23,7 +23,7 @@ namespace {
 
 QIcon runMark(const RedriveSummary &summary)
 {
-    const auto kind = runstatus::of(summary, CheckState::Possible, QDateTime::currentMSecsSinceEpoch()).kind;
+    const auto kind = runstatus::of(summary, QDateTime::currentMSecsSinceEpoch()).kind;
     const QPalette palette = QApplication::palette();
     const auto state = runstatus::colourOf(kind);
     const int side = QFontMetrics(QApplication::font()).height();
@@ -92,7 +92,7 @@ QString RunListModel::text(const RedriveSummary &summary, int column)
     case Outcome:
         return runstatus::outcome(summary);
     case Repeats:
-        return runstatus::verification(summary, CheckState::Possible, QDateTime::currentMSecsSinceEpoch());
+        return runstatus::verification(summary, QDateTime::currentMSecsSinceEpoch());
     case State:
         return runtexts::state(run);
     case Connection:

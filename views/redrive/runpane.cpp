@@ -128,6 +128,8 @@ RunStatus RunPane::status() const
                          runtexts::title(m_run->plan().action, counts.matched(), runtexts::settlement(*m_run)))};
     if (const auto why = runtexts::halt(*m_run); m_run->state() == RedriveRunner::State::Paused && !why.what.isEmpty())
         return {Kind::Halted, why.what, why.next};
+    if (m_run->state() == RedriveRunner::State::Watching && m_run->canaryStatus())
+        return {Kind::Running, runtexts::state(*m_run)};
     const QLocale locale;
     QString text
         = tr("%1 %2 of %3", "what a run does, how many letters have ended, of how many")
@@ -158,7 +160,7 @@ RunStatus RunPane::finalStatus() const
     for (int state = 0; state < int(RowState::Repeated); ++state)
         counts.set(RowState(state), counts.of(RowState(state)) + m_earlier.of(RowState(state)));
     summary.unresolved = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved);
-    return runstatus::of(summary, CheckState::Possible, now);
+    return runstatus::of(summary, now);
 }
 
 ProgressPane::Controls RunPane::controls() const

@@ -6,7 +6,6 @@
 #include "views/common/icons.h"
 #include "session/brokerkey.h"
 #include "views/text/runtexts.h"
-#include "repeats/scanintervals.h"
 #include "repeats/redrivesummary.h"
 
 #include <QCoreApplication>
@@ -40,15 +39,6 @@ bool isInProgress(const RunRecord &run)
     return run.state == RunRecord::State::Open && run.isWorkedOn;
 }
 
-//! Messages that consumers may have received.
-qsizetype sentCount(const RedriveSummary &summary)
-{
-    const RedriveCounts &counts = summary.run.counts;
-    if (summary.run.action == RedriveAction::Remove)
-        return 0;
-    return counts.of(RowState::Done) + counts.of(RowState::SentNotRemoved);
-}
-
 QString checkedAgo(qint64 milliseconds)
 {
     const qint64 seconds = milliseconds / 1000;
@@ -65,37 +55,7 @@ QString checkedAgo(qint64 milliseconds)
     return Tr::tr("checked %Ln day(s) ago", nullptr, int(hours / 24));
 }
 
-//! Why there is no current check, in short and in full.
-sentences::Message obstacle(CheckState check)
-{
-    switch (check) {
-    case CheckState::Offline:
-        return {Tr::tr("cannot check while offline"), Tr::tr("Checks resume when the broker is reachable.")};
-    case CheckState::Unsupported:
-        return {Tr::tr("no automatic check on this broker"),
-                Tr::tr("This broker's DLQs are read only on request. Each complete read checks for repeat failures.")};
-    case CheckState::Forbidden:
-        return {Tr::tr("no permission to check"), Tr::tr("The broker refuses to list the dead letters.")};
-    case CheckState::Failed:
-        return {Tr::tr("last check failed"), Tr::tr("The DLQ could not be read. The check is retried later.")};
-    case CheckState::Incomplete:
-        return {Tr::tr("check incomplete"),
-                Tr::tr("Some recent dead letters were unreadable, too deep in the DLQ, or of unknown origin.")};
-    case CheckState::Untraceable:
-        return {Tr::tr("cannot be checked"), Tr::tr("The broker did not report the ID of every message sent.")};
-    case CheckState::Possible:
-        break;
-    }
-    return {};
-}
-
-//! Without automatic checks, the user's own complete read of the DLQ is the check.
-bool isChecked(const RedriveSummary &summary, CheckState check)
-{
-    return summary.checkedAt && (check == CheckState::Possible || check == CheckState::Unsupported);
-}
-
-Kind kindOf(const RedriveSummary &summary, CheckState check)
+Kind kindOf(const RedriveSummary &summary)
 {
     const RunRecord &run = summary.run;
     if (summary.unresolved > 0 && !isInProgress(run))
@@ -108,7 +68,9 @@ Kind kindOf(const RedriveSummary &summary, CheckState check)
         return Kind::Failed;
     if (run.state == RunRecord::State::Open || run.counts.of(RowState::Done) < run.counts.matched())
         return Kind::Incomplete;
-    return isChecked(summary, check) || run.action == RedriveAction::Remove ? Kind::Clean : Kind::Unchecked;
+    return summary.verification.state() == Verification::State::Held || run.action == RedriveAction::Remove
+        ? Kind::Clean
+        : Kind::Unchecked;
 }
 
 QString iconName(Kind kind)
@@ -156,31 +118,23 @@ QString outcome(const RedriveSummary &summary)
                    hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString()});
 }
 
-QString verification(const RedriveSummary &summary, CheckState check, qint64 now)
+QString verification(const RedriveSummary &summary, qint64 now)
 {
-    const RunRecord &run = summary.run;
-    const QString failedAgain = Tr::tr("%Ln failed again", nullptr, int(run.diedAgain));
-    QString known = run.diedAgain > 0 ? failedAgain : QString();
-    if (isInProgress(run) || run.diedAgain >= sentCount(summary))
-        return known;
-    if (isChecked(summary, check))
-        return dotted({failedAgain, checkedAgo(now - *summary.checkedAt)});
-    if (summary.isInDoubt && check != CheckState::Incomplete)
-        return dotted({known, Tr::tr("cannot be checked")});
-    if (check != CheckState::Possible)
-        return dotted({known, obstacle(check).what});
-    if (run.diedAgain > 0)
-        return Tr::tr("%Ln failed again so far", nullptr, int(run.diedAgain));
-    return now - run.changedAt < ScanIntervals().followFor.count() ? Tr::tr("not checked yet") : Tr::tr("not checked");
+    Verification result = summary.verification;
+    result.failedAgain = summary.run.diedAgain;
+    if (result.failedAgain == 0 && (isInProgress(summary.run) || summary.sentCount() == 0))
+        return {};
+    const bool isComplete = result.reason == Verification::Reason::None && result.failedAgain < summary.sentCount();
+    return dotted({result.text(), isComplete ? checkedAgo(now - result.at) : QString()});
 }
 
-RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now)
+RunStatus of(const RedriveSummary &summary, qint64 now)
 {
     const RunRecord &run = summary.run;
     RedriveSummary selected = summary; // side effects come last, so that the verification is never elided for them
     const auto alsoDeleted = int(std::exchange(selected.run.counts.alsoRemoved, 0));
-    RunStatus status{.kind = kindOf(summary, check),
-                     .text = dotted({outcome(selected), verification(summary, check, now),
+    RunStatus status{.kind = kindOf(summary),
+                     .text = dotted({outcome(selected), verification(summary, now),
                                      alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
     if (run.state != RunRecord::State::Ended && summary.entry == 0)
         status.text = Tr::tr("%1: %2", "the state of a run, and its counts").arg(runtexts::state(run), status.text);
@@ -188,10 +142,8 @@ RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now)
         status.hint = Tr::tr("Resolve before you send again.");
     else if (run.state == RunRecord::State::Open && !run.isWorkedOn)
         status.hint = Tr::tr("These are the last recorded counts. Resume or abandon the run under “Runs”.");
-    else if (sentCount(summary) > run.diedAgain)
-        status.hint = summary.isInDoubt
-            ? Tr::tr("A repeat failure may have been lost, or could not be attributed. Check with the consumer.")
-            : obstacle(check).next;
+    else if (summary.sentCount() > 0)
+        status.hint = summary.verification.advice();
     return status;
 }
 

@@ -15,7 +15,6 @@ class QPixmap;
 namespace dlo {
 
 struct RedriveSummary;
-enum class CheckState : std::uint8_t;
 
 //! How a redrive stands, ready to be shown in one line. Plain text, translated.
 struct RunStatus
@@ -25,7 +24,7 @@ struct RunStatus
     {
         None,
         Running,
-        Unchecked, //!< all were sent; whether they failed again is not known
+        Unchecked, //!< all were sent, and the state is Waiting or Cannot tell
         Clean,
         Incomplete, //!< some were refused, skipped or not started
         Failed,
@@ -45,12 +44,12 @@ struct RunStatus
 
 namespace runstatus {
 
-//! "67 republished · 0 failed again · checked 10 s ago", at the time \a now in ms since the epoch.
-[[nodiscard]] RunStatus of(const RedriveSummary &summary, CheckState check, qint64 now);
+//! "67 republished · Held (observed) · checked 10 s ago", at the time \a now in ms since the epoch.
+[[nodiscard]] RunStatus of(const RedriveSummary &summary, qint64 now);
 //! The first part of that: "65 republished · 2 refused".
 [[nodiscard]] QString outcome(const RedriveSummary &summary);
-//! The rest: "0 failed again · checked 10 s ago". Empty if nothing was sent.
-[[nodiscard]] QString verification(const RedriveSummary &summary, CheckState check, qint64 now);
+//! The rest: "Held (observed) · checked 10 s ago". Empty if nothing was sent.
+[[nodiscard]] QString verification(const RedriveSummary &summary, qint64 now);
 
 //! Nothing: the palette's own colours.
 [[nodiscard]] std::optional<colours::State> colourOf(RunStatus::Kind kind);

@@ -37,6 +37,14 @@ QString destinations(const PreflightReport &report)
     return parts.isEmpty() ? QString() : Tr::tr("Destination: %1").arg(parts.join(u", "_s));
 }
 
+QString canaryProgress(const std::optional<Verification> &status)
+{
+    if (!status)
+        return Tr::tr("Monitoring the canary…");
+    return status->reason == Verification::Reason::None ? Tr::tr("Canary: consumed; the wait is not over yet")
+                                                        : Tr::tr("Canary: %1").arg(status->text());
+}
+
 QString finishedWithinCanary()
 {
     return Tr::tr("The canary was not checked, because it included every remaining message.");
@@ -207,8 +215,7 @@ Message ofHalt(HaltReason reason, int failedAgain)
         return {Tr::tr("Paused: the broker buffers messages instead of storing them, as in maintenance mode."),
                 Tr::tr("Wait for that to end, and resolve the unfinished actions. %1").arg(resume)};
     case HaltReason::CanaryUnchecked:
-        return {Tr::tr("Paused: could not check whether the canary failed again."),
-                Tr::tr("Check the DLQ manually. %1").arg(resume)};
+        return {Tr::tr("Paused: it is not known whether the canary has held."), Tr::tr("Resume sends all the rest.")};
     case HaltReason::Journal:
         return {Tr::tr("Paused: the journal cannot be written. Nothing is sent without it."), {}};
     case HaltReason::Tls:

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "verification/verification.h"
 #include "redrive/preflight/preflightreport.h"
 
 //! What a preflight found, in words. For the window and the commands; plain text, translated.
@@ -26,6 +27,7 @@ namespace dlo::sentences {
 
 //! RedriveLanes::overtaken()
 [[nodiscard]] QString overtaken(qsizetype count);
+[[nodiscard]] QString canaryProgress(const std::optional<Verification> &status); //!< while the run waits for it
 [[nodiscard]] QString finishedWithinCanary();
 
 //! The start of \a payload, on one line.

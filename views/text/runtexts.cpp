@@ -159,7 +159,7 @@ QString state(const RedriveRunner &run)
         }
         break;
     case RedriveRunner::State::Watching:
-        return Tr::tr("Monitoring the canary…");
+        return sentences::canaryProgress(run.canaryStatus());
     case RedriveRunner::State::Pausing:
         return Tr::tr("Pausing…");
     case RedriveRunner::State::Paused:
@@ -333,6 +333,8 @@ sentences::Message halt(const RedriveRunner &run)
         return {Tr::tr("Paused. %1").arg(why.what), (why.next + u' ' + resume).trimmed()};
     }
     sentences::Message message = sentences::ofHalt(code, run.canaryDied());
+    if (const auto canary = run.canaryStatus(); canary && !canary->error && code == HaltReason::CanaryUnchecked)
+        return {message.what + u' ' + canary->text() + u'.', QString(canary->advice() + u' ' + message.next).trimmed()};
     const auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
     if (message.next.isEmpty() || code == HaltReason::CanaryUnchecked)
         message.what = QString(message.what + u' ' + why.what).trimmed();

@@ -114,8 +114,11 @@ void AlertTray::reflect()
 std::optional<qint64> AlertTray::total() const
 {
     std::optional<qint64> total;
-    for (const Session *session : m_watch.workspace().sessions()) {
-        if (!session->isReady())
+    const auto sessions = m_watch.workspace().sessions();
+    const auto isPractice = [](const Session *session) { return !session->profile().instance.isEmpty(); };
+    const bool hasReal = !std::ranges::all_of(sessions, isPractice);
+    for (const Session *session : sessions) {
+        if (!session->isReady() || (hasReal && isPractice(session)))
             continue;
         for (const auto &queue : session->queues()) {
             if (const auto letters = session->counts().of(queue.name))
@@ -187,7 +190,10 @@ void AlertTray::notify(const QString &title, const QString &text)
         icon->tell(title, text);
         return;
     }
-    const auto requestAttention = [this] { QApplication::alert(m_window); };
+    const auto requestAttention = [this] {
+        QApplication::alert(m_window);
+        Q_EMIT m_watch.notificationFailed();
+    };
     if (const auto bus = !m_notifier && m_around.sessionBus ? m_around.sessionBus() : std::nullopt) {
         m_notifier = std::make_unique<DesktopNotifier>(*bus);
         connect(m_notifier.get(), &DesktopNotifier::clicked, this, &AlertTray::openTold);

@@ -9,6 +9,7 @@
 #include "session/workspace.h"
 #include "views/alerts/alertscontroller.h"
 #include "views/alerts/alertspane.h"
+#include "views/alerts/unwatchednotice.h"
 #include "views/causes/causespane.h"
 #include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
@@ -370,6 +371,9 @@ void MainWindow::setAlerts(AlertWatch &watch)
     connect(flow, &AlertsController::chartRequested, this, [this] { m_layout->show(Pane::Depth); });
     connect(flow, &AlertsController::firingCountChanged, m_band, &ConnectionBand::setFiringAlerts);
     connect(flow, &AlertsController::firingCountChanged, m_layout, &WindowLayout::setAlertCount);
+    auto *unwatched = new UnwatchedNotice(watch, this);
+    m_layout->addNotice(unwatched);
+    connect(unwatched, &UnwatchedNotice::connectRequested, m_controller, &ConnectionController::connectTo);
     m_alertTray = new AlertTray(watch, *m_closing, this);
     const auto showAlerts = [this] { m_navigator->goTo(Pane::Alerts); };
     connect(m_band, &ConnectionBand::alertsRequested, this, showAlerts);

@@ -76,6 +76,15 @@ QStringList remainingRetryState(const std::vector<Header> &headers, QByteArrayVi
     return names;
 }
 
+bool dropsSecondFailure(QByteArrayView payload)
+{
+    // Symfony Messenger's PhpSerializer, which uses base64 if the result is not UTF-8.
+    constexpr QByteArrayView stamp("SentToFailureTransportStamp");
+    if (payload.startsWith("TzozN"))
+        return QByteArray::fromBase64(payload.toByteArray()).contains(stamp);
+    return payload.startsWith("O:") && payload.contains(stamp);
+}
+
 std::optional<EpochMs> firstSentAt(QByteArrayView payload)
 {
     const std::vector<Header> none;

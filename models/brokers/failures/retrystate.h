@@ -19,6 +19,9 @@ QStringList resetRetryState(QByteArray &payload, QByteArrayView unedited);
 //! into another header or the payload.
 [[nodiscard]] QStringList remainingRetryState(const std::vector<Header> &headers, QByteArrayView payload);
 
+//! The payload has a flag for which its framework discards it after another failure, instead of dead-lettering it.
+[[nodiscard]] bool dropsSecondFailure(QByteArrayView payload);
+
 //! When a task was first sent, where its body says so. Retries keep that time.
 [[nodiscard]] std::optional<EpochMs> firstSentAt(QByteArrayView payload);
 

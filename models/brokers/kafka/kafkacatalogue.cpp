@@ -19,14 +19,29 @@ namespace {
 
 using namespace std::chrono_literals;
 
+struct RecordOrigins
+{
+    QStringList stated = {}; //!< one entry for each record: the topic that it failed in, or an empty string
+    bool namesOtherTopic = false; //!< a header that no known framework writes does
+};
 //! Empty: the topic has no record to tell by.
-using SampledOrigins = std::optional<QStringList>;
+using SampledOrigins = std::optional<RecordOrigins>;
 
 bool soundsLikeFailures(const Queue &queue)
 {
-    static const QRegularExpression words(u"dlq|dlt|dead|err|fail|poison|park|reject|quarantine|invalid"_s,
-                                          QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression words(
+        u"(?:(?<![A-Za-z])|(?<=[a-z])(?=[A-Z]))(?i:dlqs?|dlts?|dead|deadletters?|errs?|errors?|errored|fail|failed|"
+        "failures?|poison|poisoned|parked|parking-?lot|rejects?|rejected|quarantined?|invalid)(?![a-z])|(?i:dlq)"_s);
     return queue.isDeadLetterQueue() || queue.name.contains(words);
+}
+
+bool namesOtherTopic(const Record &record, const QString &topic)
+{
+    static const QRegularExpression origin(u"(?i)(orig|source|src|from|failed).*topic"_s);
+    return std::ranges::any_of(record.headers, [&topic](const RecordHeader &header) {
+        const QString value = QString::fromUtf8(header.value.value_or(QByteArray()));
+        return QString::fromUtf8(header.name).contains(origin) && value != topic && isTopicName(value);
+    });
 }
 
 bool isNamedLikeDlq(const QString &topic)
@@ -45,26 +60,26 @@ QStringList deadLetterNames(const std::vector<Queue> &queues)
     return names;
 }
 
-//! One entry for each record of \a ranges: the other topic that it names as its origin, or an empty string.
-QCoro::Task<Result<QStringList>> fetchOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
-                                              std::vector<OffsetRange> ranges)
+QCoro::Task<Result<RecordOrigins>> fetchOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
+                                                std::vector<OffsetRange> ranges)
 {
     constexpr qsizetype mostRecords = 64;
     constexpr qsizetype mostBytes = qsizetype(1024) * 1024;
     const auto fetch = kafka->transport->fetch(topic, ranges);
-    QStringList origins;
+    RecordOrigins origins;
     for (bool atEnd = false; !atEnd;) {
         auto step = co_await fetch->next(mostRecords, mostBytes);
         if (!step)
             co_return fail(step.error());
         atEnd = step->atEnd;
         for (Record &record : step->records) {
+            origins.namesOtherTopic = origins.namesOtherTopic || namesOtherTopic(record, topic);
             record.value = QByteArray(); // only headers count, so nothing large is parsed here
             const DeadLetter letter = toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()});
             // A pipeline that forwards records may name their topic too.
             const bool mayBeForwarded = letter.error.isEmpty() && findHeader(letter.headers, "x-original-topic"_L1)
                 && kafka->failureRules().mappingDigest().isEmpty() && !soundsLikeFailures({.name = topic});
-            origins += isTopicName(letter.sourceQueue) && !mayBeForwarded ? letter.sourceQueue : QString();
+            origins.stated += isTopicName(letter.sourceQueue) && !mayBeForwarded ? letter.sourceQueue : QString();
         }
     }
     co_return origins;
@@ -89,30 +104,31 @@ QCoro::Task<Result<SampledOrigins>> sampleOrigins(std::shared_ptr<KafkaConnectio
     }
     if (tails.empty())
         co_return SampledOrigins();
-    auto origins = co_await fetchOrigins(kafka, topic, tails);
-    if (!origins)
-        co_return fail(origins.error());
+    const auto last = co_await fetchOrigins(kafka, topic, tails);
+    if (!last)
+        co_return fail(last.error());
+    QStringList origins = last->stated;
     const bool isLikely = soundsLikeFailures({.name = topic});
-    Result<QStringList> first;
+    Result<RecordOrigins> first;
     if (const OffsetRange longest = log->front();
-        !isNamedDlq && lengthOf(longest) > offsets && (isLikely || origins->count(QString()) < origins->size())) {
+        !isNamedDlq && lengthOf(longest) > offsets && (isLikely || origins.count(QString()) < origins.size())) {
         const std::vector<OffsetRange> head{
             {longest.partition, longest.begin, std::min(longest.begin + offsets, longest.end - offsets)}};
         first = co_await fetchOrigins(kafka, topic, head);
     }
     if (!first)
         co_return fail(first.error());
-    *origins += *first;
-    const qsizetype plain = origins->removeAll(QString());
-    bool isDlq = isNamedDlq || (isLikely && origins->size() > 1)
-        || (origins->size() > plain && 2 * first->count(QString()) <= first->size());
-    if (isDlq && !isNamedDlq && !isLikely && origins->size() == 1) {
+    origins += first->stated;
+    const qsizetype plain = origins.removeAll(QString());
+    bool isDlq = isNamedDlq || (isLikely && origins.size() > 1)
+        || (origins.size() > plain && 2 * first->stated.count(QString()) <= first->stated.size());
+    if (isDlq && !isNamedDlq && !isLikely && origins.size() == 1) {
         const auto groups = (co_await kafka->transport->groups()).value_or(std::vector<GroupInfo>());
         isDlq = std::ranges::none_of(groups, [&topic](const GroupInfo &group) {
             return std::ranges::contains(group.offsets, topic, &GroupOffset::topic);
         });
     }
-    co_return SampledOrigins(isDlq ? *origins : QStringList());
+    co_return SampledOrigins({isDlq ? origins : QStringList(), last->namesOtherTopic});
 }
 
 } // namespace
@@ -163,12 +179,14 @@ QCoro::Task<> KafkaCatalogue::sample(QStringList topics)
             const bool told = origins && origins->has_value();
             // Each denied fetch is an entry in the broker's authorizer log.
             const bool settled = told || (!origins && origins.error().kind == ErrorKind::Forbidden);
+            // A denied topic is outside what these credentials monitor, unless it is named like a DLQ.
+            const bool hasFailureSigns = told && (*origins)->namesOtherTopic && soundsLikeFailures({.name = batch[at]});
             const bool isUncertain
-                = origins ? told && isNamedLikeDlq(batch[at]) : !settled || soundsLikeFailures({.name = batch[at]});
+                = (settled && isNamedLikeDlq(batch[at])) || hasFailureSigns || (!origins && !settled);
             m_samples.insert(batch[at],
                              {++m_sampleCount, QDeadlineTimer(settled ? 60min : 1min), !settled, isUncertain});
-            if (told && !(*origins)->isEmpty()) {
-                m_seen[batch[at]] += **origins;
+            if (told && !(*origins)->stated.isEmpty()) {
+                m_seen[batch[at]] += (*origins)->stated;
                 m_seen[batch[at]].removeDuplicates();
             }
         }

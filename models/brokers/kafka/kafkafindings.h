@@ -62,7 +62,8 @@ inline constexpr FindingType noConsumers{
     .code = "no-consumers",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
-    .text = QT_TRANSLATE_NOOP("Finding", "No consumer group that this user can see reads “%1”."),
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "No consumer group that this user can see reads “%1”. Share groups cannot be seen."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination, and start its consumer first.")};
 inline constexpr FindingType configUnchecked{
     .code = "config-unchecked",

@@ -112,6 +112,16 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> QueenClient::groups()
     return fetchGroups(&m_link);
 }
 
+QCoro::Task<Result<std::vector<PartitionLag>>> QueenClient::partitionLags(QString queue, QString group)
+{
+    const auto url = m_link.paths().group(group);
+    if (!url)
+        co_return fail({.kind = ErrorKind::RouteMissing});
+    co_return co_await m_link.get(
+        std::nullopt, {.url = *url, .timeout = std::chrono::seconds(30)},
+        [queue](const QByteArray &body, Generation) { return readPartitionLags(body, queue); });
+}
+
 QCoro::Task<Result<std::vector<DepthReading>>> QueenClient::depth()
 {
     return fetchDepth(&m_link);

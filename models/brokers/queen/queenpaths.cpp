@@ -109,6 +109,12 @@ std::optional<QUrl> Paths::queueStatus(const QString &name) const
         [this](const QByteArray &queue) { return checked("/api/v1/status/queues/" + queue); });
 }
 
+std::optional<QUrl> Paths::group(const QString &name) const
+{
+    return segment(name).and_then(
+        [this](const QByteArray &encoded) { return checked("/api/v1/consumer-groups/" + encoded); });
+}
+
 std::optional<QUrl> Paths::traces(const DeadLetter &letter) const
 {
     const auto partition = segment(letter.address.partitionId);

@@ -39,6 +39,7 @@ public:
     //! One queue, with its options.
     [[nodiscard]] std::optional<QUrl> queue(const QString &name) const;
     [[nodiscard]] std::optional<QUrl> queueStatus(const QString &name) const;
+    [[nodiscard]] std::optional<QUrl> group(const QString &name) const;
     [[nodiscard]] std::optional<QUrl> traces(const DeadLetter &letter) const;
 
 private:

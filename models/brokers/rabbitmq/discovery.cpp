@@ -256,6 +256,9 @@ Queue queueOf(const QueueFacts &facts)
 {
     Queue queue{.name = facts.name};
     queue.inFlight = facts.unacknowledged;
+    queue.delayed = facts.delayed;
+    queue.acknowledged = facts.acknowledged;
+    queue.isTemporary = facts.exclusive || (facts.autoDelete && facts.name.startsWith("amq.gen-"_L1));
     queue.isFull = losesOverflow(facts);
     queue.hasSingleActiveConsumer = facts.singleActiveConsumer;
     queue.type = facts.typeName;
@@ -317,7 +320,17 @@ bool isErrorQueueName(const QString &name)
 
 std::vector<Queue> discoverQueues(const std::vector<QueueFacts> &facts, const Topology &topology)
 {
-    return DeadLetterGraph(facts, topology).queues();
+    auto queues = DeadLetterGraph(facts, topology).queues();
+    for (Queue &queue : queues) {
+        // MassTransit binds each queue to a fanout exchange of the same name, and declares the error queue on demand.
+        const ExchangeFacts *own = topology.exchange(queue.name);
+        const QString errors = queue.name + "_error"_L1;
+        if (own && own->type == "fanout"_L1 && !queue.isDeadLetterQueue() && !queue.isRoleUncertain
+            && queue.deadLetterRoute.isEmpty() && !topology.hasQueue(errors)
+            && std::ranges::contains(topology.bindingsTo(queue.name), queue.name, &Binding::source))
+            queue.futureDlq = errors;
+    }
+    return queues;
 }
 
 } // namespace dlo::rabbitmq

@@ -62,8 +62,11 @@ struct QueueFacts
     QueueType type = QueueType::Unknown;
     QString typeName = {}; //!< as the server spells it
     bool exclusive = false;
+    bool autoDelete = false;
     std::optional<qint64> ready = std::nullopt;
     std::optional<qint64> unacknowledged = std::nullopt;
+    qint64 delayed = 0; //!< waiting for a delayed retry (quorum queues from 4.3); neither ready nor unacknowledged
+    std::optional<qint64> acknowledged = std::nullopt; //!< so far, with those that need no acknowledgement
     std::optional<qint64> readyBytes = std::nullopt;
     std::optional<qint64> unacknowledgedBytes = std::nullopt;
     //! How many messages readyBytes covers. Known only if all messages are persistent.
@@ -90,7 +93,7 @@ struct QueueFacts
 
     [[nodiscard]] std::optional<qint64> messages() const
     {
-        return ready ? std::optional(*ready + unacknowledged.value_or(0)) : std::nullopt;
+        return ready ? std::optional(*ready + unacknowledged.value_or(0) + delayed) : std::nullopt;
     }
 };
 

@@ -146,6 +146,17 @@ void applySettings(QueueFacts &queue, const QueueSettings &settings)
     queue.deadLetterRoutingKey = settings.text("dead-letter-routing-key");
 }
 
+std::optional<qint64> acknowledgedOf(const JsonMembers &queue)
+{
+    const JsonMembers statistics(loose(queue, "message_stats"));
+    std::optional<qint64> sum;
+    for (const char *name : {"ack", "deliver_no_ack", "get_no_ack"}) {
+        if (const auto count = looseCount(statistics, name))
+            sum = sum.value_or(0) + std::min<qint64>(*count, std::numeric_limits<qint64>::max() / 4);
+    }
+    return sum;
+}
+
 QueueFacts readQueue(JsonMembers &queue)
 {
     static const QHash<QString, QueueType> types{
@@ -158,8 +169,11 @@ QueueFacts readQueue(JsonMembers &queue)
                      .type = type,
                      .typeName = typeName,
                      .exclusive = queue.flag("exclusive").value_or(false),
+                     .autoDelete = loose(queue, "auto_delete").toBool().value_or(false),
                      .ready = looseCount(queue, "messages_ready"),
                      .unacknowledged = looseCount(queue, "messages_unacknowledged"),
+                     .delayed = looseCount(queue, "messages_delayed").value_or(0),
+                     .acknowledged = acknowledgedOf(queue),
                      .readyBytes = looseCount(queue, "message_bytes_ready"),
                      .unacknowledgedBytes = looseCount(queue, "message_bytes_unacknowledged"),
                      .readyMeasured = readyMeasuredOf(queue),
@@ -217,6 +231,14 @@ Result<Overview> parseOverview(const QByteArray &body)
 {
     return objectIn(body, "rabbitmq_version", [](JsonMembers &m) {
         return Overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
+    });
+}
+
+Result<std::optional<qint64>> parseUptime(const QByteArray &body)
+{
+    return listIn(body, "name", [](JsonMembers &m) { return looseCount(m, "uptime"); }).transform([](auto uptimes) {
+        std::erase(uptimes, std::nullopt);
+        return uptimes.empty() ? std::nullopt : std::ranges::min(uptimes);
     });
 }
 

@@ -17,7 +17,8 @@ namespace dlo::rabbitmq::management {
 inline constexpr QByteArrayView queueColumns
     = "name,type,exclusive,arguments,policy,effective_policy_definition,messages_ready,messages_unacknowledged,"
       "message_bytes_ready,message_bytes_unacknowledged,message_bytes_persistent,messages_persistent,"
-      "messages_ready_returned,consumers,delivery_limit";
+      "messages_ready_returned,messages_delayed,consumers,delivery_limit,auto_delete,message_stats.ack,"
+      "message_stats.deliver_no_ack,message_stats.get_no_ack";
 
 struct QueuePage
 {
@@ -26,6 +27,8 @@ struct QueuePage
 };
 
 [[nodiscard]] Result<Overview> parseOverview(const QByteArray &body);
+//! In milliseconds, of the node that was started last. Empty: none reports it.
+[[nodiscard]] Result<std::optional<qint64>> parseUptime(const QByteArray &body);
 [[nodiscard]] Result<UserFacts> parseUser(const QByteArray &body);
 [[nodiscard]] Result<VhostPermissions> parsePermissions(const QByteArray &body);
 [[nodiscard]] Result<QStringList> parseNames(const QByteArray &body);

@@ -7,6 +7,7 @@
 #include "brokers/rabbitmq/discovery.h"
 
 #include <QCoroFuture>
+#include <QDateTime>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -146,6 +147,20 @@ QCoro::Task<Result<std::vector<DepthReading>>> RabbitCatalogue::depth()
             readings.push_back({.queue = queue.name, .depth = queue.deadLetters});
     }
     co_return readings;
+}
+
+QCoro::Task<std::optional<EpochMs>> RabbitCatalogue::startedAt()
+{
+    const auto api = m_management;
+    if (!api)
+        co_return std::nullopt;
+    // Asking without the tag would put a refusal into the server's log.
+    const QStringList tags = (co_await api->whoami()).value_or(UserFacts()).tags;
+    if (!tags.contains(u"monitoring") && !tags.contains(u"administrator"))
+        co_return std::nullopt;
+    const auto uptime = (co_await api->uptime()).value_or(std::nullopt);
+    co_return uptime.transform(
+        [](qint64 ms) { return QDateTime::currentMSecsSinceEpoch() - ms - EpochMs(statisticsLag / 1ms); });
 }
 
 QCoro::Task<Result<std::vector<PastDepth>>> RabbitCatalogue::pastDepth(QString queue)
@@ -297,7 +312,8 @@ QCoro::Task<Result<bool>> RabbitCatalogue::recount(QueueFacts *facts)
     if (wasHeld || isHeld(facts->name))
         co_return false;
     // A declare does not count unacknowledged messages, so whatever the statistics have beyond it counts as held.
-    const qint64 missing = facts->messages().value_or(0) - counts->ready - m_activity.value(facts->name).removed;
+    const qint64 missing
+        = facts->messages().value_or(0) - facts->delayed - counts->ready - m_activity.value(facts->name).removed;
     std::optional<qint64> unacknowledged = std::max<qint64>(missing, 0);
     if (counts->consumers > 0)
         unacknowledged = facts->unacknowledged ? std::max(unacknowledged, facts->unacknowledged) : std::nullopt;

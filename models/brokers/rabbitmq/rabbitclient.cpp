@@ -128,6 +128,11 @@ QCoro::Task<Result<bool>> RabbitClient::mayDropFailures(QString queue)
     return m_rabbit->catalogue()->mayDropFailures(std::move(queue));
 }
 
+QCoro::Task<std::optional<EpochMs>> RabbitClient::startedAt()
+{
+    return m_rabbit->catalogue()->startedAt();
+}
+
 //! In AMQP an empty name means the channel's last queue.
 Result<QString> RabbitClient::canonicalName(const QString &queue) const
 {

@@ -53,6 +53,7 @@ public:
 
     QCoro::Task<Result<Overview>> overview();
     QCoro::Task<Result<UserFacts>> whoami();
+    QCoro::Task<Result<std::optional<qint64>>> uptime(); //!< see management::parseUptime()
     //! Only administrators may ask: Forbidden means unknown. A user without access to the vhost has empty patterns.
     QCoro::Task<Result<VhostPermissions>> permissions(QString user);
     QCoro::Task<Result<QStringList>> vhosts(); //!< those that the user can see

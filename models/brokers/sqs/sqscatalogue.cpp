@@ -166,6 +166,15 @@ QStringList SqsCatalogue::withHiddenSources(QStringList names) const
 
 std::vector<Queue> SqsCatalogue::describe(QStringList names) const
 {
+    // SQS moves a message at the receive after its last one. Without a policy, the consumer decides.
+    const auto timeToDlqOf = [](const QueueFacts &facts) {
+        return facts.visibilitySeconds.transform([&facts](qint64 timeout) {
+            constexpr qint64 longest = 43'200;
+            const qint64 round = std::clamp<qint64>(timeout, 1, longest);
+            return (std::min(facts.delaySeconds.value_or(0), longest) + round * facts.maxReceiveCount.value_or(3) + 5)
+                * 1000;
+        });
+    };
     static const QRegularExpression failureSuffix(
         uR"([-_](dead|dlt|errors?|failed|failures|parked|parking(-?lot)?|poison)(\.fifo)?$)"_s,
         QRegularExpression::CaseInsensitiveOption);
@@ -187,6 +196,7 @@ std::vector<Queue> SqsCatalogue::describe(QStringList names) const
             continue;
         if (!m_errors.contains(name)) { // else the counts are of another time
             queue.inFlight = facts->inFlight;
+            queue.delayed = facts->delayed.value_or(0);
             queue.notPending = facts->inFlight.value_or(0) + facts->delayed.value_or(0);
             if (queue.sources.isEmpty() && !m_marks.contains(name))
                 queue.pending = facts->visible;
@@ -196,6 +206,7 @@ std::vector<Queue> SqsCatalogue::describe(QStringList names) const
         if (!facts->deadLetterArn.isEmpty())
             queue.policy = RedrivePolicy{.deadLetterQueue = m_targets.value(name),
                                          .maxReceiveCount = facts->maxReceiveCount.value_or(1)};
+        queue.timeToDlqMs = timeToDlqOf(*facts);
         queue.fifo = facts->fifo;
         queue.retentionSeconds = facts->retentionSeconds;
         if (!facts->arn.isEmpty())

@@ -155,6 +155,8 @@ Result<QueueFacts> readAttributes(const QByteArray &body, const QString &url)
     facts.inFlight = countOf(attributes, "ApproximateNumberOfMessagesNotVisible");
     facts.delayed = countOf(attributes, "ApproximateNumberOfMessagesDelayed");
     facts.retentionSeconds = countOf(attributes, "MessageRetentionPeriod");
+    facts.visibilitySeconds = countOf(attributes, "VisibilityTimeout");
+    facts.delaySeconds = countOf(attributes, "DelaySeconds");
     facts.longestMessage = countOf(attributes, "MaximumMessageSize");
     facts.fifo = isFifoName(facts.name) || flagOf(attributes, "FifoQueue");
     facts.encrypted = !textIn(attributes, "KmsMasterKeyId").isEmpty();

@@ -47,6 +47,8 @@ struct QueueFacts
     bool hasAllowPolicy = false; //!< somebody thought of it as a dead-letter queue
     bool fifo = false;
     std::optional<qint64> retentionSeconds = std::nullopt;
+    std::optional<qint64> visibilitySeconds = std::nullopt;
+    std::optional<qint64> delaySeconds = std::nullopt;
     std::optional<qint64> longestMessage = std::nullopt; //!< bytes
     //! With a KMS key, which a reader needs a right to. Not SQS's own encryption of its disks, which every new queue
     //! has.

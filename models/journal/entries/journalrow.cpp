@@ -33,7 +33,7 @@ namespace {
 constexpr std::array stepNames = {"planned"_L1, "sending"_L1, "sent"_L1, "removing"_L1,  "done"_L1,
                                   "refused"_L1, "failed"_L1,  "gone"_L1, "duplicate"_L1, "unknown"_L1};
 constexpr std::array actionNames = {"replay"_L1, "republish"_L1, "remove"_L1, "push"_L1, "purge"_L1, "move-all"_L1};
-constexpr std::array kinshipNames = {"key"_L1, "transaction-id"_L1, "message-id"_L1, "content"_L1};
+constexpr std::array matchNames = {"key"_L1, "transaction-id"_L1, "message-id"_L1, "content"_L1};
 constexpr std::array alertNames
     = {"depth"_L1, "arrivals"_L1, "new-signature"_L1, "oldest"_L1, "died-again"_L1, "unreachable"_L1};
 
@@ -133,7 +133,7 @@ PayloadKept payloadKept(const DeadLetter &letter)
 
 QString nameOf(MatchedBy by)
 {
-    return kinshipNames[size_t(by)];
+    return matchNames[size_t(by)];
 }
 
 QString nameOf(Step step)
@@ -231,7 +231,7 @@ JournalEntry entryOf(const QSqlQuery &query)
     if (const QVariant diedAt = query.value(17); !diedAt.isNull()) {
         entry.diedAgainAt = diedAt.toLongLong();
         entry.diedAs = readLetterKey(query.value(18).toString()).value_or(LetterKey());
-        entry.diedBy = fromName(kinshipNames, query.value(19).toString(), MatchedBy::TransactionId);
+        entry.diedBy = fromName(matchNames, query.value(19).toString(), MatchedBy::TransactionId);
     }
     return entry;
 }

@@ -30,8 +30,8 @@ struct Found
 bool mayHaveBecome(const JournalEntry &sending, const DeadLetter &letter)
 {
     const LetterKey key = letter.key();
-    return sending.letter != key && kinship::queueOf(sending) == letter.home().queue
-        && kinship::failedAfter(key.failedAt, sending.at);
+    return sending.letter != key && repeatmatch::destinationOf(sending) == letter.home().queue
+        && repeatmatch::failedAfter(key.failedAt, sending.at);
 }
 
 class Reader
@@ -70,7 +70,7 @@ public:
                 return fail(alike.error());
             for (const Found &each : *alike) {
                 if (each.entry.entry.letter.queue == letter.address.queue
-                    || kinship::queueOf(each.entry.entry) == letter.home().queue)
+                    || repeatmatch::destinationOf(each.entry.entry) == letter.home().queue)
                     add(each, Kinship::SameContent, MatchedBy::Content);
             }
         }

@@ -5,7 +5,7 @@
 
 #include "core/result.h"
 #include "journal/journal.h"
-#include "journal/kinship.h"
+#include "journal/repeatmatch.h"
 
 #include <cstdint>
 #include <optional>

@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/checkedmessage.h"
 
+#include "brokers/failures/retrystate.h"
 #include "change/chain/decoderchain.h"
 #include "json/jsonprecision.h"
 #include "payload/envelope.h"
@@ -39,6 +40,7 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     verdict.newTransactionId = message.item.transactionId;
     isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
     isChanged = content.payload != content.unedited;
+    dropsSecondFailure = failures::dropsSecondFailure(content.payload);
     checkSchema(content.isSentDecrypted ? request.payload : content.payload, rules);
     isMissed = rules.hasChange && request.payload == content.unedited;
     const auto chain = rules.republish.chainOf(letter());

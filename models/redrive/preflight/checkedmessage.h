@@ -43,6 +43,7 @@ struct CheckedMessage
     bool isPlainText = false; //!< it was encrypted at rest, and is sent as the broker decrypted it
     bool isReprinted = false; //!< FateReason::BrokerReprints
     bool mayBeRounded = false;
+    bool dropsSecondFailure = false; //!< failures::dropsSecondFailure()
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
 

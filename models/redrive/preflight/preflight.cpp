@@ -12,6 +12,7 @@
 #include "redrive/outcomes.h"
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
+#include "redrive/preflight/canarycheck.h"
 #include "redrive/preflight/consumergroupcheck.h"
 #include "redrive/preflight/contentcheck.h"
 #include "redrive/preflight/destinationcheck.h"
@@ -241,7 +242,7 @@ QCoro::Task<bool> Preflight::prepare()
     auto ordering = QtConcurrent::run(
         [plan = m_context->plan, order = RedriveLanes::orderOf(can())] { return RedriveLanes(*plan, order); });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, ContentCheck, DuplicateCheck, RemovalCheck,
-                          RepeatFailureCheck, BrokerCheck>(*m_context);
+                          RepeatFailureCheck, CanaryCheck, BrokerCheck>(*m_context);
     if (!presence->hasSelection()) {
         auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
         presence->setSelection(co_await qCoro(selecting).takeResult());

@@ -4,7 +4,7 @@
 #include "redrive/preflight/repeatfailurecheck.h"
 
 #include "letters/entrylist.h"
-#include "redrive/failurequeues.h"
+#include "verification/failurequeues.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -34,6 +34,8 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
     if (context().redrivesOf(message) >= loopingRedrives)
         m_looping.push_back(message.row);
     m_needsPolicy[message.queue()] |= can().deadLetterQueues && failurequeues::wasMovedByPolicy(letter);
+    if (message.dropsSecondFailure)
+        m_dropping.insert(message.queue());
     if (!message.isEdited()
         && (message.queue() == letter.home().queue || (can().deadLetterQueues && letter.sourceQueue.isEmpty())))
         m_unchanged.push_back(message.row);
@@ -70,7 +72,10 @@ QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
 QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
 {
     QString why;
-    if (!can().deadLetterQueues && broker()) {
+    if (m_dropping.contains(queue)) {
+        why = tr("Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Its command "
+                 "messenger:failed:retry has no such risk.");
+    } else if (!can().deadLetterQueues && broker()) {
         if ((co_await broker()->mayDropFailures(queue)).value_or(false))
             why = tr("Its DLQ is turned off.");
     } else if (needsPolicy && !context().preview && broker()) { // a broker's own preview knows its routes

@@ -28,6 +28,7 @@ private:
     RecentFailures m_planned; //!< for when the DLQ is not read
     //! By destination: the broker dead-lettered one of its messages, so its consumer does not move failures itself.
     QMap<QString, bool> m_needsPolicy;
+    QSet<QString> m_dropping; //!< the destinations of messages with CheckedMessage::dropsSecondFailure
 };
 
 } // namespace dlo

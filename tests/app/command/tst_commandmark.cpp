@@ -63,7 +63,8 @@ private Q_SLOTS:
 
         const QString url = m_sqs->stub.url().toString() + u"/111122223333/failures"_s;
         const auto marked = run(u"mark %1 --to-queue %2 --json"_s.arg(url, SqsStub::arn(u"orders"_s)));
-        QCOMPARE(marked.out.trimmed(), R"({"queue":"failures","marked":true,"defaultDestination":"orders"})");
+        QCOMPARE(marked.out.trimmed(),
+                 R"({"queue":"failures","marked":true,"defaultDestination":"orders","live":false})");
         QVERIFY2(marked.error.contains("live-guard-off"), marked.error.constData());
         QCOMPARE(m_sqs->stub.count(u"ReceiveMessage"_s), 0);
         QVERIFY(run(u"queues"_s).out.contains("1         -         failures"));

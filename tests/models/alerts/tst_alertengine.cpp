@@ -69,16 +69,20 @@ private Q_SLOTS:
         QTest::addColumn<Steps>("steps");
         auto rule = depthRule();
         QTest::newRow("above, not at, the limit") << rule << Steps{{0, 100, ""}, {10, 101, "+!"}, {20, 500, ""}};
-        QTest::newRow("ends at 80 %") << rule << Steps{{0, 101, "+!"}, {10, 81, ""}, {20, 80, "-"}, {30, 81, ""}};
+        QTest::newRow("ends at the limit") << rule << Steps{{0, 101, "+!"}, {10, 100, "-"}, {20, 101, "+!"}};
+        rule.clearBelow = 80;
+        QTest::newRow("ends at a lower level")
+            << rule << Steps{{0, 101, "+!"}, {10, 81, ""}, {20, 80, "-"}, {30, 81, ""}};
         QTest::newRow("between the levels nothing begins")
             << rule << Steps{{0, 101, "+!"}, {10, 80, "-"}, {20, 100, ""}, {30, 101, "+!"}};
         QTest::newRow("a gap is no end") << rule << Steps{{0, 101, "+!"}, {10, {}, ""}, {20, {}, ""}, {30, 101, ""}};
         QTest::newRow("a gap is no beginning") << rule << Steps{{0, {}, ""}, {10, 0, ""}, {20, {}, ""}};
         QTest::newRow("an end after a gap") << rule << Steps{{0, 101, "+!"}, {10, {}, ""}, {9000, 0, "-"}};
+        rule = depthRule();
         rule.limit = 0;
         QTest::newRow("limit 0") << rule << Steps{{0, 0, ""}, {10, 1, "+!"}, {20, 1, ""}, {30, 0, "-"}};
         rule.limit = 1;
-        QTest::newRow("limit 1 ends at 0") << rule << Steps{{0, 2, "+!"}, {10, 1, ""}, {20, 0, "-"}};
+        QTest::newRow("limit 1 ends at 1") << rule << Steps{{0, 2, "+!"}, {10, 1, "-"}, {20, 0, ""}};
         rule = depthRule();
         rule.clearBelow = 10;
         QTest::newRow("own level to end at") << rule << Steps{{0, 101, "+!"}, {10, 11, ""}, {20, 10, "-"}};
@@ -110,7 +114,7 @@ private Q_SLOTS:
         rule.kind = AlertKind::Arrivals;
         rule.limit = 10;
         QTest::newRow("arrivals") << rule
-                                  << Steps{{0, 10, ""}, {10, 11, "+!"}, {20, {}, ""}, {30, 9, ""}, {40, 8, "-"}};
+                                  << Steps{{0, 10, ""}, {10, 11, "+!"}, {20, {}, ""}, {30, 11, ""}, {40, 10, "-"}};
         rule.kind = AlertKind::Oldest;
         rule.limit = 3600;
         QTest::newRow("oldest") << rule << Steps{{0, 3600, ""}, {10, 3601, "+!"}, {20, {}, ""}, {30, 2880, "-"}};

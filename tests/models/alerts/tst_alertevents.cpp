@@ -229,7 +229,8 @@ private Q_SLOTS:
             engine.acknowledge(outcome.raised.at(0).id, night);
         const auto then = engine.take(place, night, {depth(meanwhile == "over" ? 0 : 101)});
         QVERIFY(then.tell.empty());
-        const auto morning = meanwhile == "unknown" ? std::nullopt : std::optional<qint64>(90);
+        const auto morning
+            = meanwhile == "unknown" ? std::nullopt : std::optional<qint64>(meanwhile == "over" ? 90 : 101);
         QCOMPARE(said(engine.take(place, berlin(11, 1, 6, 0), {depth(morning)})), wanted);
         QCOMPARE(said(engine.take(place, berlin(11, 1, 6, 1), {depth(morning)})), "");
     }

@@ -70,7 +70,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"9"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"10"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -107,6 +107,7 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE seen"_s,
                               u"DROP TABLE run_notes"_s,
                               u"DROP TABLE repeat_checks"_s,
+                              u"DROP TABLE verifications"_s,
                               u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
     QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s, u"reason"_s};
     if (version < 4) {
@@ -136,7 +137,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"9"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"10"_s});
 }
 
 void JournalFileTest::survivesReopening()

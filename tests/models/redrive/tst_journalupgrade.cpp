@@ -33,6 +33,7 @@ private Q_SLOTS:
         QTest::newRow("from 4") << u"4"_s;
         QTest::newRow("from 6") << u"6"_s;
         QTest::newRow("from 7") << u"7"_s;
+        QTest::newRow("from 9") << u"9"_s;
     }
     void init()
     {
@@ -46,6 +47,8 @@ private Q_SLOTS:
     void openEntriesKeepTheirReasons()
     {
         std::ignore = peek(m_file, u"UPDATE entries SET step='unknown', note=iif(id=1, 'reason: ticket 7', note)"_s);
+        if (m_version == "9"_L1) // which has a column for them
+            std::ignore = peek(m_file, u"UPDATE entries SET reason=iif(id=1, 'ticket 7', iif(id=3, 'why', ''))"_s);
         Journal journal(m_file);
         QCOMPARE(await(journal.entry(1))->reason, u"ticket 7"_s);
         QCOMPARE(await(journal.entry(2))->reason, QString());
@@ -103,7 +106,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"9"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"10"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());
@@ -166,7 +169,7 @@ void JournalUpgradeTest::keepsTheTablesMadeOnFirstUse()
     for (const QString &table : {u"run_notes"_s, u"repeat_checks"_s})
         QCOMPARE(peek(m_file, u"SELECT count(*) FROM "_s + table), QStringList(QString::number(hadThem ? 1 : 0)));
     const auto marks = handledMarks(journal, entry().broker);
-    QCOMPARE(await(marks->mark(sampleLetter(1).key())), m_version != "7"_L1); // that file has the mark already
+    QCOMPARE(await(marks->mark(sampleLetter(1).key())), m_version.toInt() < 7); // later files have the mark already
     const auto log = marks->logMarks(u"cluster"_s);
     QCOMPARE(await(log->mark({.log = u"id"_s, .handling = {.state = HandledState::Redriven}})), true);
     QCOMPARE(await(log->changes(0)).value().marks.size(), size_t(1));

@@ -115,8 +115,7 @@ private Q_SLOTS:
         CanaryWatch watch(who.journal, who.origin.broker);
         const auto run = who.run(repair(world, letters), *world.client);
         world.client->close();
-        const auto failed
-            = await(watch.countFailedAgain(world.client.get(), {{*run->row(0).verdict, letters.front()}}));
+        const auto failed = await(watch.check(world.client.get(), {{*run->row(0).verdict, letters.front()}}));
         QCOMPARE(failed.error_or(Error()).kind, ErrorKind::Cancelled);
     }
 

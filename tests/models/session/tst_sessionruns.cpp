@@ -158,7 +158,7 @@ private Q_SLOTS:
         auto *broker = open();
         ready();
         BrokerInfo info = broker->info();
-        info.capabilities.hasExchanges = true;
+        info.capabilities.statisticsSeconds = 3;
         broker->setInfo(info);
         broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
         auto wanted = plan(RedriveAction::Republish);

@@ -3,6 +3,8 @@
 
 #include "journal/journal.h"
 #include "repeats/redrivesummary.h"
+#include "journal/journalworker.h"
+#include "verification/verificationstore.h"
 #include "support/await.h"
 
 #include <QTemporaryDir>
@@ -15,6 +17,13 @@ using test::await;
 class TestJournalBatches : public QObject
 {
     Q_OBJECT
+
+    static Result<void> storeHeld(Journal &journal, RedriveId redrive)
+    {
+        const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+        const verificationstore::Record held{redrive, {.reason = Verification::Reason::None, .at = now}, now};
+        return await(callJournal(&journal, verificationstore::write, held));
+    }
 
 private Q_SLOTS:
     void eachMessageKeepsItsOwnEntryAndOutcome()
@@ -60,8 +69,7 @@ private Q_SLOTS:
             const DeadLetter letter{.rowId = QString::number(entry.run)};
             const qint64 id = await(journal.claimAll({{&entry, &letter}})).value().front().value();
             QVERIFY(await(journal.updateAll({{.id = id, .step = step}})));
-            QVERIFY(await(
-                redrivesummary::storeChecks(journal, {{{.run = entry.run}, QDateTime::currentMSecsSinceEpoch()}})));
+            QVERIFY(storeHeld(journal, {.run = entry.run}));
             QCOMPARE(await(redrivesummary::runs(&journal)).value().front().checkedAt.has_value(), step == Step::Done);
         }
     }
@@ -74,11 +82,10 @@ private Q_SLOTS:
             const JournalEntry entry{.broker = u"b"_s, .isUnverifiable = isUnverifiable};
             const DeadLetter letter{.rowId = isUnverifiable ? u"lost"_s : u"safe"_s};
             const qint64 id = await(journal.claimAll({{&entry, &letter}})).value().front().value();
-            QVERIFY(
-                await(redrivesummary::storeChecks(journal, {{{.entry = id}, QDateTime::currentMSecsSinceEpoch()}})));
+            QVERIFY(storeHeld(journal, {.entry = id}));
             const auto summary
                 = await(redrivesummary::latest(&journal, entry.broker)).value().value_or(RedriveSummary());
-            QCOMPARE(summary.isInDoubt, isUnverifiable);
+            QCOMPARE(summary.verification.reason == Verification::Reason::MayBeLost, isUnverifiable);
             QCOMPARE(summary.checkedAt.has_value(), !isUnverifiable);
         }
     }

@@ -164,7 +164,7 @@ void DiedAgainTest::notWhatLayThereBefore()
     beginByList();
     auto elsewhere = dead(6, u"dlq:1"_s, 1000);
     elsewhere.address.queue = u"emails"_s;
-    list({dead(5, u"dlq:1"_s, -kinship::clockTolerance - 60'000), elsewhere, sampleLetter(1)});
+    list({dead(5, u"dlq:1"_s, -repeatmatch::clockTolerance - 60'000), elsewhere, sampleLetter(1)});
     settle();
     QVERIFY(m_told.empty());
     QCOMPARE(follower().followed(), 1);

@@ -175,7 +175,7 @@ void DiedAgainPracticeTest::isNoticed()
     QCOMPARE(what.letter.queue, u"orders"_s);
     QVERIFY(what.letter.transactionId != dead.transactionId);
     QVERIFY(what.errorText.contains(u"unknown payload version"_s));
-    QVERIFY(kinship::failedAfter(what.failedAt, what.sent.at));
+    QVERIFY(repeatmatch::failedAfter(what.failedAt, what.sent.at));
     // Both groups give up on it: it is one sending, and stays so over a restart.
     QTRY_VERIFY(m_practice->deadLetters(u"orders"_s) >= 2);
     QTRY_VERIFY(m_watch->follower(m_session)->isIdle());

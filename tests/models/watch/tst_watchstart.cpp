@@ -122,6 +122,19 @@ private Q_SLOTS:
         QVERIFY(!start.notWatched().contains(u"practice"_s));
     }
 
+    void countsTheRulesThatAreNotEvaluated()
+    {
+        addProfile(u"a"_s, CredentialKind::Token);
+        addProfile(u"b"_s, CredentialKind::Token);
+        addRule(u"a"_s);
+        addRule(u"b"_s, false);
+        const WatchStart start(*m_workspace, *m_rules);
+        const auto [rules, connections] = start.unwatched();
+        QCOMPARE(rules, 1);
+        QCOMPARE(connections.size(), size_t(1));
+        QCOMPARE(connections.front().id, u"a"_s);
+    }
+
     //! Nobody listens there.
     void whatDoesNotAnswerIsNotWatched()
     {

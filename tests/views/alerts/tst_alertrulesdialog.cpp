@@ -110,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE(find<QLabel>("alertSentence")->text(),
                  u"Alert when the DLQ depth of “orders” on pay<b>ments exceeds 250 for 2 minutes."_s);
         QCOMPARE(find<QLabel>("alertSentence")->textFormat(), Qt::PlainText);
-        QCOMPARE(find<QSpinBox>("alertClear")->value(), 200);
+        QCOMPARE(find<QSpinBox>("alertClear")->value(), 250);
         QTest::keyClick(find<QCheckBox>("alertHasHours"), Qt::Key_Space);
         press("alertSave");
         QTRY_VERIFY(!m_dialog);

@@ -4,6 +4,7 @@
 #include "alertsfixture.h"
 #include "views/alerts/alertspane.h"
 #include "views/alerts/alerttexts.h"
+#include "views/alerts/unwatchednotice.h"
 
 #include <QAbstractItemModelTester>
 #include <QAction>
@@ -68,6 +69,19 @@ private Q_SLOTS:
     {
         m_pane.reset();
         m_fixture.reset();
+    }
+
+    void noticeNamesTheConnectionOfRulesThatAreNotEvaluated()
+    {
+        QVERIFY(m_fixture->rules.put(m_fixture->rule()));
+        m_fixture->makeWatch();
+        QWidget window;
+        const auto *notice = new UnwatchedNotice(*m_fixture->watch, &window);
+        QTRY_VERIFY(!notice->isHidden());
+        QVERIFY(std::ranges::any_of(notice->findChildren<QLabel *>(),
+                                    [](const QLabel *label) { return label->text().contains(u"pay<b>ments"_s); }));
+        m_fixture->open({u"orders"_s}, 1);
+        QTRY_VERIFY(notice->isHidden());
     }
 
     //! Alerts come in front, change, and the oldest go: every step in the protocol of models.

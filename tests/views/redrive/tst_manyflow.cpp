@@ -269,7 +269,7 @@ private Q_SLOTS:
         QTRY_VERIFY2(m_flow->line().contains(u"of 30"_s), qPrintable(m_flow->line()));
         m_broker->openAll();
         finish();
-        QTRY_COMPARE(m_flow->line(), u"30 replayed · not checked yet"_s);
+        QTRY_COMPARE(m_flow->line(), u"30 replayed · Waiting: not checked yet"_s);
         QVERIFY(!shownRun()->isVisible());
         m_flow->showProgress();
         QVERIFY(shownRun()->isVisible());

@@ -72,12 +72,12 @@ class RunCardTest : public QObject, protected WatchFixture
     void republishAndCheck()
     {
         start({.action = RedriveAction::Republish});
-        QTRY_COMPARE(text(), u"3 republished · not checked yet"_s);
+        QTRY_COMPARE(text(), u"3 republished · Waiting: not checked yet"_s);
         QCOMPARE(m_card->status().kind, Kind::Unchecked);
         QTRY_COMPARE(follower().followed(), 3);
         QTRY_VERIFY(follower().isIdle());
         press("runCardCheck");
-        QTRY_VERIFY2(text().startsWith(u"3 republished · 0 failed again · checked "_s), qPrintable(text()));
+        QTRY_VERIFY2(text().startsWith(u"3 republished · Held (observed) · checked "_s), qPrintable(text()));
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
     }
 
@@ -87,100 +87,39 @@ class RunCardTest : public QObject, protected WatchFixture
     std::vector<DeadLetter> m_planned;
 
 private Q_SLOTS:
-    void aCheckFromBeforeTheBacklogEndedIsNotGreen()
+    void isNotGreenUntilTheConsumersHavePassed_data()
     {
-        republishAndCheck();
-        const auto reportLag = [this](qint64 lag) {
-            m_broker->groupLists.always([lag] {
-                return std::vector<ConsumerGroup>{{.name = u"billing"_s, .queue = u"orders"_s, .lag = lag},
-                                                  {.name = u"audit"_s, .queue = u"orders"_s, .lag = 0}};
-            });
-            m_session->catalogue().refreshGroups();
-        };
-        reportLag(3);
-        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
-        m_broker->pages.hold();
-        reportLag(0);
-        QTRY_VERIFY(m_broker->pages.waiting() > 0);
+        QTest::addColumn<std::vector<ConsumerGroup>>("groups");
+        QTest::addColumn<QString>("expected");
+        const ConsumerGroup audit{.name = u"audit"_s, .queue = u"orders"_s, .lag = 0};
+        QTest::newRow("lag") << std::vector{audit, ConsumerGroup{.name = u"billing"_s, .queue = u"orders"_s, .lag = 3}}
+                             << u"Waiting: group “billing” has 3 messages to go in “orders”"_s;
+        QTest::newRow("unknown lag") << std::vector{ConsumerGroup{.name = u"billing"_s, .queue = u"orders"_s}}
+                                     << u"Waiting: group “billing” has not passed the copies in “orders”"_s;
+        QTest::newRow("another group") << std::vector{audit}
+                                       << u"Cannot tell: no visible consumer group “billing” reads “orders”"_s;
+    }
+    void isNotGreenUntilTheConsumersHavePassed()
+    {
+        QFETCH(const std::vector<ConsumerGroup>, groups);
+        QFETCH(const QString, expected);
+        m_broker->setGroups(groups);
+        start({.action = RedriveAction::Republish});
+        press("runCardCheck");
+        QTRY_COMPARE(text(), u"3 republished · "_s + expected);
         QCOMPARE(m_card->status().kind, Kind::Unchecked);
-        m_broker->pages.release();
-        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
-    }
-
-    void anotherGroupsProgressIsNoEvidence_data()
-    {
-        QTest::addColumn<QString>("lagging");
-        QTest::newRow("the group that failed") << u"billing"_s;
-        QTest::newRow("a third group") << u"shipping"_s;
-    }
-    void anotherGroupsProgressIsNoEvidence()
-    {
-        QFETCH(const QString, lagging);
-        const DeadLetter letter = threeLetters().front();
-        QCOMPARE(
-            test::await(m_session->redriver().execute(RedriveRequest::republish(letter, "{}", letter.home(), true)))
-                .outcome,
-            Outcome::Done);
-        QTRY_COMPARE(follower().followed(), 1);
-        QTRY_VERIFY(follower().isIdle());
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
         press("runCardCheck");
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
-        m_broker->setGroups(
-            {{.name = lagging, .queue = u"orders"_s, .lag = 1}, {.name = u"audit"_s, .queue = u"orders"_s, .lag = 0}});
-        m_session->catalogue().refreshGroups();
-        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
     }
 
-    void anUnknownLagIsNotGreen()
+    void saysThatItCannotTellWhileOffline()
     {
-        republishAndCheck();
-        using Groups = std::vector<ConsumerGroup>;
-        const std::array<Result<Groups>, 3> responses{fail({.kind = ErrorKind::Rejected}), Groups(),
-                                                      Groups{{.name = u"billing"_s, .queue = u"orders"_s}}};
-        for (const auto &response : responses) {
-            m_broker->groupLists.always([response] { return response; });
-            m_session->catalogue().refreshGroups();
-            QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
-            m_broker->groupLists.always([] { return Groups{{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}}; });
-            m_session->catalogue().refreshGroups();
-            QTRY_COMPARE(m_card->status().kind, Kind::Clean);
-        }
-    }
-
-    void aLagFromBeforeTheSendIsNotGreen()
-    {
-        republishAndCheck();
-        m_broker->groupLists.hold();
-        QVERIFY(sent(7, {.transactionId = u"dlq:7"_s}) > 0);
-        QTRY_COMPARE(follower().followed(), 4);
-        QTRY_COMPARE(text(), u"1 replayed · not checked yet"_s);
-        QTRY_VERIFY(follower().isIdle());
-        press("runCardCheck");
-        QTRY_VERIFY(text().contains(u"0 failed again"));
-        QCOMPARE(m_card->status().kind, Kind::Unchecked);
-        m_broker->openAll();
-        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
-    }
-
-    void everyDestinationNeedsAConsumerGroup()
-    {
-        const ConsumerGroup billing{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0};
-        m_planned.back() = test::sampleLetter(3, u"emails"_s);
-        m_broker->setLetters(m_planned);
-        m_broker->setGroups({billing, {.name = u"billing"_s, .queue = u"emails"_s, .lag = 0}});
-        republishAndCheck();
-        m_broker->setGroups({billing});
-        m_session->catalogue().refreshGroups();
-        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
-    }
-
-    void anUnreadPartitionIsABacklog()
-    {
-        republishAndCheck();
-        m_broker->setQueues({{.name = u"orders"_s, .partitions = 2}});
-        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .members = 1, .lag = 0}});
-        m_session->catalogue().refresh();
-        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
+        start({.action = RedriveAction::Republish});
+        QTRY_COMPARE(text(), u"3 republished · Waiting: not checked yet"_s);
+        quit();
+        launch();
+        QTRY_COMPARE(text(), u"3 republished · Cannot tell: the broker is not connected"_s);
     }
 
     void init()
@@ -207,18 +146,11 @@ private Q_SLOTS:
         QTRY_VERIFY(text() != before && text().endsWith(u" s ago"_s));
         m_broker->setLetters({dead(9, m_broker->stored().front().transactionId)});
         press("runCardCheck");
-        QTRY_VERIFY2(text().startsWith(u"3 republished · 1 failed again · checked "_s), qPrintable(text()));
+        QTRY_VERIFY2(text().startsWith(u"3 republished · Failed again: 1 message · checked "_s), qPrintable(text()));
         QCOMPARE(m_card->status().kind, Kind::FailedAgain);
+        QTRY_VERIFY(m_card->status().hint.endsWith(u"New errors: again: <b>9</b>"_s));
         press("runCardDetails");
         QVERIFY(isDialogOpen());
-    }
-
-    void isNotGreenWhileTheConsumersLag()
-    {
-        republishAndCheck();
-        m_broker->setGroups({{.name = u"billing"_s, .queue = threeLetters().front().address.queue, .lag = 3}});
-        m_session->catalogue().refreshGroups();
-        QTRY_COMPARE(m_card->status().kind, Kind::Unchecked);
     }
 
     void survivesARestart()
@@ -226,11 +158,8 @@ private Q_SLOTS:
         republishAndCheck();
         quit();
         launch();
-        QTRY_COMPARE(text(), u"3 republished · cannot check while offline"_s);
-        QCOMPARE(m_card->status().kind, Kind::Unchecked);
+        QTRY_VERIFY2(text().startsWith(u"3 republished · Held (observed) · checked "_s), qPrintable(text()));
         QVERIFY(!button("runCardCheck")->isVisible());
-        open()->pages.hold(); // so that the check shown is the stored one
-        QTRY_VERIFY2(text().startsWith(u"3 republished · 0 failed again · checked "_s), qPrintable(text()));
         const QSignalSpy runs(m_flow, &BulkRedriveController::runsRequested);
         press("runCardDetails");
         QCOMPARE(runs.count(), 1);
@@ -242,7 +171,7 @@ private Q_SLOTS:
     {
         republishAndCheck();
         QVERIFY(sent(7, {.transactionId = u"dlq:7"_s}) > 0);
-        QTRY_COMPARE(text(), u"1 replayed · not checked yet"_s);
+        QTRY_COMPARE(text(), u"1 replayed · Waiting: not checked yet"_s);
     }
 
     void pausesResumesAndStops()
@@ -320,41 +249,42 @@ private Q_SLOTS:
         QCOMPARE(trash.count(), 2);
     }
 
-    void onlyACurrentCheckSaysZero()
+    void onlyHeldIsGreen()
     {
-        RedriveSummary summary{.run = {.action = RedriveAction::Republish, .state = RunRecord::State::Ended},
-                               .checkedAt = 5000};
+        using Reason = Verification::Reason;
+        RedriveSummary summary{.run = {.action = RedriveAction::Republish, .state = RunRecord::State::Ended}};
         summary.run.counts.set(RowState::Done, 67);
-        QCOMPARE(runstatus::of(summary, CheckState::Possible, 15'000),
-                 (RunStatus{Kind::Clean, u"67 republished · 0 failed again · checked 10 s ago"_s}));
-        const RunStatus readByHand = runstatus::of(summary, CheckState::Unsupported, 15'000);
-        QCOMPARE(readByHand.kind, Kind::Clean);
-        QCOMPARE(readByHand.text, u"67 republished · 0 failed again · checked 10 s ago"_s);
-        for (int state = int(CheckState::Offline); state <= int(CheckState::Untraceable); ++state) {
-            summary.checkedAt = CheckState(state) == CheckState::Unsupported ? std::nullopt : std::optional(5000);
+        for (int reason = int(Reason::NotChecked); reason <= int(Reason::NoDlq); ++reason) {
+            summary.verification = {.reason = Reason(reason), .queue = u"orders"_s, .at = 5000};
             summary.run.diedAgain = 0;
-            const RunStatus status = runstatus::of(summary, CheckState(state), 15'000);
+            const RunStatus status = runstatus::of(summary, 15'000);
             QCOMPARE(status.kind, Kind::Unchecked);
-            QVERIFY2(!status.text.contains(u"failed again"_s) && !status.hint.isEmpty(), qPrintable(status.text));
+            QVERIFY2(status.text.contains(u"· Waiting: "_s) || status.text.contains(u"· Cannot tell: "_s),
+                     qPrintable(status.text));
             summary.run.diedAgain = 2;
-            QVERIFY(runstatus::of(summary, CheckState(state), 15'000).text.contains(u"2 failed again"_s));
+            QVERIFY(runstatus::of(summary, 15'000).text.endsWith(u"Failed again: 2 messages so far"_s));
         }
+        summary.verification = {.reason = Reason::None, .isEstimated = true, .at = 5000};
+        summary.run.diedAgain = 0;
+        QCOMPARE(runstatus::of(summary, 15'000),
+                 (RunStatus{Kind::Clean, u"67 republished · Held (estimated) · checked 10 s ago"_s}));
         summary.run.diedAgain = 67;
         RedriveSummary withSideEffects = summary;
         withSideEffects.run.counts.alsoRemoved = 24;
-        QCOMPARE(runstatus::of(withSideEffects, CheckState::Possible, 15'000).text,
-                 u"67 republished · 67 failed again · 24 also deleted"_s);
-        QCOMPARE(runstatus::of(summary, CheckState::Possible, 15'000),
-                 (RunStatus{Kind::FailedAgain, u"67 republished · 67 failed again"_s}));
+        QCOMPARE(runstatus::of(withSideEffects, 15'000).text,
+                 u"67 republished · Failed again: 67 messages · 24 also deleted"_s);
+        QCOMPARE(runstatus::of(summary, 15'000),
+                 (RunStatus{Kind::FailedAgain, u"67 republished · Failed again: 67 messages"_s}));
     }
 
     void noProblemEndsClean()
     {
         for (int state = 0; state < int(RowState::Repeated); ++state) {
-            RedriveSummary summary{.run = {.state = RunRecord::State::Ended}, .checkedAt = 5000};
+            RedriveSummary summary{.run = {.state = RunRecord::State::Ended},
+                                   .verification = {.reason = Verification::Reason::None}};
             summary.run.counts.set(RowState::Done, 5);
             summary.run.counts.set(RowState(state), 1);
-            const Kind kind = runstatus::of(summary, CheckState::Possible, 15'000).kind;
+            const Kind kind = runstatus::of(summary, 15'000).kind;
             QCOMPARE(kind == Kind::Clean, RowState(state) == RowState::Done);
             QCOMPARE(kind == Kind::Failed, RowState(state) == RowState::Failed);
         }

@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(cell(0, RunListModel::Outcome), u"5 replayed"_s);
         QCOMPARE(cell(0, RunListModel::Queue), u"orders"_s);
         QTRY_COMPARE(cell(0, RunListModel::Patch), u"Unchanged"_s);
-        QCOMPARE(cell(0, RunListModel::Repeats), u"not checked yet"_s);
+        QCOMPARE(cell(0, RunListModel::Repeats), u"Waiting: not checked yet"_s);
         const auto restore = qScopeGuard([] { DisplayTime::setZone(DisplayTime::Zone::Local); });
         DisplayTime::setZone(DisplayTime::Zone::Utc);
         const auto started
@@ -131,7 +131,7 @@ private Q_SLOTS:
             std::ranges::any_of(find<QLabel>("runCounts")->window()->findChildren<QLabel *>(), [](const QLabel *label) {
                 return label->text().contains(u"At least 2 failed again.");
             }));
-        QTRY_COMPARE(cell(0, RunListModel::Repeats), u"2 failed again so far"_s);
+        QTRY_COMPARE(cell(0, RunListModel::Repeats), u"Failed again: 2 messages so far"_s);
         QCOMPARE(find<Banner>("runBanner")->kind(), Banner::Kind::Error);
         QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"At least 2 failed again"_s));
         QVERIFY(only->isVisible());
@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(onlyRuns->isVisible());
         onlyRuns->setChecked(true);
         QCOMPARE(rows(), 1);
-        QCOMPARE(cell(0, RunListModel::Repeats), u"3 failed again so far"_s);
+        QCOMPARE(cell(0, RunListModel::Repeats), u"Failed again: 3 messages so far"_s);
         onlyRuns->setChecked(false);
         QCOMPARE(rows(), 2);
     }

@@ -12,10 +12,10 @@
 
 namespace dlo::test {
 
-//! After one redrive, a refresh counts as a check for repeat failures, and the counts agree with the \a left messages.
+//! After one redrive whose copy nobody consumes, it has not held, and the counts agree with the \a left messages.
 inline void expectRefreshToCheck(Session &session, qint64 left)
 {
-    const RepeatFailureTracker follower(session, session.journal(), nullptr, {});
+    RepeatFailureTracker follower(session, session.journal(), nullptr, {});
     const auto latest = [&session] {
         return await(redrivesummary::latest(&session.journal(), session.broker())).value().value_or(RedriveSummary());
     };
@@ -24,10 +24,10 @@ inline void expectRefreshToCheck(Session &session, qint64 left)
     QCOMPARE(follower.followed(), 1);
     session.refresh();
     QTRY_VERIFY(session.loader().tellsAll());
-    QCOMPARE(follower.checkState(latest().id()), CheckState::Unsupported);
-    QTRY_VERIFY(follower.isIdle());
+    follower.verification().checkNow(latest().id());
+    QTRY_VERIFY(follower.isIdle() && latest().verification.at > 0);
     QCOMPARE(latest().run.diedAgain, 0);
-    QTRY_VERIFY2(latest().checkedAt, qPrintable(follower.obstacleOf(latest().id())));
+    QVERIFY(!latest().checkedAt && latest().verification.state() != Verification::State::Held);
     QCOMPARE(session.counts().ofList(), left);
     QCOMPARE(session.listUpdater().newLetters(), 0);
 }

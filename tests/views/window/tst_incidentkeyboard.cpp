@@ -167,7 +167,7 @@ private Q_SLOTS:
         press(Qt::CTRL | Qt::SHIFT | Qt::Key_Return);
         QTRY_VERIFY(text("dryRunResult").contains(u": %1 ready"_s.arg(rest)));
         confirm("planDialog", "planConfirm");
-        QTRY_VERIFY2(text("runCardText").startsWith(u"%1 republished · 0 failed again · checked"_s.arg(rest)),
+        QTRY_VERIFY2(text("runCardText").startsWith(u"%1 republished · Held (observed) · checked"_s.arg(rest)),
                      qPrintable(text("runCardText")));
         QVERIFY(QApplication::focusWidget() && QApplication::focusWidget()->isVisible());
 

@@ -17,7 +17,7 @@
 #include "support/await.h"
 #include "support/faketransport.h"
 #include "support/seed.h"
-#include "repeats/readcheck.h"
+#include "verification/verifier.h"
 #include "repeats/redrivesummary.h"
 #include "session/depthcheck.h"
 #include "letters/entrylist.h"
@@ -244,7 +244,7 @@ private Q_SLOTS:
             = {{.name = u"bill"_s, .offsets = {{.topic = m_pay}}}, {.name = u"audit"_s, .offsets = {{.topic = m_pay}}}};
         found = preview(plan()).findings;
         QVERIFY(found.warnsOf(finding::allGroups)
-                && found.find(finding::allGroups)->text().endsWith(u"“audit”, “bill”."));
+                && found.find(finding::allGroups)->text().contains(u"again: audit ("));
         m_kafka->topic(m_pay).denied = {Call::Config};
         m_kafka->failNext(Call::Groups, {.kind = ErrorKind::Forbidden});
         found = preview(plan()).findings;
@@ -512,7 +512,8 @@ private Q_SLOTS:
             return int(call) == failing && spared-- <= 0 ? std::optional(Error{.kind = kind}) : std::nullopt;
         };
 
-        QCOMPARE(await(watch.countFailedAgain(m_client.get(), {{verdict, letter}})).value_or(1), 1);
+        const auto checked = await(watch.check(m_client.get(), {{verdict, letter}}));
+        QVERIFY(!checked || checked->state() != Verification::State::Held);
         QVERIFY(checkStatus() != CheckStatus::Ok);
     }
 
@@ -536,11 +537,15 @@ private Q_SLOTS:
         if (!failsInto.isEmpty())
             m_kafka->append(failsInto, again);
 
-        ReadCheck check(*m_client, *m_journal, m_origin.broker);
-        QCoro::waitFor(check.begin());
+        addGroupThatHasRead(m_pay);
+        Verifier verifier(*m_journal, m_origin.broker);
+        QVERIFY(await(verifier.load(m_client.get(), {.origin = m_dlt}))
+                && await(verifier.readProgress(m_client.get())));
+        const EpochMs beganAt = QDateTime::currentMSecsSinceEpoch();
         const std::vector<DeadLetter> page = letters();
-        QCoro::waitFor(check.take(&page));
-        QCOMPARE(await(check.finish(m_dlt, 0)).isEmpty(), failsInto.isEmpty());
+        QCoro::waitFor(verifier.search(&page));
+        verifier.noteRead(m_dlt, beganAt, false);
+        QVERIFY(await(verifier.conclude(m_client.get(), Verifier::Reading::Harmless)));
 
         const auto summary = await(redrivesummary::latest(m_journal.get(), m_origin.broker)).value();
         QCOMPARE(summary.value_or(RedriveSummary()).checkedAt.has_value(), failsInto.isEmpty());
@@ -602,8 +607,9 @@ private Q_SLOTS:
         for (RecordHeader &header : headers)
             header.value = header.value.value_or(verdict.newTransactionId.toUtf8());
         m_kafka->append(failsInto, {.headers = headers});
-        const auto died = await(watch.countFailedAgain(m_client.get(), {{verdict, letter}}));
-        QCOMPARE(died ? QString::number(*died) : died.error().code.text(), expected);
+        const Verification result = await(watch.check(m_client.get(), {{verdict, letter}})).value();
+        const bool isKnown = result.failedAgain > 0 || result.state() == Verification::State::Held;
+        QCOMPARE(isKnown ? QString::number(result.failedAgain) : CanaryWatch::errorOf(result).code.text(), expected);
     }
 
 private:

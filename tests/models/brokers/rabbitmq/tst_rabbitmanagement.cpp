@@ -67,6 +67,8 @@ class RabbitManagementTest : public QObject
 private Q_SLOTS:
     void combinesArgumentsAndPolicy();
     void newQueueIsUnknown();
+    void readsTheProgressOfConsumers();
+    void reportsTheLatestRestart();
     void findsTheCountThatMatchesTheBytes();
     void survivesDamagedResponses();
     void dropsLeadingZeros();
@@ -111,6 +113,23 @@ void RabbitManagementTest::newQueueIsUnknown()
     QVERIFY(!facts->deliveryLimit && !facts->returned && !facts->consumers && !facts->messages());
     QVERIFY(!facts->policyKnown);
     QVERIFY(management::parseQueue("{\"name\":\"q\",\"effective_policy_definition\":[]}")->policyKnown);
+}
+
+void RabbitManagementTest::readsTheProgressOfConsumers()
+{
+    const auto facts = management::parseQueue(
+        R"({"name":"q","messages_delayed":3,"message_stats":{"ack":40,"deliver_no_ack":2,"publish":99}})");
+    QVERIFY(facts);
+    QCOMPARE(facts->delayed, 3);
+    QCOMPARE(facts->acknowledged, std::optional<qint64>(42));
+    QVERIFY(!management::parseQueue(recorded("queue-new")).value().acknowledged);
+}
+
+void RabbitManagementTest::reportsTheLatestRestart()
+{
+    const auto uptime = management::parseUptime(R"([{"name":"a","uptime":900},{"name":"b"},{"name":"c","uptime":7}])");
+    QCOMPARE(uptime.value(), std::optional<qint64>(7));
+    QVERIFY(!management::parseUptime(R"([{"name":"a"}])").value());
 }
 
 void RabbitManagementTest::findsTheCountThatMatchesTheBytes()

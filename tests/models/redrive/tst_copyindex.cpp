@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/sentletters.h"
+#include "verification/copyindex.h"
 
 #include "support/fakebroker.h"
 
@@ -10,10 +10,10 @@
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using test::sampleLetter;
-using Found = std::optional<SentLetters::Found>;
+using Found = std::optional<CopyIndex::Found>;
 
 //! Which sending a dead letter was.
-class SentLettersTest : public QObject
+class CopyIndexTest : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -35,7 +35,7 @@ private Q_SLOTS:
 private:
     static constexpr EpochMs sentAt = 1'796'000'000'000;
 
-    static SentLetters::Sent sent(qint64 id)
+    static CopyIndex::Copy sent(qint64 id)
     {
         return {.id = id,
                 .at = sentAt,
@@ -44,7 +44,7 @@ private:
                 .messageId = u"mid-%1"_s.arg(id),
                 .from = sampleLetter(int(id)).key()};
     }
-    static SentLetters::Sent untold(qint64 id, const QByteArray &content = "hash")
+    static CopyIndex::Copy untold(qint64 id, const QByteArray &content = "hash")
     {
         auto made = sent(id);
         made.transactionId.clear();
@@ -62,12 +62,12 @@ private:
     }
 };
 
-void SentLettersTest::byIds_data()
+void CopyIndexTest::byIds_data()
 {
     QTest::addColumn<DeadLetter>("letter");
     QTest::addColumn<Found>("found");
-    const Found byTransaction(SentLetters::Found{.id = 1, .by = MatchedBy::TransactionId});
-    const Found byMessage(SentLetters::Found{.id = 1, .by = MatchedBy::MessageId});
+    const Found byTransaction(CopyIndex::Found{.id = 1, .by = MatchedBy::TransactionId});
+    const Found byMessage(CopyIndex::Found{.id = 1, .by = MatchedBy::MessageId});
     QTest::newRow("its transaction id") << dead(u"new-1"_s) << byTransaction;
     QTest::newRow("another one") << dead(u"new-2"_s) << Found();
     auto letter = dead(u"other"_s);
@@ -85,9 +85,9 @@ void SentLettersTest::byIds_data()
     letter = dead(u"new-1"_s);
     letter.address.partitionId = u"elsewhere"_s;
     QTest::newRow("in another partition") << letter << byTransaction;
-    QTest::newRow("before it was sent") << dead(u"new-1"_s, -kinship::clockTolerance - 1) << Found();
+    QTest::newRow("before it was sent") << dead(u"new-1"_s, -repeatmatch::clockTolerance - 1) << Found();
     QTest::newRow("before it was sent, by a clock that is behind")
-        << dead(u"new-1"_s, -kinship::clockTolerance) << byTransaction;
+        << dead(u"new-1"_s, -repeatmatch::clockTolerance) << byTransaction;
     letter = dead(u"new-1"_s);
     letter.failedAt.reset();
     QTest::newRow("not told when") << letter << byTransaction;
@@ -97,11 +97,11 @@ void SentLettersTest::byIds_data()
     QTest::newRow("the letter that was sent, still there") << letter << Found();
 }
 
-void SentLettersTest::byIds()
+void CopyIndexTest::byIds()
 {
     QFETCH(DeadLetter, letter);
     QFETCH(Found, found);
-    SentLetters sendings;
+    CopyIndex sendings;
     QCOMPARE(sendings.find(letter), Found());
     sendings.add(sent(1));
     QCOMPARE(sendings.find(letter), found);
@@ -109,9 +109,9 @@ void SentLettersTest::byIds()
 }
 
 //! Sent twice under one id: the later one is what died, unless it was sent after that.
-void SentLettersTest::byRedriveIdWithoutSource()
+void CopyIndexTest::byRedriveIdWithoutSource()
 {
-    SentLetters letters;
+    CopyIndex letters;
     letters.add(sent(1));
     DeadLetter letter = dead(u"new-1"_s);
     letter.address = {.queue = u"marked-by-hand"_s};
@@ -120,9 +120,9 @@ void SentLettersTest::byRedriveIdWithoutSource()
     QVERIFY(!letters.find(letter));
 }
 
-void SentLettersTest::theLastOfSeveral()
+void CopyIndexTest::theLastOfSeveral()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     for (const auto &[id, at] : {std::pair(1, sentAt), {2, sentAt + 600'000}, {3, sentAt + 300'000}}) {
         auto one = sent(id);
         one.transactionId = u"same"_s;
@@ -135,9 +135,9 @@ void SentLettersTest::theLastOfSeveral()
 }
 
 //! One copy may die in each of several groups: it is the same sending.
-void SentLettersTest::everyGroup()
+void CopyIndexTest::everyGroup()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     sendings.add(sent(1));
     for (const QString &group : {u"billing"_s, u"mail"_s, u"search"_s}) {
         auto letter = dead(u"new-1"_s);
@@ -146,9 +146,9 @@ void SentLettersTest::everyGroup()
     }
 }
 
-void SentLettersTest::removed()
+void CopyIndexTest::removed()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     sendings.add(sent(1));
     sendings.add(sent(1)); // as it is read again
     sendings.add(sent(2));
@@ -164,9 +164,9 @@ void SentLettersTest::removed()
     QVERIFY(sendings.isEmpty());
 }
 
-void SentLettersTest::letGo()
+void CopyIndexTest::letGo()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     for (int i = 1; i <= 4; ++i) {
         auto one = sent(i);
         one.at += i * EpochMs(1000);
@@ -182,7 +182,7 @@ void SentLettersTest::letGo()
     QVERIFY(sendings.find(dead(u"new-3"_s)));
 }
 
-void SentLettersTest::byContent_data()
+void CopyIndexTest::byContent_data()
 {
     QTest::addColumn<DeadLetter>("letter");
     QTest::addColumn<bool>("asked");
@@ -206,25 +206,25 @@ void SentLettersTest::byContent_data()
     QTest::newRow("the original, of another group") << letter << true << false;
 }
 
-void SentLettersTest::byContent()
+void CopyIndexTest::byContent()
 {
     QFETCH(DeadLetter, letter);
     QFETCH(bool, asked);
     QFETCH(bool, is);
-    SentLetters sendings;
+    CopyIndex sendings;
     QVERIFY(!sendings.needsContent(letter));
     sendings.add(untold(1));
     QVERIFY(!sendings.find(letter));
     QCOMPARE(sendings.needsContent(letter), asked);
-    const Found found(SentLetters::Found{.id = 1, .by = MatchedBy::Content});
+    const Found found(CopyIndex::Found{.id = 1, .by = MatchedBy::Content});
     if (asked)
         QCOMPARE(sendings.findByContent(letter, "hash"), is ? found : Found());
     QVERIFY(!sendings.findByContent(letter, "another"));
 }
 
-void SentLettersTest::contentOfSeveral()
+void CopyIndexTest::contentOfSeveral()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     sendings.add(untold(1));
     sendings.add(untold(2));
     QVERIFY(!sendings.findByContent(dead(u"x"_s), "hash"));
@@ -237,9 +237,9 @@ void SentLettersTest::contentOfSeveral()
     QCOMPARE(sendings.findByContent(dead(u"x"_s), "hash")->id, 1);
 }
 
-void SentLettersTest::contentOfSeveralLetters()
+void CopyIndexTest::contentOfSeveralLetters()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     sendings.add(untold(1));
     QVERIFY(sendings.findByContent(dead(u"x"_s), "hash"));
     QVERIFY(sendings.findByContent(dead(u"x"_s), "hash")); // the same one, listed again
@@ -250,9 +250,9 @@ void SentLettersTest::contentOfSeveralLetters()
     QVERIFY(!sendings.findByContent(dead(u"x"_s), "hash"));
 }
 
-void SentLettersTest::contentAgainAfterItWasFound()
+void CopyIndexTest::contentAgainAfterItWasFound()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     sendings.add(untold(1));
     QCOMPARE(sendings.findByContent(dead(u"x"_s), "hash")->id, 1);
     sendings.remove(1);
@@ -264,9 +264,9 @@ void SentLettersTest::contentAgainAfterItWasFound()
     QCOMPARE(sendings.findByContent(dead(u"y"_s, 61'000), "hash")->id, 2);
 }
 
-void SentLettersTest::contentOfIdsIsNotAsked()
+void CopyIndexTest::contentOfIdsIsNotAsked()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     auto one = sent(1);
     one.content = "hash";
     sendings.add(one);
@@ -278,9 +278,9 @@ void SentLettersTest::contentOfIdsIsNotAsked()
 }
 
 //! Equal ones cost no more than different ones.
-void SentLettersTest::manyOfOneContent()
+void CopyIndexTest::manyOfOneContent()
 {
-    SentLetters sendings;
+    CopyIndex sendings;
     constexpr int many = test::scaled(10'000, 100'000);
     for (int i = 1; i <= many; ++i)
         sendings.add(untold(i));
@@ -293,6 +293,6 @@ void SentLettersTest::manyOfOneContent()
     QVERIFY(!sendings.needsContent(letter));
 }
 
-QTEST_GUILESS_MAIN(SentLettersTest)
-#include "tst_sentletters.moc"
+QTEST_GUILESS_MAIN(CopyIndexTest)
+#include "tst_copyindex.moc"
 #include "support/scale.h"

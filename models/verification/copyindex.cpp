@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/sentletters.h"
+#include "verification/copyindex.h"
 #include "journal/journal.h"
 
 #include <algorithm>
@@ -22,30 +22,30 @@ size_t messageOf(const DeadLetter &letter)
 
 } // namespace
 
-SentLetters::Sent SentLetters::Sent::of(const JournalEntry &entry)
+CopyIndex::Copy CopyIndex::Copy::of(const JournalEntry &entry)
 {
     return {.id = entry.id,
             .at = entry.at,
-            .queue = kinship::queueOf(entry),
+            .queue = repeatmatch::destinationOf(entry),
             .transactionId = entry.newTransactionId,
             .messageId = entry.newMessageId,
             .from = entry.letter,
             .content = entry.contentHash};
 }
 
-QString SentLetters::sourceIdOf(const DeadLetter &letter)
+QString CopyIndex::sourceIdOf(const DeadLetter &letter)
 {
     const MessageOrigin origin = letter.isLogRecord() ? letter.origin() : MessageOrigin();
     return origin.position.isEmpty() ? letter.messageId
                                      : QStringLiteral("%1@%2:%3").arg(origin.queue, origin.partition, origin.position);
 }
 
-bool SentLetters::isUntold(const Sent &sent)
+bool CopyIndex::hasNoId(const Copy &sent)
 {
     return sent.transactionId.isEmpty() && sent.messageId.isEmpty() && !sent.content.isEmpty();
 }
 
-void SentLetters::add(const Sent &sent)
+void CopyIndex::add(const Copy &sent)
 {
     if (m_sent.contains(sent.id))
         return;
@@ -53,54 +53,54 @@ void SentLetters::add(const Sent &sent)
         m_byTransaction.insert(sent.transactionId, sent.id);
     if (!sent.messageId.isEmpty())
         m_byMessage.insert(sent.messageId, sent.id);
-    if (isUntold(sent)) {
+    if (hasNoId(sent)) {
         m_byContent[{sent.queue, sent.content}].sent.insert(sent.id);
-        ++m_untold[sent.queue];
+        ++m_withoutId[sent.queue];
     }
     noteEarliest(sent);
     m_sent.insert(sent.id, sent);
 }
 
-void SentLetters::noteEarliest(const Sent &sent)
+void CopyIndex::noteEarliest(const Copy &sent)
 {
     m_earliest.insert(sent.queue, std::min(m_earliest.value(sent.queue, sent.at), sent.at));
 }
 
-void SentLetters::remove(qint64 id)
+void CopyIndex::remove(qint64 id)
 {
     const auto found = m_sent.constFind(id);
     if (found == m_sent.cend())
         return;
     m_byTransaction.remove(found->transactionId, id);
     m_byMessage.remove(found->messageId, id);
-    if (isUntold(*found)) {
-        const auto alike = m_byContent.find({found->queue, found->content});
-        alike->sent.remove(id);
-        if (alike->sent.isEmpty())
-            m_byContent.erase(alike);
-        --m_untold[found->queue];
+    if (hasNoId(*found)) {
+        const auto equal = m_byContent.find({found->queue, found->content});
+        equal->sent.remove(id);
+        if (equal->sent.isEmpty())
+            m_byContent.erase(equal);
+        --m_withoutId[found->queue];
     }
     m_sent.erase(found);
 }
 
-void SentLetters::removeBefore(EpochMs at)
+void CopyIndex::removeBefore(EpochMs at)
 {
     m_earliest.clear();
     for (const qint64 id : m_sent.keys()) {
-        if (const Sent &sent = *m_sent.constFind(id); sent.at < at)
+        if (const Copy &sent = *m_sent.constFind(id); sent.at < at)
             remove(id);
         else
             noteEarliest(sent);
     }
 }
 
-std::optional<EpochMs> SentLetters::earliest(const QString &queue) const
+std::optional<EpochMs> CopyIndex::earliest(const QString &queue) const
 {
     const auto found = m_earliest.constFind(queue);
     return found == m_earliest.cend() ? std::nullopt : std::optional(*found);
 }
 
-bool SentLetters::mayBe(const Sent &sent, const DeadLetter &letter)
+bool CopyIndex::mayBe(const Copy &sent, const DeadLetter &letter)
 {
     // In a dead-letter queue that does not tell where a letter died, its message id or our redrive id has to do.
     const bool hasMessageId = !sent.messageId.isEmpty() && sent.messageId == letter.messageId;
@@ -109,13 +109,13 @@ bool SentLetters::mayBe(const Sent &sent, const DeadLetter &letter)
     const bool byIdAlone
         = letter.sourceQueue.isEmpty() && letter.address.group.isEmpty() && (hasMessageId || hasRedriveId);
     return (byIdAlone || sent.queue == letter.home().queue) && sent.from != letter.key()
-        && (letter.isLogRecord() || kinship::failedAfter(letter.failedAt.value_or(0), sent.at));
+        && (letter.isLogRecord() || repeatmatch::failedAfter(letter.failedAt.value_or(0), sent.at));
 }
 
-const SentLetters::Sent *SentLetters::last(const QMultiHash<QString, qint64> &ids, const QString &id,
-                                           const DeadLetter &letter) const
+const CopyIndex::Copy *CopyIndex::last(const QMultiHash<QString, qint64> &ids, const QString &id,
+                                       const DeadLetter &letter) const
 {
-    const Sent *last = nullptr;
+    const Copy *last = nullptr;
     if (id.isEmpty())
         return last;
     const auto [first, end] = ids.equal_range(id);
@@ -127,35 +127,41 @@ const SentLetters::Sent *SentLetters::last(const QMultiHash<QString, qint64> &id
     return last;
 }
 
-std::optional<SentLetters::Found> SentLetters::find(const DeadLetter &letter) const
+std::optional<CopyIndex::Found> CopyIndex::find(const DeadLetter &letter) const
 {
-    if (const Sent *sent = last(m_byTransaction, letter.transactionId, letter))
+    if (const Copy *sent = last(m_byTransaction, letter.transactionId, letter))
         return Found{.id = sent->id, .by = MatchedBy::TransactionId};
-    if (const Sent *sent = last(m_byMessage, sourceIdOf(letter), letter))
+    if (const Copy *sent = last(m_byMessage, sourceIdOf(letter), letter))
         return Found{.id = sent->id, .by = MatchedBy::MessageId};
     return std::nullopt;
 }
 
-bool SentLetters::needsContent(const DeadLetter &letter) const
+std::optional<qint64> CopyIndex::findByRedriveId(const QString &id) const
 {
-    return m_untold.value(letter.home().queue) > 0 && letter.payload.isPresent() && letter.failedAt
+    const auto found = m_byTransaction.constFind(id);
+    return found == m_byTransaction.cend() ? std::nullopt : std::optional(*found);
+}
+
+bool CopyIndex::needsContent(const DeadLetter &letter) const
+{
+    return m_withoutId.value(letter.home().queue) > 0 && letter.payload.isPresent() && letter.failedAt
         && *letter.failedAt >= earliest(letter.home().queue).value_or(0);
 }
 
-std::optional<SentLetters::Found> SentLetters::findByContent(const DeadLetter &letter, const QByteArray &content)
+std::optional<CopyIndex::Found> CopyIndex::findByContent(const DeadLetter &letter, const QByteArray &content)
 {
-    const auto alike = m_byContent.find({letter.home().queue, content});
-    if (alike == m_byContent.end() || alike->sent.size() != 1)
+    const auto equal = m_byContent.find({letter.home().queue, content});
+    if (equal == m_byContent.end() || equal->sent.size() != 1)
         return std::nullopt;
-    const Sent &sent = *m_sent.constFind(*alike->sent.cbegin());
+    const Copy &sent = *m_sent.constFind(*equal->sent.cbegin());
     // The dead letter that was sent, and those of other groups for the same message, are no copy of it.
     const bool isOriginal = sent.from == letter.key()
         || (sent.from.partitionId == letter.address.partitionId && sent.from.transactionId == letter.transactionId
             && !letter.transactionId.isEmpty());
     if (isOriginal || !letter.failedAt || *letter.failedAt < sent.at)
         return std::nullopt;
-    alike->seen.insert(messageOf(letter));
-    return alike->seen.size() == 1 ? std::optional(Found{.id = sent.id, .by = MatchedBy::Content}) : std::nullopt;
+    equal->seen.insert(messageOf(letter));
+    return equal->seen.size() == 1 ? std::optional(Found{.id = sent.id, .by = MatchedBy::Content}) : std::nullopt;
 }
 
 } // namespace dlo

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/copymatcher.h"
+#include "verification/copymatcher.h"
 
 #include "brokers/broker.h"
 #include "journal/entries/journalrow.h"
@@ -32,7 +32,7 @@ CopyMatcher::ProducerIds CopyMatcher::identityOf(const DeadLetter &letter, const
     return identity;
 }
 
-void CopyMatcher::add(const SentLetters::Sent &sent, const std::optional<DeadLetter> &original)
+void CopyMatcher::add(const CopyIndex::Copy &sent, const std::optional<DeadLetter> &original)
 {
     m_sent.add(sent);
     m_byContent[sent.content].insert(sent.id);
@@ -89,19 +89,19 @@ std::optional<EpochMs> CopyMatcher::statedTime(const DeadLetter &letter) const
 }
 
 //! A topic that is created again reuses its offsets, and a record that is redriven twice reuses its redrive ID.
-bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const SentLetters::Sent &copy) const
+bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const CopyIndex::Copy &copy) const
 {
     constexpr EpochMs usualSendDelay = 1000;
     const bool hasRedriveId = !letter.transactionId.isEmpty() && letter.transactionId == copy.transactionId;
     if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at) {
         if (hasRedriveId || letter.enqueuedAt <= copy.at + usualSendDelay)
             return false;
-    } else if (!kinship::failedAfter(letter.statedFailedAt.value_or(0), copy.at)
+    } else if (!repeatmatch::failedAfter(letter.statedFailedAt.value_or(0), copy.at)
                || (!hasRedriveId && letter.failureTime() && letter.enqueuedAt.value_or(copy.at) < copy.at)) {
         return true;
     } else if (hasRedriveId) {
-        return letter.sourceQueue == copy.queue && SentLetters::sourceIdOf(letter) != copy.messageId
-            && !kinship::failedAfter(letter.key().failedAt, copy.at);
+        return letter.sourceQueue == copy.queue && CopyIndex::sourceIdOf(letter) != copy.messageId
+            && !repeatmatch::failedAfter(letter.key().failedAt, copy.at);
     }
     const auto wrapped = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue).wrapped;
     const auto isSent
@@ -111,8 +111,8 @@ bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const SentLetters::Sent
 
 CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
 {
-    const auto matchOf = [](const std::optional<SentLetters::Found> &found) {
-        return Match{Observation<Doubt>(found.has_value()), found.value_or(SentLetters::Found())};
+    const auto matchOf = [](const std::optional<CopyIndex::Found> &found) {
+        return Match{Observation<Doubt>(found.has_value()), found.value_or(CopyIndex::Found())};
     };
     if (m_sent.isEmpty())
         return {};
@@ -137,7 +137,7 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
         ? m_sent.earliest(letter.address.queue) && !m_origins.contains(letter.address.queue)
         : !m_sent.earliest(letter.sourceQueue);
     const bool isOlder = arrival == Arrival::ByItsTime
-        && (!kinship::failedAfter(latestSendTime(letter).value_or(0), m_firstSentAt)
+        && (!repeatmatch::failedAfter(latestSendTime(letter).value_or(0), m_firstSentAt)
             || (m_rules.can.identity != Identity::Weak && m_originals.contains(letter.key())));
     if (isOlder || (hasPosition && m_hasPositions && !isFromElsewhere))
         return {};
@@ -173,7 +173,7 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
     for (int compared = 0; const qint64 id : std::as_const(candidates)) {
         if (++compared > mostCompared)
             return doubt(Doubt::SamePayload);
-        const SentLetters::Sent copy = m_sent.sent(id);
+        const CopyIndex::Copy copy = m_sent.sent(id);
         if (identity.differsFrom(m_identities.value(id)) || letter.address.queue == copy.queue
             || (!letter.sourceQueue.isEmpty() && letter.sourceQueue != copy.queue))
             continue;

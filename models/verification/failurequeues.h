@@ -18,6 +18,9 @@ using Route = std::pair<QString, QString>; //!< from a DLQ to a destination
 [[nodiscard]] bool isForRetries(const Queue &queue);
 //! Ready, delayed and unacknowledged.
 [[nodiscard]] qint64 messagesIn(const Queue &queue);
+[[nodiscard]] qint64 readyIn(const Queue &queue);
+//! A consumer takes its messages, as far as the counts and settings show.
+[[nodiscard]] bool isConsumed(const Queue &queue);
 //! The broker dead-lettered it, not its consumer.
 [[nodiscard]] bool wasMovedByPolicy(const DeadLetter &letter);
 
@@ -25,24 +28,25 @@ struct Listing
 {
     std::vector<Queue> queues = {};
     QString liveNames = {}; //!< of all queues that are no candidates, one per line
+    QStringList markedLive = {}; //!< Broker::liveQueues()
 
+    //! One that is not listed has only its name.
+    [[nodiscard]] Queue queue(const QString &name) const;
     //! \a queue is a candidate that is not named after another service than that of \a destination.
     [[nodiscard]] bool mayServe(const Queue &queue, const QString &destination) const;
-    //! The broker dead-lettered \a original, but would not dead-letter a copy that fails in \a destination.
-    [[nodiscard]] bool lacksPolicyFor(const DeadLetter &original, const QString &destination) const;
+    //! Where a message that fails in \a destination may wait for its next attempt.
+    [[nodiscard]] std::vector<Queue> retryQueuesOf(const QString &destination) const;
+    //! The broker would not dead-letter a message that fails in \a destination.
+    [[nodiscard]] bool lacksPolicy(const QString &destination) const;
 };
 
-enum class Scope : std::uint8_t
-{
-    AllCandidates,
-    OfDestinations, //!< by mayServe()
-};
-
-//! The current state of at least the queues of \a routes and those in \a scope. GUI thread.
-QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope);
-//! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden. GUI thread.
+//! The current state of at least the queues of \a routes and those that may serve their destinations. GUI thread.
+QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes);
+/*! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden. Those
+ * before \a since are skipped where the broker allows it. GUI thread. */
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
                                      std::function<void(const DeadLetter &)> visit,
-                                     std::optional<EpochMs> since = std::nullopt);
+                                     std::optional<EpochMs> since = std::nullopt,
+                                     StateFilter states = StateFilter::All);
 
 } // namespace dlo::failurequeues

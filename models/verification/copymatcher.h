@@ -6,12 +6,14 @@
 #include "brokers/capabilities.h"
 #include "core/observation.h"
 #include "core/secret.h"
-#include "journal/sentletters.h"
-#include "redrive/republishrules.h"
+#include "verification/copyindex.h"
+#include "brokers/failures/failurerules.h"
 
 #include <limits>
 
 namespace dlo {
+
+class Broker;
 
 /*! Recognises redriven messages among dead letters: by their IDs, by their position in a log, or by their payload if
  * the consumer dropped the headers. The canary, the window and the commands share it. It parses payloads; one thread at
@@ -44,21 +46,9 @@ public:
     struct Match
     {
         Observation<Doubt> isCopy{false};
-        SentLetters::Found of = {}; //!< with Observed::Yes
+        CopyIndex::Found of = {}; //!< with Observed::Yes
     };
 
-    void setRules(Rules rules) { m_rules = std::move(rules); }
-    //! With the dead letter that was sent, its record key and task ID are compared too.
-    void add(const SentLetters::Sent &sent, const std::optional<DeadLetter> &original = std::nullopt);
-    void remove(qint64 id);
-    void removeBefore(EpochMs at);
-    [[nodiscard]] const SentLetters &sent() const { return m_sent; }
-
-    [[nodiscard]] Match match(const DeadLetter &letter, Arrival arrival = Arrival::ByItsTime);
-    //! The latest time at which \a letter can have been sent. Nothing: any.
-    [[nodiscard]] std::optional<EpochMs> latestSendTime(const DeadLetter &letter) const;
-
-private:
     //! What the producer set, and consumers keep. Empty members are unknown.
     struct ProducerIds
     {
@@ -69,12 +59,25 @@ private:
     };
 
     [[nodiscard]] static ProducerIds identityOf(const DeadLetter &letter, const Failure &failure);
+
+    void setRules(Rules rules) { m_rules = std::move(rules); }
+    //! With the dead letter that was sent, its record key and task ID are compared too.
+    void add(const CopyIndex::Copy &sent, const std::optional<DeadLetter> &original = std::nullopt);
+    void remove(qint64 id);
+    void removeBefore(EpochMs at);
+    [[nodiscard]] const CopyIndex &sent() const { return m_sent; }
+
+    [[nodiscard]] Match match(const DeadLetter &letter, Arrival arrival = Arrival::ByItsTime);
+    //! The latest time at which \a letter can have been sent. Nothing: any.
+    [[nodiscard]] std::optional<EpochMs> latestSendTime(const DeadLetter &letter) const;
+
+private:
     [[nodiscard]] std::optional<EpochMs> statedTime(const DeadLetter &letter) const;
-    [[nodiscard]] bool mayBeAnother(const DeadLetter &letter, const SentLetters::Sent &copy) const;
+    [[nodiscard]] bool mayBeAnother(const DeadLetter &letter, const CopyIndex::Copy &copy) const;
     [[nodiscard]] Match matchContent(const DeadLetter &letter, Arrival arrival) const;
 
     Rules m_rules;
-    SentLetters m_sent;
+    CopyIndex m_sent;
     QHash<QByteArray, QSet<qint64>> m_byContent;
     QHash<qint64, ProducerIds> m_identities;
     QSet<LetterKey> m_originals;

@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "journal/kinship.h"
+#include "journal/repeatmatch.h"
 
 #include "journal/journal.h"
 
-namespace dlo::kinship {
+namespace dlo::repeatmatch {
 
-const QString &queueOf(const JournalEntry &sending)
+const QString &destinationOf(const JournalEntry &sent)
 {
-    return sending.to.queue.isEmpty() ? sending.letter.queue : sending.to.queue;
+    return sent.to.queue.isEmpty() ? sent.letter.queue : sent.to.queue;
 }
 
 bool failedAfter(EpochMs failedAt, EpochMs sentAt)
@@ -17,4 +17,4 @@ bool failedAfter(EpochMs failedAt, EpochMs sentAt)
     return failedAt == 0 || failedAt + clockTolerance >= sentAt;
 }
 
-} // namespace dlo::kinship
+} // namespace dlo::repeatmatch

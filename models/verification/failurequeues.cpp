@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/failurequeues.h"
+#include "verification/failurequeues.h"
 
 #include "brokers/queuepoller.h"
 #include "core/errorcode.h"
@@ -53,18 +53,38 @@ bool wasMovedByPolicy(const DeadLetter &letter)
         || (!letter.sourceQueue.isEmpty() && letter.error.isEmpty() && !letter.isLogRecord());
 }
 
-bool Listing::lacksPolicyFor(const DeadLetter &original, const QString &destination) const
+Queue Listing::queue(const QString &name) const
 {
-    return wasMovedByPolicy(original) && !queues.empty()
-        && std::ranges::none_of(queues, [&destination](const Queue &queue) {
-               return queue.name == destination ? queue.policy || !queue.deadLetterRoute.isEmpty()
-                                                : queue.sources.contains(destination);
-           });
+    const auto found = std::ranges::find(queues, name, &Queue::name);
+    return found == queues.end() ? Queue{.name = name} : *found;
+}
+
+bool Listing::lacksPolicy(const QString &destination) const
+{
+    return !queues.empty() && std::ranges::none_of(queues, [&destination](const Queue &each) {
+        return each.name == destination ? each.policy || !each.deadLetterRoute.isEmpty()
+                                        : each.sources.contains(destination);
+    });
+}
+
+std::vector<Queue> Listing::retryQueuesOf(const QString &destination) const
+{
+    std::vector<Queue> found;
+    std::ranges::copy_if(queues, std::back_inserter(found), [&](const Queue &each) {
+        if (each.name == destination || markedLive.contains(each.name))
+            return false;
+        // A consumed queue with "delay" in its name is another service's, unless it is named after the destination.
+        return each.retriesTo.contains(destination)
+            || (isForRetries(each) && mayServe(each, destination)
+                && (!isConsumed(each) || each.name.contains(destination)));
+    });
+    return found;
 }
 
 bool Listing::mayServe(const Queue &queue, const QString &destination) const
 {
-    if (!isCandidate(queue) || queue.name == destination || !queue.retriesTo.isEmpty())
+    if (!isCandidate(queue) || queue.name == destination || !queue.retriesTo.isEmpty()
+        || markedLive.contains(queue.name))
         return false;
     if (isDelayQueue(queue))
         return true;
@@ -91,20 +111,30 @@ qint64 messagesIn(const Queue &queue)
     return queue.deadLetters.value_or(queue.pending.value_or(0) + queue.notPending);
 }
 
-QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes, Scope scope)
+qint64 readyIn(const Queue &queue)
+{
+    return std::max<qint64>(0, messagesIn(queue) - queue.inFlight.value_or(0) - queue.delayed);
+}
+
+bool isConsumed(const Queue &queue)
+{
+    return queue.consumers ? queue.consumers > 0 : queue.inFlight > 0 || queue.policy;
+}
+
+QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes)
 {
     if (!broker)
         co_return fail(closedError());
     if (!broker->info().capabilities.deadLetterQueues || routes.isEmpty())
         co_return {};
-    Listing listing;
+    Listing listing{.markedLive = broker->liveQueues()};
     const auto noteName = [&listing](const Queue &queue) {
         if (!isCandidate(queue) && !queue.isDeadLetterQueue())
             listing.liveNames += queue.name + u'\n';
     };
     const auto complete = [&](std::vector<Queue> queues) {
         std::ranges::for_each(queues, noteName);
-        return Listing{std::move(queues), listing.liveNames};
+        return Listing{std::move(queues), listing.liveNames, listing.markedLive};
     };
     if (!broker->poller())
         co_return (co_await broker->queues()).transform(complete);
@@ -117,9 +147,7 @@ QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes, S
         noteName({.name = name});
     names->removeIf([&](const QString &name) {
         const Queue queue{.name = name};
-        return scope == Scope::AllCandidates
-            ? !isCandidate(queue)
-            : std::ranges::none_of(routes, std::bind_front(&Listing::mayServe, &listing, queue), &Route::second);
+        return std::ranges::none_of(routes, std::bind_front(&Listing::mayServe, &listing, queue), &Route::second);
     });
     *names += broker->deadLetterMarks().keys();
     for (const auto &[origin, destination] : std::as_const(routes))
@@ -130,18 +158,23 @@ QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes, S
 }
 
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
-                                     std::function<void(const DeadLetter &)> visit, std::optional<EpochMs> since)
+                                     std::function<void(const DeadLetter &)> visit, std::optional<EpochMs> since,
+                                     StateFilter states)
 {
     if (!broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
     const QDeadlineTimer limit(std::chrono::minutes(5));
-    const LetterQuery query{
-        .queue = queue,
-        .range
-        = {.states = broker->info().capabilities.readsRanges ? StateFilter::All : StateFilter::Open, .since = since}};
+    const Capabilities can = broker->info().capabilities;
+    const LetterQuery query{.queue = queue,
+                            .range = can.readsRanges ? ReadRange{.states = states, .since = since} : ReadRange()};
+    const auto isOlder = [&](const DeadLetter &letter) {
+        return can.newestFirst && !can.readsRanges && letter.failedAt && letter.failedAt < since;
+    };
     const auto pages = std::make_unique<LetterPages>(query);
     bool sawAll = true;
-    for (const auto reader = broker->read(query, ReadAhead::Allowed); !reader->atEnd();) {
+    bool isFarEnough = false;
+    const ReadAhead ahead = since && !can.readsRanges ? ReadAhead::None : ReadAhead::Allowed;
+    for (const auto reader = broker->read(query, ahead); !reader->atEnd() && !isFarEnough;) {
         auto page = co_await reader->next();
         if (!page)
             co_return fail(page.error());
@@ -149,6 +182,7 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
         if (!pages->take(*page) || limit.hasExpired())
             co_return fail(
                 {.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program});
+        isFarEnough = std::ranges::any_of(page->letters, isOlder);
         auto visiting
             = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
         co_await qCoro(visiting).waitForFinished();

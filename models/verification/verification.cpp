@@ -1,0 +1,201 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "verification/verification.h"
+
+#include "brokers/brokerregistry.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+constexpr std::array verificationReasonNames{""_L1,
+                                             "not-checked"_L1,
+                                             "in-flight"_L1,
+                                             "in-retry-queue"_L1,
+                                             "backlog"_L1,
+                                             "no-consumer"_L1,
+                                             "dlq-not-read"_L1,
+                                             "offline"_L1,
+                                             "expired"_L1,
+                                             "no-counts"_L1,
+                                             "no-group"_L1,
+                                             "possible-error-queue"_L1,
+                                             "republished"_L1,
+                                             "not-attributed"_L1,
+                                             "not-seen"_L1,
+                                             "read-failed"_L1,
+                                             "unknown-outcome"_L1,
+                                             "no-ids"_L1,
+                                             "broker-restarted"_L1,
+                                             "dlq-emptied"_L1,
+                                             "may-be-lost"_L1,
+                                             "no-dead-letter-queue"_L1};
+static_assert(verificationReasonNames.size() == size_t(Verification::Reason::NoDlq) + 1);
+
+} // namespace
+
+Verification::State Verification::state() const
+{
+    if (failedAgain > 0)
+        return State::FailedAgain;
+    if (reason == Reason::None)
+        return State::Held;
+    return reason < Reason::DlqNotRead ? State::Waiting : State::CannotTell;
+}
+
+void Verification::combine(const Verification &other)
+{
+    const bool isEitherEstimated = isEstimated || other.isEstimated;
+    if (std::tie(other.reason, other.ahead, other.until) > std::tie(reason, ahead, until))
+        *this = other;
+    isEstimated = isEitherEstimated;
+}
+
+QString Verification::text() const
+{
+    switch (state()) {
+    case State::Held:
+        return isEstimated ? tr("Held (estimated)") : tr("Held (observed)");
+    case State::Waiting:
+        return tr("Waiting: %1").arg(reasonText());
+    case State::CannotTell:
+        return tr("Cannot tell: %1").arg(reasonText());
+    case State::FailedAgain:
+        break;
+    }
+    const auto count = int(failedAgain);
+    return reason == Reason::None ? tr("Failed again: %Ln message(s)", nullptr, count)
+                                  : tr("Failed again: %Ln message(s) so far", nullptr, count);
+}
+
+QString Verification::reasonText() const
+{
+    const auto count = int(std::min<qint64>(ahead.value_or(0), std::numeric_limits<int>::max()));
+    const QString name = groupDisplayName(group);
+    const qint64 seconds = (until.value_or(0) - QDateTime::currentMSecsSinceEpoch()) / 1000;
+    const auto withTimeLeft = [seconds](const QString &what) {
+        return seconds > 0 ? tr("%1 (%2 s left)").arg(what, QString::number(seconds)) : what;
+    };
+    switch (reason) {
+    case Reason::None:
+        return {};
+    case Reason::NotChecked:
+        return tr("not checked yet");
+    case Reason::InFlight:
+        return withTimeLeft(tr("the copies may still be in flight in “%1”").arg(queue));
+    case Reason::InRetryQueue:
+        return withTimeLeft(tr("the copies may be waiting for a retry in “%1”").arg(queue));
+    case Reason::Backlog:
+        if (group.isEmpty())
+            return tr("%Ln message(s) to go in “%1”", nullptr, count).arg(queue);
+        return ahead ? tr("group “%1” has %Ln message(s) to go in “%2”", nullptr, count).arg(name, queue)
+                     : tr("group “%1” has not passed the copies in “%2”").arg(name, queue);
+    case Reason::NoConsumer:
+        return group.isEmpty()
+            ? tr("“%1” has no consumer, and %Ln message(s) to go", nullptr, count).arg(queue)
+            : tr("group “%1” has no members, and %Ln message(s) to go in “%2”", nullptr, count).arg(name, queue);
+    case Reason::DlqNotRead:
+        return tr("the copies were consumed, but “%1” has not been read since").arg(queue);
+    case Reason::Offline:
+        return tr("the broker is not connected");
+    case Reason::Expired:
+        return tr("no check was completed within a week");
+    case Reason::NoCounts:
+        return tr("the broker reports no message counts for “%1”").arg(queue);
+    case Reason::NoGroup:
+        return group.isEmpty() ? tr("no visible consumer group reads “%1”").arg(queue)
+                               : tr("no visible consumer group “%1” reads “%2”").arg(name, queue);
+    case Reason::PossibleErrorQueue:
+        return tr("“%1” may hold failed copies").arg(queue);
+    case Reason::Republished:
+        return tr("a consumer has published a copy to “%1” again").arg(queue);
+    case Reason::NotAttributed:
+        return tr("a dead letter in “%1” may be one of the copies").arg(queue);
+    case Reason::DlqHidden:
+        return tr("some messages in “%1” are hidden or unreadable").arg(queue);
+    case Reason::ReadFailed:
+        return tr("“%1” could not be read").arg(queue);
+    case Reason::UnknownOutcome:
+        return tr("it is unknown whether some messages were sent");
+    case Reason::NoIds:
+        return tr("the broker did not report the ID of every copy");
+    case Reason::Restarted:
+        return tr("the broker has restarted, which loses transient messages");
+    case Reason::DlqEmptied:
+        return tr("a purge, a server-side redrive or retention may have removed a repeat failure");
+    case Reason::MayBeLost:
+        return tr("a repeat failure may have gone unseen");
+    case Reason::NoDlq:
+        break;
+    }
+    return tr("no DLQ of “%1” is known to keep a message that fails").arg(queue);
+}
+
+QString Verification::advice() const
+{
+    switch (failedAgain > 0 ? Reason::None : reason) {
+    case Reason::NoConsumer:
+        return tr("Start the consumer.");
+    case Reason::InRetryQueue:
+        return until ? QString()
+                     : tr("Its delay is unknown, so it must be seen empty. If it holds no retries, mark it as live.");
+    case Reason::DlqNotRead:
+        return tr("Reading it has side effects. Choose Check now, or use the verify command.");
+    case Reason::Offline:
+        return tr("Checks resume when it is reachable.");
+    case Reason::NoCounts:
+        return tr("Check that the queue exists and that this user may see its statistics.");
+    case Reason::NoGroup:
+        return tr("Start the consumer, or let this user describe its group. Kafka share groups cannot be seen.");
+    case Reason::PossibleErrorQueue:
+        return tr("Mark it as a DLQ so that it is searched, or mark it as live.");
+    case Reason::NotAttributed:
+        return tr("Have the consumer keep the headers of a message that it dead-letters.");
+    case Reason::DlqHidden:
+        return tr("Check again when no other client holds them.");
+    case Reason::ReadFailed:
+        return tr("Check the connection and this user's permissions.");
+    case Reason::UnknownOutcome:
+        return tr("Resolve the unfinished actions.");
+    case Reason::Republished:
+    case Reason::NoIds:
+    case Reason::Restarted:
+    case Reason::DlqEmptied:
+    case Reason::MayBeLost:
+        return tr("Check the consumer's log.");
+    case Reason::NoDlq:
+        return tr("It needs a DLQ that is not full and has no consumer. If you marked its DLQ, set this queue as the "
+                  "default destination.");
+    default:
+        return {};
+    }
+}
+
+QString codeName(Verification::State state)
+{
+    static constexpr std::array names{"held"_L1, "waiting"_L1, "cannot-tell"_L1, "failed-again"_L1};
+    return names.at(size_t(state));
+}
+
+QString codeName(Verification::Reason reason)
+{
+    return verificationReasonNames.at(size_t(reason));
+}
+
+std::optional<Verification::Reason> verificationReason(const QString &name)
+{
+    const auto found = std::ranges::find(verificationReasonNames, name);
+    if (found == verificationReasonNames.end())
+        return std::nullopt;
+    return Verification::Reason(found - verificationReasonNames.begin());
+}
+
+} // namespace dlo

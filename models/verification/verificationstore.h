@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "journal/journalfile.h"
+#include "verification/consumerprogress.h"
+
+#include <map>
+
+//! The journal's tables "verifications" and "repeat_checks". For the journal's worker.
+namespace dlo::verificationstore {
+
+struct Record
+{
+    RedriveId redrive = {};
+    Verification result = {};
+    EpochMs covers = 0; //!< the result says nothing about a copy that was sent later
+    //! A repeat failure may have gone unseen, so no later check can replace the result.
+    bool isInDoubt = false;
+    std::map<QString, consumerprogress::History> progress = {}; //!< by destination
+};
+
+//! Reason::NotChecked if there is none.
+[[nodiscard]] Result<Record> read(JournalFile &file, RedriveId redrive);
+//! When the DLQs were last found to hold every repeat failure. Earlier releases stored only this.
+[[nodiscard]] Result<std::optional<EpochMs>> checkedAt(JournalFile &file, RedriveId redrive);
+[[nodiscard]] Result<void> write(JournalFile &file, const Record &record);
+
+//! The latest entry that purged or moved all messages of one of \a dlqs, or 0.
+[[nodiscard]] Result<qint64> lastEmptied(JournalFile &file, const QString &broker, const QStringList &dlqs);
+
+struct Original
+{
+    qint64 entry = 0;
+    DeadLetter letter = {};
+    QString toPartition = {};
+    QByteArray sentPayload = {};
+};
+//! Payloads are read only \a withPayloads, and only where the journal has kept them.
+[[nodiscard]] Result<std::vector<Original>> originals(JournalFile &file, const QList<qint64> &entries,
+                                                      bool withPayloads);
+
+} // namespace dlo::verificationstore

@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/alerts/unwatchednotice.h"
+
+#include "session/profilestore.h"
+#include "session/workspace.h"
+#include "views/common/dialogparts.h"
+#include "views/text/visibletext.h"
+#include "watch/alertwatch.h"
+
+#include <QAction>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+UnwatchedNotice::UnwatchedNotice(AlertWatch &watch, QWidget *parent)
+    : Banner(parent)
+    , m_watch(watch)
+    , m_connect(new QAction(tr("Connect"), this))
+{
+    setObjectName("unwatchedNotice"_L1);
+    hide();
+    setUpDelay(m_soon, std::chrono::milliseconds(500), this, &UnwatchedNotice::refresh);
+    connect(m_connect, &QAction::triggered, this, [this] {
+        for (const ConnectionProfile &profile : m_watch.connections().unwatched().connections)
+            Q_EMIT connectRequested(profile.id);
+    });
+    Workspace &workspace = watch.workspace();
+    connect(&watch.rules(), &AlertRuleStore::changed, this, &UnwatchedNotice::refreshSoon);
+    connect(&watch.connections(), &WatchStart::opened, this, &UnwatchedNotice::refreshSoon);
+    connect(&workspace.profiles(), &ProfileStore::changed, this, &UnwatchedNotice::refreshSoon);
+    connect(&workspace, &Workspace::sessionClosing, this, &UnwatchedNotice::refreshSoon);
+    workspace.forEachSession(this, &UnwatchedNotice::follow);
+    refreshSoon();
+}
+
+void UnwatchedNotice::follow(Session *session)
+{
+    connect(session, &Session::stateChanged, this, &UnwatchedNotice::refreshSoon);
+    connect(&session->depth(), &DepthSampler::sampled, this, &UnwatchedNotice::refreshSoon);
+}
+
+void UnwatchedNotice::refreshSoon()
+{
+    if (!m_soon.isActive())
+        m_soon.start();
+}
+
+void UnwatchedNotice::refresh()
+{
+    const auto [rules, connections] = m_watch.connections().unwatched();
+    QStringList names;
+    for (const ConnectionProfile &profile : connections)
+        names += visible(profile.name);
+    const QString text = rules == 0
+        ? QString()
+        : tr("%Ln alert rule(s) not being evaluated. Not connected: %1.", nullptr, int(rules)).arg(names.join(", "_L1));
+    if (std::exchange(m_text, text) == text)
+        return;
+    if (text.isEmpty())
+        dismiss();
+    else
+        show(Kind::Warning, {text, {}}, m_connect);
+}
+
+} // namespace dlo
