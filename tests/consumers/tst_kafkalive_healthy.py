@@ -122,12 +122,51 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.kafka.produce(self.dlq, [newer])
         self.plan_cause()
         self.assertEqual(self.warnings(), {})
+        discard = ("--action", "discard", "--reason", "junk", "--filter", "$.n = 99")
+        self.command("plan", self.dlq, "junk", *discard)
+        self.command("redrive", "junk", "--run")
+        self.plan_cause()
+        self.assertEqual(self.warnings(), {})
 
     def test_newer_record_that_failed_too_is_no_harm(self):
         self.check_newer_record_that_failed(spring_headers)
 
     def test_newer_record_that_failed_too_is_no_harm_without_offsets(self):
         self.check_newer_record_that_failed(no_headers)
+
+    def test_copy_that_failed_again_is_older_than_later_copies(self):
+        self.fail_orders(spring_headers, key="customer")
+        self.redrive()
+        first = self.call("records", self.source)[len(ORDERS) + 1]
+        origin = spring_headers(self.source, first["partition"], first["offset"])
+        again = {"key": b"customer", "value": base64.b64decode(first["value"])}
+        again["headers"] = [{"name": n, "value": v} for n, v in origin.items()]
+        self.kafka.produce(self.dlq, [again])
+        self.plan()
+        self.assertIn("newer-record", self.warnings())
+
+    def test_only_groups_that_did_not_fail_are_named(self):
+        group = {"kafka_dlt-original-consumer-group": f"{self.prefix}billing".encode()}
+        self.fail_orders(lambda *origin: spring_headers(*origin) | group)
+        self.commit("audit", self.source)
+        self.plan_cause()
+        self.assertRegex(
+            self.warnings()["all-groups"], rf"again: {self.prefix}audit \(20\)\."
+        )
+
+    def test_check_doubts_a_topic_by_its_headers_and_not_by_part_of_its_name(self):
+        self.create(
+            "users", "users-dlt", "referrals", "order-rejected", "dead_messages"
+        )
+        check = ("check", f"{self.prefix}*", "--warning", "0")
+        for topic in ("referrals", "order-rejected"):
+            self.kafka.produce(self.prefix + topic, [{"value": b"{}"}])
+        self.command(*check)
+        header = {"name": "original_topic", "value": self.source.encode()}
+        dead = self.prefix + "dead_messages"
+        self.kafka.produce(dead, [{"value": b"{}", "headers": [header]}])
+        self.assertIn(dead, self.command(*check, exit_codes=(3,)).stdout)
+        self.command(*check, "--option", f"liveQueues={dead}")
 
     def test_advice_for_a_dlq_consumer_loses_nothing(self):
         self.fail_orders(spring_headers)

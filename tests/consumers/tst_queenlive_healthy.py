@@ -59,6 +59,14 @@ class HealthyQueen(HealthyCase):
         self.assertEqual(self.arrived(), [1])
         self.assertEqual(self.queen.dead_ids("orders"), [])
 
+    def test_conflating_group_that_has_caught_up(self):
+        self.fail_orders([1], "hotel-1")
+        group = "consumerGroup=sync&subscriptionMode=all&conflation=true"
+        popped = self.queen.api("GET", f"pop/queue/orders/partition/hotel-1?{group}")
+        self.queen.acknowledge(popped["messages"], "sync")
+        self.plan_cause()
+        self.assertNotIn("conflating-group", self.warnings())
+
     def test_conflating_group(self):
         self.fail_orders([1], "hotel-1")
         self.queen.push("orders", "hotel-1", [("t2", body(2))])

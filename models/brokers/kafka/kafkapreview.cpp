@@ -62,6 +62,7 @@ private:
         KeyHistory history = {};
         QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
         bool mergesPartitions = false;
+        QHash<QString, qsizetype> failedByGroup = {}; //!< of the records that go back to their topic
         QSet<std::pair<QString, QString>> failedIn = {}; //!< DLQ and group, of records whose stated source it is
     };
     void countOrigin(Sends &sends, const PreviewedPush &push, const Record &record);
@@ -156,6 +157,8 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
         return;
     if (origin.queue == item.to.queue)
         sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
+    if (origin.queue == item.to.queue && !origin.group.isEmpty())
+        ++sends.failedByGroup[origin.group];
     if (!m_kafka->ledgerTopic.isEmpty() && !origin.position.isEmpty())
         m_origins.insert(item.redrivenFrom, {{origin.queue, origin.partition, origin.position}, push.row});
     if (record.key) {
@@ -248,13 +251,15 @@ QCoro::Task<> KafkaPreview::excludeFailedRecords(QString topic, KeyHistory *hist
 {
     const QDeadlineTimer limit(std::chrono::seconds(5));
     for (const QString &dlq : std::as_const(m_sources)) {
-        const LetterQuery query{.queue = dlq};
+        const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::All}};
         for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
             const auto page = co_await reader->next();
             if (!page || limit.hasExpired())
                 co_return;
-            for (const DeadLetter &letter : page->letters)
-                history->addFailed(letter, topic);
+            for (const DeadLetter &letter : page->letters) {
+                if (letter.handling.state != HandledState::Redriven)
+                    history->addFailed(letter, topic);
+            }
         }
     }
 }
@@ -338,12 +343,20 @@ void KafkaPreview::describeGroups(const QString &topic, const Sends &sends,
             names.append(group.name);
     }
     names.sort();
+    const qsizetype redriven = sends.records - sends.restored;
+    QMap<QString, qsizetype> duplicates;
+    for (const QString &name : std::as_const(names)) {
+        const qsizetype failed = sends.failedByGroup.value(name, sends.failedByGroup.value(name.section(u'-', 1)));
+        if (failed < redriven) // a connector's group is "connect-<name>"
+            duplicates.insert(name, redriven - failed);
+    }
+    const bool isHarmful = names.size() > 1 && !duplicates.isEmpty();
     if (!names.isEmpty()) {
-        const QString detail = names.size() > 1 ? tr("A group that processed the original gets it again: %1.")
-                                                : tr("The only group is %1.");
-        m_found.add(Finding(finding::allGroups, sends.records - sends.restored, {topic})
-                        .because(detail.arg(namelist::quoted(names)))
-                        .warnsIf(names.size() > 1));
+        const QString detail = isHarmful
+            ? tr("A group that processed the original gets it again: %1.").arg(namelist::ofGroups(duplicates))
+            : names.size() == 1 ? tr("The only group is %1.").arg(namelist::quoted(names))
+                                : QString();
+        m_found.add(Finding(finding::allGroups, redriven, {topic}).because(detail).warnsIf(isHarmful));
     }
     if (!isComplete)
         m_found.add({finding::groupsUnchecked, 0, {topic}});

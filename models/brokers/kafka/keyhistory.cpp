@@ -102,12 +102,14 @@ void KeyHistory::addRecord(const Record &record)
     constexpr size_t sampleSize = 500;
     const auto isRedriveId
         = [](const RecordHeader &header) { return QLatin1StringView(header.name) == redriveIdHeader; };
-    // The copy of a newer record follows that record, and the copy of an older one does no harm.
-    if (!record.key || std::ranges::any_of(record.headers, isRedriveId))
+    if (!record.key)
         return;
-    if (m_placedKeys.size() < sampleSize && !record.key->isEmpty())
+    const bool isRedriven = std::ranges::any_of(record.headers, isRedriveId);
+    if (!isRedriven && m_placedKeys.size() < sampleSize && !record.key->isEmpty())
         m_placedKeys.emplace_back(QByteArray(record.key->constData(), record.key->size()), record.partition);
     const size_t key = qHash(QByteArrayView(*record.key));
+    if (isRedriven && m_keys.contains(key))
+        m_redriven.insert({record.partition, record.offset});
     if (!m_keys.contains(key) || m_positions.contains({record.partition, record.offset}))
         return;
     const size_t content = contentHash(*record.key, record.value.value_or(QByteArray()));
@@ -134,17 +136,24 @@ void KeyHistory::addFailed(const DeadLetter &letter, const QString &topic)
 
 Finding::Rows KeyHistory::superseded() const
 {
-    QHash<size_t, Original> latestByKey;
+    // An earlier copy is newer only than another copy. Otherwise its own original has been compared.
+    QHash<std::pair<size_t, bool>, Original> latestByKey; // and by whether copies count
     for (auto failed = m_failedContents; const auto &[key, content, place] : m_others) {
-        if (m_positions.contains({place.partition, place.offset}) || (failed.contains(content) && failed[content]-- > 0))
+        if (m_positions.contains({place.partition, place.offset})
+            || (failed.contains(content) && failed[content]-- > 0))
             continue;
-        if (Original &latest = latestByKey[key]; latest.partition == place.partition || latest.time <= place.time)
-            latest = place;
+        for (const bool withCopies : {true, false}) {
+            Original &latest = latestByKey[{key, withCopies}];
+            if ((withCopies || !m_redriven.contains({place.partition, place.offset}))
+                && (latest.partition == place.partition || latest.time <= place.time))
+                latest = place;
+        }
     }
     Finding::Rows rows;
     for (const Copy &copy : m_copies) {
-        const Original latest = latestByKey.value(copy.key);
         const Original original = copy.original.offset >= 0 ? copy.original : m_unplaced.value(copy.content);
+        const Original latest
+            = latestByKey.value({copy.key, m_redriven.contains({original.partition, original.offset})});
         const bool isNewer = original.partition == latest.partition ? latest.offset > original.offset
                                                                     : original.time && latest.time > original.time;
         if (isNewer)

@@ -29,7 +29,7 @@ public:
     QCoro::Task<bool> read(std::shared_ptr<KafkaConnection> kafka, QString topic);
     //! Takes the records of each partition in order. read() calls it.
     void addRecord(const Record &record);
-    //! A record that is still an open dead letter has not been processed, so a copy cannot undo it.
+    //! A record that failed and was not redriven has not been processed, so a copy cannot undo it.
     void addFailed(const DeadLetter &letter, const QString &topic);
 
     //! The copies whose key has a newer record than their original.
@@ -60,6 +60,7 @@ private:
     QSet<size_t> m_keys; //!< of the copies
     QSet<std::pair<int, qint64>> m_positions; //!< of the originals and of other failed records
     QHash<size_t, Original> m_unplaced; //!< the originals without an offset, by content; read() looks for them
+    QSet<std::pair<int, qint64>> m_redriven; //!< the positions of the copies from earlier redrives
     std::vector<Other> m_others; //!< the records with those keys that are no originals
     QHash<size_t, int> m_failedContents; //!< how many dead letters without an offset have each content
     std::vector<std::pair<QByteArray, int>> m_placedKeys; //!< a sample, with their partitions

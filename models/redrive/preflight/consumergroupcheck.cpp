@@ -16,6 +16,7 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
     const DeadLetter &letter = message.letter();
     const QString &id = letter.messageId.isEmpty() ? letter.rowId : letter.messageId;
     target.messages.insert(id);
+    target.partitions.insert(plan().destinationOf(letter).partition);
     const Address &from = letter.address;
     // A broker may list other failures, such as those of its timers, under a name of its own.
     if (from.queue != message.queue() || from.group.isEmpty() || from.group == u"__timer__")
@@ -39,8 +40,6 @@ void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
         if (const auto processed = target.messages.size() - target.failedIn.value(group.name).size();
             processed > 0 && !target.failedIn.isEmpty())
             duplicates.insert(group.name, processed);
-        if (group.conflates)
-            findings().add(Finding::about(finding::conflatingGroup, target.rows, {groupDisplayName(group.name)}));
     }
     const QString detail = tr("These groups did not fail the original, so they process it twice: %1.");
     findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue})
@@ -50,6 +49,19 @@ void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
         if (!readers.contains(group))
             findings().add(Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue}));
     }
+}
+
+//! A single copy hides nothing in a partition where the group has caught up.
+QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, ConsumerGroup group)
+{
+    std::vector<PartitionLag> lags;
+    if (broker() && target->partitions.size() == target->messages.size())
+        lags = (co_await broker()->partitionLags(group.queue, group.name)).value_or(lags);
+    const auto caughtUp = std::ranges::count_if(lags, [target](const PartitionLag &each) {
+        return each.lag == 0 && target->partitions.contains(each.partition);
+    });
+    findings().add(Finding::about(finding::conflatingGroup, target->rows, {groupDisplayName(group.name)})
+                       .warnsIf(caughtUp < target->partitions.size()));
 }
 
 QCoro::Task<> ConsumerGroupCheck::finish()
@@ -62,6 +74,10 @@ QCoro::Task<> ConsumerGroupCheck::finish()
     for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange()) {
         if (groups) {
             checkTarget(queue, target, *groups);
+            for (const std::vector<ConsumerGroup> all = *groups; const ConsumerGroup &group : all) {
+                if (group.conflates && group.queue == queue)
+                    co_await checkConflation(&target, group);
+            }
         } else {
             findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue}).warnsIf(false));
             findings().add({finding::groupsUnchecked, 0, {queue}});

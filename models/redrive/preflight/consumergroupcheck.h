@@ -25,9 +25,11 @@ private:
         Finding::Rows rows = {};
         QSet<QString> messages = {}; //!< one message has a row for each group that failed it
         QHash<QString, QSet<QString>> failedIn = {}; //!< the messages, by group
+        QSet<QString> partitions = {};
         QMap<QString, Finding::Rows> rowsOfGroup = {}; //!< of those that go back to their queue
     };
 
+    QCoro::Task<> checkConflation(const Target *target, ConsumerGroup group);
     void checkTarget(const QString &queue, const Target &target, const std::vector<ConsumerGroup> &groups);
 
     QMap<QString, Target> m_targets;
