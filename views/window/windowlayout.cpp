@@ -259,7 +259,11 @@ void WindowLayout::arrangeDocks()
     }
     m_window.tabifyDockWidget(m_docks[Pane::Depth], m_docks[Pane::Activity]);
     m_window.tabifyDockWidget(m_docks[Pane::Activity], m_docks[Pane::Alerts]);
+    sizeDocks();
+}
 
+void WindowLayout::sizeDocks()
+{
     const int width = m_window.width();
     const int height = m_window.height();
     m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Message]},
@@ -309,8 +313,13 @@ bool WindowLayout::eventFilter(QObject *watched, QEvent *event)
         m_window.windowHandle()->installEventFilter(this);
         applyDeferred();
         const QSize fitted = std::exchange(m_maximiseAt, {});
-        if (fitted.height() == m_window.height()) // the width may have grown to the minimum of the panes
+        m_isMaximising = fitted.height() == m_window.height(); // the width may have grown to the minimum of the panes
+        if (m_isMaximising)
             m_window.setWindowState(m_window.windowState() | Qt::WindowMaximized);
+    } else if (watched == &m_window && event->type() == QEvent::Resize) {
+        // The window manager may show the window before it maximises it.
+        if (std::exchange(m_isMaximising, false) && m_window.isMaximized() && !m_settings.contains(layoutKey))
+            sizeDocks();
     } else if (event->type() == QEvent::Expose) {
         applyDeferred();
     }

@@ -79,6 +79,7 @@ protected:
 private:
     void addDock(Pane pane, const QString &name);
     void arrangeDocks();
+    void sizeDocks();
     void applyDeferred();
     void hideWorkDocks();
 
@@ -94,6 +95,7 @@ private:
     bool m_isApplied = false; //!< m_deferred has placed the dock that the start page shows
     QList<Pane> m_requested; //!< to be opened on top of m_deferred
     QSize m_maximiseAt; //!< maximise on the first show, unless the window no longer has this size
+    bool m_isMaximising = false; //!< at the first start, until the window has its new size
     bool m_wasShown = false;
 };
 
