@@ -4,6 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
+#include "command/commandpage.h"
 #include "plan/savedplan.h"
 
 //! --skip CODE: leaves the messages that a warning is about in the DLQ.
