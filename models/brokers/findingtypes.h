@@ -339,7 +339,7 @@ inline constexpr FindingType noDeadLetterQueue{
 inline constexpr FindingType canaryUnverifiable{
     .code = "canary-unverifiable",
     .level = FindingLevel::Warning,
-    .text = QT_TRANSLATE_NOOP("Finding", "The run will pause after its canary, because %1."),
+    .text = QT_TRANSLATE_NOOP("Finding", "The run may pause after its canary, because %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct that first, or send without a canary."),
     .option = "--canary 0"};
 inline constexpr FindingType originalAndCopy{

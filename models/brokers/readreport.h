@@ -55,6 +55,7 @@ struct RenewalReport
 struct ReadReport
 {
     UnseenReason unseenReason = UnseenReason::Hidden;
+    bool areUnseenBehindGroups = false; //!< all are in the FIFO groups of messages that were read, or arrived meanwhile
     Unreleased unreleased = {};
     RenewalReport renewals = {};
     qint64 expired = 0; //!< at most so many were removed by retention during the read; not LetterPage::unseen

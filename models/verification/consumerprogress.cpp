@@ -99,8 +99,13 @@ Verification awaitFailures(const DestinationCopies &copies, const Capabilities &
     if (!queue.timeToDlqMs && can.statisticsSeconds == 0)
         return {.reason = Reason::InFlight, .queue = queue.name};
     const double prefetched = double(history.inFlight) / double(std::max<qint64>(history.backlog, 1));
-    const EpochMs until = history.reachedAt + EpochMs(double(history.reachedAt - history.measuredAt) * prefetched)
-        + can.statisticsSeconds * EpochMs(1000) + queue.timeToDlqMs.value_or(0) + retries.duration;
+    const EpochMs countedAt = history.reachedAt + can.statisticsSeconds * EpochMs(1000);
+    history.hadNoneInFlight = history.hadNoneInFlight || (sample.at >= countedAt && queue.inFlight.value_or(0) == 0);
+    // While other messages pass it, a consumer may be working on a copy until a timeout fails it.
+    constexpr EpochMs slowestFailure = 120'000;
+    const EpochMs processing = queue.timeToDlqMs.value_or(history.hadNoneInFlight ? 0 : slowestFailure);
+    const EpochMs until = countedAt + EpochMs(double(history.reachedAt - history.measuredAt) * prefetched) + processing
+        + retries.duration;
     if (sample.at < until && retries.busyQueue.isEmpty())
         return {.reason = Reason::InFlight, .queue = queue.name, .until = until};
     if (sample.at < until)
@@ -231,9 +236,12 @@ Verification byCounts(const DestinationCopies &copies, const Capabilities &can, 
         return {.reason = Reason::InFlight, .queue = queue.name};
     if (history.ahead == 0)
         return awaitFailures(copies, can, sample, retries, history);
-    return {.reason = isIdle(queue) && !history.hasConsumed ? Reason::NoConsumer : Reason::Backlog,
-            .queue = queue.name,
-            .ahead = history.ahead};
+    Verification waiting{.reason = isIdle(queue) && !history.hasConsumed ? Reason::NoConsumer : Reason::Backlog,
+                         .queue = queue.name,
+                         .ahead = history.ahead};
+    if (const qint64 consumed = history.backlog - history.ahead; consumed > 0 && !isIdle(queue))
+        waiting.until = sample.at + (sample.at - history.measuredAt) * history.ahead / consumed;
+    return waiting;
 }
 
 } // namespace dlo::consumerprogress

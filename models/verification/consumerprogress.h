@@ -29,6 +29,7 @@ struct History
     EpochMs emptySince = 0; //!< 0: it was not empty
     bool hasConsumed = false; //!< since measuredAt, and later since reachedAt
     bool hadLongRetries = false;
+    bool hadNoneInFlight = false; //!< after reachedAt
 
     //! For byPartitions(), by group and partition: PartitionLag::consumed once it has passed. Not stored.
     QHash<std::pair<QString, QString>, qint64> targets = {};

@@ -29,6 +29,14 @@ const QRegularExpression &failureWords()
     return words;
 }
 
+//! The words of a name that may say whose failures they are.
+QStringList subjectsOf(QString queue)
+{
+    static const QRegularExpression noService(
+        uR"((?i)(?<![a-z\d])\d+(ms|[smhd]|sec|min)(?![a-z\d])|[^a-z\d]|letters?|queue|topic|messages?|events?|jobs?|tasks?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
+    return queue.replace(failureWords(), u"."_s).split(noService, Qt::SkipEmptyParts);
+}
+
 //! Nobody consumes it, and what expires there goes to a live queue. Each message may have its own TTL.
 bool isDelayQueue(const Queue &queue)
 {
@@ -90,13 +98,18 @@ bool Listing::mayServe(const Queue &queue, const QString &destination) const
         return true;
     if (queue.name.contains(destination))
         return queue.isDeadLetterQueue() || QString(queue.name).remove(destination).contains(failureWords());
-    static const QRegularExpression noService(
-        uR"((?i)(?<![a-z\d])\d+(ms|[smhd]|sec|min)(?![a-z\d])|[^a-z\d]|letters?|queue|topic|messages?|events?|jobs?|tasks?|fifo|(?<![a-z])(q|lot|all|app|global|shared|common|default)(?![a-z]))"_s);
-    return std::ranges::all_of(
-        QString(queue.name).replace(failureWords(), u"."_s).split(noService), [&](const QString &word) {
-            return destination.contains(word, Qt::CaseInsensitive) || !liveNames.contains(word, Qt::CaseInsensitive)
-                || (word.front().isDigit() && isForRetries(queue));
-        });
+    return std::ranges::all_of(subjectsOf(queue.name), [&](const QString &word) {
+        return destination.contains(word, Qt::CaseInsensitive) || !liveNames.contains(word, Qt::CaseInsensitive)
+            || (word.front().isDigit() && isForRetries(queue));
+    });
+}
+
+bool isAboutSomethingElse(const QString &queue, const QString &destination)
+{
+    const QStringList subjects = subjectsOf(queue);
+    return !subjects.isEmpty() && std::ranges::none_of(subjects, [&destination](const QString &word) {
+        return destination.contains(word, Qt::CaseInsensitive) || word.contains(destination, Qt::CaseInsensitive);
+    });
 }
 
 bool isForRetries(const Queue &queue)
@@ -159,7 +172,7 @@ QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes)
 
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
                                      std::function<void(const DeadLetter &)> visit, std::optional<EpochMs> since,
-                                     StateFilter states)
+                                     StateFilter states, QSet<QString> groups)
 {
     if (!broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
@@ -172,12 +185,18 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
     };
     const auto pages = std::make_unique<LetterPages>(query);
     bool sawAll = true;
+    bool mayHideGroups = groups.isEmpty();
     bool isFarEnough = false;
     const ReadAhead ahead = since && !can.readsRanges ? ReadAhead::None : ReadAhead::Allowed;
     for (const auto reader = broker->read(query, ahead); !reader->atEnd() && !isFarEnough;) {
         auto page = co_await reader->next();
         if (!page)
             co_return fail(page.error());
+        mayHideGroups = mayHideGroups || std::ranges::any_of(page->letters, [&groups](const DeadLetter &letter) {
+                            return groups.contains(letter.address.partition.value_or(QString()));
+                        });
+        if (page->report.areUnseenBehindGroups && !mayHideGroups)
+            page->unseen.reset();
         sawAll = sawAll && page->tellsAll();
         if (!pages->take(*page) || limit.hasExpired())
             co_return fail(

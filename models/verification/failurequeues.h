@@ -16,6 +16,8 @@ using Route = std::pair<QString, QString>; //!< from a DLQ to a destination
 [[nodiscard]] bool isCandidate(const Queue &queue);
 //! By its settings or its name, its messages are tried again.
 [[nodiscard]] bool isForRetries(const Queue &queue);
+//! Like "payment-failed" for "orders", but not like "errors".
+[[nodiscard]] bool isAboutSomethingElse(const QString &queue, const QString &destination);
 //! Ready, delayed and unacknowledged.
 [[nodiscard]] qint64 messagesIn(const Queue &queue);
 [[nodiscard]] qint64 readyIn(const Queue &queue);
@@ -43,10 +45,11 @@ struct Listing
 //! The current state of at least the queues of \a routes and those that may serve their destinations. GUI thread.
 QCoro::Task<Result<Listing>> list(QPointer<Broker> broker, QSet<Route> routes);
 /*! Calls \a visit on a worker for each message of \a queue, handled or not. "not-seen" if some were hidden. Those
- * before \a since are skipped where the broker allows it. GUI thread. */
+ * before \a since are skipped where the broker allows it. With \a groups, what is hidden behind other FIFO groups
+ * does not count. GUI thread. */
 QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
                                      std::function<void(const DeadLetter &)> visit,
-                                     std::optional<EpochMs> since = std::nullopt,
-                                     StateFilter states = StateFilter::All);
+                                     std::optional<EpochMs> since = std::nullopt, StateFilter states = StateFilter::All,
+                                     QSet<QString> groups = {});
 
 } // namespace dlo::failurequeues

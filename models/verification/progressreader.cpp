@@ -63,10 +63,19 @@ QCoro::Task<Verification> ProgressReader::progressOfGroup(const DestinationCopie
 Verification ProgressReader::obstacleFor(const DestinationCopies &copies) const
 {
     using enum Verification::Reason;
-    if (!m_listing)
-        return consumerprogress::requiredGroups(copies, m_groups).error_or(Verification{.reason = None});
-    const Queue queue = m_listing->queue(copies.queue);
-    return {.reason = consumerprogress::hasCounts(queue) ? None : NoCounts, .queue = copies.queue};
+    if (m_listing) {
+        const Queue queue = m_listing->queue(copies.queue);
+        if (!consumerprogress::hasCounts(queue))
+            return {.reason = NoCounts, .queue = copies.queue};
+        return {.reason = queue.consumers == 0 ? NoConsumer : None, .queue = copies.queue};
+    }
+    const auto groups = consumerprogress::requiredGroups(copies, m_groups);
+    if (!groups)
+        return groups.error();
+    const auto stopped = std::ranges::find_if(*groups, [](const ConsumerGroup &group) { return group.members == 0; });
+    if (stopped == groups->end() || !m_can.numbersPartitions)
+        return {.reason = None};
+    return {.reason = NoConsumer, .queue = copies.queue, .group = stopped->name};
 }
 
 } // namespace dlo

@@ -99,6 +99,8 @@ QString Verification::reasonText() const
         return ahead ? tr("group “%1” has %Ln message(s) to go in “%2”", nullptr, count).arg(name, queue)
                      : tr("group “%1” has not passed the copies in “%2”").arg(name, queue);
     case Reason::NoConsumer:
+        if (!ahead)
+            return group.isEmpty() ? tr("“%1” has no consumer").arg(queue) : tr("group “%1” has no members").arg(name);
         return group.isEmpty()
             ? tr("“%1” has no consumer, and %Ln message(s) to go", nullptr, count).arg(queue)
             : tr("group “%1” has no members, and %Ln message(s) to go in “%2”", nullptr, count).arg(name, queue);
@@ -143,7 +145,8 @@ QString Verification::advice() const
 {
     switch (failedAgain > 0 ? Reason::None : reason) {
     case Reason::NoConsumer:
-        return tr("Start the consumer.");
+        return group.isEmpty() ? tr("Start the consumer.")
+                               : tr("Start the consumer, or delete the group if it is unused.");
     case Reason::InRetryQueue:
         return until ? QString()
                      : tr("Its delay is unknown, so it must be seen empty. If it holds no retries, mark it as live.");
@@ -160,7 +163,7 @@ QString Verification::advice() const
     case Reason::NotAttributed:
         return tr("Have the consumer keep the headers of a message that it dead-letters.");
     case Reason::DlqHidden:
-        return tr("Check again when no other client holds them.");
+        return tr("Check again when no other client holds them. A FIFO queue shows only ten messages of each group.");
     case Reason::ReadFailed:
         return tr("Check the connection and this user's permissions.");
     case Reason::UnknownOutcome:

@@ -72,7 +72,7 @@ public:
     QString queue = {}; //!< that the reason is about
     QString group = {};
     std::optional<qint64> ahead = std::nullopt; //!< messages to consume, up to and including the last copy
-    std::optional<EpochMs> until = std::nullopt; //!< when a copy that fails would have reached the DLQ
+    std::optional<EpochMs> until = std::nullopt; //!< when this reason is expected to end
     bool isEstimated = false; //!< that the consumers have passed the copies
     EpochMs at = 0; //!< of the check; 0: there was none
     qint64 failedAgain = 0;

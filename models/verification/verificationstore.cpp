@@ -27,9 +27,9 @@ constexpr std::array historyNumbers{
     std::pair{"emptySince"_L1, &History::emptySince}};
 constexpr std::array historyOptionals{std::pair{"passedAt"_L1, &History::passedAt},
                                       std::pair{"acknowledged"_L1, &History::acknowledged}};
-constexpr std::array historyFlags{std::pair{"estimated"_L1, &History::isEstimated},
-                                  std::pair{"consumed"_L1, &History::hasConsumed},
-                                  std::pair{"longRetries"_L1, &History::hadLongRetries}};
+constexpr std::array historyFlags{
+    std::pair{"estimated"_L1, &History::isEstimated}, std::pair{"consumed"_L1, &History::hasConsumed},
+    std::pair{"noneInFlight"_L1, &History::hadNoneInFlight}, std::pair{"longRetries"_L1, &History::hadLongRetries}};
 
 QString progressJson(const std::map<QString, History> &progress)
 {

@@ -432,10 +432,12 @@ QCoro::Task<> Verifier::readTargets(QPointer<Broker> broker, Reading reading)
 {
     Targets targets;
     QHash<QString, EpochMs> passedAt;
+    QSet<QString> fifoGroups;
     EpochMs oldest = std::numeric_limits<EpochMs>::max(); // a repeat failure may have the timestamp of its original
     for (const Redrive &redrive : m_redrives | std::views::values | std::views::filter(&Redrive::isChecked)) {
         for (const DestinationCopies &copies : redrive.destinations | std::views::values) {
             oldest = std::min({oldest, copies.oldestFailureAt, copies.firstSentAt});
+            fifoGroups.unite(copies.partitions);
             for (const auto &[queue, wanted] : targetsOf(copies, redrive.wasHeld)) {
                 Target &target = targets.try_emplace(queue, wanted).first->second;
                 target = {std::min(target.place, wanted.place), std::min(target.since, wanted.since)};
@@ -455,7 +457,8 @@ QCoro::Task<> Verifier::readTargets(QPointer<Broker> broker, Reading reading)
                 read.result = co_await failurequeues::visitQueue(broker, queue, visit, oldest, StateFilter::Handled);
         } else if (reading == Reading::All || m_can.reading == ReadEffect::None
                    || (isEmpty && m_can.reading == ReadEffect::Received && passedAt.value(queue) > 0)) {
-            read.result = co_await failurequeues::visitQueue(broker, queue, visit, target.since);
+            read.result
+                = co_await failurequeues::visitQueue(broker, queue, visit, target.since, StateFilter::All, fifoGroups);
         } else if (!isEmpty) {
             continue;
         }
@@ -474,7 +477,10 @@ Verification Verifier::unreadErrorQueue(const DestinationCopies &copies) const
         const qint64 ready = readyIn(queue);
         return !queue.isDeadLetterQueue() && !copies.origins.contains(queue.name) && !isConsumed(queue)
             && (!queue.pending || (ready > 0 && ready != m_baselineDepths.value(queue.name))) && !isForRetries(queue)
-            && m_listing->mayServe(queue, copies.queue);
+            && m_listing->mayServe(queue, copies.queue)
+            // Without a baseline, old messages look the same as new ones. The originals show where failures go.
+            && (m_baselineAt || !copies.failedHere || queue.isDeadLetterQueue()
+                || !isAboutSomethingElse(queue.name, copies.queue));
     });
     if (m_can.readsRanges || found == m_listing->queues.end())
         return {.reason = Why::None};

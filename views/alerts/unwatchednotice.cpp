@@ -3,8 +3,10 @@
 
 #include "views/alerts/unwatchednotice.h"
 
+#include "brokers/finding.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
+#include "views/alerts/alerttexts.h"
 #include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "watch/alertwatch.h"
@@ -54,15 +56,25 @@ void UnwatchedNotice::refresh()
     QStringList names;
     for (const ConnectionProfile &profile : connections)
         names += visible(profile.name);
-    const QString text = rules == 0
-        ? QString()
-        : tr("%Ln alert rule(s) not being evaluated. Not connected: %1.", nullptr, int(rules)).arg(names.join(", "_L1));
+    QStringList sentences;
+    if (rules > 0)
+        sentences += tr("%Ln alert rule(s) not being evaluated. Not connected: %1.", nullptr, int(rules))
+                         .arg(names.join(", "_L1));
+    QStringList unusable;
+    for (const AlertRule &rule : m_watch.rules().rules()) {
+        if (rule.enabled && !alerttexts::cannotFire(rule, m_watch.workspace()).isEmpty())
+            unusable += rule.name;
+    }
+    if (!unusable.isEmpty())
+        sentences += tr("These alert rules cannot fire, because their queue is missing or not a DLQ: %1.")
+                         .arg(visible(namelist::quoted(unusable)));
+    const QString text = sentences.join(u' ');
     if (std::exchange(m_text, text) == text)
         return;
     if (text.isEmpty())
         dismiss();
     else
-        show(Kind::Warning, {text, {}}, m_connect);
+        show(Kind::Warning, {text, {}}, rules > 0 ? m_connect : nullptr);
 }
 
 } // namespace dlo

@@ -79,6 +79,8 @@ SqsDrain::End SqsDrain::assess(const QueueFacts &now) const
         end.reason = UnseenReason::LostResponse;
     else if (hidden == 0 && !(now.fifo && held > 0))
         end.reason = UnseenReason::NotDelivered;
+    else
+        end.isBehindGroups = hidden == 0 && now.lying();
     return end;
 }
 
@@ -160,7 +162,9 @@ QCoro::Task<Result<std::optional<SqsDrain::End>>> SqsDrain::run(std::function<bo
             if (surprises >= mostSurprises)
                 co_return co_await stop(UnseenReason::NotDelivered);
             patience = 1;
-        } else if (patience == 1 && end.missed > 0 && end.reason == UnseenReason::NotDelivered) {
+        } else if (patience == 1 && end.missed > 0
+                   && (end.reason == UnseenReason::NotDelivered
+                       || (end.isBehindGroups && now->lying() > m_hold->facts().lying()))) {
             patience = 2; // they may have become visible since the last poll
         } else {
             co_return end;

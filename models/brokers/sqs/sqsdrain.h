@@ -24,6 +24,7 @@ public:
         QueueFacts facts = {}; //!< read after the last receive
         qint64 missed = 0; //!< about how many messages are in the queue and not held
         UnseenReason reason = UnseenReason::Hidden; //!< if any were missed
+        bool isBehindGroups = false; //!< no other client holds any of them
         bool countIsStale = false; //!< it is lower than the number of messages held, so it rules nothing out
     };
     /*! Receives until \a enough returns true (the result is then empty, and run() may be called again) or the queue has

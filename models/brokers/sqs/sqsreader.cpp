@@ -129,6 +129,7 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
         co_return fail(end.error());
     if (!*end)
         co_return Ended::PageFull;
+    m_report.areUnseenBehindGroups = (*end)->isBehindGroups && m_query.queue;
     noteUnseen((*end)->missed, (*end)->reason);
     co_return Ended::Queue;
 }

@@ -66,7 +66,7 @@ QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
     const bool isCurrent = context().startedAt - reads.front().readAt() <= longestCurrent;
     findings().add(Finding::about(finding::stillOccurring, std::move(m_unchanged))
                        .because(isCurrent ? QString() : tr("That was so when the DLQ was last read."))
-                       .warnsIf(isCurrent));
+                       .warnsIf(isCurrent && !plan().pace.canary));
 }
 
 QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)

@@ -70,7 +70,7 @@ private Q_SLOTS:
                 queue.acknowledged = states.at(size_t(std::max(0, second - (second + round) % 5))).acknowledged;
                 return Sample{queue};
             });
-            QVERIFY2(passed >= consumedAt && passed < consumedAt * 2 + 40,
+            QVERIFY2(passed >= consumedAt && passed < consumedAt * 2 + 160,
                      qPrintable(u"%1 %2"_s.arg(passed).arg(consumedAt)));
         }
     }
@@ -86,10 +86,30 @@ private Q_SLOTS:
         QCOMPARE(passesAt(rabbit, [](int second) { return Sample{rabbitQueue(1 + second, 1, 500)}; }), -1);
     }
 
+    void aCopyMayBeTimingOutWhileOthersPassIt()
+    {
+        const auto heldUntil = [](int end) {
+            return passesAt(rabbit, [end](int second) {
+                return Sample{rabbitQueue(2, second < end ? 1 : 0, second * qint64(10))};
+            });
+        };
+        QCOMPARE(heldUntil(90), 90);
+        QVERIFY2(heldUntil(1000) > 120 && heldUntil(1000) < 140, qPrintable(QString::number(heldUntil(1000))));
+    }
+
+    void aShrinkingBacklogHasAnExpectedEnd()
+    {
+        History history;
+        std::ignore
+            = byCounts(oneCopy(), rabbit, {.destination = rabbitQueue(100, 1, 0), .at = sentAt + 10'000}, history);
+        const Sample later{.destination = rabbitQueue(100, 1, 10), .at = sentAt + 20'000};
+        QCOMPARE(byCounts(oneCopy(), rabbit, later, history).until, std::optional(sentAt + 110'000));
+    }
+
     void aDelayedRetryMustEnd()
     {
         const int passed = passesAt(rabbit, [](int second) {
-            Queue queue = rabbitQueue(3, 2, second * qint64(50));
+            Queue queue = rabbitQueue(3, 0, second * qint64(50));
             queue.delayed = second < 210 ? 1 : 0;
             return Sample{queue};
         });
@@ -100,7 +120,7 @@ private Q_SLOTS:
     {
         const Queue retry{.name = u"wait"_s, .pending = 5, .retryDelayMs = 30'000};
         const int passed
-            = passesAt(rabbit, [&](int second) { return Sample{rabbitQueue(3, 2, second * qint64(50)), {retry}}; });
+            = passesAt(rabbit, [&](int second) { return Sample{rabbitQueue(3, 0, second * qint64(50)), {retry}}; });
         QVERIFY2(passed > 90 && passed < 110, qPrintable(QString::number(passed)));
     }
 

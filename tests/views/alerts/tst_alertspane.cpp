@@ -82,6 +82,8 @@ private Q_SLOTS:
                                     [](const QLabel *label) { return label->text().contains(u"pay<b>ments"_s); }));
         m_fixture->open({u"orders"_s}, 1);
         QTRY_VERIFY(notice->isHidden());
+        QVERIFY(m_fixture->rules.put(m_fixture->rule(5, u"renamed"_s)));
+        QTRY_VERIFY(!notice->isHidden());
     }
 
     //! Alerts come in front, change, and the oldest go: every step in the protocol of models.
