@@ -1416,16 +1416,31 @@
         <translation>Nicht geprüft: das Zustelllimit von „%1“. In einer Quorum-Queue kann jeder Durchlauf die anderen Nachrichten eine Zustellung kosten.</translation>
     </message>
     <message>
-        <source>The run will pause after its canary, because %1.</source>
-        <translation>Der Lauf wird nach seinem Canary pausieren. Grund: %1.</translation>
-    </message>
-    <message>
         <source>Correct that first, or send without a canary.</source>
         <translation>Beheben Sie das zuerst, oder senden Sie ohne Canary.</translation>
     </message>
     <message>
         <source>No consumer group that this user can see reads “%1”. Share groups cannot be seen.</source>
         <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“. Share Groups sind nicht sichtbar.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A crash or a lost connection can leave the outcome of up to %Ln message(s) unknown. A lower concurrency leaves fewer.</source>
+        <translation>
+            <numerusform>Nach einem Absturz oder Verbindungsabbruch kann das Ergebnis von bis zu %Ln Nachricht unbekannt sein. Bei geringerer Parallelität sind es weniger.</numerusform>
+            <numerusform>Nach einem Absturz oder Verbindungsabbruch kann das Ergebnis von bis zu %Ln Nachrichten unbekannt sein. Bei geringerer Parallelität sind es weniger.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The run may pause after its canary, because %1.</source>
+        <translation>Der Lauf pausiert möglicherweise nach dem Canary. Grund: %1.</translation>
+    </message>
+    <message>
+        <source>Only the first %2 messages of “%1” can be reached. The run fails for others.</source>
+        <translation>Nur die ersten %2 Nachrichten von „%1“ sind erreichbar. Für andere schlägt der Lauf fehl.</translation>
+    </message>
+    <message>
+        <source>Redrive or delete the older messages first.</source>
+        <translation>Führen Sie zuerst die älteren Nachrichten zurück, oder löschen Sie sie.</translation>
     </message>
 </context>
 <context>
@@ -8978,10 +8993,6 @@
         <translation>Lassen Sie den Consumer die Header einer Nachricht behalten, die er in die DLQ schreibt.</translation>
     </message>
     <message>
-        <source>Check again when no other client holds them.</source>
-        <translation>Prüfen Sie erneut, wenn kein anderer Client sie hält.</translation>
-    </message>
-    <message>
         <source>Check the connection and this user&apos;s permissions.</source>
         <translation>Prüfen Sie die Verbindung und die Berechtigungen dieses Benutzers.</translation>
     </message>
@@ -8996,6 +9007,22 @@
     <message>
         <source>It needs a DLQ that is not full and has no consumer. If you marked its DLQ, set this queue as the default destination.</source>
         <translation>Sie braucht eine DLQ, die nicht voll ist und keinen Consumer hat. Haben Sie ihre DLQ markiert, legen Sie diese Queue als Standardziel fest.</translation>
+    </message>
+    <message>
+        <source>“%1” has no consumer</source>
+        <translation>„%1“ hat keinen Consumer</translation>
+    </message>
+    <message>
+        <source>group “%1” has no members</source>
+        <translation>Gruppe „%1“ hat keine Mitglieder</translation>
+    </message>
+    <message>
+        <source>Start the consumer, or delete the group if it is unused.</source>
+        <translation>Starten Sie den Consumer, oder löschen Sie die Gruppe, falls sie nicht verwendet wird.</translation>
+    </message>
+    <message>
+        <source>Check again when no other client holds them. A FIFO queue shows only ten messages of each group.</source>
+        <translation>Prüfen Sie erneut, wenn kein anderer Client sie hält. Eine FIFO-Queue zeigt nur zehn Nachrichten je Gruppe.</translation>
     </message>
 </context>
 <context>
@@ -16092,6 +16119,10 @@ Nicht verfügbar: %2</translation>
         <source>Preserve order</source>
         <translation>Reihenfolge beibehalten</translation>
     </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PaneNavigator</name>
@@ -19508,6 +19539,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Alarmregel wird nicht ausgewertet. Nicht verbunden: %1.</numerusform>
             <numerusform>%Ln Alarmregeln werden nicht ausgewertet. Nicht verbunden: %1.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>These alert rules cannot fire, because their queue is missing or not a DLQ: %1.</source>
+        <translation>Diese Alarmregeln können nicht auslösen, weil ihre Queue fehlt oder keine DLQ ist: %1.</translation>
     </message>
 </context>
 <context>

@@ -290,6 +290,13 @@
             <numerusform>The rate limit or canary makes this about %Ln passes over “%1”. Each pause adds one.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>A crash or a lost connection can leave the outcome of up to %Ln message(s) unknown. A lower concurrency leaves fewer.</source>
+        <translation>
+            <numerusform>A crash or a lost connection can leave the outcome of up to %Ln message unknown. A lower concurrency leaves fewer.</numerusform>
+            <numerusform>A crash or a lost connection can leave the outcome of up to %Ln messages unknown. A lower concurrency leaves fewer.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>RabbitPreview</name>

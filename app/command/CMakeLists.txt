@@ -80,6 +80,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         connectionedits.h
         fixescommand.cpp
         fixescommand.h
+        groupcontinuation.cpp
+        groupcontinuation.h
         groupscommand.cpp
         letterfilter.cpp
         letterfilter.h

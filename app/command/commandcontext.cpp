@@ -62,6 +62,21 @@ QCoro::Task<Result<T>> withinKeychainLimit(CommandContext *context, QCoro::Task<
     co_return Result<T>(*wait->result);
 }
 
+//! Closing aborts the receives in flight, whose messages would stay hidden. So they get a few seconds to end.
+QCoro::Task<> releaseAndClose(CommandContext *context, Broker *broker)
+{
+    const QPointer<CommandContext> alive(context);
+    if (const Capabilities can = broker->info().capabilities;
+        can.removesByReceipt && can.settlement == Settlement::Delete) {
+        QTimer::singleShot(std::chrono::seconds(5), context, [broker] { broker->close(); });
+        const Unreleased unreleased = co_await broker->giveBack();
+        if (!alive)
+            co_return;
+        warnOfUnreleased(*context, unreleased);
+    }
+    broker->close();
+}
+
 //! A sentence and a space if the keychain failed. Empty if it only has no such entry.
 QString keychainFailure(const Result<Secret> &read)
 {
@@ -299,7 +314,7 @@ void CommandContext::interrupt()
         return;
     for (const auto &connection : m_connections) {
         if (connection->broker)
-            connection->broker->close();
+            releaseAndClose(this, connection->broker.get());
     }
 }
 

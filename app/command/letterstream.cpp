@@ -43,7 +43,8 @@ LetterStream::LetterStream(CommandContext &context, Broker &broker, const Letter
 bool LetterStream::isWholeList() const
 {
     const ReadRange range = queryForBroker(m_broker, m_query).range;
-    return !m_query.group && !range.since && !range.until && range.states != StateFilter::Handled;
+    return !m_query.group && m_query.onlyRow.isEmpty() && !range.since && !range.until
+        && range.states != StateFilter::Handled;
 }
 
 //! Every read records the repeat failures that it sees. A whole list also verifies the redrives from its DLQ.

@@ -23,6 +23,12 @@ class LetterStream
 public:
     LetterStream(CommandContext &context, Broker &broker, const LetterQuery &query, ReadAhead ahead = ReadAhead::None);
 
+    //! No other dead letter has its row ID, so a search for that ID can stop.
+    [[nodiscard]] static bool hasUniqueRowId(const DeadLetter &letter)
+    {
+        return letter.address.group.isEmpty() || letter.rowId != letter.messageId; // which all groups share
+    }
+
     [[nodiscard]] const Broker &broker() const { return m_broker; }
     //! With the queue's canonical name.
     [[nodiscard]] const LetterQuery &query() const { return m_query; }

@@ -34,7 +34,7 @@ std::vector<CommandOption> options()
 {
     return {
         {u"rate"_s, u"N"_s, u"Rate limit in messages per second; 0 for no limit."_s},
-        {u"at-once"_s, u"N"_s, u"Concurrency: requests in flight, 1 to 64."_s},
+        {u"at-once"_s, u"N"_s, u"Concurrency: requests in flight, 1 to 64. By default it follows the response time."_s},
         {u"attempts"_s, u"N"_s,
          u"Maximum attempts per message. Only failures known to have had no effect are retried."_s},
         {u"keep-order"_s,
@@ -68,8 +68,10 @@ std::expected<RunOptions, QString> apply(const CommandArguments &arguments, RunO
     }
     if (*rate)
         pace.perSecond = **rate > 0 ? *rate : std::nullopt;
-    if (*atOnce)
+    if (*atOnce) {
         pace.concurrency = int(**atOnce);
+        pace.isAutomatic = false;
+    }
     if (*attempts)
         pace.attempts = int(**attempts);
     pace.stopPartition = pace.stopPartition || arguments.has(u"stop-partition"_s);

@@ -118,6 +118,26 @@ QCoro::Task<ExitCode> keepPassed(CommandContext *context, Broker *broker, std::v
     co_return ExitCode::Done;
 }
 
+QString checkLimit(const QString &value)
+{
+    return typedvalue::count(value) > 0 ? QString() : u"a number, 1 or greater"_s;
+}
+
+bool listsOldestFirst(const Capabilities &can)
+{
+    return can.deadLetterQueues && !can.newestFirst;
+}
+
+//! --limit. The oldest are kept, so that none of them overtakes a message that stays.
+void keepOldest(const CommandArguments &arguments, const Capabilities &can, std::vector<DeadLetter> &letters)
+{
+    const qint64 limit = typedvalue::count(arguments.value(u"limit"_s)).value_or(std::ssize(letters));
+    if (const qint64 surplus = std::ssize(letters) - limit; surplus > 0) {
+        const auto first = listsOldestFirst(can) ? letters.end() - surplus : letters.begin();
+        letters.erase(first, first + surplus);
+    }
+}
+
 struct PlanListing
 {
     std::vector<DeadLetter> letters; //!< all that were read, without their content
@@ -202,7 +222,13 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
     const QString queue = context->arguments().words.constFirst();
     const auto ids = context->arguments().values(u"id"_s);
     QSet<QString> missing(ids.begin(), ids.end());
-    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    QSet<QString> unseen = missing;
+    LetterQuery query = queryOf(context->arguments());
+    // With a weak identity, only the whole queue shows whether a message is still unique.
+    const bool mayStop = !ids.isEmpty() && broker->info().capabilities.identity == Identity::Strong;
+    if (mayStop && ids.size() == 1)
+        query.onlyRow = ids.constFirst();
+    LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
     if (savedFix && savedFix->queue != stream.query().queue)
         co_return std::unexpected(context->out().fail(
             ExitCode::Usage,
@@ -216,12 +242,15 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
             listing->letters.push_back(std::move(letter));
         });
     }
+    if (const auto limit = typedvalue::count(context->arguments().value(u"limit"_s));
+        limit && listsOldestFirst(broker->info().capabilities) && ids.isEmpty() && !savedFix)
+        filter->setLimit(*limit);
     std::vector<DeadLetter> taken;
     const bool takesMessageId = broker->info().capabilities.deadLetterQueues;
     const auto isNamed = [&ids](const DeadLetter &letter) {
         return ids.isEmpty() || ids.contains(letter.rowId) || ids.contains(letter.transactionId);
     };
-    while (true) {
+    while (!mayStop || !unseen.isEmpty()) {
         auto page = co_await filter->next(&stream);
         if (!page)
             co_return std::unexpected(page.error());
@@ -230,6 +259,8 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
         for (DeadLetter &letter : *page) {
             if (!isNamed(letter) && (!takesMessageId || letter.messageId.isEmpty() || !ids.contains(letter.messageId)))
                 continue;
+            if (LetterStream::hasUniqueRowId(letter))
+                unseen.remove(letter.rowId);
             missing.remove(letter.rowId);
             missing.remove(letter.transactionId);
             taken.push_back(std::move(letter));
@@ -342,6 +373,7 @@ CommandPage planPage()
               CommandOption>{{u"action"_s, u"ACTION"_s, u"replay, republish, delete (or discard, remove) or push."_s},
                              {u"id"_s, u"ID"_s,
                               u"Only messages with this ID, transaction ID or message ID (see `show --help`)."_s, true},
+                             {u"limit"_s, u"N"_s, u"Only the N oldest of the selected messages."_s, false, checkLimit},
                              {u"passed-by"_s, u"GROUP"_s,
                               u"Only records that this consumer group of the dead-letter topic has passed. It may only have logged them."_s},
                              {u"change"_s, u"FILE"_s, u"Apply a change in the plan file's format."_s},
@@ -391,6 +423,7 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
         auto matching = lettersOfFix(context, &broker, *savedFix, std::move(*letters));
         letters = co_await matching;
     }
+    keepOldest(context->arguments(), broker.info().capabilities, *letters);
     if (head->action == RedriveAction::Replay && !broker.info().capabilities.can(Ability::Replay))
         context->out().warn(
             u"no-replay"_s,

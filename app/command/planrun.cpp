@@ -135,6 +135,16 @@ QCoro::Task<ExitCode> PlanRun::run()
     co_return code;
 }
 
+QSet<QString> PlanRun::copyIds() const
+{
+    QSet<QString> ids;
+    for (qsizetype row = 0; row < std::ssize(m_runner->plan().letters); ++row) {
+        if (const auto &verdict = m_runner->row(row).verdict)
+            ids.insert(verdict->newMessageId);
+    }
+    return ids;
+}
+
 void PlanRun::reportProgress()
 {
     const bool isWatching = m_runner->state() == RedriveRunner::State::Watching;

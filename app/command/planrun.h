@@ -31,6 +31,7 @@ public:
     //! Makes run() refuse a plan whose preview needs the user's confirmation.
     void requireConfirmation() { m_requiresConfirmation = true; }
     QCoro::Task<ExitCode> run();
+    [[nodiscard]] QSet<QString> copyIds() const; //!< after run(): the message IDs of the copies
 
 private:
     RedriveRunner *makeRunner(RedrivePlan plan);

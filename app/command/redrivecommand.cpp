@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "command/groupcontinuation.h"
 #include "command/paceoptions.h"
 #include "command/planopening.h"
 #include "command/samemessage.h"
@@ -22,6 +23,29 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+QCoro::Task<ExitCode> executePlan(CommandContext *context, CommandConnection *connection, SavedPlan plan)
+{
+    std::optional<GroupContinuation> groups;
+    if (context->arguments().has(u"whole-groups"_s))
+        groups.emplace(plan);
+    for (;;) {
+        PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, *connection, plan));
+        if (!context->arguments().has(u"yes-redrive-again"_s))
+            run.requireConfirmation();
+        const ExitCode code = co_await run.run();
+        if (!groups || code != ExitCode::Done || context->isInterrupted())
+            co_return code;
+        auto next = co_await groups->next(context, connection->broker.get(), run.copyIds());
+        if (!next || next->letters.empty())
+            co_return next.error_or(ExitCode::Done);
+        plan = *std::move(next);
+    }
+}
+
+} // namespace
 
 CommandPage redrivePage()
 {
@@ -75,6 +99,7 @@ CommandPage redrivePage()
                                                    u"Also run a plan with messages that have failed after three or "
                                                    "more redrives."_s},
                                                   skipoption::option(),
+                                                  GroupContinuation::option(),
                                                   samemessage::option(),
                                                   readAnywayOption(),
                                                   unlockOption()}
@@ -113,15 +138,17 @@ QCoro::Task<ExitCode> runRedrive(CommandContext *context)
     samemessage::choose(*context, connection, *plan);
     if (const ExitCode skipped = co_await skipoption::apply(context, &connection, &*plan); skipped != ExitCode::Done)
         co_return skipped;
+    if (context->arguments().has(u"whole-groups"_s)) {
+        if (const auto may = GroupContinuation::check(*context, connection.broker->info().capabilities, *plan);
+            may != ExitCode::Done)
+            co_return may;
+    }
     if (isTrial) {
         PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, connection, *plan));
         co_return co_await trial.run();
     }
     co_await RunKeeper::sweep(&context->journal());
-    PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, connection, *plan));
-    if (!context->arguments().has(u"yes-redrive-again"_s))
-        run.requireConfirmation();
-    co_return co_await run.run();
+    co_return co_await executePlan(context, &connection, *std::move(plan));
 }
 
 } // namespace dlo

@@ -73,6 +73,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
     LetterQuery query = queryOf(context->arguments());
     if (!context->arguments().has(u"state"_s) && broker->info().capabilities.readsRanges)
         query.range.states = StateFilter::All; // an ID names one message, handled or not
+    query.onlyRow = id;
     LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
     LetterFilter reading(*context);
     std::vector<DeadLetter> byRow;
@@ -81,7 +82,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
     std::vector<DeadLetter> byBareId;
     const QString bare = typedvalue::unwrapped(id);
     const bool takesMessageId = broker->info().capabilities.deadLetterQueues && !id.isEmpty();
-    while (true) {
+    while (!std::ranges::any_of(byRow, &LetterStream::hasUniqueRowId)) {
         auto letters = co_await reading.next(&stream);
         if (!letters)
             co_return std::unexpected(letters.error());

@@ -58,6 +58,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenpreview.h
         queen/queenprobe.cpp queen/queenprobe.h
         queen/queenpush.cpp queen/queenpush.h
+        queen/queenpusher.cpp queen/queenpusher.h
         queen/queentraces.cpp
         queen/queentraces.h
         queen/queenunlisted.cpp
@@ -99,6 +100,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         ezgh/ezghdescriptor.cpp
         ezgh/ezghlease.cpp
         ezgh/ezghlease.h
+        ezgh/ezghpreview.cpp
+        ezgh/ezghpreview.h
         ezgh/ezghmover.cpp
         ezgh/ezghmover.h
         ezgh/ezghpeeker.cpp
@@ -316,6 +319,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/rdfetcher.h
         kafka/rdproducer.cpp
         kafka/rdproducer.h
+        kafka/kafkatransport.cpp kafka/topicbatch.h
+        kafka/rdsampler.cpp kafka/rdsampler.h
         kafka/rdtransport.cpp
         kafka/rdtransport.h
         kafka/sharedread.h

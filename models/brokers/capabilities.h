@@ -130,6 +130,7 @@ struct Capabilities
     //! The broker re-writes JSON (keys sorted, decimals through a double): what is stored differs from what was sent.
     bool normalisesJson = false;
     Settlement settlement = Settlement::Delete;
+    int deletesPerRequest = 1; //!< with Settlement::Delete: how many overlapping calls can share a request
     //! Picks the letters that are marked as handled whatever \c settlement says, such as those of a stream. May be
     //! null.
     bool (*isSettledByMark)(const LetterKey &) = nullptr;

@@ -83,6 +83,7 @@ struct CopyRules
     std::array<Rule, std::size_t(Trait::TraitCount)> rules = {};
     bool isFindable = false; //!< Broker::copyFinder() can resolve an unknown outcome
     bool keepsOrder = false; //!< overlapping calls of Broker::push() are stored in their order
+    int perRequest = 1; //!< how many overlapping calls of Broker::push() can share a request or a connection
     //! The type that headers of another broker's types get. Empty: they are refused.
     QString foreignHeaderType = {};
     //! Added to each copy that has no row of this name. It makes the copy keep its time, and the journal records it.

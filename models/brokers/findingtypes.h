@@ -81,6 +81,12 @@ inline constexpr FindingType presenceUnchecked{
     .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the DLQ has changed since it was read.")};
+inline constexpr FindingType unknownAfterCrash{
+    .code = "unknown-after-crash",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "A crash or a lost connection can leave the outcome of up to %Ln message(s) unknown. "
+                                "A lower concurrency leaves fewer.")};
 
 // Order
 inline constexpr FindingType overtakes{
@@ -456,6 +462,7 @@ inline constexpr std::array all{&liveQueue,
                                 &notAtomic,
                                 &receivesOthers,
                                 &presenceUnchecked,
+                                &unknownAfterCrash,
                                 &overtakes,
                                 &orderAfterRedrive,
                                 &orderUnchecked,

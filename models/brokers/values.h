@@ -307,6 +307,8 @@ struct LetterQuery
     //! The person was told what reading does to this queue (Error "reading-moves-letters" of letters()) and wants it.
     bool whateverItDoes = false;
     ReadRange range = {};
+    //! If set, the caller wants only this dead letter. Where it is a valid row ID, a reader may leave out the others.
+    QString onlyRow = {};
 
     bool operator==(const LetterQuery &) const = default;
     //! Brokers ignore filters they do not know: each row is compared again here before anyone acts on it.

@@ -26,13 +26,33 @@ constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 24> headNames{
-    "format",         "version", "program",     "name",   "madeAtMs",         "who",      "brokerKey",
-    "broker",         "action",  "to",          "change", "reason",           "pace",     "knowsSentBefore",
-    "removeOriginal", "account", "sideEffects", "ids",    "payloadsAtBroker", "exchange", "routingKey",
-    "keepRetryState", "mapping", "plainText"};
+constexpr std::array<QByteArrayView, 25> headNames{"format",
+                                                   "version",
+                                                   "program",
+                                                   "name",
+                                                   "madeAtMs",
+                                                   "who",
+                                                   "brokerKey",
+                                                   "broker",
+                                                   "action",
+                                                   "to",
+                                                   "change",
+                                                   "reason",
+                                                   "pace",
+                                                   "knowsSentBefore",
+                                                   "removeOriginal",
+                                                   "account",
+                                                   "sideEffects",
+                                                   "ids",
+                                                   "payloadsAtBroker",
+                                                   "exchange",
+                                                   "routingKey",
+                                                   "keepRetryState",
+                                                   "mapping",
+                                                   "plainText",
+                                                   "automaticAtOnce"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24};
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25};
 //! In the order of RedriveAction, SideEffectPolicy and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
@@ -223,6 +243,8 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
         head.pace = readPace(reading, *pace);
     else
         of.note(Code::WrongMember, "pace");
+    // A script that edits pace.atOnce need not know this member.
+    head.pace.isAutomatic = of.integer("automaticAtOnce", 1, RunOptions::mostConcurrency) == head.pace.concurrency;
     const auto change = of.given("change");
     if (!change)
         return of.note(Code::WrongMember, "change");
@@ -238,6 +260,8 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 
 int versionOf(const PlanHead &head)
 {
+    if (head.pace.isAutomatic)
+        return 5;
     if (head.copy != CopyOptions())
         return 4;
     return head.payloadsAtBroker ? 3 : planfile::version;
@@ -284,6 +308,8 @@ QByteArray write(const PlanHead &head)
         appendFlag(out, "keepRetryState", true);
     if (!head.copy.mapping.isEmpty())
         appendText(out, "mapping", head.copy.mapping);
+    if (head.pace.isAutomatic)
+        appendNumber(out, "automaticAtOnce", head.pace.concurrency);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';

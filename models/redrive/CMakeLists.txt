@@ -16,6 +16,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preconditions.cpp
         preconditions.h
         preflight/brokercheck.cpp
+        preflight/interruptioncheck.cpp
+        preflight/interruptioncheck.h
         preflight/canarycheck.cpp
         preflight/canarycheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
@@ -94,6 +96,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/brokerrequests.h
         send/sendcontext.cpp
         send/sendcontext.h
+        send/concurrencylimit.cpp
+        send/concurrencylimit.h
         send/sendwindow.cpp
         send/sendwindow.h
         send/settlementprotocol.cpp

@@ -150,11 +150,19 @@ void RedriveLanes::offer(std::uint32_t lane)
         m_ready.emplace(offered.rows[offered.next], lane);
 }
 
+void RedriveLanes::enablePipelining(bool startsAlone)
+{
+    m_isPipelined = true;
+    const auto interrupted = startsAlone ? std::make_shared<bool>(true) : nullptr;
+    for (Lane &lane : m_lanes)
+        lane.isInterrupted = interrupted;
+}
+
 bool RedriveLanes::hasNext()
 {
     for (; !m_ready.empty(); m_ready.pop()) {
         Lane &lane = m_lanes[m_ready.top().second];
-        if (!lane.stopped && !(lane.inProgress > 0 && lane.isInterrupted && *lane.isInterrupted))
+        if (!lane.stopped && !lane.waitsFor && !(lane.inProgress > 0 && lane.isInterrupted && *lane.isInterrupted))
             return true;
         lane.isOffered = false;
     }
@@ -189,9 +197,17 @@ void RedriveLanes::ended(Row row)
         offer(m_laneOf[row]);
 }
 
+void RedriveLanes::waitFor(Row row)
+{
+    if (m_isPipelined)
+        m_lanes[m_laneOf[row]].waitsFor = row;
+}
+
 void RedriveLanes::requeue(Row row)
 {
     Lane &lane = m_lanes[m_laneOf[row]];
+    if (lane.waitsFor == row)
+        lane.waitsFor.reset();
     std::size_t at = --lane.next;
     for (; at + 1 < lane.rows.size() && m_placeOf[lane.rows[at + 1]] < m_placeOf[row]; ++at)
         lane.rows[at] = lane.rows[at + 1];

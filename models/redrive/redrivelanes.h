@@ -47,12 +47,15 @@ public:
     //! A row from next() has come to its end, so that the one behind it may go.
     void ended(Row row);
     //! From now on, a lane gives its rows without waiting for the earlier ones to end, until it is interrupted.
-    void enablePipelining() { m_isPipelined = true; }
+    //! With \a startsAlone, the first row of each lane must end first.
+    void enablePipelining(bool startsAlone);
     [[nodiscard]] bool isPipelined() const { return m_isPipelined; }
     //! Action::isLaneInterrupted for a row that next() has just given. Null without pipelining.
     [[nodiscard]] std::shared_ptr<bool> interruptionOf(Row row) const { return m_lanes[m_laneOf[row]].isInterrupted; }
     //! next() gives \a row again, before the later rows of its lane. Does not replace ended().
     void requeue(Row row);
+    //! \a row cannot be sent yet. With pipelining, its lane gives no more rows until it is requeued.
+    void waitFor(Row row);
 
     void noteNotSent(Row row);
     void noteSent(Row row);
@@ -77,6 +80,7 @@ private:
         int inProgress = 0;
         std::uint32_t sentUpTo = 0; //!< the place of the latest row that was sent
         std::shared_ptr<bool> isInterrupted = nullptr;
+        std::optional<Row> waitsFor = std::nullopt;
     };
     using Head = std::pair<Row, std::uint32_t>; //!< and its lane
     void fill(const PlannedLetters &letters, bool apart, Order order);

@@ -24,7 +24,7 @@ QString partitionNumber(const DeadLetter &letter, const Destination &to)
 RunOptions defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
                        const std::vector<Queue> &queues, const std::optional<Destination> &to)
 {
-    RunOptions pace;
+    RunOptions pace{.isAutomatic = true};
     pace.stopPartition = needOrder(can, letters, queues, to);
     const bool hasOrder = !can.deadLetterQueues || can.numbersPartitions || can.listsInQueueOrder;
     pace.keepOrder = pace.stopPartition || (action != RedriveAction::Remove && hasOrder);

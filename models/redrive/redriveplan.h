@@ -47,6 +47,8 @@ struct RunOptions
 {
     static constexpr int mostConcurrency = 64;
     int concurrency = 8; //!< requests under way, 1 to mostConcurrency
+    //! \c concurrency is only the start: SendWindow follows the broker's response time.
+    bool isAutomatic = false;
     //! Letters a second; exact within 5 % over two seconds or longer, as long as the broker keeps up. Above 0.
     std::optional<double> perSecond = std::nullopt;
     //! The messages of one partition are sent oldest first.
@@ -59,9 +61,9 @@ struct RunOptions
     std::optional<Canary> canary = std::nullopt;
 };
 
-//! How a new plan starts out: in order wherever the broker has one, FIFO groups stopping at a failure, and fewer
-//! requests in flight where a crash would leave them for a person to settle. Goes through all \a letters. \a queues:
-//! see needOrder().
+//! How a new plan starts out: in order wherever the broker has one, FIFO groups stopping at a failure, and an automatic
+//! concurrency that starts lower where a crash leaves outcomes to resolve by hand. Goes through all \a letters.
+//! \a queues: see needOrder().
 [[nodiscard]] RunOptions defaultPace(RedriveAction action, const Capabilities &can, const PlannedLetters &letters,
                                      const std::vector<Queue> &queues = {},
                                      const std::optional<Destination> &to = std::nullopt);

@@ -66,14 +66,6 @@ bool removesOthers(const RedrivePlan &plan, const Broker *broker)
         && preconditions::reach(broker->info().capabilities, plan.action, plan.removeOriginal) != RemovalReach::RowOnly;
 }
 
-SendWindow::RecoveryMode recoveryModeOf(const RedrivePlan &plan, const Broker *broker)
-{
-    if (broker && broker->info().capabilities.pushed.isFindable)
-        return SendWindow::RecoveryMode::OneScan;
-    const bool resolvable = !broker || preconditions::isDoubtResolvable(broker->info().capabilities, plan.action);
-    return resolvable ? SendWindow::RecoveryMode::OneByOne : SendWindow::RecoveryMode::Manual;
-}
-
 //! Any thread.
 void makeRequest(Action &action, const RedrivePlan &plan, const RepublishRules &rules)
 {
@@ -191,8 +183,10 @@ QCoro::Task<> RedriveRunner::prepare()
     broker = m_redriver.broker();
     // Stopping at the first failure needs each response before the next request.
     if (broker && broker->info().capabilities.pushed.keepsOrder && m_plan->pushes() && m_plan->pace.keepOrder
-        && !m_plan->pace.stopPartition)
-        lanes.enablePipelining();
+        && !m_plan->pace.stopPartition) {
+        // Where nothing is held, only the first delete can show that a colleague is sending the same messages.
+        lanes.enablePipelining(broker->info().capabilities.settlement == Settlement::Delete && m_plan->removeOriginal);
+    }
     m_scheduler = std::make_unique<RunScheduler>(std::move(lanes));
     m_order = std::make_unique<OrderTracker>(*m_plan, m_scheduler->lanes(), *m_tally);
     pump();
@@ -352,7 +346,8 @@ bool RedriveRunner::mayLaunch() const
 Batch RedriveRunner::takeBatch()
 {
     const Broker *broker = m_redriver.broker();
-    m_window->setRecoveryMode(recoveryModeOf(*m_plan, broker));
+    if (broker)
+        m_window->setBroker(broker->info().capabilities, m_plan->action);
     const bool isExclusive = sharesIds(*m_plan, broker) || removesOthers(*m_plan, broker);
     Batch batch;
     for (int left = std::min(maxLaunches, maxUnsent() - m_sender->unsent());
@@ -370,7 +365,7 @@ Batch RedriveRunner::takeBatch()
             action.request.letter = m_plan->letters[*row];
             action.row = *row;
             action.isLaneInterrupted = m_scheduler->lanes().interruptionOf(*row);
-            if (m_plan->pace.keepOrder && !m_plan->pace.stopPartition && !action.isLaneInterrupted) {
+            if (m_plan->pace.keepOrder && !action.isLaneInterrupted) {
                 action.onStored = [self = QPointer(this), row = *row] {
                     if (self)
                         self->releaseLane(row);
@@ -419,7 +414,7 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
     m_sender->add(batch);
 }
 
-//! The next message is journalled in the same commit as the outcome of this one.
+//! The next message does not wait for the delete of this one, and is journalled in the same commit as its result.
 void RedriveRunner::releaseLane(Row row)
 {
     if (m_tally->row(row).state != RowState::UnderWay)
@@ -526,7 +521,7 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
 {
     m_tally->put(row, state, why);
     m_tally->noteEnded(m_clock->now());
-    m_order->noteEnded(row, recoveryModeOf(*m_plan, m_redriver.broker()) != SendWindow::RecoveryMode::Manual);
+    m_order->noteEnded(row, !m_window->isResolvedManually());
     if (m_tally->row(row).attempts == 0 || why.code == VerdictCode::SentBefore)
         return; // nothing was tried
     if (m_canary->phase() == CanaryTrial::Phase::Sending)

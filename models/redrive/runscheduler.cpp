@@ -39,6 +39,7 @@ bool RunScheduler::lockMessage(const LetterKey &letter, Row row)
         return true;
     }
     found->push_back(row);
+    m_lanes.waitFor(row);
     return false;
 }
 

@@ -477,12 +477,72 @@ class NewerQueenTest(unittest.TestCase):
         self.start()
         for n in range(3):
             self.dead_letter(n)
-        answers = iter([None, (504, {})])
+        answers = iter([(504, {})])
         self.answer = lambda request: request.route == "push" and next(answers, None)
         self.redrive("republish", code=7)
+        self.assertEqual(self.arrived(), [])
         self.dlo("resolve", "--all")
         self.dlo("resume", "1")
         self.assertEqual(self.arrived(), [0, 1, 2])
+
+    def republish_in_batches(self, count, on_batch, code):
+        """`on_batch` answers the first push with several items. Returns the number of items in each push."""
+        self.start()
+        for n in range(count):
+            self.dead_letter(n)
+        sizes = []
+
+        def answer(request):
+            if request.route != "push":
+                return None
+            sizes.append(len(json.loads(request.body)["items"]))
+            is_first = sizes[-1] > 1 and max(sizes[:-1], default=1) == 1
+            return on_batch(request) if is_first else None
+
+        self.answer = answer
+        self.redrive("republish", code=code)
+        return sizes
+
+    def test_one_partition_is_pushed_in_batches(self):
+        sizes = self.republish_in_batches(60, lambda request: None, 0)
+        self.assertEqual(self.arrived(), list(range(60)))
+        self.assertLess(len(sizes), 30)
+
+    def test_refused_batch_is_sent_item_by_item(self):
+        self.republish_in_batches(30, lambda request: (400, {"error": "bad item"}), 0)
+        self.assertEqual(self.arrived(), list(range(30)))
+
+    def test_throttled_batch_keeps_its_place(self):
+        self.republish_in_batches(30, lambda request: (429, {}), 0)
+        self.assertEqual(self.arrived(), list(range(30)))
+
+    def test_lost_response_to_a_batch(self):
+        self.republish_in_batches(
+            30, lambda request: request.forward() and (504, {}), 7
+        )
+        self.dlo("resolve", "--all")
+        self.dlo("resume", "1")
+        self.assertEqual(self.arrived(), list(range(30)))
+        self.assertEqual(self.rows("list", "orders"), [])
+
+    def test_partly_refused_batch_keeps_that_dead_letter(self):
+        def refuse_first(request):
+            refused, *rest = json.loads(request.body)["items"]
+            self.refused = refused["payload"]
+            status, results = self.call("POST", request.path, {"items": rest})
+            return status, [{"status": "error", "error": "no"}, *results]
+
+        self.republish_in_batches(30, refuse_first, 6)
+        self.assertEqual(self.arrived(), [n for n in range(30) if n != self.refused])
+        [left] = self.rows("list", "orders", "--decrypted")
+        self.assertEqual(left["payload"], str(self.refused))
+
+    def test_limit_takes_the_oldest(self):
+        self.start()
+        for n in range(5):
+            self.dead_letter(n)
+        self.redrive("replay", "--limit", "2")
+        self.assertEqual(self.arrived(), [0, 1])
 
     def test_replay_pauses_for_a_second_operator(self):
         self.start("pg-1.3")

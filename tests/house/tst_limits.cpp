@@ -47,7 +47,7 @@ const QList<std::pair<QString, QString>> limitRows{
     {u"Secret on standard input"_s, u"../app/command/connectionedits.cpp:longestSecret"_s},
     {u"HTTP response"_s,
      u"core/httpmessage.h:maxBody brokers/sqs/sqslink.cpp:longestAnswer brokers/ezgh/ezghlink.cpp:longestPage"_s},
-    {u"Response to a write on Queen"_s, u"brokers/queen/queenclient.cpp:longestChangeAnswer"_s},
+    {u"Response to a write on Queen"_s, u"brokers/queen/queenlink.cpp:longestResponse"_s},
     {u"Response with credentials"_s,
      u"brokers/sqs/awstokens.cpp:longestAnswer brokers/kafka/oauthtokens.cpp:maxBody"_s},
     {u"RabbitMQ message"_s,

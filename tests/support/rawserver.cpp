@@ -65,6 +65,9 @@ private:
         case RawStep::Kind::Write:
             m_socket->write(step.bytes);
             return true;
+        case RawStep::Kind::Respond:
+            m_socket->write(m_server.m_responder(m_server.m_requests.back()));
+            return true;
         case RawStep::Kind::Flood:
             if (m_socket->bytesToWrite() == 0)
                 m_socket->write(step.bytes);
@@ -145,6 +148,12 @@ RawServer &RawServer::then(RawScript script)
 {
     m_scripts.push_back(std::move(script));
     return *this;
+}
+
+void RawServer::respondWith(std::function<QByteArray(const RawRequest &)> responder)
+{
+    m_responder = std::move(responder);
+    always({RawStep::read(), {RawStep::Kind::Respond}, RawStep::close()});
 }
 
 RawServer &RawServer::always(RawScript script)

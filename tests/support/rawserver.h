@@ -41,6 +41,7 @@ struct RawStep
     {
         Read, //!< waits for a whole request and records it
         Write, //!< writes bytes
+        Respond, //!< writes what RawServer::respondWith() gives for the last request
         Flood, //!< writes bytes again and again until the other side goes
         Wait, //!< waits for RawServer::release()
         Close, //!< ends the connection properly
@@ -73,6 +74,8 @@ public:
 
     RawServer &then(RawScript script);
     RawServer &always(RawScript script);
+    //! Instead of always(), for requests that come in no fixed order: one response for each connection.
+    void respondWith(std::function<QByteArray(const RawRequest &)> responder);
 
     //! http(s)://127.0.0.1:port + path.
     [[nodiscard]] QUrl url(const QByteArray &path = "/") const;
@@ -101,6 +104,7 @@ private:
     bool m_tls = false;
     std::deque<RawScript> m_scripts;
     RawScript m_always{RawStep::close()};
+    std::function<QByteArray(const RawRequest &)> m_responder;
     std::vector<RawRequest> m_requests;
     std::vector<std::unique_ptr<Connection>> m_open;
     int m_connections = 0;

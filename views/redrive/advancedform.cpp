@@ -173,7 +173,6 @@ void AdvancedForm::setDefaults(const RunOptions &suggested)
 {
     m_defaults.keepOrder = suggested.keepOrder;
     m_defaults.stopPartition = suggested.stopPartition;
-    m_defaults.concurrency = std::min(m_defaults.concurrency, suggested.concurrency);
     summarise();
 }
 

@@ -35,7 +35,7 @@ public:
     void setDestination(const std::optional<Destination> &to);
     [[nodiscard]] RunOptions pace() const;
     void setPace(const RunOptions &pace);
-    //! Takes order and concurrency from \a suggested as the defaults that the heading compares with.
+    //! Takes the order from \a suggested as the defaults that the heading compares with.
     void setDefaults(const RunOptions &suggested);
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
     //! Why the settings cannot be used; empty if they can.

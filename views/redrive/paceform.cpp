@@ -45,7 +45,7 @@ void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 
 PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     : QWidget(parent)
-    , m_atOnce(spinBox(this, "paceAtOnce", 1, RunOptions::mostConcurrency, RunOptions().concurrency))
+    , m_atOnce(spinBox(this, "paceAtOnce", 0, RunOptions::mostConcurrency, 0))
     , m_limited(checkBox("paceLimited"_L1, tr("Rate li&mit:"), this))
     , m_perSecond(spinBox(this, "pacePerSecond", 1, 10'000, 50))
     , m_failures(checkBox("paceFailures"_L1, tr("Pause if the error rate exceeds"), this))
@@ -57,6 +57,7 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     , m_firstSeconds(spinBox(this, "paceFirstSeconds", 1, 3600, 30))
 {
     setObjectName("paceForm"_L1);
+    m_atOnce->setSpecialValueText(tr("Automatic"));
     m_failures->setChecked(true);
     m_share->setSuffix(tr("%", "suffix of a percentage"));
     auto *atOnce = labelFor(m_atOnce, tr("Co&ncurrency:"));
@@ -95,7 +96,7 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
 
 void PaceForm::setPace(const RunOptions &pace)
 {
-    m_atOnce->setValue(pace.concurrency);
+    m_atOnce->setValue(pace.isAutomatic ? 0 : pace.concurrency);
     m_limited->setChecked(pace.perSecond.has_value());
     if (pace.perSecond)
         m_perSecond->setValue(int(std::lround(std::min(*pace.perSecond, 1e6))));
@@ -137,7 +138,8 @@ RunOptions PaceForm::pace() const
 RunOptions PaceForm::shown() const
 {
     RunOptions pace;
-    pace.concurrency = m_atOnce->value();
+    pace.isAutomatic = m_atOnce->value() == 0;
+    pace.concurrency = pace.isAutomatic ? m_given.concurrency : m_atOnce->value();
     if (m_limited->isChecked())
         pace.perSecond = m_perSecond->value();
     pace.keepOrder = m_order->isChecked();

@@ -453,7 +453,9 @@ void PlanDialog::takeDefaults()
     auto pace = m_advanced->pace();
     pace.keepOrder = m_scope->pace.keepOrder;
     pace.stopPartition = m_scope->pace.stopPartition;
-    pace.concurrency = std::min(pace.concurrency, m_scope->pace.concurrency);
+    pace.isAutomatic = pace.isAutomatic || m_isFromFile;
+    if (pace.isAutomatic)
+        pace.concurrency = m_scope->pace.concurrency;
     m_advanced->setPace(pace);
 
     const PlanTotals &totals = m_scope->totals;

@@ -105,7 +105,7 @@ QString sameMessage(qsizetype letters)
 QStringList differences(const RunOptions &pace, const RunOptions &defaults)
 {
     QStringList parts;
-    if (pace.concurrency != defaults.concurrency)
+    if (!pace.isAutomatic)
         parts.append(Tr::tr("concurrency %1").arg(number(pace.concurrency)));
     if (pace.perSecond)
         parts.append(Tr::tr("at most %1 msg/s").arg(QLocale().toString(*pace.perSecond)));

@@ -8,6 +8,7 @@
 #include "brokers/ezgh/ezghlease.h"
 #include "brokers/ezgh/ezghmessages.h"
 #include "brokers/ezgh/ezghmover.h"
+#include "brokers/ezgh/ezghpreview.h"
 #include "brokers/ezgh/ezghsender.h"
 #include "brokers/failures/failurereader.h"
 #include "brokers/sourceresolver.h"
@@ -70,6 +71,11 @@ std::shared_ptr<LetterReader> EzghClient::read(LetterQuery query, [[maybe_unused
 QCoro::Task<Result<LetterPage>> EzghClient::letters(LetterQuery query, LetterCursor cursor)
 {
     return m_peeker->letters(std::move(query), std::move(cursor));
+}
+
+std::shared_ptr<ActionPreview> EzghClient::preview()
+{
+    return std::make_shared<EzghPreview>(m_ezgh);
 }
 
 QCoro::Task<Result<PushReceipt>> EzghClient::push(PushItem item)

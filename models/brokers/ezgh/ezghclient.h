@@ -43,6 +43,7 @@ public:
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
     [[nodiscard]] std::shared_ptr<Lease> lease() override { return m_lease; }
+    [[nodiscard]] std::shared_ptr<ActionPreview> preview() override;
     //! Only once the user has confirmed the call.
     QCoro::Task<Result<PurgeReceipt>> purge(QString queue, std::optional<QString> group) override;
     QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy) override;

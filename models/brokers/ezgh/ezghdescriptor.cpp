@@ -5,6 +5,7 @@
 
 #include "brokers/endpointoptions.h"
 #include "brokers/ezgh/ezghclient.h"
+#include "brokers/ezgh/ezghpreview.h"
 #include "brokers/typedcredential.h"
 #include "core/errorcode.h"
 
@@ -23,6 +24,7 @@ public:
     QString id() const override { return u"ezgh"_s; }
     QString name() const override { return u"EZGH Cloud"_s; }
     bool sharesAddress() const override { return true; }
+    std::span<const FindingType *const> findingTypes() const override { return findings::all; }
     QList<CredentialKind> credentialKinds() const override { return {CredentialKind::ApiKey}; }
 
     Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const override

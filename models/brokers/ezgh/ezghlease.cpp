@@ -14,16 +14,22 @@ namespace dlo::ezgh {
 
 namespace {
 
-//! So many messages are held while one of them is looked for, each for so long; then they are given back by themselves.
+using namespace std::chrono_literals;
+
 constexpr int mostOfABatch = 10;
-constexpr int mostBatches = 1000;
-constexpr int heldSeconds = 20;
+constexpr qint64 mostReceivers = 32;
+constexpr std::chrono::seconds shortestHold{20};
 //! A receipt is not used when it might run out on the way.
-constexpr std::chrono::seconds receiptLife{heldSeconds - 5};
-//! Timers may end early, and clocks differ: who asks too soon takes their own hold for that of another.
-constexpr std::chrono::seconds surelyVisible{heldSeconds + 1};
+constexpr std::chrono::seconds receiptMargin{5};
 //! Of peeks that look whether a message is still there.
 constexpr int mostPages = 20;
+
+//! What a search has received must stay hidden until it ends, or the search would begin again.
+std::chrono::seconds holdFor(qint64 depth)
+{
+    constexpr qint64 receivedPerSecond = 250; // on a slow link
+    return shortestHold + std::chrono::seconds(std::min(depth, EzghLease::reach) / receivedPerSecond);
+}
 
 } // namespace
 
@@ -41,12 +47,14 @@ QCoro::Task<Result<Reservation>> EzghLease::reserve(DeadLetter letter)
     if (isHeld(queueId, letter.messageId))
         co_return Reservation::Held;
     // One at a time: each would hide from the others what they look for.
+    ++m_wanted;
     co_await Turns::enter(m_searches);
     Result<Reservation> held = Reservation::Held;
     if (m_ezgh->link.isClosed())
         held = fail(closedError());
     else if (!isHeld(queueId, letter.messageId))
         held = co_await hold(queueId, letter.messageId);
+    --m_wanted;
     Turns::leave(m_searches);
     if (!held)
         held.error().mayHaveHappened = false; // a receive deletes nothing
@@ -89,7 +97,8 @@ QCoro::Task<Result<Reservation>> EzghLease::hold(QString queueId, QString messag
     if (!known)
         co_return fail(known.error());
     // Each receive counts, and what was received too often would be moved on.
-    if (const auto *row = (*known)->find(queueId); row && row->redrive)
+    const QueueRow row = (*known)->find(queueId) ? *(*known)->find(queueId) : QueueRow();
+    if (row.redrive)
         co_return fail(rejected(ErrorCode::ReadingMovesLetters));
     const auto now = m_ezgh->link.clock().now();
     m_receipts.removeIf([now](const auto &each) { return each.value().visibleAt <= now; });
@@ -97,37 +106,64 @@ QCoro::Task<Result<Reservation>> EzghLease::hold(QString queueId, QString messag
         co_await m_ezgh->link.clock().wait(m_receipts.take({queueId, messageId}).visibleAt - now);
     if (m_ezgh->link.isClosed())
         co_return fail(closedError());
-    const auto end = m_ezgh->link.clock().now() + receiptLife; // soon after, the first would come again
-    for (int batch = 0; batch < mostBatches && m_ezgh->link.clock().now() < end; ++batch) {
-        const auto count = co_await receive(queueId, messageId);
-        if (!count)
-            co_return fail(count.error());
+    // A search that ends with its first round, as most of a run's do, hides nothing for long.
+    std::chrono::seconds hidden = shortestHold;
+    const auto end = m_ezgh->link.clock().now() + holdFor(row.messages.value_or(reach)) - receiptMargin;
+    qint64 receivers = std::clamp<qint64>(m_wanted / mostOfABatch, 1, mostReceivers);
+    for (qint64 received = 0; received < reach + mostOfABatch * mostReceivers && m_ezgh->link.clock().now() < end;) {
+        const auto count = co_await receiveMany(queueId, messageId, receivers, hidden);
         if (isHeld(queueId, messageId))
             co_return Reservation::Held;
+        if (!count)
+            co_return fail(count.error());
         if (*count == 0)
             co_return co_await notHeld(queueId, messageId);
+        received += *count;
+        receivers = std::clamp<qint64>(*count / mostOfABatch * 2, 1, mostReceivers);
+        hidden = holdFor(row.messages.value_or(received * 8));
     }
     co_return fail({.kind = ErrorKind::Conflict, .code = ErrorCode::NotReached});
 }
 
+//! How many came. Throttled requests are an error only if nothing did.
+QCoro::Task<Result<qint64>> EzghLease::receiveMany(QString queueId, QString wanted, qint64 requests,
+                                                   std::chrono::seconds hidden)
+{
+    std::vector<QCoro::Task<Result<size_t>>> pending;
+    while (std::ssize(pending) < requests)
+        pending.push_back(receive(queueId, wanted, hidden));
+    qint64 received = 0;
+    std::optional<Error> error;
+    for (const auto &each : pending) {
+        const auto count = co_await each;
+        received += qint64(count.value_or(0));
+        if (!count && (!error || error->kind == ErrorKind::RateLimited))
+            error = count.error();
+    }
+    if (error && (error->kind != ErrorKind::RateLimited || received == 0))
+        co_return fail(*error);
+    co_return received;
+}
+
 //! One batch; how many came.
-QCoro::Task<Result<size_t>> EzghLease::receive(QString queueId, QString wanted)
+QCoro::Task<Result<size_t>> EzghLease::receive(QString queueId, QString wanted, std::chrono::seconds hidden)
 {
     const auto asked = m_ezgh->link.clock().now();
-    const auto response
-        = co_await m_ezgh->link.send(m_ezgh->link.routes().receive, {.queue = queueId}, {},
-                                     writeReceive(mostOfABatch, heldSeconds, m_ezgh->link.routes()), Intent::Change);
+    const auto response = co_await m_ezgh->link.send(
+        m_ezgh->link.routes().receive, {.queue = queueId}, {},
+        writeReceive(mostOfABatch, int(hidden.count()), m_ezgh->link.routes()), Intent::Change);
     if (!response)
         co_return fail(response.error());
     const auto received = readReceived(*response, m_ezgh->link.routes());
     if (!received)
         co_return fail(received.error());
-    const auto visibleAt = m_ezgh->link.clock().now() + surelyVisible;
+    // Timers may end early and clocks differ. Asking too soon would take our own hold for another client's.
+    const auto visibleAt = m_ezgh->link.clock().now() + hidden + 1s;
     for (const Held &each : *received) {
         if (each.receipt.isEmpty() && each.messageId == wanted)
             co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::WrongMember});
         if (!each.receipt.isEmpty())
-            m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + receiptLife, visibleAt});
+            m_receipts.insert({queueId, each.messageId}, {each.receipt, asked + hidden - receiptMargin, visibleAt});
     }
     co_return received->size();
 }

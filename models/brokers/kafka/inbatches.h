@@ -10,17 +10,17 @@
 
 namespace dlo::kafka {
 
-inline constexpr qsizetype requestsAtOnce = 8;
+inline constexpr qsizetype requestsAtOnce = 500; //!< the transport combines or queues them
 
-//! The results of \a start for each of \a topics, in order, with a few requests in flight at a time.
-template <typename T, typename Start>
-QCoro::Task<std::vector<T>> inBatches(QStringList topics, Start start)
+//! The results of \a start for each of \a topics, in order, with a bounded number of calls at a time.
+template <typename T, typename Topics, typename Start>
+QCoro::Task<std::vector<T>> inBatches(Topics topics, Start start, qsizetype atOnce = requestsAtOnce)
 {
     std::vector<T> results;
-    for (qsizetype first = 0; first < topics.size(); first += requestsAtOnce) {
+    for (auto next = topics.cbegin(); next != topics.cend();) {
         std::vector<QCoro::Task<T>> batch;
-        for (const QString &topic : topics.mid(first, requestsAtOnce))
-            batch.push_back(start(topic));
+        for (; next != topics.cend() && std::ssize(batch) < atOnce; ++next)
+            batch.push_back(start(*next));
         for (auto &task : batch)
             results.push_back(co_await task);
     }

@@ -63,24 +63,18 @@ QStringList deadLetterNames(const std::vector<Queue> &queues)
 QCoro::Task<Result<RecordOrigins>> fetchOrigins(std::shared_ptr<KafkaConnection> kafka, QString topic,
                                                 std::vector<OffsetRange> ranges)
 {
-    constexpr qsizetype mostRecords = 64;
-    constexpr qsizetype mostBytes = qsizetype(1024) * 1024;
-    const auto fetch = kafka->transport->fetch(topic, ranges);
+    auto records = co_await kafka->transport->fetchFew(topic, ranges);
+    if (!records)
+        co_return fail(records.error());
     RecordOrigins origins;
-    for (bool atEnd = false; !atEnd;) {
-        auto step = co_await fetch->next(mostRecords, mostBytes);
-        if (!step)
-            co_return fail(step.error());
-        atEnd = step->atEnd;
-        for (Record &record : step->records) {
-            origins.namesOtherTopic = origins.namesOtherTopic || namesOtherTopic(record, topic);
-            record.value = QByteArray(); // only headers count, so nothing large is parsed here
-            const DeadLetter letter = toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()});
-            // A pipeline that forwards records may name their topic too.
-            const bool mayBeForwarded = letter.error.isEmpty() && findHeader(letter.headers, "x-original-topic"_L1)
-                && kafka->failureRules().mappingDigest().isEmpty() && !soundsLikeFailures({.name = topic});
-            origins.stated += isTopicName(letter.sourceQueue) && !mayBeForwarded ? letter.sourceQueue : QString();
-        }
+    for (Record &record : *records) {
+        origins.namesOtherTopic = origins.namesOtherTopic || namesOtherTopic(record, topic);
+        record.value = QByteArray(); // only headers count, so nothing large is parsed here
+        const DeadLetter letter = toLetter(std::move(record), {.topic = {topic}, .rules = kafka->failureRules()});
+        // A pipeline that forwards records may name their topic too.
+        const bool mayBeForwarded = letter.error.isEmpty() && findHeader(letter.headers, "x-original-topic"_L1)
+            && kafka->failureRules().mappingDigest().isEmpty() && !soundsLikeFailures({.name = topic});
+        origins.stated += isTopicName(letter.sourceQueue) && !mayBeForwarded ? letter.sourceQueue : QString();
     }
     co_return origins;
 }
@@ -140,7 +134,7 @@ KafkaCatalogue::KafkaCatalogue(std::shared_ptr<KafkaConnection> kafka, const QMa
 { }
 
 QStringList KafkaCatalogue::dueForSampling(const std::vector<Queue> &queues, Freshness freshness,
-                                           const std::optional<QStringList> &only) const
+                                           const std::optional<QStringList> &only, Purpose purpose) const
 {
     std::vector<std::tuple<qint64, bool, QString>> due; // the longest unseen first, then the likeliest
     for (const Queue &queue : queues) {
@@ -149,6 +143,8 @@ QStringList KafkaCatalogue::dueForSampling(const std::vector<Queue> &queues, Fre
         const Sample last = m_samples.value(queue.name);
         const bool named = only && only->contains(queue.name);
         const bool stale = last.next.hasExpired() || (last.toldNothing && freshness == Freshness::Fresh);
+        if (purpose == Purpose::Role && (!named || queue.isDeadLetterQueue()))
+            continue;
         if (named && stale)
             due.emplace_back(-1, false, queue.name);
         else if (only ? queue.isDeadLetterQueue() && last.number == 0 : stale)
@@ -194,7 +190,7 @@ QCoro::Task<> KafkaCatalogue::sample(QStringList topics)
 }
 
 QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::discoverInTurn(Freshness freshness, DeadLetterMarks marks,
-                                                                       std::optional<QStringList> only)
+                                                                       std::optional<QStringList> only, Purpose purpose)
 {
     if (freshness == Freshness::Fresh || m_topicsValid.hasExpired()) {
         auto topics = co_await m_kafka->transport->topics();
@@ -211,7 +207,7 @@ QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::discoverInTurn(Freshness
         m_queues = m_roles.classify(m_topics, m_seen);
         applyDeadLetterMarks(m_queues, marks);
         const HeaderSources before = m_seen;
-        co_await sample(dueForSampling(m_queues, freshness, only));
+        co_await sample(dueForSampling(m_queues, freshness, only, purpose));
         if (m_seen != before)
             m_queues = m_roles.classify(m_topics, m_seen);
     }
@@ -226,11 +222,11 @@ QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::discoverInTurn(Freshness
 }
 
 QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::discover(Freshness freshness, DeadLetterMarks marks,
-                                                                 std::optional<QStringList> only)
+                                                                 std::optional<QStringList> only, Purpose purpose)
 {
     const auto self = shared_from_this();
     co_await Turns::enter(m_turns);
-    auto queues = co_await discoverInTurn(freshness, marks, only);
+    auto queues = co_await discoverInTurn(freshness, marks, only, purpose);
     Turns::leave(m_turns);
     co_return queues;
 }
@@ -320,7 +316,7 @@ QCoro::Task<Result<QueueRole>> KafkaCatalogue::role(QString topic, DeadLetterMar
 {
     const auto self = shared_from_this();
     const QStringList only{topic};
-    const auto queues = co_await discover(Freshness::Fresh, marks, only);
+    const auto queues = co_await discover(Freshness::Fresh, marks, only, Purpose::Role);
     if (!queues)
         co_return fail(queues.error());
     if (const auto found = std::ranges::find(*queues, topic, &Queue::name); found != queues->end())

@@ -35,6 +35,11 @@ public:
     [[nodiscard]] const QMap<QString, Error> &lookupErrors() const { return m_lookupErrors; }
 
 private:
+    enum class Purpose : std::uint8_t
+    {
+        Description,
+        Role, //!< only whether the named topics are DLQs
+    };
     struct Sample
     {
         qint64 number = 0; //!< counts the samples of all topics; 0: there was none
@@ -45,12 +50,13 @@ private:
 
     //! Lists the topics, samples some, and classifies them. With \a only, samples just those and the DLQs.
     QCoro::Task<Result<std::vector<Queue>>> discover(Freshness freshness, DeadLetterMarks marks,
-                                                     std::optional<QStringList> only);
+                                                     std::optional<QStringList> only,
+                                                     Purpose purpose = Purpose::Description);
     QCoro::Task<Result<std::vector<Queue>>> discoverInTurn(Freshness freshness, DeadLetterMarks marks,
-                                                           std::optional<QStringList> only);
+                                                           std::optional<QStringList> only, Purpose purpose);
     QCoro::Task<> sample(QStringList topics);
     [[nodiscard]] QStringList dueForSampling(const std::vector<Queue> &queues, Freshness freshness,
-                                             const std::optional<QStringList> &only) const;
+                                             const std::optional<QStringList> &only, Purpose purpose) const;
     QCoro::Task<Result<std::vector<DepthReading>>> depthOf(QStringList topics);
     QCoro::Task<Result<std::vector<Queue>>> withFigures(std::vector<Queue> queues);
 

@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkadepth.h"
 
+#include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/topiclog.h"
 
@@ -111,17 +112,31 @@ std::vector<OffsetRange> missingFirstOpen(TopicCensus &census, const Tally &tall
     return missing;
 }
 
-QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> connection, TopicLog log,
-                                             QDeadlineTimer deadline)
+struct CountedLog
 {
+    TopicLog log = {};
+    qint64 unstable = 0;
+};
+
+QCoro::Task<Result<CountedLog>> withUnstable(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> log)
+{
+    if (!log)
+        co_return fail(log.error());
+    const auto unstable = co_await countUnstable(connection, *log);
+    co_return unstable.transform([&log](qint64 count) { return CountedLog{*log, count}; });
+}
+
+QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> connection, QDeadlineTimer deadline,
+                                             Result<CountedLog> counted)
+{
+    if (!counted)
+        co_return fail(counted.error());
+    const TopicLog &log = counted->log;
     const auto census = [&]() -> TopicCensus & { return connection->census[log.topic.name]; };
     if (log.config.value(u"cleanup.policy"_s).contains("compact"_L1) && census().trustedUntil.hasExpired()) {
         census().doubt();
         census().trustedUntil.setRemainingTime(censusLifetime);
     }
-    const auto unstable = co_await countUnstable(connection, log);
-    if (!unstable)
-        co_return fail(unstable.error());
     qint64 allowance = enoughOpenRecords;
     bool askedForFirst = false;
     for (;;) {
@@ -133,7 +148,7 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
         const bool scans = !tally.toScan.empty() && allowance > 0 && !isDense;
         const bool asksForFirst = !scans && !missing.empty() && !std::exchange(askedForFirst, true);
         if ((!scans && !asksForFirst) || deadline.hasExpired() || !census().deniedUntil.hasExpired()) {
-            DepthReading reading{.queue = log.topic.name, .depth = tally.candidates + *unstable};
+            DepthReading reading{.queue = log.topic.name, .depth = tally.candidates + counted->unstable};
             if (missing.empty() && !census().firstOpen.isEmpty())
                 reading.oldest = std::ranges::min(census().firstOpen, {}, &std::pair<qint64, EpochMs>::second).second;
             co_return reading;
@@ -156,15 +171,11 @@ QCoro::Task<std::vector<Result<DepthReading>>> openDepths(std::shared_ptr<KafkaC
                                                           QStringList topics)
 {
     auto logs = co_await openLogs(connection, topics);
+    auto counted = co_await inBatches<Result<CountedLog>>(std::move(logs), std::bind_front(&withUnstable, connection));
+    constexpr qsizetype scansAtOnce = 8; // each needs a client of its own
     const QDeadlineTimer deadline(connection->longestDepthScan);
-    std::vector<Result<DepthReading>> readings;
-    for (auto &log : logs) {
-        if (log)
-            readings.push_back(co_await depthOfLog(connection, *std::move(log), deadline));
-        else
-            readings.emplace_back(fail(log.error()));
-    }
-    co_return readings;
+    co_return co_await inBatches<Result<DepthReading>>(std::move(counted),
+                                                       std::bind_front(&depthOfLog, connection, deadline), scansAtOnce);
 }
 
 } // namespace dlo::kafka

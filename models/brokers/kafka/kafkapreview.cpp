@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkasender.h"
@@ -172,32 +173,39 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
     }
 }
 
+//! False if some could not be read in time.
+QCoro::Task<bool> visitDeadLetters(std::shared_ptr<KafkaConnection> kafka, QString topic, StateFilter states,
+                                   QDeadlineTimer limit, std::function<void(const DeadLetter &)> visit)
+{
+    const LetterQuery query{.queue = topic, .range = {.states = states}};
+    for (const auto reader = makeReader(kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
+        const auto page = co_await reader->next();
+        if (!page || limit.hasExpired())
+            co_return false;
+        std::ranges::for_each(page->letters, visit);
+    }
+    co_return true;
+}
+
 //! The journal knows only this computer's sends.
 QCoro::Task<> KafkaPreview::findRedrivenOrigins()
 {
     qsizetype handled = 0;
     QSet<QStringList> redriven;
     const auto listed = co_await m_deadLetterTopics();
-    bool isComplete = listed.has_value();
     const QDeadlineTimer limit(std::chrono::seconds(30));
-    for (const QString &dlq : listed.value_or(m_sources)) {
-        const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::Handled}};
-        for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
-            const auto page = co_await reader->next();
-            if (!page || limit.hasExpired()) {
-                isComplete = false;
-                break;
-            }
-            for (const DeadLetter &letter : page->letters) {
-                const MessageOrigin origin = letter.origin();
-                if (letter.handling.state == HandledState::Redriven)
-                    redriven.insert({origin.queue, origin.partition, origin.position});
-                if (m_skipsHandled)
-                    handled += m_origins.remove(dlq + u'@' + letter.messageId);
-            }
-        }
-    }
-    m_found.addIf(!isComplete, findings::originUnchecked);
+    const auto visit = [&](const DeadLetter &letter) {
+        const MessageOrigin origin = letter.origin();
+        if (letter.handling.state == HandledState::Redriven)
+            redriven.insert({origin.queue, origin.partition, origin.position});
+        if (m_skipsHandled)
+            handled += m_origins.remove(letter.address.queue + u'@' + letter.messageId);
+    };
+    const auto read
+        = [&](const QString &dlq) { return visitDeadLetters(m_kafka, dlq, StateFilter::Handled, limit, visit); };
+    constexpr qsizetype topicsAtOnce = 16;
+    const auto areRead = co_await inBatches<bool>(listed.value_or(m_sources), read, topicsAtOnce);
+    m_found.addIf(!listed || std::ranges::contains(areRead, false), findings::originUnchecked);
     m_found.addCount(findings::handledSince, handled);
     Finding::Rows duplicates;
     for (const auto &[origin, row] : std::as_const(m_origins)) {
@@ -210,14 +218,19 @@ QCoro::Task<> KafkaPreview::findRedrivenOrigins()
 QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
 {
     m_found.addRows(findings::headerTypesLost, m_foreign);
-    if (!m_origins.isEmpty())
-        co_await findRedrivenOrigins();
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
-    if (!m_sends.empty()) {
-        auto listing = m_kafka->transport->groups();
-        for (auto &[topic, sends] : m_sends)
-            co_await checkKeys(topic, &sends);
-        const auto groups = co_await listing;
+    std::optional<QCoro::Task<Result<std::vector<GroupInfo>>>> listing;
+    if (!m_sends.empty())
+        listing = m_kafka->transport->groups();
+    std::vector<QCoro::Task<>> reads;
+    if (!m_origins.isEmpty())
+        reads.push_back(findRedrivenOrigins());
+    for (auto &[topic, sends] : m_sends)
+        co_await checkKeys(topic, &sends);
+    for (const auto &read : reads)
+        co_await read;
+    if (listing) {
+        const auto groups = co_await *listing;
         for (const GroupInfo &group : groups.value_or(std::vector<GroupInfo>())) {
             for (const QString &topic : std::as_const(m_sources)) {
                 if (const auto committed = committedOffsets(group, topic); !committed.isEmpty())
@@ -250,18 +263,12 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
 QCoro::Task<> KafkaPreview::excludeFailedRecords(QString topic, KeyHistory *history)
 {
     const QDeadlineTimer limit(std::chrono::seconds(5));
-    for (const QString &dlq : std::as_const(m_sources)) {
-        const LetterQuery query{.queue = dlq, .range = {.states = StateFilter::All}};
-        for (const auto reader = makeReader(m_kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
-            const auto page = co_await reader->next();
-            if (!page || limit.hasExpired())
-                co_return;
-            for (const DeadLetter &letter : page->letters) {
-                if (letter.handling.state != HandledState::Redriven)
-                    history->addFailed(letter, topic);
-            }
-        }
-    }
+    const auto visit = [&](const DeadLetter &letter) {
+        if (letter.handling.state != HandledState::Redriven)
+            history->addFailed(letter, topic);
+    };
+    for (const QString &dlq : std::as_const(m_sources))
+        co_await visitDeadLetters(m_kafka, dlq, StateFilter::All, limit, visit);
 }
 
 //! Reads the destination, which shows newer records and how its producers choose partitions.

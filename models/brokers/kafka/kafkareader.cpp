@@ -4,6 +4,7 @@
 #include "brokers/kafka/kafkareader.h"
 
 #include "brokers/kafka/kafkaconnection.h"
+#include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/partitioncursor.h"
 
 #include <QCoroFuture>
@@ -48,6 +49,17 @@ QCoro::Task<Result<std::vector<OffsetRange>>> offsetsInTime(std::shared_ptr<Tran
         }
     }
     co_return ranges;
+}
+
+//! Without the topic's ID, the text could be another kind of ID.
+void narrowToRow(std::vector<OffsetRange> &ranges, const QString &rowId, const TopicRef &topic)
+{
+    const auto row = RowId::parse(rowId);
+    if (!row || topic.id.isEmpty() || row->topicId != topic.id)
+        return;
+    std::erase_if(ranges, [&row](const OffsetRange &range) { return range.partition != row->partition; });
+    for (OffsetRange &range : ranges)
+        range = {range.partition, std::max(range.begin, row->offset), std::min(range.end, row->offset + 1)};
 }
 
 std::vector<OffsetRanges> wantedOffsets(const std::vector<OffsetRange> &ranges, StateFilter states,
@@ -156,9 +168,10 @@ private:
                 continue; // deleted since it was listed
             if (!log)
                 co_return fail(log.error());
-            const auto ranges = co_await offsetsInTime(m_connection->transport, *log, m_query.range);
+            auto ranges = co_await offsetsInTime(m_connection->transport, *log, m_query.range);
             if (!ranges)
                 co_return fail(ranges.error());
+            narrowToRow(*ranges, m_query.onlyRow, log->topic);
             Result<qint64> behind = 0;
             if (m_query.range.states != StateFilter::Handled)
                 behind = co_await countUnstable(m_connection, *log);

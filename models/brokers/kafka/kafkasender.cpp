@@ -59,7 +59,7 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
 
 CopyRules pushedCopyRules(bool keepsTimestamps)
 {
-    CopyRules rules{.isFindable = true, .keepsOrder = true, .foreignHeaderType = rowtype::bytes};
+    CopyRules rules{.isFindable = true, .keepsOrder = true, .perRequest = 100, .foreignHeaderType = rowtype::bytes};
     rules.setForNewMessage();
     rules.set(Trait::TransactionId, Fate::New, FateReason::RedriveId);
     rules.set(Trait::Headers, Fate::Changed, FateReason::RedriveHeaders);

@@ -35,8 +35,9 @@ public:
     virtual QCoro::Task<Result<Fetched>> next(qsizetype maxRecords, qsizetype maxBytes) = 0;
 };
 
-/*! A Kafka cluster. Calls may overlap, and each ends within a timeout. Nothing here joins a group, commits an offset or
-    creates a topic. GUI thread; the work happens on others. */
+/*! A Kafka cluster. Calls may overlap, and each ends within a timeout. Offsets that are asked for together share
+   requests. Nothing here joins a group, commits an offset or creates a topic. GUI thread; the work happens on others.
+ */
 class Transport : public std::enable_shared_from_this<Transport>
 {
 public:
@@ -64,6 +65,8 @@ public:
     //! At most one range for each partition. Makes no request until RangeFetch::next(). Several may run at once.
     //! A range that goes past the high watermark ends with errors::truncated, after the records that exist.
     [[nodiscard]] virtual std::shared_ptr<RangeFetch> fetch(QString topic, std::vector<OffsetRange> ranges) = 0;
+    //! All records of a few short ranges. Overlapping calls may share their requests.
+    virtual QCoro::Task<Result<std::vector<Record>>> fetchFew(QString topic, std::vector<OffsetRange> ranges);
     //! Idempotent, with acks=all. Returns after the delivery report. Error::mayHaveHappened: possibly persisted.
     virtual QCoro::Task<Result<Produced>> produce(QString topic, Record record) = 0;
 

@@ -67,6 +67,7 @@ struct TopicInfo
     bool isInternal = false;
     std::optional<Error> error = std::nullopt; //!< then only the name is known
     std::optional<bool> mayWrite = std::nullopt; //!< by the ACLs; empty: not reported
+    bool lacksLeader = false; //!< a partition does; set only by Transport::describe()
 };
 
 using TopicConfig = QMap<QString, QString>;

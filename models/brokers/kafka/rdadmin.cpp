@@ -32,13 +32,23 @@ std::span<const rd_kafka_topic_partition_t> rdElements(const rd_kafka_topic_part
     return {list->elems, std::size_t(list->cnt)};
 }
 
-RdPartitions rdPartitionsOf(const TopicInfo &topic, qint64 offset)
+RdPartitions rdPartitionsOf(const std::vector<TopicInfo> &topics, qint64 offset)
 {
-    RdPartitions list(rd_kafka_topic_partition_list_new(topic.partitions));
-    const QByteArray name = topic.topic.name.toUtf8();
-    for (int partition = 0; partition < topic.partitions; ++partition)
-        rd_kafka_topic_partition_list_add(list.get(), name.constData(), partition)->offset = offset;
+    RdPartitions list(rd_kafka_topic_partition_list_new(int(topics.size())));
+    for (const TopicInfo &topic : topics) {
+        const QByteArray name = topic.topic.name.toUtf8();
+        for (int partition = 0; partition < topic.partitions; ++partition)
+            rd_kafka_topic_partition_list_add(list.get(), name.constData(), partition)->offset = offset;
+    }
     return list;
+}
+
+QHash<QString, std::vector<qint64>> rdNoOffsets(const std::vector<TopicInfo> &topics)
+{
+    QHash<QString, std::vector<qint64>> offsets;
+    for (const TopicInfo &topic : topics)
+        offsets[topic.topic.name].assign(std::size_t(topic.partitions), -1);
+    return offsets;
 }
 
 QString rdTopicId(const rd_kafka_Uuid_t *id)
@@ -60,7 +70,12 @@ TopicInfo rdTopicInfo(const rd_kafka_TopicDescription_t *description)
         return info;
     }
     info.topic.id = rdTopicId(rd_kafka_TopicDescription_topic_id(description));
-    info.partitions = int(rdArray(rd_kafka_TopicDescription_partitions, description).size());
+    const auto partitions = rdArray(rd_kafka_TopicDescription_partitions, description);
+    info.partitions = int(partitions.size());
+    info.lacksLeader = std::ranges::any_of(partitions, [](const auto *partition) {
+        const auto *leader = rd_kafka_TopicPartitionInfo_leader(partition);
+        return leader == nullptr || rd_kafka_Node_id(leader) < 0;
+    });
     info.isInternal = rd_kafka_TopicDescription_is_internal(description) != 0;
     std::size_t count = 0;
     const auto *first = rd_kafka_TopicDescription_authorized_operations(description, &count);
@@ -113,9 +128,13 @@ Result<RdEvent> RdAdmin::askAnyBroker(const Request &request)
 {
     while (true) {
         const auto broker = m_client.health().bestBroker();
+        const auto sentAt = m_wait.elapsed();
         const RdQueue queue = send(request, broker);
         do {
-            if (auto event = poll(queue, broker ? rdPollMs : 2); !event || *event)
+            auto event = poll(queue, broker ? rdPollMs : 2);
+            if (event && *event)
+                m_context.noteRoundTrip(std::chrono::floor<std::chrono::milliseconds>(m_wait.elapsed() - sentAt));
+            if (!event || *event)
                 return event;
         } while (m_client.health().bestBroker() == broker);
     }
@@ -212,8 +231,10 @@ Result<std::vector<TopicInfo>> RdAdmin::describe(const QStringList &names)
         for (const auto *description :
              rdArray(rd_kafka_DescribeTopics_result_topics, rd_kafka_event_DescribeTopics_result(event->get()))) {
             const TopicInfo info = rdTopicInfo(description);
-            if (!info.error)
+            if (!info.error) {
                 m_context.noteTopic(info);
+                m_client.noteDescribed(info.topic.name);
+            }
             described.insert(info.topic.name, info);
         }
     }
@@ -266,67 +287,140 @@ Error RdAdmin::offsetError(rd_kafka_resp_err_t code) const
     return error.kind == ErrorKind::NotFound ? rdError(RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION) : error;
 }
 
-Result<std::vector<qint64>> RdAdmin::listOffsets(const TopicInfo &topic, qint64 time)
+Result<RdAdmin::Offsets> RdAdmin::listOffsets(const Topics &topics, qint64 time)
 {
-    const RdPartitions list = rdPartitionsOf(topic, time);
+    const RdPartitions list = rdPartitionsOf(topics, time);
     if (const auto code = rd_kafka_offsets_for_times(m_client.handle(), list.get(), m_wait.remainingMs()))
         return fail(offsetError(code));
-    std::vector<qint64> found(std::size_t(topic.partitions), -1);
+    Offsets found = rdNoOffsets(topics);
     for (const auto &element : rdElements(list.get())) {
         if (element.err != RD_KAFKA_RESP_ERR_NO_ERROR)
             return fail(offsetError(element.err));
         if (time < 0 && element.offset < 0)
             return fail(offsetError(RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE));
-        found.at(std::size_t(element.partition)) = std::max<qint64>(element.offset, -1);
+        found[QString::fromUtf8(element.topic)].at(std::size_t(element.partition))
+            = std::max<qint64>(element.offset, -1);
     }
     return found;
 }
 
-Result<std::vector<OffsetRange>> RdAdmin::listRanges(const TopicInfo &topic)
+//! Only this form of ListOffsets returns before its response, and can override the client's isolation level.
+RdQueue RdAdmin::requestEnds(const Topics &topics, rd_kafka_IsolationLevel_t isolation)
 {
-    const auto begins = listOffsets(topic, RD_KAFKA_OFFSET_BEGINNING);
-    if (!begins)
-        return fail(begins.error());
-    const auto ends = listOffsets(topic, RD_KAFKA_OFFSET_END);
-    if (!ends)
-        return fail(ends.error());
-    std::vector<OffsetRange> ranges;
-    ranges.reserve(begins->size());
-    for (std::size_t i = 0; i < begins->size(); ++i)
-        ranges.push_back({.partition = int(i), .begin = (*begins)[i], .end = std::max((*begins)[i], (*ends)[i])});
-    return ranges;
+    const RdPartitions list = rdPartitionsOf(topics, RD_KAFKA_OFFSET_SPEC_LATEST);
+    return send([&](auto *handle, auto *options, auto *queue) {
+        rd_kafka_error_destroy(rd_kafka_AdminOptions_set_isolation_level(options, isolation));
+        rd_kafka_ListOffsets(handle, list.get(), options, queue);
+    });
 }
 
-Result<std::vector<qint64>> RdAdmin::listHighWatermarks(const TopicInfo &topic)
+Result<RdAdmin::Offsets> RdAdmin::receiveEnds(const Topics &topics, const RdQueue &queue)
 {
-    // Only this form of ListOffsets can override the client's isolation level.
-    const RdPartitions list = rdPartitionsOf(topic, RD_KAFKA_OFFSET_SPEC_LATEST);
-    const auto event = receive(send([&](auto *handle, auto *options, auto *queue) {
-        rd_kafka_error_destroy(
-            rd_kafka_AdminOptions_set_isolation_level(options, RD_KAFKA_ISOLATION_LEVEL_READ_UNCOMMITTED));
-        rd_kafka_ListOffsets(handle, list.get(), options, queue);
-    }));
+    const auto event = receive(queue);
     if (!event)
         return fail(event.error());
-    std::vector<qint64> found(std::size_t(topic.partitions), -1);
+    Offsets found = rdNoOffsets(topics);
     for (const auto *result :
          rdArray(rd_kafka_ListOffsets_result_infos, rd_kafka_event_ListOffsets_result(event->get()))) {
         const auto *element = rd_kafka_ListOffsetsResultInfo_topic_partition(result);
         if (element->err != RD_KAFKA_RESP_ERR_NO_ERROR)
             return fail(offsetError(element->err));
-        found.at(std::size_t(element->partition)) = element->offset;
+        found[QString::fromUtf8(element->topic)].at(std::size_t(element->partition)) = element->offset;
     }
-    if (std::ranges::any_of(found, [](qint64 offset) { return offset < 0; }))
-        return fail(offsetError(RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE));
+    for (const auto &offsets : std::as_const(found)) {
+        if (std::ranges::any_of(offsets, [](qint64 offset) { return offset < 0; }))
+            return fail(offsetError(RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE));
+    }
     return found;
+}
+
+Result<QHash<QString, std::vector<OffsetRange>>> RdAdmin::listRanges(const Topics &topics)
+{
+    // librdkafka would keep an abandoned request until its leader is back.
+    const bool overlaps = std::ranges::none_of(topics, &TopicInfo::lacksLeader);
+    const RdQueue ending = overlaps ? requestEnds(topics, RD_KAFKA_ISOLATION_LEVEL_READ_COMMITTED) : RdQueue();
+    const auto begins = listOffsets(topics, RD_KAFKA_OFFSET_BEGINNING);
+    if (!begins)
+        return fail(begins.error());
+    const auto ends = overlaps ? receiveEnds(topics, ending) : listOffsets(topics, RD_KAFKA_OFFSET_END);
+    if (!ends)
+        return fail(ends.error());
+    QHash<QString, std::vector<OffsetRange>> ranges;
+    for (const auto &[topic, first] : begins->asKeyValueRange()) {
+        const std::vector<qint64> last = ends->value(topic);
+        for (std::size_t i = 0; i < first.size(); ++i)
+            ranges[topic].push_back({.partition = int(i), .begin = first[i], .end = std::max(first[i], last[i])});
+    }
+    return ranges;
+}
+
+Result<RdAdmin::Offsets> RdAdmin::listHighWatermarks(const Topics &topics)
+{
+    return receiveEnds(topics, requestEnds(topics, RD_KAFKA_ISOLATION_LEVEL_READ_UNCOMMITTED));
+}
+
+Result<std::vector<TopicInfo>> RdAdmin::checkTopics(RdContext &context, const TopicRanges &topics)
+{
+    QStringList names;
+    Result<Topics> checked;
+    for (const auto &[name, ranges] : topics) {
+        names += name;
+        if (const auto recent = context.recentTopic(name))
+            checked->push_back(*recent);
+    }
+    if (checked->size() < topics.size())
+        checked = run(context, [&names](RdAdmin &admin) { return admin.describe(names); });
+    if (checked)
+        std::erase_if(*checked, [](const TopicInfo &info) { return info.error || info.lacksLeader; });
+    return checked;
+}
+
+Result<std::vector<TopicInfo>> RdAdmin::findLeaders(std::vector<TopicInfo> checked)
+{
+    QStringList names;
+    for (const TopicInfo &info : checked)
+        names += info.topic.name;
+    if (m_context.isFar() && std::ranges::all_of(names, std::bind_front(&RdClient::knows, &m_client)))
+        return checked;
+    auto described = describe(names);
+    for (const TopicInfo &info : described.value_or(Topics())) {
+        if (info.error)
+            return fail(*info.error);
+    }
+    return described;
 }
 
 template <typename Job>
 auto RdAdmin::askLeaders(RdContext &context, const QString &topic, const Job &job)
 {
-    const auto ask
-        = [&](RdAdmin &admin) { return admin.describeOne(topic).and_then(std::bind_front(job, std::ref(admin))); };
-    return checkTopic(context, topic).and_then([&](const TopicInfo &) { return run(context, ask, RdRole::Consumer); });
+    return checkTopic(context, topic).and_then([&](const TopicInfo &checked) {
+        const auto ask = [&](RdAdmin &admin) {
+            return admin.findLeaders({checked}).and_then(std::bind_front(job, std::ref(admin)));
+        };
+        return run(context, ask, RdRole::Consumer).transform([&topic](const auto &all) { return all.value(topic); });
+    });
+}
+
+template <typename Job>
+auto RdAdmin::askAllLeaders(RdContext &context, const TopicRanges &topics, const Job &job)
+{
+    using All = std::invoke_result_t<Job, RdAdmin &, Topics>::value_type;
+    return checkTopics(context, topics).transform([&](const Topics &checked) {
+        const auto ask = [&](RdAdmin &admin) {
+            return admin.findLeaders(checked).and_then(std::bind_front(job, std::ref(admin)));
+        };
+        return checked.empty() ? All() : run(context, ask, RdRole::Consumer).value_or(All());
+    });
+}
+
+Result<QHash<QString, std::vector<OffsetRange>>> RdAdmin::allOffsets(RdContext &context, const TopicRanges &topics)
+{
+    return askAllLeaders(context, topics, &RdAdmin::listRanges);
+}
+
+Result<QHash<QString, std::vector<qint64>>> RdAdmin::allHighWatermarks(RdContext &context, const TopicRanges &topics)
+{
+    return askAllLeaders(context, topics, &RdAdmin::listHighWatermarks);
 }
 
 Result<std::vector<OffsetRange>> RdAdmin::offsets(RdContext &context, const QString &topic)
@@ -341,8 +435,8 @@ Result<std::vector<qint64>> RdAdmin::highWatermarks(RdContext &context, const QS
 
 Result<std::vector<qint64>> RdAdmin::offsetsAt(RdContext &context, const QString &topic, EpochMs time)
 {
-    return askLeaders(context, topic, [time](RdAdmin &admin, const TopicInfo &info) {
-        return admin.listOffsets(info, std::max<qint64>(time, 0));
+    return askLeaders(context, topic, [time](RdAdmin &admin, const Topics &topics) {
+        return admin.listOffsets(topics, std::max<qint64>(time, 0));
     });
 }
 

@@ -5,6 +5,7 @@
 
 #include "brokers/kafka/kafkavalues.h"
 #include "brokers/kafka/rdclient.h"
+#include "brokers/kafka/topicbatch.h"
 
 #include <QThread>
 
@@ -47,8 +48,20 @@ public:
     //! Comes before any other client hears of \a topic: see RdRole.
     [[nodiscard]] static Result<TopicInfo> checkTopic(RdContext &context, const QString &topic)
     {
+        if (auto recent = context.recentTopic(topic))
+            return *std::move(recent);
         return run(context, [&](RdAdmin &admin) { return admin.describeOne(topic); });
     }
+    //! The same for several. Leaves out those with an error or a partition without a leader.
+    [[nodiscard]] static Result<std::vector<TopicInfo>> checkTopics(RdContext &context, const TopicRanges &topics);
+    //! After one of those: tells this client the leaders of \a checked, and returns their current state.
+    [[nodiscard]] Result<std::vector<TopicInfo>> findLeaders(std::vector<TopicInfo> checked);
+
+    // Jobs of a TopicBatch
+    [[nodiscard]] static Result<QHash<QString, std::vector<OffsetRange>>> allOffsets(RdContext &context,
+                                                                                     const TopicRanges &topics);
+    [[nodiscard]] static Result<QHash<QString, std::vector<qint64>>> allHighWatermarks(RdContext &context,
+                                                                                       const TopicRanges &topics);
 
     [[nodiscard]] static Result<std::vector<OffsetRange>> offsets(RdContext &context, const QString &topic);
     [[nodiscard]] static Result<std::vector<qint64>> highWatermarks(RdContext &context, const QString &topic);
@@ -67,9 +80,13 @@ public:
 
 private:
     static constexpr int maxRetries = 4;
-    //! Calls \a job(RdAdmin &, TopicInfo) with a client that knows the leaders of \a topic.
+    using Topics = std::vector<TopicInfo>;
+    using Offsets = QHash<QString, std::vector<qint64>>;
+    //! Calls \a job(RdAdmin &, Topics) with a client that knows the leaders, and returns the entry of \a topic.
     template <typename Job>
     [[nodiscard]] static auto askLeaders(RdContext &context, const QString &topic, const Job &job);
+    template <typename Job>
+    [[nodiscard]] static auto askAllLeaders(RdContext &context, const TopicRanges &topics, const Job &job);
     [[nodiscard]] static bool isClientSuspect(const Error &error);
 
     //! Calls \a request(handle, options, queue), and returns the queue that gets the response.
@@ -83,9 +100,11 @@ private:
     [[nodiscard]] Result<RdEvent> receive(const RdQueue &queue);
     [[nodiscard]] Error explained(rd_kafka_resp_err_t code, const char *text = nullptr) const;
     [[nodiscard]] Error offsetError(rd_kafka_resp_err_t code) const;
-    [[nodiscard]] Result<std::vector<qint64>> listOffsets(const TopicInfo &topic, qint64 time);
-    [[nodiscard]] Result<std::vector<OffsetRange>> listRanges(const TopicInfo &topic);
-    [[nodiscard]] Result<std::vector<qint64>> listHighWatermarks(const TopicInfo &topic);
+    [[nodiscard]] Result<Offsets> listOffsets(const Topics &topics, qint64 time);
+    [[nodiscard]] RdQueue requestEnds(const Topics &topics, rd_kafka_IsolationLevel_t isolation);
+    [[nodiscard]] Result<Offsets> receiveEnds(const Topics &topics, const RdQueue &queue);
+    [[nodiscard]] Result<QHash<QString, std::vector<OffsetRange>>> listRanges(const Topics &topics);
+    [[nodiscard]] Result<Offsets> listHighWatermarks(const Topics &topics);
     [[nodiscard]] Result<void> addOffsets(std::span<GroupInfo> groups);
     [[nodiscard]] Result<void> addMembers(std::span<GroupInfo> groups);
 

@@ -215,6 +215,18 @@ Result<void> RdClient::useToken(const OAuthToken &token, const QMap<QString, QSt
     return {};
 }
 
+bool RdClient::knows(const QString &topic) const
+{
+    const std::scoped_lock lock(m_mutex);
+    return !m_described.value(topic).hasExpired();
+}
+
+void RdClient::noteDescribed(const QString &topic)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_described.insert(topic, QDeadlineTimer(std::chrono::seconds(5)));
+}
+
 void RdContext::setToken(OAuthToken token)
 {
     const std::scoped_lock lock(m_mutex);
@@ -242,13 +254,35 @@ Result<std::shared_ptr<RdClient>> RdContext::newClient(RdRole role)
 void RdContext::noteTopic(const TopicInfo &info)
 {
     const std::scoped_lock lock(m_mutex);
-    const std::pair shape(info.topic.id, info.partitions);
-    if (m_topics.value(info.topic.name, shape) != shape) {
+    const auto known = m_topics.constFind(info.topic.name);
+    if (known != m_topics.cend() && (known->first.topic != info.topic || known->first.partitions != info.partitions)) {
         ++m_generation;
         m_admins.erase(RdRole::Consumer);
         m_consumers.clear();
     }
-    m_topics.insert(info.topic.name, shape);
+    m_topics.insert(info.topic.name, {info, QDeadlineTimer::current()});
+}
+
+void RdContext::noteRoundTrip(std::chrono::milliseconds duration)
+{
+    const std::scoped_lock lock(m_mutex);
+    if (m_fastestMs < 0 || duration.count() < m_fastestMs)
+        m_fastestMs = duration.count();
+}
+
+bool RdContext::isFar() const
+{
+    constexpr qint64 farMs = 10;
+    return m_fastestMs >= farMs;
+}
+
+std::optional<TopicInfo> RdContext::recentTopic(const QString &name)
+{
+    const std::scoped_lock lock(m_mutex);
+    const auto known = m_topics.constFind(name);
+    if (!isFar() || known == m_topics.cend() || (known->second + 4 * m_fastestMs).hasExpired())
+        return std::nullopt;
+    return known->first;
 }
 
 Result<std::shared_ptr<RdClient>> RdContext::admin(RdRole role)

@@ -47,11 +47,17 @@ public:
     [[nodiscard]] const BrokerHealth &health() const { return m_health; }
     [[nodiscard]] Result<void> useToken(const OAuthToken &token, const QMap<QString, QString> &extensions);
 
+    //! It has described the topic in the last few seconds, so it knows the leaders.
+    [[nodiscard]] bool knows(const QString &topic) const;
+    void noteDescribed(const QString &topic);
+
     int generation = 0; //!< see RdContext::isCurrent()
 
 private:
     BrokerHealth m_health;
     std::atomic<EpochMs> m_tokenRenewAt = 0;
+    mutable std::mutex m_mutex;
+    QHash<QString, QDeadlineTimer> m_described;
     RdOwned<rd_kafka_t, rd_kafka_destroy> m_handle;
 };
 
@@ -73,6 +79,11 @@ public:
 
     //! A new ID or partition count outdates every client that caches topics.
     void noteTopic(const TopicInfo &info);
+    void noteRoundTrip(std::chrono::milliseconds duration);
+    //! Round trips take long enough to be worth saving.
+    [[nodiscard]] bool isFar() const;
+    //! If isFar(): a description from the last four round trips. Asking again would make it hardly more current.
+    [[nodiscard]] std::optional<TopicInfo> recentTopic(const QString &name);
     [[nodiscard]] bool isCurrent(const RdClient &client) const { return client.generation == m_generation; }
 
     //! The client that all admin requests of this role share.
@@ -89,7 +100,8 @@ private:
     std::mutex m_creatingAdmin;
     std::mutex m_mutex;
     std::optional<OAuthToken> m_token;
-    QHash<QString, std::pair<QString, int>> m_topics; //!< ID and partition count
+    QHash<QString, std::pair<TopicInfo, QDeadlineTimer>> m_topics; //!< with the time of the description
+    std::atomic<qint64> m_fastestMs = -1; //!< round trip
     std::atomic_int m_generation = 0;
     std::map<RdRole, std::shared_ptr<RdClient>> m_admins;
     bool m_wasAdminUsed = false;

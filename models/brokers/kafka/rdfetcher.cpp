@@ -18,7 +18,14 @@ std::optional<QByteArray> rdBytes(const void *data, std::size_t size)
     return QByteArray(static_cast<const char *>(data), qsizetype(size));
 }
 
-//! Appends the record and returns its size. Headers equal to those of the previous record share its memory.
+std::unexpected<Error> rdTruncated(int partition, qint64 end)
+{
+    return fail(transportError(ErrorKind::Conflict, errors::truncated,
+                               u"partition %1 ends at offset %2"_s.arg(partition).arg(end)));
+}
+
+} // namespace
+
 Result<qsizetype> appendRdRecord(std::vector<Record> &records, const rd_kafka_message_t &message)
 {
     Record record{.partition = message.partition,
@@ -53,14 +60,6 @@ Result<qsizetype> appendRdRecord(std::vector<Record> &records, const rd_kafka_me
     return bytes;
 }
 
-std::unexpected<Error> rdTruncated(int partition, qint64 end)
-{
-    return fail(transportError(ErrorKind::Conflict, errors::truncated,
-                               u"partition %1 ends at offset %2"_s.arg(partition).arg(end)));
-}
-
-} // namespace
-
 RdFetcher::RdFetcher(std::shared_ptr<RdContext> context, QString topic, const std::vector<OffsetRange> &ranges)
     : m_context(std::move(context))
     , m_name(std::move(topic))
@@ -70,6 +69,16 @@ RdFetcher::RdFetcher(std::shared_ptr<RdContext> context, QString topic, const st
         if (const qint64 begin = std::max<qint64>(range.begin, 0); begin < range.end)
             m_cursors[range.partition] = {.next = begin, .end = range.end};
     }
+}
+
+Result<void> RdFetcher::warmUp(RdContext &context)
+{
+    const RdWait wait(context);
+    return context.takeConsumer().and_then([&](const std::shared_ptr<RdClient> &client) {
+        return context.authorize(*client)
+            .and_then([&] { return RdAdmin(context, *client, wait).cluster(); })
+            .transform([&](const ClusterInfo &) { context.returnConsumer(client); });
+    });
 }
 
 Result<Fetched> RdFetcher::next(qsizetype maxRecords, qsizetype maxBytes)
@@ -151,15 +160,17 @@ Result<void> RdFetcher::fill(std::vector<Record> &records, qsizetype maxRecords,
 
 Result<void> RdFetcher::connect(const RdWait &wait)
 {
-    if (const auto checked = RdAdmin::checkTopic(*m_context, m_name); !checked)
+    const auto checked = RdAdmin::checkTopic(*m_context, m_name);
+    if (!checked)
         return fail(checked.error());
     for (bool isRetry = false;; isRetry = true) {
         auto client = isRetry ? m_context->newClient(RdRole::Consumer) : m_context->takeConsumer();
         if (!client)
             return fail(client.error());
         m_client = std::move(*client);
-        const auto info = m_context->authorize(*m_client).and_then(
-            [&] { return RdAdmin(*m_context, *m_client, wait).describeOne(m_name); });
+        const auto info = m_context->authorize(*m_client)
+                              .and_then([&] { return RdAdmin(*m_context, *m_client, wait).findLeaders({*checked}); })
+                              .transform([](const std::vector<TopicInfo> &one) { return one.front(); });
         if (!info) {
             // An idle connection may have been closed without notice.
             if (isRetry || !RdAdmin::isTransient(info.error()) || wait.interruption(*m_client))

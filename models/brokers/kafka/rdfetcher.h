@@ -8,11 +8,17 @@
 
 namespace dlo::kafka {
 
+//! Appends the record and returns its size. Headers equal to those of the previous record share its memory.
+Result<qsizetype> appendRdRecord(std::vector<Record> &records, const rd_kafka_message_t &message);
+
 //! The blocking side of a RangeFetch. It uses librdkafka's simple consumer, which has no group. Not the GUI thread.
 class RdFetcher
 {
 public:
     RdFetcher(std::shared_ptr<RdContext> context, QString topic, const std::vector<OffsetRange> &ranges);
+
+    //! Connects a client for a later fetch.
+    static Result<void> warmUp(RdContext &context);
 
     [[nodiscard]] Result<Fetched> next(qsizetype maxRecords, qsizetype maxBytes);
     //! Stops prefetching and gives the client back; next() resumes. Must precede destruction.

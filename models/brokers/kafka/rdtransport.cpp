@@ -6,6 +6,10 @@
 #include "brokers/kafka/rdadmin.h"
 #include "brokers/kafka/rdfetcher.h"
 #include "brokers/kafka/rdproducer.h"
+#include "brokers/kafka/rdsampler.h"
+#include "brokers/kafka/topicbatch.h"
+
+#include "core/turns.h"
 
 #include <QTimer>
 
@@ -113,6 +117,31 @@ class RdTransport : public Transport
     {
         return withContext([job = std::move(job)](RdContext &context) { return RdAdmin::run(context, job); });
     }
+    template <typename T>
+    using BatchJob = Result<QHash<QString, T>> (*)(RdContext &, const TopicRanges &);
+    template <typename T>
+    std::shared_ptr<TopicBatch<T>> batchOf(BatchJob<T> job)
+    {
+        return std::make_shared<TopicBatch<T>>([caller = m_caller, lane = m_adminLane, job](const TopicRanges &topics) {
+            return rdCallIn<QHash<QString, T>>(
+                caller, lane, [context = caller.context, job, topics] { return job(*context, topics); });
+        });
+    }
+    template <typename T>
+    QCoro::Task<Result<T>> together(std::shared_ptr<TopicBatch<T>> batch, QString topic,
+                                    Result<T> (*alone)(RdContext &, const QString &))
+    {
+        const RdCaller caller = m_caller;
+        const auto lane = m_adminLane;
+        std::optional<Result<T>> result;
+        if (!caller.context->calls->isClosed())
+            result = co_await batch->join(topic);
+        if (result)
+            co_return *std::move(result);
+        auto asking
+            = rdCallIn<T>(caller, lane, [context = caller.context, topic, alone] { return alone(*context, topic); });
+        co_return co_await std::move(asking);
+    }
 
 public:
     explicit RdTransport(KafkaSettings given)
@@ -135,10 +164,12 @@ public:
     }
     QCoro::Task<Result<std::vector<TopicInfo>>> topics() override
     {
+        warmUp();
         return admin([](RdAdmin &rd) { return rd.topics(); });
     }
     QCoro::Task<Result<std::vector<TopicInfo>>> describe(QStringList names) override
     {
+        warmUp();
         return admin([names](RdAdmin &rd) { return rd.describe(names); });
     }
     QCoro::Task<Result<TopicConfig>> config(QString topic) override
@@ -147,11 +178,11 @@ public:
     }
     QCoro::Task<Result<std::vector<OffsetRange>>> offsets(QString topic) override
     {
-        return withContext([topic](RdContext &context) { return RdAdmin::offsets(context, topic); });
+        return together(m_offsets, std::move(topic), &RdAdmin::offsets);
     }
     QCoro::Task<Result<std::vector<qint64>>> highWatermarks(QString topic) override
     {
-        return withContext([topic](RdContext &context) { return RdAdmin::highWatermarks(context, topic); });
+        return together(m_highWatermarks, std::move(topic), &RdAdmin::highWatermarks);
     }
     QCoro::Task<Result<std::vector<qint64>>> offsetsAt(QString topic, EpochMs time) override
     {
@@ -168,6 +199,19 @@ public:
                                               std::make_shared<RdFetcher>(m_caller.context, std::move(topic), ranges));
     }
 
+    QCoro::Task<Result<std::vector<Record>>> fetchFew(QString topic, std::vector<OffsetRange> ranges) override
+    {
+        const auto self = shared_from_this();
+        if (!m_caller.context->calls->isClosed()) {
+            if (auto result = co_await m_samples->join(topic, ranges))
+                co_return *std::move(result);
+        }
+        co_await Turns::enter(m_singleSamples); // each needs a client of its own
+        auto records = co_await Transport::fetchFew(topic, ranges);
+        Turns::leave(m_singleSamples);
+        co_return records;
+    }
+
     QCoro::Task<Result<Produced>> produce(QString topic, Record record) override
     {
         return rdCall<Produced>(m_caller,
@@ -182,8 +226,10 @@ public:
         // Copies, because a resumed caller may destroy this object.
         const RdCaller caller = m_caller;
         const auto producer = m_producer;
+        const auto batches = std::tuple(m_offsets, m_highWatermarks, m_samples);
         m_sweep.stop();
         caller.context->calls->close();
+        std::apply([](const auto &...batch) { (batch->flush(), ...); }, batches);
         if (caller.tokens)
             caller.tokens->close();
         producer->wake();
@@ -191,13 +237,26 @@ public:
     }
 
 private:
-    static constexpr int concurrency = 8;
+    //! Connects the clients for offsets and records while the topics are looked up.
+    void warmUp()
+    {
+        if (!m_caller.context->isFar() || std::exchange(m_isWarm, true))
+            return;
+        withContext(
+            [](RdContext &context) { return RdAdmin::run(context, std::mem_fn(&RdAdmin::cluster), RdRole::Consumer); });
+        withContext(&RdFetcher::warmUp);
+    }
 
     RdCaller m_caller;
     std::shared_ptr<RdProducer> m_producer;
-    std::shared_ptr<RdLane> m_adminLane = std::make_shared<RdLane>(concurrency);
-    std::shared_ptr<RdLane> m_fetchLane = std::make_shared<RdLane>(concurrency);
+    std::shared_ptr<RdLane> m_adminLane = std::make_shared<RdLane>(32); //!< they share their connections
+    std::shared_ptr<RdLane> m_fetchLane = std::make_shared<RdLane>(8);
+    std::shared_ptr<TopicBatch<std::vector<OffsetRange>>> m_offsets = batchOf(&RdAdmin::allOffsets);
+    std::shared_ptr<TopicBatch<std::vector<qint64>>> m_highWatermarks = batchOf(&RdAdmin::allHighWatermarks);
+    std::shared_ptr<TopicBatch<std::vector<Record>>> m_samples = batchOf(&fetchSamples);
+    std::shared_ptr<Turns> m_singleSamples = std::make_shared<Turns>();
     QTimer m_sweep;
+    bool m_isWarm = false;
 };
 
 } // namespace

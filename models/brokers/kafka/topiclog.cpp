@@ -13,28 +13,40 @@ namespace dlo::kafka {
 
 namespace {
 
-QCoro::Task<Result<TopicLog>> openLog(std::shared_ptr<KafkaConnection> connection, QString name)
+QCoro::Task<Result<TopicLog>> describeLog(std::shared_ptr<KafkaConnection> connection, QString name)
 {
+    auto configuring = connection->config(name);
     const auto info = co_await connection->topic(name, Freshness::Fresh);
-    if (!info)
-        co_return fail(info.error());
-    auto config = co_await connection->config(name);
+    const auto config = co_await configuring;
+    co_return info.transform(
+        [&config](const TopicInfo &found) { return TopicLog{found.topic, config.value_or(TopicConfig())}; });
+}
+
+QCoro::Task<Result<TopicLog>> addOffsets(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> described)
+{
+    if (!described)
+        co_return described;
+    TopicLog log = *std::move(described);
+    const QString name = log.topic.name;
     auto partitions = co_await connection->transport->offsets(name);
     if (!partitions)
         co_return fail(partitions.error());
-    connection->census[name].follow(info->topic.id, *partitions);
-    auto marks = co_await connection->ledger->marks(info->topic, *partitions);
+    connection->census[name].follow(log.topic.id, *partitions);
+    auto marks = co_await connection->ledger->marks(log.topic, *partitions);
     if (!marks)
         co_return fail(marks.error());
-    co_return TopicLog{info->topic, std::move(config).value_or(TopicConfig()), *std::move(partitions),
-                       *std::move(marks)};
+    log.partitions = *std::move(partitions);
+    log.marks = *std::move(marks);
+    co_return log;
 }
 
 } // namespace
 
 QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names)
 {
-    return inBatches<Result<TopicLog>>(std::move(names), std::bind_front(&openLog, std::move(connection)));
+    // In two steps, so that the offsets of all are asked for together.
+    auto logs = co_await inBatches<Result<TopicLog>>(std::move(names), std::bind_front(&describeLog, connection));
+    co_return co_await inBatches<Result<TopicLog>>(std::move(logs), std::bind_front(&addOffsets, connection));
 }
 
 QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log)

@@ -34,24 +34,7 @@ namespace {
 
 using adapter::rejected;
 
-//! Long enough for 64 MiB on a slow line; a broker whose database is away does not answer at all (observed, V).
-constexpr std::chrono::seconds changeTimeout{60};
 constexpr std::chrono::seconds optionsTimeout{15};
-//! The answer to a change is read on the thread that paints. None of a broker's is longer than some hundred bytes.
-constexpr qint64 longestChangeAnswer = qint64(1024) * 1024;
-
-HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray body = {})
-{
-    HttpRequest request{.verb = verb,
-                        .url = url,
-                        .body = std::move(body),
-                        .timeout = changeTimeout,
-                        .maxBody = longestChangeAnswer,
-                        .idempotent = false};
-    if (!request.body.isEmpty())
-        request.headers.emplace_back("Content-Type", "application/json");
-    return request;
-}
 
 //! The payload was left out of a plan or the journal, and the broker's row should still have it.
 bool needsListedPayload(const DeadLetter &letter)
@@ -242,22 +225,11 @@ QCoro::Task<Result<void>> QueenClient::accepts(Destination to, [[maybe_unused]] 
 
 QCoro::Task<Result<PushReceipt>> QueenClient::push(PushItem item)
 {
-    const QPointer<QueenLink> link(&m_link);
     if (const auto code = nameRefusal(item, m_link.generation()); !code.isEmpty())
         co_return fail(rejected(code));
     if (const auto code = headerRefusal(info().capabilities.headers, item.headers); !code.isEmpty())
         co_return fail(rejected(code));
-    const auto refusal = co_await offload(item.payload, payloadCheck());
-    if (!QueenLink::isOpen(link))
-        co_return fail(closedError());
-    if (refusal)
-        co_return fail(rejected(refusal->code, u"byte %1"_s.arg(refusal->offset)));
-    auto body = writePush(item);
-    if (const auto limit = largestBody(m_link.generation()); limit > 0 && body.size() > limit)
-        co_return fail(rejected(ErrorCode::TooLarge));
-    co_return co_await m_link.change(Ability::Push,
-                                     changeRequest("POST", m_link.paths().route("/api/v1/push"), std::move(body)),
-                                     [&](const HttpResponse &response) { return readPush(response, item); });
+    co_return co_await m_pusher->push(std::move(item));
 }
 
 std::shared_ptr<Lease> QueenClient::lease()

@@ -7,6 +7,7 @@
 #include "brokers/queen/queenencryption.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenpager.h"
+#include "brokers/queen/queenpusher.h"
 
 namespace dlo::queen {
 
@@ -65,6 +66,7 @@ private:
 
     QueenLink m_link;
     QueueEncryption m_encryption{&m_link};
+    std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);
     PageSize m_pageSize;
 };
 

@@ -45,6 +45,8 @@ CopyRules rulesOfReplays(Generation generation)
 CopyRules rulesOfPushes(bool cpp)
 {
     CopyRules rules = rulesOfCopies(cpp);
+    rules.keepsOrder = true;
+    rules.perRequest = mostPushItems;
     rules.set(Trait::TransactionId, Fate::New, FateReason::FromContent);
     rules.set(Trait::Payload, Fate::Unknown, cpp ? FateReason::BrokerRewrites : FateReason::BrokerReprints);
     rules.set(Trait::Producer, Fate::New, FateReason::OwnSender);

@@ -11,6 +11,8 @@
 
 namespace dlo::queen {
 
+inline constexpr int mostPushItems = 128; //!< that this program puts into one request
+
 //! Behaviours of Queen that a client must tell apart (queen-http.md section 0); one build of the broker is one of them.
 enum class Generation : std::uint8_t
 {

@@ -11,6 +11,22 @@
 
 namespace dlo::queen {
 
+HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray body)
+{
+    // Long enough for 64 MiB on a slow line. A broker whose database is down does not respond at all (observed, V).
+    constexpr std::chrono::seconds timeout{60};
+    constexpr qint64 longestResponse = qint64(1024) * 1024; // it is parsed on the GUI thread
+    HttpRequest request{.verb = verb,
+                        .url = url,
+                        .body = std::move(body),
+                        .timeout = timeout,
+                        .maxBody = longestResponse,
+                        .idempotent = false};
+    if (!request.body.isEmpty())
+        request.headers.emplace_back("Content-Type", "application/json");
+    return request;
+}
+
 QueenLink::QueenLink(const BrokerEndpoint &endpoint)
     : m_auth(&m_http, endpoint.credential)
     , m_paths(endpoint.url)

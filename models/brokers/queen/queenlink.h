@@ -19,6 +19,9 @@ namespace dlo::queen {
 //! For a list, which may be long and come over a slow line.
 inline constexpr std::chrono::seconds listTimeout{120};
 
+//! A request that must not be repeated. \a body is JSON.
+[[nodiscard]] HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray body = {});
+
 /*! The way to one broker: addresses, credential, requests, and what the responses taught about it. Logs in again once
    when a session has ended: a request that was answered with 401 was not carried out, so it may be repeated. GUI
    thread. */

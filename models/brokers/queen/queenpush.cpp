@@ -82,42 +82,58 @@ Result<PushReceipt> readItem(const HttpResponse &response, const JsonValue &valu
 
 } // namespace
 
-QByteArray writePush(const PushItem &item)
+QByteArray writePush(std::span<const PushItem> items)
 {
-    QByteArray body;
-    body.reserve(item.payload.size() + 512);
-    body += R"({"items":[{)";
-    jsonwrite::appendMember(body, "queue", item.to.queue);
-    // Left out: the broker's own default, "Default".
-    if (!item.to.partition.isEmpty())
-        jsonwrite::appendMember(body, "partition", item.to.partition);
-    if (!item.transactionId.isEmpty())
-        jsonwrite::appendMember(body, "transactionId", item.transactionId);
-    appendHeaders(body, item.headers);
-    body += R"(,"payload":)";
-    body += item.payload;
-    body += "}]}";
+    QByteArray body(R"({"items":[)");
+    for (const PushItem &item : items) {
+        body += &item == items.data() ? "{" : ",{";
+        jsonwrite::appendMember(body, "queue", item.to.queue);
+        // Left out: the broker's own default, "Default".
+        if (!item.to.partition.isEmpty())
+            jsonwrite::appendMember(body, "partition", item.to.partition);
+        if (!item.transactionId.isEmpty())
+            jsonwrite::appendMember(body, "transactionId", item.transactionId);
+        appendHeaders(body, item.headers);
+        body += R"(,"payload":)";
+        body.reserve(body.size() + item.payload.size() + 3);
+        body += item.payload;
+        body += '}';
+    }
+    body += "]}";
     return body;
 }
 
-Result<PushReceipt> readPush(const HttpResponse &response, const PushItem &item)
+QByteArray writePush(const PushItem &item)
+{
+    return writePush(std::span(&item, 1));
+}
+
+Result<PushResults> readPushes(const HttpResponse &response, std::span<const PushItem> items)
 {
     // A 500 can carry items too: a spool that could not be written (queen-http.md section 4).
     if (response.body.trimmed().startsWith('[')) {
         const auto answer = JsonAnswer::read(response.body);
         if (!answer)
             return fail(unknownOutcome(answer.error(), response.status));
-        const auto items = answer->root().elements();
+        const auto values = answer->root().elements();
+        if (values.size() != items.size() || !std::ranges::all_of(values, &JsonValue::isObject))
+            return fail(unknownOutcome(wrongMember(u"[0]"_s), response.status));
         // The order of the array is right; "index" is not, under concurrent pushes (observed, Z).
-        if (items.size() == 1 && items.front().isObject())
-            return readItem(response, items.front(), item);
-        return fail(unknownOutcome(wrongMember(u"[0]"_s), response.status));
+        PushResults results;
+        for (std::size_t at = 0; at < items.size(); ++at)
+            results.push_back(readItem(response, values[at], items[at]));
+        return results;
     }
     auto checked = accepted(response, Intent::Change);
     if (!checked)
         return fail(checked.error());
     const auto answer = JsonAnswer::read(checked->body);
     return fail(unknownOutcome(answer ? wrongMember(u"[0]"_s) : answer.error(), response.status));
+}
+
+Result<PushReceipt> readPush(const HttpResponse &response, const PushItem &item)
+{
+    return readPushes(response, std::span(&item, 1)).and_then([](const PushResults &all) { return all.front(); });
 }
 
 std::optional<Broker::Refusal> refusalOf(QByteArrayView payload, Generation generation)

@@ -7,14 +7,20 @@
 #include "brokers/queen/queengeneration.h"
 #include "core/httpmessage.h"
 
+#include <span>
+
 namespace dlo::queen {
 
 //! The body of POST /api/v1/push for one message; the payload goes in byte for byte (queen-http.md section 4).
 [[nodiscard]] QByteArray writePush(const PushItem &item);
+[[nodiscard]] QByteArray writePush(std::span<const PushItem> items);
 
 /*! Reads the answer, whatever its status: what became of the item decides. Error Rejected ("push-failed") for an item
    that was refused, mayHaveHappened where the answer does not tell. */
 [[nodiscard]] Result<PushReceipt> readPush(const HttpResponse &response, const PushItem &item);
+using PushResults = std::vector<Result<PushReceipt>>;
+//! One result for each item, unless the request failed as a whole.
+[[nodiscard]] Result<PushResults> readPushes(const HttpResponse &response, std::span<const PushItem> items);
 
 //! Why this generation would refuse, spoil or never store the payload.
 [[nodiscard]] std::optional<Broker::Refusal> refusalOf(QByteArrayView payload, Generation generation);

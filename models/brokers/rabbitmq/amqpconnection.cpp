@@ -235,8 +235,7 @@ Result<quint16> AmqpConnection::openChannel()
     }
     m_channels[channel] = std::nullopt;
     amqp_channel_open_t method{};
-    return call(channel, AMQP_CHANNEL_OPEN_METHOD, &method, AMQP_CHANNEL_OPEN_OK_METHOD)
-        .transform([channel](const AmqpEvent &) { return channel; });
+    return send(channel, AMQP_CHANNEL_OPEN_METHOD, &method).transform([channel] { return channel; });
 }
 
 Result<void> AmqpConnection::closeChannel(quint16 channel)

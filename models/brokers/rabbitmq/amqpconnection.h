@@ -76,12 +76,15 @@ public:
     [[nodiscard]] bool isOpen() const { return m_state != nullptr; }
     [[nodiscard]] bool isClosing() const { return m_control.isClosing; }
     [[nodiscard]] std::chrono::milliseconds timeout() const { return m_settings.timeout; }
+    void setTimeout(std::chrono::milliseconds timeout) { m_settings.timeout = timeout; }
     [[nodiscard]] int frameLimit() const;
     [[nodiscard]] int freeChannels() const;
     [[nodiscard]] QString serverProperty(QByteArrayView name) const;
 
+    //! Does not wait for the response. The next call() on the channel reports a failure.
     [[nodiscard]] Result<quint16> openChannel();
     Result<void> closeChannel(quint16 channel);
+    //! The broker keeps the order of a channel's methods. A response goes to the listener.
     Result<void> send(quint16 channel, amqp_method_number_t id, void *method);
     //! Sends \a method and waits for \a response. A timeout ends the connection.
     Result<AmqpEvent> call(quint16 channel, amqp_method_number_t id, void *method, amqp_method_number_t response);

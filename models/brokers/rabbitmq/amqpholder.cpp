@@ -50,6 +50,14 @@ QCoro::Task<Result<ServerFacts>> AmqpHolder::open()
     return m_state->call<ServerFacts>([](AmqpHoldSession &session) { return session.open(); });
 }
 
+void AmqpHolder::setTimeout(std::chrono::milliseconds timeout)
+{
+    m_state->call<void>([timeout](AmqpHoldSession &session) {
+        session.setTimeout(timeout);
+        return Result<void>();
+    });
+}
+
 QCoro::Task<Result<QueueCounts>> AmqpHolder::counts(QString queue)
 {
     return m_state->call<QueueCounts>(

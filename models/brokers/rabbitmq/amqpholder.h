@@ -30,6 +30,8 @@ struct TakeRequest
     QString queue = {};
     int count = 1; //!< at most; 1 to 1,000
     std::optional<qint64> streamOffset = std::nullopt; //!< for a stream: where to start; 0 is its first message
+    bool keepsPlaces
+        = false; //!< a classic queue: returned messages get their old places, in whatever order they return
 };
 
 /*! An AMQP connection that receives messages and holds them unacknowledged, on a worker thread of its own. It connects
@@ -43,6 +45,7 @@ public:
     Q_DISABLE_COPY_MOVE(AmqpHolder)
 
     QCoro::Task<Result<ServerFacts>> open();
+    void setTimeout(std::chrono::milliseconds timeout); //!< for later calls
     //! A passive declare. NotFound: there is no such queue.
     QCoro::Task<Result<QueueCounts>> counts(QString queue);
     //! Checks the permission to publish, with an empty message in a transaction that is rolled back. Then disconnects.

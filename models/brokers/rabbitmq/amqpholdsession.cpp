@@ -19,6 +19,7 @@ constexpr QByteArrayView holdConsumerTag("dead-letter-office");
 constexpr std::chrono::milliseconds recountAfterSilence(100);
 constexpr std::chrono::milliseconds uncountedEndSilence(1000);
 constexpr std::chrono::milliseconds queueCheckInterval(2000);
+constexpr std::chrono::milliseconds countLifetime(1000);
 
 } // namespace
 
@@ -37,6 +38,7 @@ Result<void> AmqpHoldSession::connect()
         m_connection.raiseFrameLimit();
         m_nackIsFree = QVersionNumber::fromString(m_connection.serverProperty("version")) >= QVersionNumber(4, 3);
         m_undeclarable.clear();
+        m_lastCount = {};
         m_declareChannel = 0;
     });
 }
@@ -98,8 +100,11 @@ Result<QueueCounts> AmqpHoldSession::declare(const QString &queue)
         = m_connection.call(m_declareChannel, AMQP_QUEUE_DECLARE_METHOD, &method, AMQP_QUEUE_DECLARE_OK_METHOD);
     if (response) {
         const auto &ok = response->as<amqp_queue_declare_ok_t>();
-        return QueueCounts{.ready = ok.message_count, .consumers = ok.consumer_count};
+        m_lastCount
+            = {queue, {.ready = ok.message_count, .consumers = ok.consumer_count}, QDeadlineTimer(countLifetime)};
+        return m_lastCount.counts;
     }
+    m_lastCount = {};
     const auto holdsFromIt = [&queue](const Channel &each) { return each.queue == queue && !each.held.empty(); };
     if (response.error().code == amqperror::notFound && std::ranges::any_of(m_channels, holdsFromIt))
         lose(amqpError(ErrorKind::NotFound, amqperror::queueDeleted, response.error().serverText));
@@ -120,20 +125,31 @@ Result<std::optional<qint64>> AmqpHoldSession::readyCount(const QString &queue)
     return std::nullopt;
 }
 
+//! A recent count will do if it covers the request, because awaitDeliveries() counts again when too few arrive.
+Result<std::optional<qint64>> AmqpHoldSession::countBefore(const TakeRequest &request)
+{
+    const bool isRecent = m_lastCount.queue == request.queue && !m_lastCount.validUntil.hasExpired();
+    if (isRecent && m_lastCount.counts.ready >= request.count)
+        return m_lastCount.counts.ready;
+    return readyCount(request.queue);
+}
+
 Result<std::vector<Delivery>> AmqpHoldSession::take(const TakeRequest &request)
 {
     if (request.count < 1 || request.count > maxTakeCount)
         return fail(amqpError(ErrorKind::Rejected, amqperror::refused, QStringLiteral("count out of range")));
     if (const auto connected = m_lost ? Result<void>() : connect(); !connected)
         return fail(connected.error());
-    closeEmptyChannels();
-    auto ready = m_lost ? fail(*m_lost) : readyCount(request.queue);
+    constexpr std::size_t fewChannels = 8; // closing one takes a round trip, so serve() does it for these
+    if (m_channels.size() > fewChannels || (m_connection.isOpen() && m_connection.freeChannels() < int(fewChannels)))
+        closeEmptyChannels();
+    auto ready = m_lost ? fail(*m_lost) : countBefore(request);
     if (m_lost || !ready)
         return fail(m_lost ? *m_lost : ready.error());
     if (request.streamOffset)
         ready->reset(); // a stream's count is sampled, and says nothing about the offset
     if (*ready > 0 && !m_consumersBefore.contains(request.queue))
-        m_consumersBefore[request.queue] = declare(request.queue).value_or(QueueCounts()).consumers;
+        m_consumersBefore[request.queue] = m_lastCount.counts.consumers;
 
     std::vector<Delivery> taken;
     const auto collect = [&] {
@@ -160,8 +176,10 @@ Result<std::vector<Delivery>> AmqpHoldSession::take(const TakeRequest &request)
             return fail(m_lost ? *m_lost : consumed.error());
         hasMore = *consumed;
         collect();
-        closeEmptyChannels();
+        if (request.streamOffset)
+            closeEmptyChannels();
     }
+    m_lastCount.counts.ready -= std::ssize(taken);
     m_nextQueueCheck.setRemainingTime(queueCheckInterval);
     return taken;
 }
@@ -177,7 +195,8 @@ Result<AmqpHoldSession::Channel *> AmqpHoldSession::channelFor(const TakeRequest
         return &m_channels.emplace_back(Channel{.number = number,
                                                 .queue = request.queue,
                                                 .tagBase = m_channelsOpened++ << 32,
-                                                .isStream = request.streamOffset.has_value()});
+                                                .isStream = request.streamOffset.has_value(),
+                                                .keepsPlaces = request.keepsPlaces});
     });
 }
 
@@ -186,7 +205,7 @@ Result<bool> AmqpHoldSession::consume(Channel &channel, const TakeRequest &reque
 {
     amqp_basic_qos_t qos{};
     qos.prefetch_count = quint16(request.count);
-    if (const auto set = m_connection.call(channel.number, AMQP_BASIC_QOS_METHOD, &qos, AMQP_BASIC_QOS_OK_METHOD); !set)
+    if (const auto set = m_connection.send(channel.number, AMQP_BASIC_QOS_METHOD, &qos); !set)
         return fail(set.error());
 
     const QByteArray name = request.queue.toUtf8();
@@ -200,8 +219,11 @@ Result<bool> AmqpHoldSession::consume(Channel &channel, const TakeRequest &reque
     channel.isConsuming = true;
     const auto started
         = m_connection.call(channel.number, AMQP_BASIC_CONSUME_METHOD, &start, AMQP_BASIC_CONSUME_OK_METHOD);
-    if (!started)
+    if (!started) {
+        if (started.error().code == amqperror::notFound)
+            std::ignore = readyCount(request.queue); // notes the loss of what is held
         return fail(started.error());
+    }
 
     const auto wanted = std::min<qint64>(request.count, ready.value_or(request.count));
     const auto awaited = awaitDeliveries(channel, std::size_t(wanted), ready.has_value());
@@ -211,6 +233,9 @@ Result<bool> AmqpHoldSession::consume(Channel &channel, const TakeRequest &reque
         return fail(awaited ? errorOfStatus(AMQP_STATUS_CONNECTION_CLOSED) : awaited.error());
     amqp_basic_cancel_t cancel{};
     cancel.consumer_tag = bytesOfView(holdConsumerTag);
+    // Its prefetch is used up, so nothing more arrives. The last one waits, or a count would show it as a consumer.
+    if (awaited && ready > request.count && std::ssize(channel.arrived) >= request.count)
+        return m_connection.send(channel.number, AMQP_BASIC_CANCEL_METHOD, &cancel).transform([] { return false; });
     const auto cancelled
         = m_connection.call(channel.number, AMQP_BASIC_CANCEL_METHOD, &cancel, AMQP_BASIC_CANCEL_OK_METHOD);
     if (!awaited || !cancelled)
@@ -276,8 +301,7 @@ void AmqpHoldSession::commitAcknowledgements()
         Channel *channel = findChannel(number);
         if (channel != nullptr && !m_lost && !channel->isTransactional) {
             amqp_tx_select_t select{};
-            channel->isTransactional
-                = m_connection.call(number, AMQP_TX_SELECT_METHOD, &select, AMQP_TX_SELECT_OK_METHOD).has_value();
+            channel->isTransactional = m_connection.send(number, AMQP_TX_SELECT_METHOD, &select).has_value();
         }
         std::vector<Acknowledgement *> written;
         for (Acknowledgement &each : batch) {
@@ -349,23 +373,39 @@ bool AmqpHoldSession::awaitReturn(const QString &queue, qint64 ready, std::optio
     return false;
 }
 
-Result<void> AmqpHoldSession::giveBack()
+//! Oldest channel first, each after the messages of the one before are back.
+Result<void> AmqpHoldSession::releaseInOrder()
 {
-    commitAcknowledgements();
-    m_connection.dispatch();
     Result<void> outcome;
     bool canCount = true;
+    QString justCounted; // by awaitReturn()
     for (Channel &channel : m_channels) {
         const auto held = qint64(channel.held.size());
-        const auto before = canCount && held > 0 ? readyCount(channel.queue).value_or(std::nullopt) : std::nullopt;
+        std::optional<qint64> before;
+        if (canCount && held > 0 && justCounted == channel.queue)
+            before = m_lastCount.counts.ready;
+        else if (canCount && held > 0)
+            before = readyCount(channel.queue).value_or(std::nullopt);
         if (const auto released = release(channel); !released && outcome)
             outcome = released;
         if (before)
             canCount = awaitReturn(channel.queue, *before + held);
+        justCounted = before ? channel.queue : QString();
     }
     // Until a quorum queue has applied our last acknowledgements, the next pass would take us for a consumer.
-    for (const auto &[queue, consumers] : std::exchange(m_consumersBefore, {}))
+    for (const auto &[queue, consumers] : m_consumersBefore)
         awaitReturn(queue, 0, consumers);
+    return outcome;
+}
+
+Result<void> AmqpHoldSession::giveBack()
+{
+    commitAcknowledgements();
+    m_connection.dispatch();
+    // A classic queue has its messages back before the broker confirms the end of the connection.
+    const bool closesAtOnce = !m_channels.empty() && std::ranges::all_of(m_channels, &Channel::keepsPlaces);
+    const Result<void> outcome = closesAtOnce ? Result<void>() : releaseInOrder();
+    m_consumersBefore.clear();
     m_channels.clear();
     m_connection.close();
     m_lost.reset();

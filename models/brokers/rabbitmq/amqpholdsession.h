@@ -22,6 +22,7 @@ public:
     AmqpHoldSession(AmqpSettings settings, AmqpControl &control, LossReport reportLoss);
 
     Result<ServerFacts> open();
+    void setTimeout(std::chrono::milliseconds timeout) { m_connection.setTimeout(timeout); }
     Result<QueueCounts> counts(const QString &queue);
     Result<void> checkWrite(const QString &exchange, const QStringList &routingKeys);
     Result<std::vector<Delivery>> take(const TakeRequest &request);
@@ -45,9 +46,16 @@ private:
         int commits = 0;
         QDeadlineTimer settled = {}; //!< see commit()
         bool isStream = false;
+        bool keepsPlaces = false;
         bool isOpen = true;
         bool isConsuming = false;
         bool isTransactional = false;
+    };
+    struct Count
+    {
+        QString queue = {};
+        QueueCounts counts = {}; //!< less what was taken since
+        QDeadlineTimer validUntil = {};
     };
     struct Acknowledgement
     {
@@ -62,12 +70,14 @@ private:
     Result<void> connect();
     Result<QueueCounts> declare(const QString &queue);
     Result<std::optional<qint64>> readyCount(const QString &queue);
+    Result<std::optional<qint64>> countBefore(const TakeRequest &request);
     Result<Channel *> channelFor(const TakeRequest &request);
     Result<bool> consume(Channel &channel, const TakeRequest &request, std::optional<qint64> ready);
     Result<void> awaitDeliveries(Channel &channel, std::size_t wanted, bool isCounted);
     void commitAcknowledgements();
     Result<void> commit(Channel &channel);
     Result<void> release(Channel &channel);
+    Result<void> releaseInOrder();
     bool awaitReturn(const QString &queue, qint64 ready, std::optional<qint64> consumers = std::nullopt);
     void closeEmptyChannels();
     void checkQueues();
@@ -80,6 +90,7 @@ private:
     std::list<Channel> m_channels; //!< oldest first
     std::vector<Acknowledgement> m_acknowledgements;
     QSet<QString> m_undeclarable;
+    Count m_lastCount;
     std::map<QString, qint64> m_consumersBefore; //!< of each queue, at the first take()
     QDeadlineTimer m_nextQueueCheck;
     quint64 m_channelsOpened = 0;

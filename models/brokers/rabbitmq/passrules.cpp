@@ -118,19 +118,30 @@ qint64 memoryOf(const Delivery &delivery)
     return bytes;
 }
 
+int firstStepSize(const QueueFacts &facts)
+{
+    constexpr int forSmallMessages = 64;
+    constexpr qint64 smallBytes = qint64(64) * 1024;
+    const qint64 measured = facts.readyMeasured.value_or(facts.ready.value_or(0));
+    const bool areSmall = measured > 0 && facts.readyBytes > 0 && facts.readyBytes <= measured * smallBytes;
+    return areSmall && !assumedLimit(facts) ? forSmallMessages : 1;
+}
+
 int nextStepSize(int size, const std::vector<Delivery> &step, std::optional<int> limit, qint64 taken)
 {
     constexpr qint64 stepBytes = qint64(32) * 1024 * 1024;
     qint64 largest = 1;
     Danger worst = Danger::None;
+    int mostDeliveries = 0;
     for (const Delivery &delivery : step) {
         largest = std::max(largest, memoryOf(delivery));
         worst = std::max(worst, dangerOf(delivery, limit));
+        mostDeliveries = std::max(mostDeliveries, delivery.deliveryCount);
     }
+    const qint64 growth = !limit || mostDeliveries < *limit / 4 ? 16 : 4;
     // A crash destroys the unsaved last deliveries of one step. But each step takes one of the 2,047 channels.
     const qint64 cautious = std::max<qint64>(worst == Danger::Last ? 16 : 100, taken / 128);
-    const qint64 next
-        = std::min({qint64(size) * 4, stepBytes / largest, worst == Danger::None ? maxTakeCount : cautious});
+    const qint64 next = std::min({size * growth, stepBytes / largest, worst == Danger::None ? maxTakeCount : cautious});
     return int(std::clamp<qint64>(next, 1, maxTakeCount));
 }
 

@@ -43,6 +43,8 @@ enum class Danger : std::uint8_t
 [[nodiscard]] QString raiseLimitCommand(const QueueFacts &facts);
 
 [[nodiscard]] qint64 memoryOf(const Delivery &delivery);
+//! One, unless the messages are known to be small and no delivery can destroy them.
+[[nodiscard]] int firstStepSize(const QueueFacts &facts);
 //! How many to take after \a step, which asked for \a size. \a taken: in the whole pass.
 [[nodiscard]] int nextStepSize(int size, const std::vector<Delivery> &step, std::optional<int> limit, qint64 taken);
 

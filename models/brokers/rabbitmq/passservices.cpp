@@ -17,13 +17,15 @@ public:
     QueueHolder(RabbitConnection &connection, const QString &queue)
         : m_queue(queue)
         , m_holding(connection.catalogue()->holding(queue))
-        , m_amqp(connection.newHolder())
+        , m_amqp(connection.takeHolder(connection.settings.timeout))
     { }
 
     QCoro::Task<Result<std::vector<Delivery>>> take(int count, std::optional<qint64> streamOffset) override
     {
-        return m_amqp->take({.queue = m_queue, .count = count, .streamOffset = streamOffset});
+        return m_amqp->take(
+            {.queue = m_queue, .count = count, .streamOffset = streamOffset, .keepsPlaces = m_keepsPlaces});
     }
+    void setKeepsPlaces() override { m_keepsPlaces = true; }
     QCoro::Task<Result<void>> acknowledge(DeliveryTag tag) override { return m_amqp->acknowledge(tag); }
     QCoro::Task<Result<void>> giveBack() override { return m_amqp->giveBack(); }
     [[nodiscard]] std::optional<Error> isLost() const override { return m_amqp->isLost(); }
@@ -32,6 +34,7 @@ private:
     QString m_queue;
     std::shared_ptr<void> m_holding;
     std::shared_ptr<AmqpHolder> m_amqp;
+    bool m_keepsPlaces = false;
 };
 
 class ConnectionServices final : public PassServices

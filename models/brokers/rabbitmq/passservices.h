@@ -25,6 +25,7 @@ public:
     virtual ~Holder() = default;
 
     virtual QCoro::Task<Result<std::vector<Delivery>>> take(int count, std::optional<qint64> streamOffset) = 0;
+    virtual void setKeepsPlaces() { } //!< TakeRequest::keepsPlaces
     virtual QCoro::Task<Result<void>> acknowledge(DeliveryTag tag) = 0;
     virtual QCoro::Task<Result<void>> giveBack() = 0;
     [[nodiscard]] virtual std::optional<Error> isLost() const = 0;

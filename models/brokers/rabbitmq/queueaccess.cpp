@@ -26,6 +26,11 @@ std::optional<int> knownLimit(const QueueFacts &facts)
     return facts.deliveryLimit ? assumedLimit(facts) : std::nullopt;
 }
 
+bool hasReached(const QueuePass &pass, const std::optional<RowId> &id)
+{
+    return id && pass.freeCount(id->fingerprint) >= id->number;
+}
+
 } // namespace
 
 bool Claimant::isLost() const
@@ -72,11 +77,12 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assum
         const auto alarm = co_await services.alarm();
         renewal = !alarm || *alarm ? Renewal::Alarm : Renewal::Possible;
         if (renewal == Renewal::Possible && !terms.mayRewrite) {
+            auto checking = services.mayPublishCopy(m_queue);
             const auto isLossy = co_await services.hasAmqp10Clients();
+            isDenied = co_await checking == false;
             if (!isLossy)
                 co_return fail(isLossy.error());
             renewal = *isLossy ? Renewal::Lossy : renewal;
-            isDenied = co_await services.mayPublishCopy(m_queue) == false;
         }
     }
     if (!services.amqpError()) {
@@ -201,38 +207,45 @@ void QueueAccess::close()
     m_pass.reset();
 }
 
-QCoro::Task<Result<Snapshot>> QueueAccess::read(QueueFacts facts)
+QCoro::Task<Result<Snapshot>> QueueAccess::read(PassRead request)
 {
     const auto self = shared_from_this();
     co_await Turns::enter(m_turns);
-    auto reading = m_context->services().amqpError() ? readOverHttp(std::move(facts)) : readInTurn(std::move(facts));
+    auto reading
+        = m_context->services().amqpError() ? readOverHttp(std::move(request.facts)) : readInTurn(std::move(request));
     auto snapshot = co_await std::move(reading);
     Turns::leave(m_turns);
     co_return snapshot;
 }
 
-QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(QueueFacts facts)
+QCoro::Task<Result<void>> QueueAccess::takeAll(std::shared_ptr<QueuePass> pass, std::optional<RowId> until)
+{
+    const qint64 maxBytes = m_context->services().limits().snapshotBytes;
+    Result<void> progress;
+    bool toppedUp = false;
+    while (progress && pass->hasMore() && !pass->isOverdue() && pass->keptBytes() < maxBytes && !isInterrupted()
+           && !hasReached(*pass, until)) {
+        progress = co_await pass->step(maxBytes);
+        // Once only, for messages that were on their way back at the first count. Later arrivals are not chased.
+        if (progress && pass->untaken() == 0 && pass->terms().counts && !std::exchange(toppedUp, true))
+            progress = co_await pass->recount();
+    }
+    co_return progress &&isInterrupted() ? fail(closedError()) : progress;
+}
+
+QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(PassRead request)
 {
     if (m_pass && (m_pass->isLost() || ((m_pass->isOverdue() || m_pass->stoppedAtLimit()) && m_reserved.isEmpty())))
         co_await endPass();
     const auto shared = m_pass; // close() drops the member
-    auto starting = shared ? shared->recount() : beginPass(std::move(facts));
+    const auto until = shared || request.facts.type != QueueType::Classic ? std::nullopt : request.until;
+    auto starting = shared ? shared->recount() : beginPass(std::move(request.facts));
     auto progress = co_await std::move(starting);
     const auto current = m_pass;
     if (!progress || !current)
         co_return fail(progress.error_or(closedError()));
 
-    const qint64 maxBytes = m_context->services().limits().snapshotBytes;
-    const auto mayStep = [&] { return current->hasMore() && !current->isOverdue() && current->keptBytes() < maxBytes; };
-    bool toppedUp = false;
-    while (progress && mayStep() && !isInterrupted()) {
-        progress = co_await current->step(maxBytes);
-        // Once only, for messages that were on their way back at the first count. Later arrivals are not chased.
-        if (progress && current->untaken() == 0 && current->terms().counts && !std::exchange(toppedUp, true))
-            progress = co_await current->recount();
-    }
-    if (progress && isInterrupted())
-        progress = fail(closedError());
+    progress = co_await takeAll(current, until);
     if (!progress) {
         if (m_reserved.isEmpty())
             co_await endPass();
@@ -257,10 +270,16 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(QueueFacts facts)
         snapshot.unseen += unkept;
         reason = UnseenReason::HeldByRun;
     }
+    snapshot.isPartial = hasReached(*current, until) && current->hasMore();
+    // With a limit of 0, ending the pass renews every message, which must not wait for the caller.
+    if (request.onTaken && assumedLimit(current->terms().facts) != 0)
+        request.onTaken(snapshot);
     if (m_reserved.isEmpty() && !m_idle.isActive())
         co_await endPass();
     snapshot.report.renewals = current->renewals();
-    if (snapshot.unseen == 0) {
+    if (snapshot.isPartial) {
+        snapshot.unseen = 0;
+    } else if (snapshot.unseen == 0) {
         snapshot.unseen = co_await countHeldByOthers(accounted, removed, hasConsumers);
         reason = UnseenReason::HeldByOthers;
     }

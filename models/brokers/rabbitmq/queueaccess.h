@@ -20,6 +20,16 @@ struct Snapshot
     qint64 unseen = 0;
     ReadReport report = {};
     quint64 settlements = 0; //!< how many there had been on this queue when it was taken
+    bool isPartial = false; //!< it ends with PassRead::until
+};
+
+struct PassRead
+{
+    QueueFacts facts = {};
+    //! A classic queue is read only up to this message. A partial read would reorder a quorum queue.
+    std::optional<RowId> until = std::nullopt;
+    //! May be called with the messages while they are being given back. The result has the rest of the snapshot.
+    std::function<void(Snapshot)> onTaken = {};
 };
 
 //! The identity of one lease, and the latest pass that it used on each queue.
@@ -39,7 +49,7 @@ public:
     //! Lasts for the connection, because the actions on what was read need passes too.
     void acceptRisks() { m_acceptsRisks = true; }
     //! Afterwards nothing is held, unless a lease uses the pass.
-    QCoro::Task<Result<Snapshot>> read(QueueFacts facts);
+    QCoro::Task<Result<Snapshot>> read(PassRead request);
     //! For a preview: the refusal that an action would meet on a connection that may write.
     QCoro::Task<Result<void>> check();
     //! \a row is in a snapshot, so an earlier settlement under that id was of another message.
@@ -71,7 +81,8 @@ private:
     QCoro::Task<> endPass();
     QCoro::Task<> keepOrder();
     QCoro::Task<> endIfIdle();
-    QCoro::Task<Result<Snapshot>> readInTurn(QueueFacts facts);
+    QCoro::Task<Result<Snapshot>> readInTurn(PassRead request);
+    QCoro::Task<Result<void>> takeAll(std::shared_ptr<QueuePass> pass, std::optional<RowId> until);
     QCoro::Task<Result<Snapshot>> readOverHttp(QueueFacts facts);
     [[nodiscard]] qsizetype identicalAhead(RowId id) const;
     [[nodiscard]] std::optional<Result<Reservation>> reserveAtOnce(Claimant &claimant, const RowId &id);

@@ -22,6 +22,7 @@ QueuePass::QueuePass(std::shared_ptr<PassContext> context, PassTerms terms)
     const auto timeout = m_terms.facts.consumerTimeout.value_or(std::chrono::minutes(30));
     m_due.setRemainingTime(timeout / 2);
     m_lastMoment.setRemainingTime(timeout - timeout / 10);
+    m_stepSize = firstStepSize(m_terms.facts);
     setCount(m_terms.counts);
 }
 
@@ -91,6 +92,8 @@ QCoro::Task<Result<void>> QueuePass::step(qint64 keepBytes)
         co_return fail(*m_terms.refusal);
     if (!m_holder)
         m_holder = m_context->services().newHolder(m_terms.facts.name);
+    if (m_terms.facts.type == QueueType::Classic)
+        m_holder->setKeepsPlaces();
     const int wanted = int(std::min<qint64>(m_stepSize, m_untaken > 0 ? m_untaken : m_copyCount));
     auto taken = co_await m_holder->take(wanted, std::nullopt);
     if (!taken)

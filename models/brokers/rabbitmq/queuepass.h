@@ -52,6 +52,7 @@ public:
     QCoro::Task<Result<void>> acknowledge(qsizetype index);
 
     [[nodiscard]] std::vector<SeenMessage> seen() const; //!< without those removed
+    [[nodiscard]] qsizetype freeCount(const QByteArray &fingerprint) const { return m_free.value(fingerprint).size(); }
     [[nodiscard]] bool awaitsCopyOf(const QByteArray &fingerprint) const { return m_copies.contains(fingerprint); }
     [[nodiscard]] const PassTerms &terms() const { return m_terms; }
     [[nodiscard]] const RenewalReport &renewals() const { return m_rescuer.report(); }

@@ -88,9 +88,9 @@ bool RabbitCatalogue::isStale(const QString &queue) const
     return !m_activity.value(queue).stale.hasExpired();
 }
 
-QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::queues()
+QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::queues(std::optional<QStringList> only)
 {
-    return read(Refresh::Everything);
+    return read(Refresh::Everything, std::move(only));
 }
 
 QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
@@ -99,7 +99,8 @@ QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
         co_return QueueRole::DeadLetter;
     if (!m_management)
         co_return QueueRole::Unknown;
-    const auto all = co_await read(Refresh::Roles);
+    const QStringList only{queue};
+    const auto all = co_await read(Refresh::Roles, only);
     if (!all)
         co_return fail(all.error());
     const auto found = std::ranges::find(*all, queue, &Queue::name);
@@ -170,24 +171,37 @@ QCoro::Task<Result<std::vector<PastDepth>>> RabbitCatalogue::pastDepth(QString q
     co_return co_await m_management->depthSamples(std::move(queue));
 }
 
-QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
+//! Also reads the topology, if that is due.
+QCoro::Task<Result<std::vector<QueueFacts>>> RabbitCatalogue::readFacts(Refresh refresh)
+{
+    const auto api = m_management;
+    std::optional<QCoro::Task<Result<Topology>>> reading;
+    if (refresh != Refresh::Counts || m_topologyExpiry.hasExpired())
+        reading = api->topology();
+    auto facts = co_await api->queues();
+    const size_t hash = facts ? routingHashOf(*facts) : m_settingsHash;
+    if (!reading && hash != m_settingsHash)
+        reading = api->topology();
+    if (!reading || !facts)
+        co_return facts;
+    auto topology = co_await std::move(*reading);
+    if (!topology)
+        co_return fail(topology.error());
+    m_topology = std::move(*topology);
+    m_settingsHash = hash;
+    m_topologyExpiry.setRemainingTime(topologyLifetime);
+    co_return facts;
+}
+
+QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh, std::optional<QStringList> only)
 {
     const auto self = shared_from_this();
     const auto api = m_management;
     if (!api)
         co_return co_await readUserQueues();
-    auto facts = co_await api->queues();
+    auto facts = co_await readFacts(refresh);
     if (!facts)
         co_return fail(facts.error());
-    const size_t hash = routingHashOf(*facts);
-    if (refresh != Refresh::Counts || hash != m_settingsHash || m_topologyExpiry.hasExpired()) {
-        auto topology = co_await api->topology();
-        if (!topology)
-            co_return fail(topology.error());
-        m_topology = std::move(*topology);
-        m_settingsHash = hash;
-        m_topologyExpiry.setRemainingTime(topologyLifetime);
-    }
     m_streams.clear();
     for (const QueueFacts &queue : *facts) {
         if (queue.type == QueueType::Stream)
@@ -206,7 +220,7 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh)
     const bool lacksPolicies = !std::ranges::all_of(*facts, &QByteArray::isEmpty, &QueueFacts::arguments);
     const QDeadlineTimer patience(refresh == Refresh::Everything ? longestStatisticsWait : 0s);
     bool changed = false;
-    for (const size_t place : toRecount(described, ifIdle, refresh)) {
+    for (const size_t place : toRecount(described, ifIdle, refresh, only)) {
         QueueFacts &queue = (*facts)[place];
         const auto reportedHeld = queue.unacknowledged;
         const auto corrected = co_await recount(&queue);
@@ -277,7 +291,7 @@ void RabbitCatalogue::discountOwnPasses(std::vector<QueueFacts> &facts)
 
 //! Queues whose statistics are stale or missing come first; a full read also checks the other DLQs.
 std::vector<size_t> RabbitCatalogue::toRecount(const std::vector<Queue> &queues, const std::vector<Queue> &ifIdle,
-                                               Refresh refresh) const
+                                               Refresh refresh, const std::optional<QStringList> &only) const
 {
     std::vector<size_t> places;
     std::vector<size_t> others;
@@ -285,7 +299,11 @@ std::vector<size_t> RabbitCatalogue::toRecount(const std::vector<Queue> &queues,
         const Queue &queue = queues[i];
         const bool mayBeDlq = queue.isDeadLetterQueue() || queue.isRoleUncertain
             || (i < ifIdle.size() && ifIdle[i].isDeadLetterQueue());
-        if (isHeld(queue.name))
+        const auto isNamed = [&only](const QString &name) { return only->contains(name); };
+        // Whether its DLQ has a consumer decides whether a queue has a policy.
+        const bool isWanted = !only || isNamed(queue.name)
+            || std::ranges::any_of(i < ifIdle.size() ? ifIdle[i].sources : queue.sources, isNamed);
+        if (isHeld(queue.name) || !isWanted)
             continue;
         if (isStale(queue.name) || (mayBeDlq && !queue.deadLetters && !queue.pending))
             places.push_back(i);

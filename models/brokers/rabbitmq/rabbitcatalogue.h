@@ -36,7 +36,8 @@ public:
     //! Only what this program removed explains a count below that of the statistics. The rest may be held.
     void noteRemoved(const QString &queue, qint64 messages);
 
-    QCoro::Task<Result<std::vector<Queue>>> queues();
+    //! With \a only, the counts of the other queues are not corrected.
+    QCoro::Task<Result<std::vector<Queue>>> queues(std::optional<QStringList> only = std::nullopt);
     QCoro::Task<Result<QueueRole>> role(QString queue);
     QCoro::Task<Result<bool>> mayDropFailures(QString name); //!< see Broker
     //! For its role, which may be some seconds old. Nothing if it cannot be read.
@@ -60,13 +61,14 @@ private:
         QDeadlineTimer stale = {};
         qint64 removed = 0;
     };
-    QCoro::Task<Result<std::vector<Queue>>> read(Refresh refresh);
+    QCoro::Task<Result<std::vector<Queue>>> read(Refresh refresh, std::optional<QStringList> only = std::nullopt);
     QCoro::Task<Result<std::vector<Queue>>> readUserQueues();
+    QCoro::Task<Result<std::vector<QueueFacts>>> readFacts(Refresh refresh);
     QCoro::Task<std::vector<Queue>> classify(std::vector<QueueFacts> facts);
     QCoro::Task<Result<bool>> recount(QueueFacts *facts);
     QCoro::Task<> awaitStatistics(QueueFacts *facts, QDeadlineTimer deadline);
     [[nodiscard]] std::vector<size_t> toRecount(const std::vector<Queue> &queues, const std::vector<Queue> &ifIdle,
-                                                Refresh refresh) const;
+                                                Refresh refresh, const std::optional<QStringList> &only) const;
     void discountOwnPasses(std::vector<QueueFacts> &facts);
     [[nodiscard]] bool isHeld(const QString &queue) const;
     [[nodiscard]] bool isStale(const QString &queue) const;

@@ -94,6 +94,8 @@ QCoro::Task<Result<BrokerInfo>> RabbitClient::probe()
     const bool changed
         = !info().product.isEmpty() && outcome->info.capabilities.abilities != info().capabilities.abilities;
     rabbit->setPorts(outcome->amqpError, outcome->managementError);
+    if (responses.amqp)
+        rabbit->keepHolder(holder);
     rabbit->version = QVersionNumber::fromString(outcome->info.version);
     rabbit->targets.reset();
     rabbit->info.edit() = outcome->info;
@@ -108,6 +110,17 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitClient::queues()
     auto listed = co_await rabbit->catalogue()->queues();
     if (rabbit->isClosed())
         co_return fail(closedError());
+    co_return listed;
+}
+
+QCoro::Task<Result<std::vector<Queue>>> RabbitClient::queuesNamed(QStringList names)
+{
+    const auto rabbit = m_rabbit;
+    auto listed = co_await rabbit->catalogue()->queues(names);
+    if (rabbit->isClosed())
+        co_return fail(closedError());
+    if (listed)
+        std::erase_if(*listed, [&names](const Queue &queue) { return !names.contains(queue.name); });
     co_return listed;
 }
 

@@ -26,6 +26,7 @@ public:
     QCoro::Task<Result<BrokerInfo>> probe() override;
     [[nodiscard]] const BrokerInfo &info() const override { return m_rabbit->info.get(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
+    QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     QCoro::Task<Result<bool>> mayDropFailures(QString queue) override;

@@ -12,6 +12,10 @@
 
 namespace dlo::rabbitmq {
 
+namespace {
+constexpr std::chrono::seconds connectionProof{1};
+}
+
 RabbitConnection::RabbitConnection(Broker *client, const BrokerEndpoint &endpoint)
     : settings(amqpSettingsOf(endpoint))
     , publisher(std::make_shared<AmqpPublisher>(settings))
@@ -70,6 +74,24 @@ std::shared_ptr<AmqpHolder> RabbitConnection::newHolder(std::chrono::millisecond
     return holder;
 }
 
+std::shared_ptr<AmqpHolder> RabbitConnection::takeHolder(std::chrono::milliseconds timeout)
+{
+    if (m_control.use_count() != 1 || m_controlProven.hasExpired())
+        return newHolder(timeout);
+    auto holder = std::exchange(m_control, newHolder());
+    m_controlProven = {};
+    m_control->open(); // counts() reports a failure
+    holder->setTimeout(timeout);
+    return holder;
+}
+
+void RabbitConnection::keepHolder(std::shared_ptr<AmqpHolder> holder)
+{
+    holder->setTimeout(settings.timeout);
+    m_control = std::move(holder);
+    m_controlProven.setRemainingTime(connectionProof);
+}
+
 QCoro::Task<Result<QueueCounts>> RabbitConnection::counts(QString queue)
 {
     const auto self = shared_from_this();
@@ -81,6 +103,8 @@ QCoro::Task<Result<QueueCounts>> RabbitConnection::counts(QString queue)
             m_control = newHolder();
         const auto control = m_control;
         auto counted = co_await control->counts(queue);
+        if (counted && m_control == control)
+            m_controlProven.setRemainingTime(connectionProof);
         if (counted)
             co_return counted;
         const ErrorKind kind = counted.error().kind;
@@ -121,7 +145,7 @@ QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QS
 {
     if (!hasAmqp())
         co_return std::nullopt;
-    const auto holder = newHolder(std::min<std::chrono::milliseconds>(settings.timeout, std::chrono::seconds(5)));
+    const auto holder = takeHolder(std::min<std::chrono::milliseconds>(settings.timeout, std::chrono::seconds(5)));
     const auto checked = co_await holder->checkWrite(exchange, routingKeys);
     co_return checked || checked.error().code == amqperror::accessRefused ? std::optional(checked.has_value())
                                                                           : std::nullopt;

@@ -9,6 +9,7 @@
 #include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/rabbitmanagement.h"
 
+#include <QDeadlineTimer>
 #include <QVersionNumber>
 
 namespace dlo::rabbitmq {
@@ -53,6 +54,10 @@ public:
     //! A holder with a connection of its own, which close() closes too.
     [[nodiscard]] std::shared_ptr<AmqpHolder> newHolder() { return newHolder(settings.timeout); }
     [[nodiscard]] std::shared_ptr<AmqpHolder> newHolder(std::chrono::milliseconds timeout);
+    //! The same, but the connection that counts() has just used, if there is one. Another is opened in its place.
+    [[nodiscard]] std::shared_ptr<AmqpHolder> takeHolder(std::chrono::milliseconds timeout);
+    //! Gives counts() a connection that is open and holds nothing.
+    void keepHolder(std::shared_ptr<AmqpHolder> holder);
     //! A passive declare on a connection that holds no messages.
     QCoro::Task<Result<QueueCounts>> counts(QString queue);
     /*! Fresh from the management API. If that fails other than with NotFound, from a passive declare: then only the
@@ -71,6 +76,7 @@ private:
     std::shared_ptr<RabbitCatalogue> m_catalogue;
     std::vector<std::weak_ptr<AmqpHolder>> m_holders;
     std::shared_ptr<AmqpHolder> m_control;
+    QDeadlineTimer m_controlProven; //!< an idle connection may have been cut without notice
     bool m_closed = false;
 };
 

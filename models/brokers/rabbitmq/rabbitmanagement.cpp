@@ -305,13 +305,15 @@ QCoro::Task<Result<Topology>> RabbitManagement::topology()
 {
     const auto state = m_state;
     const ManagementCall call{.path = {u"queues"_s, state->settings.vhost}, .query = "disable_stats=true&columns=name"};
+    auto readingExchanges = State::exchanges(state);
+    auto readingBindings = State::bindings(state);
     auto names = co_await State::fetch(state, call, management::parseNames);
     if (!names)
         co_return fail(names.error());
-    auto allExchanges = co_await State::exchanges(state);
+    auto allExchanges = co_await std::move(readingExchanges);
     if (!allExchanges)
         co_return fail(allExchanges.error());
-    auto allBindings = co_await State::bindings(state);
+    auto allBindings = co_await std::move(readingBindings);
     if (!allBindings)
         co_return fail(allBindings.error());
     auto index = [q = std::move(*names), e = std::move(*allExchanges), b = std::move(*allBindings)] {

@@ -18,9 +18,11 @@ namespace {
 class SnapshotPages
 {
 public:
-    SnapshotPages(std::vector<SeenMessage> messages, LetterContext context)
+    //! With \a only, the messages are the start of the queue. How many are identical is known only for that one.
+    SnapshotPages(std::vector<SeenMessage> messages, LetterContext context, std::optional<RowId> only)
         : m_messages(std::move(messages))
         , m_context(std::move(context))
+        , m_only(std::move(only))
     { }
 
     LetterPage next()
@@ -33,18 +35,19 @@ public:
                 m_total += message.delivery ? 1 : 0;
             }
         }
-        LetterPage page{.total = m_total};
+        LetterPage page{.total = m_only ? 1 : m_total};
         for (; m_next < m_messages.size() && page.letters.size() < pageSize; ++m_next) {
             const SeenMessage message = std::move(m_messages[m_next]);
             Numbering &id = m_ids[message.fingerprint];
             ++id.number;
-            if (!message.delivery)
+            if (!message.delivery
+                || (m_only && (message.fingerprint != m_only->fingerprint || id.number != m_only->number)))
                 continue;
             Delivery delivery = *message.delivery;
             if (message.renewed)
                 delivery.deliveryCount = 0;
-            page.letters.push_back(
-                toLetter(std::move(delivery), {message.fingerprint, id.number, id.count}, m_context));
+            page.letters.push_back(toLetter(
+                std::move(delivery), m_only.value_or(RowId{message.fingerprint, id.number, id.count}), m_context));
         }
         page.packed = std::make_shared<std::vector<LetterEntry>>(LetterEntry::ofAll(std::exchange(page.letters, {})));
         if (m_next < m_messages.size())
@@ -62,9 +65,34 @@ private:
     };
     std::vector<SeenMessage> m_messages;
     LetterContext m_context;
+    std::optional<RowId> m_only;
     QHash<QByteArray, Numbering> m_ids;
     size_t m_next = 0;
     qint64 m_total = 0;
+};
+
+//! Runs by itself, so that the first pages can be made while the messages are given back.
+struct PendingRead
+{
+    std::optional<Result<Snapshot>> taken = std::nullopt;
+    Snapshot end = {};
+    Wakeup isTaken = {};
+    Wakeup hasEnded = {};
+
+    static QCoro::Task<> run(std::shared_ptr<PendingRead> self, std::shared_ptr<QueueAccess> access, PassRead request)
+    {
+        request.onTaken = [&self](Snapshot snapshot) {
+            self->taken = std::move(snapshot);
+            self->isTaken.open();
+        };
+        auto snapshot = co_await access->read(std::move(request));
+        if (snapshot)
+            self->end = {.unseen = snapshot->unseen, .report = snapshot->report};
+        if (!self->taken)
+            self->taken = std::move(snapshot);
+        self->isTaken.open();
+        self->hasEnded.open();
+    }
 };
 
 class RabbitReader final : public LetterReader
@@ -98,10 +126,11 @@ private:
         LetterPage page = co_await qCoro(future).takeResult();
         const auto access = m_queues->of(queue);
         for (const LetterEntry &letter : *page.packed)
-            access->noteListed(letter.rowId(), m_snapshot.settlements);
+            access->noteListed(letter.rowId(), m_settlements);
         if (!page.next) {
-            page.unseen = m_snapshot.unseen;
-            page.report = m_snapshot.report;
+            co_await m_read->hasEnded;
+            page.unseen = m_read->end.unseen;
+            page.report = m_read->end.report;
         }
         co_return page;
     }
@@ -121,13 +150,20 @@ private:
         const auto access = m_queues->of(queue);
         if (m_query.whateverItDoes)
             access->acceptRisks();
-        auto snapshot = co_await access->read(*facts);
+        auto describing = services.letterContext(queue, std::nullopt);
+        auto wanted = RowId::parse(m_query.onlyRow);
+        m_read = std::make_shared<PendingRead>();
+        PendingRead::run(m_read, access, {.facts = *facts, .until = wanted});
+        LetterContext context = co_await std::move(describing);
+        co_await m_read->isTaken;
+        Result<Snapshot> &snapshot = *m_read->taken;
         if (!snapshot)
             co_return fail(snapshot.error());
-        m_snapshot = *std::move(snapshot);
-        auto context = co_await services.letterContext(queue, m_snapshot.deliveryLimit);
+        context.deliveryLimit = snapshot->deliveryLimit;
         context.messageTtl = facts->messageTtl;
-        m_pages = std::make_shared<SnapshotPages>(std::exchange(m_snapshot.messages, {}), std::move(context));
+        m_settlements = snapshot->settlements;
+        m_pages = std::make_shared<SnapshotPages>(std::exchange(snapshot->messages, {}), std::move(context),
+                                                  snapshot->isPartial ? std::move(wanted) : std::nullopt);
         co_return {};
     }
 
@@ -136,7 +172,8 @@ private:
     LetterQuery m_query;
     std::shared_ptr<LetterReader> m_stream;
     std::shared_ptr<SnapshotPages> m_pages;
-    Snapshot m_snapshot; //!< its messages are in m_pages
+    std::shared_ptr<PendingRead> m_read;
+    quint64 m_settlements = 0;
 };
 
 } // namespace

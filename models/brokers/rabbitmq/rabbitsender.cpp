@@ -159,7 +159,7 @@ QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbi
 
 CopyRules pushedCopyRules()
 {
-    CopyRules rules{.keepsOrder = true};
+    CopyRules rules{.keepsOrder = true, .perRequest = 100};
     rules.setForNewMessage();
     rules.set(Trait::TransactionId, Fate::New, FateReason::RedriveId);
     rules.set(Trait::MessageId, Fate::Kept, FateReason::BytesKept);

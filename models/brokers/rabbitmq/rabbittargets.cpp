@@ -131,14 +131,22 @@ QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString que
         co_return fail(lookupFailure({.kind = ErrorKind::NotFound}, queue));
     if (queue.toUtf8().size() > maxNameBytes)
         co_return fail(amqpError(ErrorKind::Rejected, amqperror::nameTooLong));
-    if (m_queues[queue].expiry.hasExpired()) {
-        if (const auto read = co_await readQueue(rabbit, queue); !read)
-            co_return fail(read.error());
-    }
+    std::vector<QCoro::Task<>> reads;
     if (m_userExpiry.hasExpired())
-        co_await readUser(rabbit);
+        reads.push_back(readUser(rabbit));
     if (m_alarmExpiry.hasExpired())
-        co_await readAlarm(rabbit);
+        reads.push_back(readAlarm(rabbit));
+    if (m_topologyExpiry.hasExpired())
+        reads.push_back(readTopology(rabbit));
+    Result<void> found;
+    if (m_queues[queue].expiry.hasExpired())
+        found = co_await readQueue(rabbit, queue);
+    for (const auto &read : reads)
+        co_await read;
+    if (!found) {
+        m_userExpiry = m_alarmExpiry = m_topologyExpiry = {}; // they may have failed for the same reason
+        co_return fail(found.error());
+    }
     Target target{.queue = m_queues[queue].facts,
                   .existenceChecked = m_queues[queue].exists,
                   .user = m_user,
@@ -146,8 +154,6 @@ QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString que
                   .refusedExchanges = m_refused,
                   .alarmChecked = m_alarm.has_value(),
                   .alarm = m_alarm.value_or(std::nullopt)};
-    if (m_topologyExpiry.hasExpired())
-        co_await readTopology(rabbit);
     target.topology = m_topology;
     if (target.queue.deadLetterExchange && !target.queue.deadLetterRoutingKey) {
         if (m_allQueuesExpiry.hasExpired())

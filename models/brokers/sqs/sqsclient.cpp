@@ -93,8 +93,7 @@ QCoro::Task<Unreleased> SqsClient::giveBack()
     Unreleased unreleased;
     const auto searches = m_sqs->searches();
     for (const auto &search : searches) {
-        search->hold()->releaseAll();
-        co_await search->hold()->giveBack();
+        co_await search->hold()->stopAndGiveBack();
         unreleased.add(search->hold()->takeUnreleased());
     }
     co_return unreleased;

@@ -40,7 +40,10 @@ SqsDrain::SqsDrain(std::shared_ptr<SqsHold> hold)
 int SqsDrain::concurrency() const
 {
     const qint64 room = (m_hold->patience().maxHeld - m_hold->size()) / mostPerCall;
-    return int(std::clamp<qint64>(std::min<qint64>(m_streak - receivesAlone + 1, room), 1, mostReceivers));
+    // More receivers at once for what the count promises. Any others would wait out their long polls.
+    const qint64 counted = std::min<qint64>((m_expected - m_hold->size()) / mostPerCall, qint64(m_streak) * 4);
+    const qint64 wanted = std::max<qint64>(m_streak - receivesAlone + 1, counted);
+    return int(std::clamp<qint64>(std::min(wanted, room), 1, mostReceivers));
 }
 
 //! A long poll asks all of SQS's servers, but takes its full time if there is nothing.

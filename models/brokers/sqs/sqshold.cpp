@@ -72,6 +72,8 @@ QCoro::Task<Result<QueueFacts>> SqsHold::begin()
 QCoro::Task<Result<SqsHold::Catch>> SqsHold::receive(std::chrono::seconds wait)
 {
     const auto self = shared_from_this();
+    if (m_interruptions > 0)
+        co_return fail(closedError());
     ++m_uses;
     Receive request{
         .queueUrl = m_facts.url, .visibility = visibility(), .wait = wait, .attemptId = newAttemptId(m_facts)};
@@ -229,6 +231,17 @@ QCoro::Task<> SqsHold::giveBackAfter(std::chrono::milliseconds delay)
     if (use == m_uses && m_reserved.isEmpty())
         co_await giveBack();
     Turns::leave(m_turns);
+}
+
+QCoro::Task<> SqsHold::stopAndGiveBack()
+{
+    const auto self = shared_from_this();
+    ++m_interruptions;
+    co_await Turns::enter(m_turns);
+    m_reserved.clear();
+    co_await giveBack();
+    Turns::leave(m_turns);
+    --m_interruptions;
 }
 
 QCoro::Task<> SqsHold::giveBack()

@@ -79,7 +79,6 @@ public:
     //! The queue was purged.
     void forgetAll();
     void release(const QString &rowId);
-    void releaseAll() { m_reserved.clear(); }
 
     void addReader() { ++m_readers; }
     void removeReader();
@@ -88,6 +87,8 @@ public:
     [[nodiscard]] QCoro::Task<> giveBack();
     //! The same after Patience::linger, unless somebody uses this meanwhile or has something reserved.
     void giveBackLater();
+    //! Cancels readers and searches, waits for their receives, and then gives back everything, reserved or not.
+    [[nodiscard]] QCoro::Task<> stopAndGiveBack();
     //! Like giveBackLater(), but without the delay if no reader is open.
     void giveBackSoon();
     //! The messages that giveBack() failed to release since the last call and that are still hidden.
@@ -126,6 +127,7 @@ private:
     quint64 m_received = 0;
     quint64 m_uses = 0;
     int m_readers = 0;
+    int m_interruptions = 0;
     bool m_keepsHidden = false; //!< keepHidden() runs
     bool m_visibilityDenied = false; //!< since begin()
 };

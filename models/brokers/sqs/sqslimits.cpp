@@ -3,6 +3,7 @@
 
 #include "brokers/sqs/sqslimits.h"
 
+#include "brokers/sqs/sqswire.h"
 #include "brokers/sqs/sqsmd5.h"
 #include "json/utf8.h"
 #include "core/errorcode.h"
@@ -73,7 +74,7 @@ HeaderRules attributeRules()
 //! A message that this program sends again.
 CopyRules rulesOfPushes()
 {
-    CopyRules rules;
+    CopyRules rules{.perRequest = mostPerCall};
     rules.setForNewMessage();
     rules.set(Trait::TransactionId, Fate::New, FateReason::DeduplicationId);
     rules.set(Trait::TraceId, Fate::Kept, FateReason::BytesKept);
@@ -148,6 +149,7 @@ Capabilities sqsCapabilities()
     can.deadLetterQueues = true;
     can.removesByReceipt = true;
     can.settlement = Settlement::Delete;
+    can.deletesPerRequest = mostPerCall;
     can.identity = Identity::Strong;
     can.deduplication = Deduplication::Window; // of FIFO queues only
     can.tellsDuplicates = false;

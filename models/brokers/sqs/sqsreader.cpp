@@ -122,7 +122,9 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
     elapsed.start();
     const std::function<bool()> pageIsReady = [&] {
         deliver(*page);
-        return isFull(*page) || (elapsed.hasExpired(pageMs) && !page->letters.empty());
+        // The first pages are small, so that rows appear at once and a caller that needs few can stop.
+        const qint64 rows = std::ssize(page->letters);
+        return isFull(*page) || (rows > 0 && (rows > m_delivered * 4 || elapsed.hasExpired(pageMs)));
     };
     const auto end = co_await m_drain->run(pageIsReady);
     if (!end)
@@ -159,6 +161,7 @@ QCoro::Task<Result<LetterPage>> SqsReader::fetch()
         m_told.unite(std::exchange(m_inPage, {}));
         if (*ended == Ended::PageFull) {
             hold->giveBackLater();
+            m_delivered += std::ssize(page.letters);
             page.next = LetterCursor();
             co_return page;
         }

@@ -41,6 +41,7 @@ private:
     QSet<QString> m_inPage; //!< those that are told with the page that is being made
     qint64 m_pageBytes = 0; //!< of their payloads
     quint64 m_from = 0; //!< what is held was looked through up to this number
+    qint64 m_delivered = 0;
     qint64 m_unseen = 0;
     ReadReport m_report;
 };

@@ -35,13 +35,16 @@ QCoro::Task<QueueRole> DestinationCheck::roleOf(QString queue)
 
 QCoro::Task<> DestinationCheck::checkRoles()
 {
+    std::vector<QCoro::Task<QueueRole>> ofDestinations;
+    if (can().deadLetterQueues && plan().action == RedriveAction::Republish) {
+        for (const QStringList queues = m_targets.keys(); const QString &queue : queues)
+            ofDestinations.push_back(roleOf(queue));
+    }
     for (const QString &dlq : std::as_const(m_dlqs))
         findings().addIf(co_await roleOf(dlq) != QueueRole::DeadLetter, finding::liveQueue);
     findings().addIf(m_restoresWithoutSource, finding::destinationIsOtherDlq);
-    if (!can().deadLetterQueues || plan().action != RedriveAction::Republish)
-        co_return;
-    for (const QStringList queues = m_targets.keys(); const QString &queue : queues) {
-        const QueueRole role = co_await roleOf(queue);
+    for (const auto &lookup : ofDestinations) {
+        const QueueRole role = co_await lookup;
         findings().addIf(role == QueueRole::DeadLetter, finding::destinationIsOtherDlq);
         findings().addIf(role == QueueRole::Unknown && !plan().to, finding::destinationRoleUnchecked);
     }

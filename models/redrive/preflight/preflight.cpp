@@ -13,6 +13,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
 #include "redrive/preflight/canarycheck.h"
+#include "redrive/preflight/interruptioncheck.h"
 #include "redrive/preflight/consumergroupcheck.h"
 #include "redrive/preflight/contentcheck.h"
 #include "redrive/preflight/destinationcheck.h"
@@ -242,7 +243,7 @@ QCoro::Task<bool> Preflight::prepare()
     auto ordering = QtConcurrent::run(
         [plan = m_context->plan, order = RedriveLanes::orderOf(can())] { return RedriveLanes(*plan, order); });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, ContentCheck, DuplicateCheck, RemovalCheck,
-                          RepeatFailureCheck, CanaryCheck, BrokerCheck>(*m_context);
+                          RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(*m_context);
     if (!presence->hasSelection()) {
         auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
         presence->setSelection(co_await qCoro(selecting).takeResult());

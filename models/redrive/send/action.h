@@ -49,7 +49,7 @@ struct Action
     quint64 number = 0; //!< rises in the order of sending
     //! Shared by the actions that must arrive in order, and set when one of them may be sent again. May be null.
     std::shared_ptr<bool> isLaneInterrupted = nullptr;
-    std::function<void()> onStored = {}; //!< if set, called when its only request has succeeded
+    std::function<void()> onStored = {}; //!< if set, called when its first request has succeeded
 
     [[nodiscard]] Step firstStep() const
     {

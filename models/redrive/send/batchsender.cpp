@@ -9,6 +9,7 @@
 #include "redrive/send/settlementprotocol.h"
 
 #include <QCoreApplication>
+#include <QElapsedTimer>
 
 #include <algorithm>
 
@@ -108,12 +109,17 @@ int BatchSender::journalledAhead() const
         m_actions, [](const auto &action) { return isUnsent(action) && action->isIntentJournalled; }));
 }
 
-int BatchSender::inFlight() const
+int BatchSender::deleting() const
 {
     return int(std::ranges::count_if(m_actions, [](const auto &action) {
-        return action->stage == ActionStage::Requested
-            || (action->stage == ActionStage::Settling && action->isWaiting && settlesByRequest(*action));
+        return action->stage == ActionStage::Settling && action->isWaiting && settlesByRequest(*action);
     }));
+}
+
+int BatchSender::inFlight() const
+{
+    return int(std::ranges::count(m_actions, ActionStage::Requested, &Action::stage))
+        + (m_window->deleteConcurrency() ? 0 : deleting());
 }
 
 void BatchSender::cancelUnsent()
@@ -133,7 +139,8 @@ void BatchSender::cancelUnsent()
 //! The original of an accepted copy is settled even after a pause or a lock.
 void BatchSender::startSettlements()
 {
-    int places = m_window->concurrency() - inFlight();
+    const auto own = m_window->deleteConcurrency();
+    int places = own ? *own - deleting() : m_window->concurrency() - inFlight();
     for (const auto &action : m_actions) {
         if (isReadyAt(*action, ActionStage::Settling) && (!settlesByRequest(*action) || places-- > 0))
             settle(action);
@@ -341,12 +348,17 @@ QCoro::Task<> BatchSender::request(std::shared_ptr<Action> action)
     const VerdictCode reason = stopReasonOf(*action);
     if (!action->isOver() && reason != VerdictCode::None)
         action->cancel(reason);
-    if (!action->isOver())
+    if (!action->isOver()) {
+        QElapsedTimer duration;
+        duration.start();
         co_await brokerrequests::send(action.get());
-    const bool isDone
-        = action->isOver() && action->verdict.outcome == Outcome::Done && action->verdict.code == VerdictCode::None;
+        m_window->noteResponse(std::chrono::ceil<SendWindow::Time>(duration.durationElapsed()), action->verdict.error);
+    }
+    const bool isDone = action->isOver() && action->verdict.outcome == Outcome::Done;
+    const bool isStored
+        = (isDone || action->stage == ActionStage::Accepted) && action->verdict.code == VerdictCode::None;
     resume(*action);
-    if (isDone && action->onStored)
+    if (isStored && action->onStored)
         action->onStored();
 }
 
@@ -355,6 +367,8 @@ QCoro::Task<> BatchSender::settle(std::shared_ptr<Action> action)
     const auto self = shared_from_this();
     action->isWaiting = true;
     co_await brokerrequests::settle(action.get());
+    if (action->verdict.error)
+        m_window->noteResponse({}, action->verdict.error);
     resume(*action);
 }
 

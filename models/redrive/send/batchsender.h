@@ -35,7 +35,8 @@ public:
     [[nodiscard]] quint64 latestNumber() const { return m_latestNumber; } //!< Action::number
 
 private:
-    [[nodiscard]] int inFlight() const;
+    [[nodiscard]] int deleting() const;
+    [[nodiscard]] int inFlight() const; //!< what counts towards SendWindow::concurrency()
     [[nodiscard]] int journalledAhead() const;
     [[nodiscard]] bool isCommitDue();
     void cancelUnsent();

@@ -3,6 +3,8 @@
 
 #include "redrive/send/sendwindow.h"
 
+#include "redrive/preconditions.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -12,13 +14,31 @@ SendWindow::SendWindow(const RunOptions &pace, const RedriveClock &clock, std::f
     : m_clock(pace.perSecond > 0 ? &clock : nullptr)
     , m_flow(std::move(flow))
     , m_interval(m_clock ? 1e6 / pace.perSecond.value_or(1) : 0)
-    , m_concurrency(pace.concurrency)
+    , m_limit(pace.concurrency, pace.isAutomatic)
 { }
+
+void SendWindow::setBroker(const Capabilities &can, RedriveAction action)
+{
+    if (can.pushed.isFindable)
+        m_mode = RecoveryMode::OneScan;
+    else
+        m_mode = preconditions::isDoubtResolvable(can, action) ? RecoveryMode::OneByOne : RecoveryMode::Manual;
+    m_limit.setBroker(can, action);
+}
+
+int SendWindow::mostUnknown(const RunOptions &pace, const Capabilities &can, RedriveAction action)
+{
+    SendWindow window;
+    window.m_limit = {pace.concurrency, pace.isAutomatic};
+    window.setBroker(can, action);
+    window.m_limit = {window.m_limit.ceiling(), false};
+    return window.concurrency() + (window.isResolvedManually() ? 0 : window.batchSize());
+}
 
 void SendWindow::close()
 {
     constexpr int unlimited = 1'000'000; // the originals of accepted copies are removed at once
-    m_concurrency = unlimited;
+    m_limit = {unlimited, false};
     m_clock = nullptr;
     m_flow = [] { return Flow::Closed; };
 }

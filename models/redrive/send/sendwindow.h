@@ -5,6 +5,7 @@
 
 #include "redrive/redriveplan.h"
 #include "redrive/redriveclock.h"
+#include "redrive/send/concurrencylimit.h"
 
 #include <functional>
 
@@ -21,24 +22,23 @@ public:
         Held, //!< messages wait
         Closed, //!< unsent messages are cancelled
     };
-    //! After a crash, each message that was journalled ahead has an unknown outcome. This is how it gets resolved.
-    enum class RecoveryMode : std::uint8_t
-    {
-        Manual, //!< so none is journalled ahead
-        OneByOne, //!< one window ahead
-        OneScan, //!< four windows ahead
-    };
-
     SendWindow() = default; //!< of a single action
     SendWindow(const RunOptions &pace, const RedriveClock &clock, std::function<Flow()> flow);
 
-    void setRecoveryMode(RecoveryMode mode) { m_mode = mode; }
+    void setBroker(const Capabilities &can, RedriveAction action);
+    //! Of a request that changes the broker's state. \a error: why it failed.
+    void noteResponse(Time duration, const std::optional<Error> &error) { m_limit.noteResponse(duration, error); }
     //! For good. The clock and the flow function may then be destroyed.
     void close();
 
     [[nodiscard]] Flow flow() const { return m_flow ? m_flow() : Flow::Open; }
-    [[nodiscard]] int concurrency() const { return m_concurrency; }
-    [[nodiscard]] int batchSize() const { return m_concurrency * (m_mode == RecoveryMode::OneScan ? 4 : 1); }
+    [[nodiscard]] int concurrency() const { return m_limit.messages(); }
+    //! Nothing: the deletes of originals count towards concurrency().
+    [[nodiscard]] std::optional<int> deleteConcurrency() const { return m_limit.deletes(); }
+    [[nodiscard]] int batchSize() const { return concurrency() * (m_mode == RecoveryMode::OneScan ? 4 : 1); }
+    [[nodiscard]] bool isResolvedManually() const { return m_mode == RecoveryMode::Manual; }
+    //! How many outcomes a crash can leave unknown in a run with these settings.
+    [[nodiscard]] static int mostUnknown(const RunOptions &pace, const Capabilities &can, RedriveAction action);
     //! How many more messages may be journalled for sending, besides \a journalled unsent ones.
     [[nodiscard]] int room(int journalled, int inFlight) const;
     //! Whether the rate limit lets a message go soon after \a journalled others.
@@ -51,13 +51,21 @@ public:
     void clearDue() { m_due.reset(); }
 
 private:
+    //! After a crash, each message that was journalled ahead has an unknown outcome. This is how it gets resolved.
+    enum class RecoveryMode : std::uint8_t
+    {
+        Manual, //!< so none is journalled ahead
+        OneByOne, //!< one window ahead
+        OneScan, //!< four windows ahead
+    };
+
     [[nodiscard]] bool isDue(int others, Time lead);
 
     const RedriveClock *m_clock = nullptr; //!< null without a rate limit
     std::function<Flow()> m_flow;
     double m_interval = 0; //!< microseconds between two messages
     double m_next = 0; //!< when the next one may go
-    int m_concurrency = 1;
+    ConcurrencyLimit m_limit{1, false};
     RecoveryMode m_mode = RecoveryMode::OneByOne;
     std::optional<Time> m_due;
 };

@@ -6,6 +6,7 @@
 #include "plansamples.h"
 
 #include "exchange/letterline.h"
+#include "plan/planreader.h"
 
 #include <QTest>
 
@@ -36,6 +37,30 @@ private Q_SLOTS:
             line.contains("\"change\":{\"version\":1,\"kind\":\"mergePatch\",\"text\":\"{ \\\"version\\\": 8.0 }\"}"));
     }
 
+    void planOfVersion4KeepsItsConcurrency()
+    {
+        const auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-4.plan.jsonl")});
+        QVERIFY(plan);
+        QCOMPARE(plan->letters.size(), 2U);
+        QVERIFY(plan->head.copy.keepsRetryState);
+        QCOMPARE(plan->head.pace.concurrency, 8);
+        QVERIFY(!plan->head.pace.isAutomatic);
+        QVERIFY(planhead::write(plan->head).contains("\"version\":4,"));
+    }
+
+    void concurrencyIsAutomaticUntilItIsEdited()
+    {
+        PlanHead head;
+        head.pace.concurrency = 8;
+        head.pace.isAutomatic = true;
+        QByteArray line = planhead::write(head);
+        QVERIFY(line.contains("\"version\":5,"));
+        QVERIFY(planhead::read(line).value().pace.isAutomatic);
+        const PlanHead edited = planhead::read(line.replace("\"atOnce\":8", "\"atOnce\":2")).value();
+        QCOMPARE(edited.pace.concurrency, 2);
+        QVERIFY(!edited.pace.isAutomatic);
+    }
+
     void anyHeadComesBack()
     {
         QRandomGenerator random(4711);
@@ -62,8 +87,8 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":5,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":5,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":6,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":6,\"x\":[],\"program\"", u"plan-newer"_s);
         row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
             u"plan-unknown-member"_s, u"account"_s);
         row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,

@@ -79,7 +79,7 @@ private Q_SLOTS:
         QVERIFY2(effects().contains(u"audit (2)"_s), qPrintable(effects()));
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 250 messages"_s);
         find<QCheckBox>("preflightSkip")->click();
-        QCOMPARE(effects(), u"No side effects."_s);
+        QVERIFY2(effects().startsWith(u"A crash"_s) && !effects().contains(u'\n'), qPrintable(effects()));
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 248 messages"_s);
         QCOMPARE(text("dryRunResult"), u"Dry run: 248 ready · 2 skipped"_s);
         QVERIFY(text("planRefusals").startsWith(u"2 × Skipped"_s));

@@ -33,11 +33,15 @@ void reply(RawServer &server, const QByteArray &body, const QByteArray &status =
         {RawStep::read(), RawStep::write(RawServer::answer(body, status, "Connection: close\r\n")), RawStep::close()});
 }
 
-void replyWithTopology(RawServer &server)
+void replyWithTopology(RawServer &server, const QByteArray &queues)
 {
-    reply(server, "[{\"name\":\"mail\"},{\"name\":\"mail.wait\"}]");
-    for (const char *name : {"exchanges", "policies", "bindings"})
-        reply(server, recorded(name));
+    server.respondWith([queues](const RawRequest &request) {
+        const QByteArray kind = request.target.split('/').value(2);
+        QByteArray body = kind == "queues" ? queues : recorded(kind.constData());
+        if (kind == "queues" && !request.target.contains("page="))
+            body = R"([{"name":"mail"},{"name":"mail.wait"}])";
+        return RawServer::answer(body, "200 OK", "Connection: close\r\n");
+    });
 }
 
 std::shared_ptr<RabbitManagement> clientOf(const RawServer &server, const QByteArray &path = "/")
@@ -270,8 +274,7 @@ void RabbitManagementTest::catalogueCorrectsStaleCounts()
     const auto catalogue = std::make_shared<RabbitCatalogue>();
     catalogue->setManagement(clientOf(server));
     catalogue->setUserQueues({}, {{u"eu"_s, {}}});
-    reply(server, recorded("queues"));
-    replyWithTopology(server);
+    replyWithTopology(server, recorded("queues"));
     const auto queues = await(catalogue->queues());
     QVERIFY(queues);
     const auto queue = [&](const QString &name) { return named(*queues, name, &Queue::name); };
@@ -301,8 +304,8 @@ void RabbitManagementTest::catalogueCorrectsStaleCounts()
     QCOMPARE(depthOf(u"submit_error"_s, during), 2);
 
     // They catch the pass of another process.
-    reply(server, recorded("queues").replace("\"name\":\"orders.dlq\"", "\"name\":\"orders.dlq\",\"consumers\":1"));
-    replyWithTopology(server);
+    replyWithTopology(server,
+                      recorded("queues").replace("\"name\":\"orders.dlq\"", "\"name\":\"orders.dlq\",\"consumers\":1"));
     QCOMPARE(await(catalogue->role(u"orders.dlq"_s)).value_or(QueueRole::Unknown), QueueRole::DeadLetter);
 }
 

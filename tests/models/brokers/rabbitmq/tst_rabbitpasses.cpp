@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(page && page->tellsAll());
         QCOMPARE(bodiesOf(page->letters), before);
         QCOMPARE(m_queue->bodies(), before);
-        QCOMPARE(m_queue->steps, (std::vector{1, 4, 16, 64, 256, 1000, 1000, 159}));
+        QCOMPARE(m_queue->steps, (std::vector{1, 16, 256, 1000, 1000, 227}));
     }
 
     void repeatedReadsLoseAndDoubleNothing_data()
@@ -448,8 +448,8 @@ private Q_SLOTS:
         const auto lease = m_passes->lease();
         QCOMPARE(await(lease->reserve(all.at(3))), Reservation::Held);
         const auto page = read();
-        QCOMPARE(page->letters.size(), 25U);
-        QCOMPARE(page->unseen, 5);
+        QCOMPARE(page->letters.size(), 13U);
+        QCOMPARE(page->unseen, 17);
         QCOMPARE(page->report.unseenReason, UnseenReason::HeldByRun);
     }
 

@@ -178,6 +178,7 @@ void TestSqsClient::depths()
 void TestSqsClient::readsAllAndGivesBack()
 {
     StubbedSqs sqs(25);
+    sqs.client->setPatience({.poll = std::chrono::seconds(0), .linger = std::chrono::hours(1)});
     const auto page = sqs.all();
     QVERIFY(page.has_value());
     QCOMPARE(page->letters.size(), 25U);

@@ -216,7 +216,7 @@ private Q_SLOTS:
     void aDeniedReleaseIsReportedAndTheMessagesStayUsable()
     {
         StubbedSqs sqs(330);
-        sqs.client->setPatience({.poll = 0s, .linger = 0s, .visibility = 10min});
+        sqs.client->setPatience({.poll = 0s, .linger = 1h, .visibility = 10min});
         sqs.stub.denied = {u"ChangeMessageVisibility"_s};
         const auto page = sqs.all();
         QVERIFY(page && page->tellsAll());
