@@ -19,17 +19,18 @@ from itertools import pairwise
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from delay_relay import delay_relay
 from kafka_server import Server
 
 PARTITIONS = 4
 
 
 class Operator:
-    def __init__(self, program, server, home, dlq):
+    def __init__(self, program, port, home, dlq):
         self.program, self.home, self.dlq = program, home, dlq
         self.env = {k: v for k, v in os.environ.items() if not k.startswith("XDG_")}
         self.env["HOME"] = home
-        self.broker = ["--url", f"kafka://127.0.0.1:{server.settings['plaintextPort']}"]
+        self.broker = ["--url", f"kafka://127.0.0.1:{port}"]
         self.interrupted = 0
 
     def start(self, *words, output=subprocess.DEVNULL):
@@ -67,14 +68,7 @@ class Operator:
             "republish",
             *self.broker,
         ).wait()
-        return self.start(
-            "redrive",
-            "plan.jsonl",
-            "--run",
-            "--at-once",
-            "16",
-            *self.broker,
-        )
+        return self.start("redrive", "plan.jsonl", "--run", *self.broker)
 
 
 def stored_bytes(server, topic):
@@ -129,8 +123,11 @@ def main():
     server.call("produce", dlq, originals, "None")
     share = stored_bytes(server, dlq) // len(faults)
 
-    with tempfile.TemporaryDirectory() as home:
-        operator = Operator(program, server, home, dlq)
+    with (
+        tempfile.TemporaryDirectory() as home,
+        delay_relay(server.settings["plaintextPort"], 0.05) as port,
+    ):
+        operator = Operator(program, port, home, dlq)
         injected = Counter(
             fault
             for fault in faults

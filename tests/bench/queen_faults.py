@@ -3,6 +3,7 @@
 """queen_faults.py PROGRAM SERVER_FOLDER [MESSAGES KILLS RESTARTS]
 
 Republishes a DLQ through the command line while the program is killed, and Queen crashes together with its database.
+The link has 50 ms per round trip, so pushes carry many items.
 Every unknown outcome is sent again, and the queue does not deduplicate. Then Queen's client counts what arrived.
 """
 
@@ -18,6 +19,7 @@ from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from delay_relay import delay_relay
 from queen_server import Server
 from queen_tenant import Tenant
 
@@ -64,9 +66,7 @@ class Operator:
             "republish",
             *self.broker,
         ).wait()
-        return self.start(
-            "redrive", "plan.jsonl", "--run", "--at-once", "16", *self.broker
-        )
+        return self.start("redrive", "plan.jsonl", "--run", *self.broker)
 
 
 def depth(queen: Tenant) -> int:
@@ -111,12 +111,18 @@ def main() -> None:
     rng = random.Random(seed)
     faults = ["kills"] * kills + ["restarts"] * restarts
     rng.shuffle(faults)
-    with Tenant(server) as queen, tempfile.TemporaryDirectory() as home:
+    with (
+        Tenant(server) as queen,
+        tempfile.TemporaryDirectory() as home,
+        delay_relay(server.settings["port"], 0.05) as port,
+    ):
         queen.configure(QUEUE, {"dedupWindowSeconds": 0})
         for first in range(PARTITIONS):
             numbers = range(first, messages, PARTITIONS)
             queen.dead_letter(QUEUE, f"p{first}", [(str(n), str(n)) for n in numbers])
-        operator = Operator(os.path.abspath(sys.argv[1]), server.url, home)
+        operator = Operator(
+            os.path.abspath(sys.argv[1]), f"http://127.0.0.1:{port}", home
+        )
 
         injected = inject_faults(operator, queen, faults, rng)
         for _ in range(4):

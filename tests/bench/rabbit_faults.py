@@ -17,13 +17,14 @@ from collections import Counter
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from delay_relay import delay_relay
 from rabbit_vhost import Vhost, message, wait_for
 
 SOURCE, DLQ = "orders", "orders.dlq"
 
 
 class Operator:
-    def __init__(self, program, vhost, home):
+    def __init__(self, program, vhost, port, home):
         self.program, self.vhost, self.home = program, vhost, home
         self.env = {k: v for k, v in os.environ.items() if not k.startswith("XDG_")}
         self.env |= {
@@ -33,7 +34,7 @@ class Operator:
         }
         self.broker = [
             "--url",
-            vhost.url,
+            f"amqp://127.0.0.1:{port}/{vhost.name}",
             "--option",
             f"managementUrl={vhost.management_url}",
         ]
@@ -79,14 +80,7 @@ class Operator:
             *self.broker,
         )
         return self.start(
-            "redrive",
-            "plan.jsonl",
-            "--run",
-            "--at-once",
-            "16",
-            "--rate",
-            "150",
-            *self.broker,
+            "redrive", "plan.jsonl", "--run", "--rate", "1000", *self.broker
         )
 
 
@@ -137,14 +131,18 @@ def main():
     rng = random.Random(seed)
     faults = ["kills"] * kills + ["cuts"] * (kills // 5) + ["restarts"] * restarts
     rng.shuffle(faults)
-    with Vhost() as vhost, tempfile.TemporaryDirectory() as home:
+    with (
+        Vhost() as vhost,
+        tempfile.TemporaryDirectory() as home,
+        delay_relay(vhost.server.settings["amqpPort"], 0.05) as port,
+    ):
         vhost.declare_dlq(SOURCE, DLQ, "quorum")
         originals = [
             message(f'{{"n":{n}}}', message_id=str(n), delivery_mode=2)
             for n in range(messages)
         ]
         vhost.dead_letter(SOURCE, DLQ, originals)
-        operator = Operator(program, vhost, home)
+        operator = Operator(program, vhost, port, home)
         ids = {
             fingerprint(row): row["messageId"]
             for row in operator.run("list", DLQ, *operator.broker)

@@ -12,7 +12,10 @@ import time
 
 class Connection(socketserver.BaseRequestHandler):
     def handle(self):
-        with socket.create_connection(("127.0.0.1", self.server.target)) as backend:
+        with (
+            contextlib.suppress(ConnectionRefusedError),
+            socket.create_connection(("127.0.0.1", self.server.target)) as backend,
+        ):
             upstream = threading.Thread(
                 target=self.forward, args=(self.request, backend), daemon=True
             )
