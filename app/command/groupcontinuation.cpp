@@ -45,13 +45,30 @@ ExitCode GroupContinuation::check(CommandContext &context, const Capabilities &c
         return !letter.sequence.isEmpty() && letter.address.queue == queue;
     };
     if (hidesGroups && removesLetter(plan.head.action, plan.head.removeOriginal)
-        && std::ranges::all_of(plan.letters, isInGroup))
+        && std::ranges::all_of(plan.letters, isInGroup)) {
+        context.out().note(u"With --whole-groups, the later messages of these groups follow, whatever their failure "
+                           "cause. They cannot be counted or previewed until the earlier ones are gone."_s);
         return ExitCode::Done;
+    }
     return context.out().failUsage(u"--whole-groups needs a plan that removes messages from one SQS FIFO queue."_s);
+}
+
+void GroupContinuation::reportEnd(CommandOutput &out, ExitCode code) const
+{
+    if (code != ExitCode::Done) {
+        out.note(u"The later messages of these groups are still in the DLQ. After this run has ended, make a new plan "
+                 "and run it with --whole-groups."_s);
+        return;
+    }
+    out.note(u"%1 done in all."_s.arg(counted(m_planned, u"message", u"messages")));
+    if (m_groupsLeft > 0)
+        out.note(u"%1 stopped at a message that the plan left out, that is newer than the plan, or that failed "
+                 "again."_s.arg(counted(m_groupsLeft, u"group", u"groups")));
 }
 
 void GroupContinuation::notePlanned(const DeadLetter &letter)
 {
+    ++m_planned;
     QString &last = m_lastSequences[letter.address.partition.value_or(QString())];
     if (isLaterSequence(letter.sequence, last))
         last = letter.sequence;
@@ -81,7 +98,7 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> GroupContinuation::next(CommandC
                 followers.push_back(letter);
         }
     }
-    m_lastSequences.removeIf([&ended](const auto &entry) { return ended.contains(entry.key()); });
+    m_groupsLeft += m_lastSequences.removeIf([&ended](const auto &entry) { return ended.contains(entry.key()); });
     for (const DeadLetter &letter : followers)
         notePlanned(letter);
     if (!followers.empty())

@@ -26,6 +26,9 @@ public:
     //! After all messages of a plan are done. \a copies: their new IDs. The result has no messages at the end.
     QCoro::Task<std::expected<SavedPlan, ExitCode>> next(CommandContext *context, Broker *broker, QSet<QString> copies);
 
+    //! \a code is that of the last run or of next().
+    void reportEnd(CommandOutput &out, ExitCode code) const;
+
 private:
     void notePlanned(const DeadLetter &letter);
 
@@ -33,6 +36,8 @@ private:
     QString m_queue;
     QHash<QString, QString> m_lastSequences; //!< by group
     QSet<QString> m_copies;
+    qsizetype m_planned = 0;
+    qsizetype m_groupsLeft = 0; //!< ended before their last message
 };
 
 } // namespace dlo

@@ -36,11 +36,17 @@ QCoro::Task<ExitCode> executePlan(CommandContext *context, CommandConnection *co
         if (!context->arguments().has(u"yes-redrive-again"_s))
             run.requireConfirmation();
         const ExitCode code = co_await run.run();
-        if (!groups || code != ExitCode::Done || context->isInterrupted())
+        if (!groups)
             co_return code;
+        if (code != ExitCode::Done || context->isInterrupted()) {
+            groups->reportEnd(context->out(), ExitCode::Incomplete);
+            co_return code;
+        }
         auto next = co_await groups->next(context, connection->broker.get(), run.copyIds());
-        if (!next || next->letters.empty())
+        if (!next || next->letters.empty()) {
+            groups->reportEnd(context->out(), next.error_or(ExitCode::Done));
             co_return next.error_or(ExitCode::Done);
+        }
         plan = *std::move(next);
     }
 }

@@ -185,7 +185,7 @@ void warnOfWrongAnswer(CommandOutput &out, UnfinishedBatch::Mode mode)
     else if (mode == UnfinishedBatch::Mode::NotSent)
         out.warn(u"settled-as-not-sent"_s,
                  u"Your answer is not verified. A message that did arrive will be "
-                 "delivered twice when `resume` or `redrive` sends it again."_s);
+                 "delivered twice when you redrive it again."_s);
 }
 
 void tellSummary(CommandOutput &out, const UnfinishedBatch::Summary &summary)
@@ -260,8 +260,9 @@ CommandPage resolvePage()
               "--as sent: the messages arrived. For a republish or delete, the dead letter is deleted, and the entry "
               "stays open until it is gone. Any other entry is closed. If a message did not in fact arrive, it is "
               "missing from the destination and remains only in the trash, which keeps no decrypted payloads.\n\n"
-              "--as not-sent: the messages did not arrive. The entries are closed, and `resume` or a new `redrive` "
-              "sends the messages. If a message did in fact arrive, it is then delivered twice. An entry that the "
+              "--as not-sent: the messages did not arrive. The entries are closed, and a new plan "
+              "sends the messages, as does `resume` if their run is unfinished. If a message did in fact arrive, it is "
+              "then delivered twice. An entry that the "
               "broker is known to have accepted is refused (code known-sent) and stays open.\n\n"
               "This command may send or delete, so it refuses read-only connections, and a production connection "
               "requires --unlock.\n\n"

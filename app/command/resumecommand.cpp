@@ -25,7 +25,9 @@ ExitCode failRunNotTaken(CommandContext *context, qint64 id, const Error &error)
                                    "there. Nothing was changed."_s.arg(id),
                                    error);
     case ErrorCode::Settled:
-        return context->out().fail(ExitCode::NotFound, u"There is no unfinished run %1."_s.arg(id), error);
+        return context->out().fail(
+            ExitCode::NotFound,
+            u"There is no unfinished run %1. To send what an ended run left, make a new plan."_s.arg(id), error);
     case ErrorCode::OrderInDoubt:
         return context->out().fail(ExitCode::Refused,
                                    u"Messages of run %1 would overtake a message whose outcome is unknown. "

@@ -3,12 +3,14 @@
 
 #include "redrive/unfinishedbatch.h"
 
+#include "redrive/recovery.h"
 #include "redrive/recoverypass.h"
 #include "redrive/redriver.h"
 
 #include <QLockFile>
 
 #include <algorithm>
+#include <deque>
 
 namespace dlo {
 
@@ -90,6 +92,40 @@ QCoro::Task<UnfinishedBatch::Report> handleUnfinished(BatchTools tools, JournalE
     co_return report;
 }
 
+//! What an entry must not share with another one in progress.
+struct EntryScope
+{
+    bool isExclusive = false;
+    LetterKey letter = {};
+    std::optional<Destination> lane = std::nullopt; //!< where it may send, if order matters there
+
+    [[nodiscard]] bool overlaps(const EntryScope &other) const
+    {
+        // A delete can take along every dead letter with the same transaction ID.
+        return isExclusive || other.isExclusive || letter.rowId == other.letter.rowId || (lane && lane == other.lane)
+            || (!letter.transactionId.isEmpty() && letter.transactionId == other.letter.transactionId);
+    }
+};
+
+EntryScope scopeOf(const Broker *broker, const JournalEntry &entry, BatchMode mode)
+{
+    if (broker == nullptr || entry.action == RedriveAction::Purge || entry.action == RedriveAction::MoveAll
+        || verdictCodeOf(entry.note) == VerdictCode::RemovalDeferred)
+        return {.isExclusive = true};
+    const auto twins = broker->twinsOf(entry.letter);
+    if ((twins && twins->count > 1) || (mode == BatchMode::FindOut && Recovery::needsCensus(*broker, entry)))
+        return {.isExclusive = true};
+    const Capabilities can = broker->info().capabilities;
+    const bool isUnordered = can.removesByReceipt && entry.to.partition.isEmpty();
+    const bool maySend = mode == BatchMode::FindOut && entry.action != RedriveAction::Remove && !isKnownSent(entry);
+    return {.letter = entry.letter, .lane = maySend && !isUnordered ? std::optional(entry.to) : std::nullopt};
+}
+
+QCoro::Task<UnfinishedBatch::Report> reportBusy(JournalEntry entry)
+{
+    co_return UnfinishedBatch::Report{.entry = entry.id, .verdict = leftAlone(entry, VerdictCode::Busy)};
+}
+
 } // namespace
 
 UnfinishedBatch::UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *parent)
@@ -112,14 +148,23 @@ QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEn
               : QString());
     lock.setStaleLockTime(0);
     const bool isBusy = tools && mode == Mode::FindOut && !lock.tryLock() && lock.error() == QLockFile::LockFailedError;
-    for (const JournalEntry &entry : entries) {
-        if (!self || m_stopped || !tools)
+    constexpr std::size_t mostAtOnce = 64;
+    std::deque<QCoro::Task<Report>> pending;
+    std::deque<EntryScope> scopes;
+    for (std::size_t next = 0, finished = 0;; ++finished) {
+        for (; self && !m_stopped && tools && next < entries.size(); ++next) {
+            const EntryScope scope = scopeOf(tools.redriver->broker(), entries[next], mode);
+            if (pending.size() >= std::min(1 + finished * 4, mostAtOnce)
+                || std::ranges::any_of(scopes, [&scope](const EntryScope &other) { return scope.overlaps(other); }))
+                break;
+            scopes.push_back(scope);
+            pending.push_back(isBusy ? reportBusy(entries[next]) : handleUnfinished(tools, entries[next], mode));
+        }
+        if (pending.empty())
             break;
-        Report report{.entry = entry.id};
-        if (isBusy)
-            report.verdict = leftAlone(entry, VerdictCode::Busy);
-        else
-            report = co_await handleUnfinished(tools, entry, mode);
+        const Report report = co_await pending.front();
+        pending.pop_front();
+        scopes.pop_front();
         --summary.notStarted;
         summary.closed += report.status == Status::Closed ? 1 : 0;
         summary.stillOpen += report.status == Status::StillOpen ? 1 : 0;

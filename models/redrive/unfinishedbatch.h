@@ -16,8 +16,8 @@ namespace dlo {
 
 class Redriver;
 
-/*! Resolves or settles many unfinished journal entries of one broker, one at a time and oldest first, so that what is
-   sent keeps its order. Used by the window and the command line. GUI thread. */
+/*! Resolves or settles many unfinished journal entries of one broker, oldest first. Entries overlap unless they could
+   affect each other, so what is sent keeps its order. Used by the window and the command line. GUI thread. */
 class UnfinishedBatch : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ public:
 
     //! Destroying the batch is the same as stop().
     QCoro::Task<Summary> run(std::vector<JournalEntry> entries, Mode mode);
-    //! The entry in progress is finished; no other is started.
+    //! The entries in progress are finished; no other is started.
     void stop() { m_stopped = true; }
 
 Q_SIGNALS:

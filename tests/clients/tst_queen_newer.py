@@ -537,6 +537,24 @@ class NewerQueenTest(unittest.TestCase):
         [left] = self.rows("list", "orders", "--decrypted")
         self.assertEqual(left["payload"], str(self.refused))
 
+    def test_pending_deletes_are_completed_together(self):
+        self.start()
+        for n in range(6):
+            self.dead_letter(n)
+        self.answer = lambda request: request.command == "DELETE" and (504, {})
+        self.redrive("republish", code=7)
+        meeting, turns = threading.Barrier(2, timeout=60), iter([False, True, True])
+
+        def await_another(request):
+            if request.command == "DELETE" and next(turns, False):
+                meeting.wait()
+
+        self.answer = await_another
+        self.dlo("resolve", "--all")
+        self.assertFalse(meeting.broken)
+        self.assertEqual(self.arrived(), list(range(6)))
+        self.assertEqual(self.rows("list", "orders"), [])
+
     def test_limit_takes_the_oldest(self):
         self.start()
         for n in range(5):

@@ -70,9 +70,21 @@ class Fifo(FarSqs):
         self.fill(25, "A")
         self.fill(3, "B")
         self.plan_first_messages("--filter", "/n/0 = A")
-        self.command("redrive", "plan.jsonl", "--run", "--whole-groups")
+        redrive = ("redrive", "plan.jsonl", "--whole-groups")
+        self.assertIn("later messages", self.command(*redrive, "--dry-run").stderr)
+        self.assertIn("25 messages done", self.command(*redrive, "--run").stderr)
         self.assertEqual(self.take(), [body(["A", n]) for n in range(25)])
         self.assertEqual(self.depth(self.dead), 3)
+
+    def test_deleted_messages_are_gone_although_their_group_hides_others(self):
+        self.fill(25, "A")
+        self.plan_first_messages()
+        for each in self.dead.receive_messages(MaxNumberOfMessages=10):
+            each.delete()
+        run = ("redrive", "plan.jsonl", "--run", "--json")
+        rows = records(self.command(*run, exit_codes=(6,)).stdout)
+        self.assertEqual(rows[0]["outcome"], "gone")
+        self.assertEqual((self.take(), self.depth(self.dead)), ([], 15))
 
     def test_long_group_does_not_prevent_verifying_another(self):
         self.fill(2, "B")

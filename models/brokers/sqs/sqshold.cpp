@@ -9,6 +9,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 using namespace std::chrono_literals;
@@ -90,6 +91,7 @@ QCoro::Task<Result<SqsHold::Catch>> SqsHold::receive(std::chrono::seconds wait)
                                                 parse);
         if (messages) {
             Catch caught{.messages = qsizetype(messages->size())};
+            noteGroupFronts(*messages);
             for (auto &message : *messages) {
                 caught.unmet += m_held.contains(message.letter.rowId) ? 0 : 1;
                 keep({.message = std::move(message), .until = until});
@@ -114,6 +116,23 @@ QCoro::Task<Result<SqsHold::Catch>> SqsHold::receive(std::chrono::seconds wait)
         if (!co_await m_link->http().wait(patience().firstDelay * (1 << attempt)))
             co_return fail(closedError());
     }
+}
+
+void SqsHold::noteGroupFronts(const std::vector<Received> &batch)
+{
+    if (m_held.isEmpty())
+        m_groupFronts.clear();
+    for (const Received &message : batch | std::views::reverse) {
+        if (!message.letter.sequence.isEmpty())
+            m_groupFronts.insert(message.letter.address.partition.value_or(QString()), message.letter.sequence);
+    }
+}
+
+bool SqsHold::wasPassed(const DeadLetter &letter) const
+{
+    const QString front = m_groupFronts.value(letter.address.partition.value_or(QString()));
+    return !letter.sequence.isEmpty()
+        && std::pair(front.size(), front) > std::pair(letter.sequence.size(), letter.sequence);
 }
 
 SqsHold::Loss SqsHold::loss() const

@@ -64,6 +64,8 @@ public:
     //! The first message from number \a from on, in the order of arrival, and advances \a from. Null: no more.
     [[nodiscard]] const Received *next(quint64 *from) const;
     [[nodiscard]] bool holds(const QString &rowId) const { return !m_held.value(rowId).until.hasExpired(); }
+    //! Its FIFO group has begun a batch with a later message, which proves that it was deleted.
+    [[nodiscard]] bool wasPassed(const DeadLetter &letter) const;
     //! In flight because of this program.
     [[nodiscard]] qint64 heldCount() const;
     //! heldCount() plus those that have expired since begin(), in constant time.
@@ -105,6 +107,7 @@ private:
     [[nodiscard]] qint64 depthFactor() const;
     [[nodiscard]] std::chrono::seconds visibility() const { return patience().visibility * depthFactor(); }
     void keep(Held held);
+    void noteGroupFronts(const std::vector<Received> &batch);
     QCoro::Task<> keepHidden();
     [[nodiscard]] QCoro::Task<bool> extend(QStringList rowIds);
     QCoro::Task<> giveBackAfter(std::chrono::milliseconds delay);
@@ -119,6 +122,7 @@ private:
     std::shared_ptr<Turns> m_visibilityTurns = std::make_shared<Turns>();
     QHash<QString, Held> m_held; //!< by row id
     QSet<QString> m_reserved; //!< row ids
+    QHash<QString, QString> m_groupFronts; //!< the sequence number that began each FIFO group's last batch
     std::map<quint64, QString> m_order; //!< row ids of what is held, as it came
     QHash<QString, QDeadlineTimer> m_unreleased; //!< by row id
     Error m_releaseError;

@@ -62,7 +62,10 @@ QCoro::Task<SqsSearch::Found> SqsLease::receive(DeadLetter letter)
         co_return fail(facts.error());
     if (!facts->deadLetterArn.isEmpty() && !m_sqs->acceptsReadRisks && !m_sqs->readAnyway.contains(queue))
         co_return fail(rejected(ErrorCode::ReadingMovesLetters));
-    auto found = co_await m_sqs->searchOf(queue)->find(letter.rowId);
+    const auto search = m_sqs->searchOf(queue);
+    auto found = co_await search->find(letter.rowId);
+    if (!found && found.error().kind == ErrorKind::Conflict && search->hold()->wasPassed(letter))
+        co_return std::nullopt;
     if (found && *found)
         m_reserved.insert({queue, letter.rowId});
     co_return found;
