@@ -55,14 +55,14 @@ class Program:
         stored = {"version": 1, "connections": [connection]}
         (folder / "connections.json").write_text(json.dumps(stored))
 
-    def run(self, *arguments, exit_codes=(0,)):
+    def run(self, *arguments, exit_codes=(0,), timeout=120):
         result = subprocess.run(
             [self.path, *arguments],
             env=self.env,
             cwd=self.home,
             capture_output=True,
             text=True,
-            timeout=120,
+            timeout=timeout,
             check=False,
         )
         output = result.stdout[-4000:] + result.stderr

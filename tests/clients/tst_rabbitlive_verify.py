@@ -40,7 +40,7 @@ class Verify(RabbitEvidenceCase):
         self.dlo("plan", self.dlq, "p", "--action", "republish")
         preview = self.dlo("redrive", "p", "--dry-run", "--canary", "1").stderr
         self.assertIn("SentToFailureTransportStamp", preview)
-        self.assertIn("will pause after its canary", preview)
+        self.assertIn("may pause after its canary", preview)
         self.dlo("redrive", "p", "--run")
         self.rabbit.take("orders")
         self.assertEqual(self.verify(13)["reason"], "no-dead-letter-queue")

@@ -14,6 +14,9 @@ from consumer_case import ProgramCase, records
 
 TICK, LIVE_PER_TICK, TICKS_PER_FAILURE = 0.1, 5, 20
 BATCH, CANARY = 5, 2
+PATIENCE = (
+    400  # seconds: RabbitMQ allows a consumer that is never idle two minutes to fail
+)
 
 
 class BusyCase(ProgramCase):
@@ -92,7 +95,13 @@ class BusyCase(ProgramCase):
         batch = self.plan_batch(is_fixed)
         canary = ("--canary", str(CANARY), "--canary-wait", "8")
         run = self.command(
-            "redrive", "p", "--run", "--json", *canary, exit_codes=range(11)
+            "redrive",
+            "p",
+            "--run",
+            "--json",
+            *canary,
+            exit_codes=range(11),
+            timeout=PATIENCE,
         )
         total = records(run.stdout)[-1]["sum"]
         said = f"{total}\n{run.stderr}"
@@ -103,7 +112,9 @@ class BusyCase(ProgramCase):
         return not is_fixed and total["halt"] == "canary-died" and is_paused, said
 
     def verify(self, code):
-        result = self.command("verify", "--json", "--wait", "100", exit_codes=(code,))
+        result = self.command(
+            "verify", "--json", "--wait", "300", exit_codes=(code,), timeout=PATIENCE
+        )
         *failures, last = records(result.stdout)
         [run, *_] = records(self.program.run("runs", "--json").stdout)
         self.assertEqual(run["verification"]["state"], last["verification"]["state"])

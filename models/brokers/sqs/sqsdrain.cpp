@@ -35,13 +35,14 @@ struct SqsDrain::Round
 SqsDrain::SqsDrain(std::shared_ptr<SqsHold> hold)
     : m_hold(std::move(hold))
     , m_expected(m_hold->size() + m_hold->facts().visible.value_or(0))
+    , m_outstanding(m_hold->facts().visible.value_or(0))
 { }
 
 int SqsDrain::concurrency() const
 {
     const qint64 room = (m_hold->patience().maxHeld - m_hold->size()) / mostPerCall;
     // More receivers at once for what the count promises. Any others would wait out their long polls.
-    const qint64 counted = std::min<qint64>((m_expected - m_hold->size()) / mostPerCall, qint64(m_streak) * 4);
+    const qint64 counted = std::min<qint64>(m_outstanding / mostPerCall, qint64(m_streak) * 4);
     const qint64 wanted = std::max<qint64>(m_streak - receivesAlone + 1, counted);
     return int(std::clamp<qint64>(std::min(wanted, room), 1, mostReceivers));
 }
@@ -105,6 +106,7 @@ QCoro::Task<> SqsDrain::receiveOnce(std::shared_ptr<Round> round, std::chrono::s
         m_streak /= 2;
     } else {
         round->messages += caught->messages;
+        m_outstanding -= caught->unmet;
         m_streak = std::min(m_streak + 1, mostReceivers + receivesAlone);
         m_repeats = caught->unmet == 0 ? m_repeats + 1 : 0;
         round->isEnough = round->enough();

@@ -43,6 +43,7 @@ private:
 
     std::shared_ptr<SqsHold> m_hold;
     qint64 m_expected; //!< size of the hold once it has all that was counted as visible at the start
+    qint64 m_outstanding; //!< of those, how many have not come yet; deletes make the hold smaller meanwhile
     int m_streak = 0; //!< grows with each receive that brings messages, and is halved by an empty one
     int m_repeats = 0; //!< consecutive receives that brought only messages that had come before
     bool m_overLimit = false;

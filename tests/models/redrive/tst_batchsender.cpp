@@ -43,6 +43,16 @@ class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
         QCOMPARE(test::await(redriver.settle(open.front(), wasSent)).code, VerdictCode::SettledByHand);
     }
 
+    //! The first message goes alone, because only its delete can reveal a second operator.
+    void startAndFillWindow()
+    {
+        m_broker->pushes.hold();
+        make().start();
+        QTRY_COMPARE(m_broker->pushes.waiting(), 1);
+        m_broker->pushes.release();
+        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+    }
+
 private Q_SLOTS:
     void init()
     {
@@ -62,9 +72,7 @@ private Q_SLOTS:
 
     void fillsTheWindowInOrder()
     {
-        m_broker->pushes.hold();
-        make().start();
-        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+        startAndFillWindow();
         QTRY_COMPARE(test::peek(m_file, u"SELECT count(*) FROM entries WHERE step='sending'"_s), QStringList{u"16"_s});
         m_broker->openAll();
         QVERIFY(reaches(RedriveRunner::State::Finished));
@@ -93,14 +101,12 @@ private Q_SLOTS:
 
     void leavesALaneToAnotherRun()
     {
-        m_broker->pushes.hold();
-        make().start();
-        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+        startAndFillWindow();
         const auto first = std::move(m_runner);
         first->disconnect();
         make();
         QVERIFY(runs());
-        QCOMPARE(count(RowState::Skipped), messages);
+        QCOMPARE(count(RowState::Skipped), messages - 1); // the first is done
         m_broker->openAll();
         QTRY_COMPARE(first->counts().of(RowState::Done), messages);
         QVERIFY(std::ranges::is_sorted(stored()));
@@ -108,13 +114,11 @@ private Q_SLOTS:
 
     void pauseKeepsTheOrder()
     {
-        m_broker->pushes.hold();
-        make().start();
-        QTRY_COMPARE(m_broker->pushes.waiting(), 8);
+        startAndFillWindow();
         m_runner->pause();
         m_broker->openAll();
         QVERIFY(reaches(RedriveRunner::State::Paused));
-        QCOMPARE(stored().size(), 8);
+        QCOMPARE(stored().size(), 1 + 8);
         m_runner->resume();
         QVERIFY(reaches(RedriveRunner::State::Finished));
         QCOMPARE(stored().size(), messages);
