@@ -407,13 +407,12 @@ void Verifier::addLogTargets(const DestinationCopies &copies, Targets &targets) 
     for (const Queue &queue : m_listing->queues) {
         const bool isDlq = queue.isDeadLetterQueue();
         const bool mayServe = m_listing->mayServe(queue, copies.queue);
+        const bool mayHaveNew = m_baselineAt ? queue.deadLetters != m_baselineDepths.value(queue.name) : mayServe;
         if (m_baselineAt && queue.name == copies.queue)
             targets.try_emplace(queue.name, SearchPlace::Destination, m_baselineAt);
         else if (m_listing->markedLive.contains(queue.name))
             continue;
-        else if (isDlq && (m_baselineAt ? queue.deadLetters != m_baselineDepths.value(queue.name) : mayServe))
-            targets.try_emplace(queue.name, SearchPlace::OtherDlq, std::nullopt);
-        else if (!isDlq && mayServe && !m_consumedTopics.contains(queue.name))
+        else if (isDlq ? mayHaveNew : mayServe && !m_consumedTopics.contains(queue.name))
             targets.try_emplace(queue.name, SearchPlace::OtherDlq, std::nullopt);
         else if (!isDlq && (m_baselineAt ? failurequeues::isCandidate(queue) : mayServe))
             targets.try_emplace(queue.name, SearchPlace::Candidate, sentAt);

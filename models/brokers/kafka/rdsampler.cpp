@@ -54,7 +54,7 @@ public:
         QHash<QString, std::vector<Record>> complete;
         for (auto &[name, topic] : m_topics) {
             if (topic.missing == 0)
-                complete.insert(name, std::move(topic.records));
+                complete[name] = std::move(topic.records);
         }
         return complete;
     }
