@@ -366,6 +366,8 @@ struct PushItem
     QString redrivenFrom = {}; //!< the dead letter: "<queue>@<message ID>"
     MessageOrigin origin = {};
     RouteChoice route = {};
+    //! The caller counts it as one request and expects no order among its pushes, so it need not wait for a batch.
+    bool isIndependent = false;
 };
 
 enum class PushStatus : std::uint8_t

@@ -485,7 +485,7 @@ class NewerQueenTest(unittest.TestCase):
         self.dlo("resume", "1")
         self.assertEqual(self.arrived(), [0, 1, 2])
 
-    def republish_in_batches(self, count, on_batch, code):
+    def republish_in_batches(self, count, on_batch, code, *options):
         """`on_batch` answers the first push with several items. Returns the number of items in each push."""
         self.start()
         for n in range(count):
@@ -500,13 +500,18 @@ class NewerQueenTest(unittest.TestCase):
             return on_batch(request) if is_first else None
 
         self.answer = answer
-        self.redrive("republish", code=code)
+        self.redrive("republish", *options, code=code)
         return sizes
 
     def test_one_partition_is_pushed_in_batches(self):
         sizes = self.republish_in_batches(60, lambda request: None, 0)
         self.assertEqual(self.arrived(), list(range(60)))
         self.assertLess(len(sizes), 30)
+
+    def test_fixed_concurrency_without_order_counts_requests(self):
+        options = ("--any-order", "--at-once", "8")
+        self.assertEqual(self.republish_in_batches(20, None, 0, *options), [1] * 20)
+        self.assertCountEqual(self.arrived(), range(20))
 
     def test_refused_batch_is_sent_item_by_item(self):
         self.republish_in_batches(30, lambda request: (400, {"error": "bad item"}), 0)

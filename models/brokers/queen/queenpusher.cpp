@@ -39,6 +39,12 @@ QCoro::Task<Result<PushReceipt>> QueenPusher::push(PushItem item)
     const bool isLarge = item.payload.size() > mostBatchBytes; // request() checks it, so that it keeps its place
     if (const auto error = isLarge ? std::nullopt : payloadError(item.payload, m_link->generation()))
         co_return fail(*error);
+    if (item.isIndependent) {
+        const auto self = shared_from_this();
+        const std::vector<PushItem> items{item};
+        const auto results = co_await request(items);
+        co_return results ? results->front() : fail(results.error());
+    }
     const Partition partition(item.to.queue, item.to.partition.isEmpty() ? u"Default"_s : item.to.partition);
     const auto pending = std::make_shared<Pending>(std::move(item), partition, isLarge);
     m_waiting.push_back(pending);

@@ -349,6 +349,7 @@ QCoro::Task<> BatchSender::request(std::shared_ptr<Action> action)
     if (!action->isOver() && reason != VerdictCode::None)
         action->cancel(reason);
     if (!action->isOver()) {
+        action->message.isIndependent = !m_window->isAutomatic() && !action->isLaneInterrupted;
         QElapsedTimer duration;
         duration.start();
         co_await brokerrequests::send(action.get());

@@ -23,6 +23,7 @@ public:
     void setBroker(const Capabilities &can, RedriveAction action);
     void noteResponse(std::chrono::microseconds duration, const std::optional<Error> &error);
 
+    [[nodiscard]] bool isAutomatic() const { return m_isAutomatic; }
     [[nodiscard]] int messages() const { return int(m_size); }
     //! For the deletes of originals. Nothing if the limit is fixed.
     [[nodiscard]] std::optional<int> deletes() const;

@@ -32,6 +32,7 @@ public:
     void close();
 
     [[nodiscard]] Flow flow() const { return m_flow ? m_flow() : Flow::Open; }
+    [[nodiscard]] bool isAutomatic() const { return m_limit.isAutomatic(); }
     [[nodiscard]] int concurrency() const { return m_limit.messages(); }
     //! Nothing: the deletes of originals count towards concurrency().
     [[nodiscard]] std::optional<int> deleteConcurrency() const { return m_limit.deletes(); }
