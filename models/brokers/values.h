@@ -309,6 +309,7 @@ struct LetterQuery
     ReadRange range = {};
     //! If set, the caller wants only this dead letter. Where it is a valid row ID, a reader may leave out the others.
     QString onlyRow = {};
+    bool acceptsProvisional = false; //!< see LetterPage::isProvisional
 
     bool operator==(const LetterQuery &) const = default;
     //! Brokers ignore filters they do not know: each row is compared again here before anyone acts on it.
@@ -349,6 +350,8 @@ struct LetterPage
     ReadReport report = {}; //!< set with the last page
     //! Instead of \c letters, after LetterReader::nextPacked(). None is repeated in a later page.
     std::shared_ptr<std::vector<LetterEntry>> packed = nullptr;
+    //! For display during a read whose row IDs are final only at its end. The list itself follows, from its start.
+    bool isProvisional = false;
 
     //! As far as this page goes, a letter that is not in it is not there.
     [[nodiscard]] bool tellsAll() const { return unreadable.empty() && unseen.value_or(0) == 0; }

@@ -157,6 +157,7 @@ void LetterLoader::start(bool refreshing, bool followsAction)
     } else {
         auto query = m_query;
         query.whateverItDoes = m_mayMove;
+        query.acceptsProvisional = !refreshing && !query.group && query.range.isDefault();
         m_pass = std::make_shared<Pass>(m_broker->read(query, ReadAhead::Allowed),
                                         std::make_shared<BlockBuilder>(m_query, m_memory), refreshing);
         begin();
@@ -267,13 +268,21 @@ QCoro::Task<bool> LetterLoader::readPages()
             fail(page ? Error{.kind = ErrorKind::Cancelled} : page.error());
             co_return false;
         }
+        if (page->isProvisional) {
+            pass->refreshing = true; // the final list replaces these rows
+            m_total = page->total;
+            m_model->append(*page->packed);
+            m_read = m_model->total();
+            Q_EMIT changed();
+            continue;
+        }
         pass->resumable = !pass->refreshing;
         m_holes.insert(m_holes.end(), page->holes.begin(), page->holes.end());
         m_total = page->total ? page->total : m_total;
         m_unseen = page->unseen;
         m_report = page->report;
         if (m_state == State::Loading) {
-            m_read = pass->blocks->pages().read();
+            m_read = std::max(m_read, pass->blocks->pages().read());
             m_unreadable = pass->blocks->pages().unreadable();
         }
         ask(); // the broker works on the next page while this one is shown

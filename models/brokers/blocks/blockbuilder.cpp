@@ -21,6 +21,14 @@ BlockBuilder::BlockBuilder(const LetterQuery &query, std::shared_ptr<BlockMemory
 QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page, std::function<void(LetterPage &)> prepare)
 {
     constexpr qsizetype small = qsizetype(64) * 1024; // a larger page is packed on a worker
+    if (page.isProvisional) {
+        if (!page.packed)
+            co_await QtConcurrent::run([&page] {
+                page.packed
+                    = std::make_shared<std::vector<LetterEntry>>(LetterEntry::ofAll(std::exchange(page.letters, {})));
+            });
+        co_return page;
+    }
     qsizetype bytes = 0;
     for (const auto &letter : page.letters)
         bytes += LetterBlock::contentSize(letter);

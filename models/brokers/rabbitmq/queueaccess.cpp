@@ -218,13 +218,23 @@ QCoro::Task<Result<Snapshot>> QueueAccess::read(PassRead request)
     co_return snapshot;
 }
 
-QCoro::Task<Result<void>> QueueAccess::takeAll(std::shared_ptr<QueuePass> pass, std::optional<RowId> until)
+Snapshot QueueAccess::snapshotOf(const QueuePass &pass) const
+{
+    return {.messages = pass.seen(),
+            .deliveryLimit = knownLimit(pass.terms().facts),
+            .unseen = pass.untaken(),
+            .settlements = m_settlements};
+}
+
+QCoro::Task<Result<void>> QueueAccess::takeAll(std::shared_ptr<QueuePass> pass, PassRead request)
 {
     const qint64 maxBytes = m_context->services().limits().snapshotBytes;
     Result<void> progress;
     bool toppedUp = false;
     while (progress && pass->hasMore() && !pass->isOverdue() && pass->keptBytes() < maxBytes && !isInterrupted()
-           && !hasReached(*pass, until)) {
+           && !hasReached(*pass, request.until)) {
+        if (request.onProgress && pass->present() > 0 && !request.onProgress(snapshotOf(*pass)))
+            request.onProgress = {};
         progress = co_await pass->step(maxBytes);
         // Once only, for messages that were on their way back at the first count. Later arrivals are not chased.
         if (progress && pass->untaken() == 0 && pass->terms().counts && !std::exchange(toppedUp, true))
@@ -238,24 +248,24 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(PassRead request)
     if (m_pass && (m_pass->isLost() || ((m_pass->isOverdue() || m_pass->stoppedAtLimit()) && m_reserved.isEmpty())))
         co_await endPass();
     const auto shared = m_pass; // close() drops the member
-    const auto until = shared || request.facts.type != QueueType::Classic ? std::nullopt : request.until;
-    auto starting = shared ? shared->recount() : beginPass(std::move(request.facts));
+    if (shared || request.facts.type != QueueType::Classic)
+        request.until.reset();
+    if (shared) // a run may remove messages meanwhile
+        request.onProgress = {};
+    auto starting = shared ? shared->recount() : beginPass(request.facts);
     auto progress = co_await std::move(starting);
     const auto current = m_pass;
     if (!progress || !current)
         co_return fail(progress.error_or(closedError()));
 
-    progress = co_await takeAll(current, until);
+    progress = co_await takeAll(current, request);
     if (!progress) {
         if (m_reserved.isEmpty())
             co_await endPass();
         co_return fail(progress.error());
     }
 
-    Snapshot snapshot{.messages = current->seen(),
-                      .deliveryLimit = knownLimit(current->terms().facts),
-                      .unseen = current->untaken(),
-                      .settlements = m_settlements};
+    Snapshot snapshot = snapshotOf(*current);
     const qint64 accounted = current->present() + current->untaken();
     const qint64 removed = current->removed();
     const bool hasConsumers = current->terms().counts.value_or(QueueCounts()).consumers > 0;
@@ -270,7 +280,7 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(PassRead request)
         snapshot.unseen += unkept;
         reason = UnseenReason::HeldByRun;
     }
-    snapshot.isPartial = hasReached(*current, until) && current->hasMore();
+    snapshot.isPartial = hasReached(*current, request.until) && current->hasMore();
     // With a limit of 0, ending the pass renews every message, which must not wait for the caller.
     if (request.onTaken && assumedLimit(current->terms().facts) != 0)
         request.onTaken(snapshot);

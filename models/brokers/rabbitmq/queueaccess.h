@@ -30,6 +30,8 @@ struct PassRead
     std::optional<RowId> until = std::nullopt;
     //! May be called with the messages while they are being given back. The result has the rest of the snapshot.
     std::function<void(Snapshot)> onTaken = {};
+    //! Called before each further step with the messages so far. Returns whether it wants to be called again.
+    std::function<bool(Snapshot)> onProgress = {};
 };
 
 //! The identity of one lease, and the latest pass that it used on each queue.
@@ -82,7 +84,8 @@ private:
     QCoro::Task<> keepOrder();
     QCoro::Task<> endIfIdle();
     QCoro::Task<Result<Snapshot>> readInTurn(PassRead request);
-    QCoro::Task<Result<void>> takeAll(std::shared_ptr<QueuePass> pass, std::optional<RowId> until);
+    QCoro::Task<Result<void>> takeAll(std::shared_ptr<QueuePass> pass, PassRead request);
+    [[nodiscard]] Snapshot snapshotOf(const QueuePass &pass) const;
     QCoro::Task<Result<Snapshot>> readOverHttp(QueueFacts facts);
     [[nodiscard]] qsizetype identicalAhead(RowId id) const;
     [[nodiscard]] std::optional<Result<Reservation>> reserveAtOnce(Claimant &claimant, const RowId &id);

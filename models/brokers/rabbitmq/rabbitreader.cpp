@@ -8,11 +8,20 @@
 #include "brokers/blocks/letterentry.h"
 
 #include <QCoroFuture>
+#include <QSet>
 #include <QtConcurrentRun>
 
 namespace dlo::rabbitmq {
 
 namespace {
+
+DeadLetter letterOf(const SeenMessage &message, const RowId &id, const LetterContext &context)
+{
+    Delivery delivery = *message.delivery;
+    if (message.renewed)
+        delivery.deliveryCount = 0;
+    return toLetter(std::move(delivery), id, context);
+}
 
 //! Turns a snapshot into letters, a page at a time. One worker at a time.
 class SnapshotPages
@@ -43,11 +52,8 @@ public:
             if (!message.delivery
                 || (m_only && (message.fingerprint != m_only->fingerprint || id.number != m_only->number)))
                 continue;
-            Delivery delivery = *message.delivery;
-            if (message.renewed)
-                delivery.deliveryCount = 0;
-            page.letters.push_back(toLetter(
-                std::move(delivery), m_only.value_or(RowId{message.fingerprint, id.number, id.count}), m_context));
+            page.letters.push_back(
+                letterOf(message, m_only.value_or(RowId{message.fingerprint, id.number, id.count}), m_context));
         }
         page.packed = std::make_shared<std::vector<LetterEntry>>(LetterEntry::ofAll(std::exchange(page.letters, {})));
         if (m_next < m_messages.size())
@@ -71,26 +77,62 @@ private:
     qint64 m_total = 0;
 };
 
+//! Shows the messages of an unfinished pass. Each gets the ID of a unique message, so identical ones are left out.
+class ProvisionalPages
+{
+public:
+    static constexpr size_t mostMessages = 20'000; //!< each is decoded and stored a second time for the final list
+
+    LetterPage next(const Snapshot &snapshot, const LetterContext &context)
+    {
+        LetterPage page{
+            .next = LetterCursor(), .total = std::ssize(snapshot.messages) + snapshot.unseen, .isProvisional = true};
+        for (; m_next < std::min(snapshot.messages.size(), mostMessages); ++m_next) {
+            const SeenMessage &message = snapshot.messages[m_next];
+            if (!message.delivery || m_shown.contains(message.fingerprint))
+                continue;
+            m_shown.insert(message.fingerprint);
+            page.letters.push_back(letterOf(message, {message.fingerprint, 1, 1}, context));
+        }
+        page.packed = std::make_shared<std::vector<LetterEntry>>(LetterEntry::ofAll(std::exchange(page.letters, {})));
+        return page;
+    }
+
+private:
+    QSet<QByteArray> m_shown;
+    size_t m_next = 0;
+};
+
 //! Runs by itself, so that the first pages can be made while the messages are given back.
 struct PendingRead
 {
+    std::optional<Snapshot> progress = std::nullopt;
     std::optional<Result<Snapshot>> taken = std::nullopt;
     Snapshot end = {};
-    Wakeup isTaken = {};
+    Wakeup hasNews = {}; //!< \c progress or \c taken
     Wakeup hasEnded = {};
 
-    static QCoro::Task<> run(std::shared_ptr<PendingRead> self, std::shared_ptr<QueueAccess> access, PassRead request)
+    static QCoro::Task<> run(std::shared_ptr<PendingRead> self, std::shared_ptr<QueueAccess> access, PassRead request,
+                             bool reportsProgress)
     {
         request.onTaken = [&self](Snapshot snapshot) {
             self->taken = std::move(snapshot);
-            self->isTaken.open();
+            self->hasNews.open();
         };
+        if (reportsProgress) {
+            request.onProgress = [&self](Snapshot snapshot) {
+                const bool wantsMore = snapshot.messages.size() < ProvisionalPages::mostMessages;
+                self->progress = std::move(snapshot);
+                self->hasNews.open();
+                return wantsMore;
+            };
+        }
         auto snapshot = co_await access->read(std::move(request));
         if (snapshot)
             self->end = {.unseen = snapshot->unseen, .report = snapshot->report};
         if (!self->taken)
             self->taken = std::move(snapshot);
-        self->isTaken.open();
+        self->hasNews.open();
         self->hasEnded.open();
     }
 };
@@ -115,18 +157,24 @@ private:
         if (!m_query.queue)
             co_return fail({.kind = ErrorKind::Rejected, .code = passerror::needsQueue});
         const QString queue = *m_query.queue;
-        if (!m_stream && !m_pages) {
+        if (!m_stream && !m_read) {
             if (const auto started = co_await start(queue); !started)
                 co_return fail(started.error());
         }
         if (m_stream)
             co_return co_await m_stream->next();
 
+        if (!m_pages) {
+            co_await m_read->hasNews;
+            m_read->hasNews = {};
+            if (!m_read->taken)
+                co_return co_await provisionalPage(*std::exchange(m_read->progress, std::nullopt));
+            if (const auto taken = takeSnapshot(); !taken)
+                co_return fail(taken.error());
+        }
         auto future = QtConcurrent::run([pages = m_pages] { return pages->next(); });
         LetterPage page = co_await qCoro(future).takeResult();
-        const auto access = m_queues->of(queue);
-        for (const LetterEntry &letter : *page.packed)
-            access->noteListed(letter.rowId(), m_settlements);
+        noteListed(page, m_settlements);
         if (!page.next) {
             co_await m_read->hasEnded;
             page.unseen = m_read->end.unseen;
@@ -151,26 +199,53 @@ private:
         if (m_query.whateverItDoes)
             access->acceptRisks();
         auto describing = services.letterContext(queue, std::nullopt);
-        auto wanted = RowId::parse(m_query.onlyRow);
         m_read = std::make_shared<PendingRead>();
-        PendingRead::run(m_read, access, {.facts = *facts, .until = wanted});
-        LetterContext context = co_await std::move(describing);
-        co_await m_read->isTaken;
-        Result<Snapshot> &snapshot = *m_read->taken;
-        if (!snapshot)
-            co_return fail(snapshot.error());
-        context.deliveryLimit = snapshot->deliveryLimit;
-        context.messageTtl = facts->messageTtl;
-        m_settlements = snapshot->settlements;
-        m_pages = std::make_shared<SnapshotPages>(std::exchange(snapshot->messages, {}), std::move(context),
-                                                  snapshot->isPartial ? std::move(wanted) : std::nullopt);
+        PendingRead::run(m_read, access, {.facts = *facts, .until = RowId::parse(m_query.onlyRow)},
+                         m_query.acceptsProvisional);
+        m_letterContext = co_await std::move(describing);
+        m_letterContext.messageTtl = facts->messageTtl;
         co_return {};
+    }
+
+    QCoro::Task<LetterPage> provisionalPage(Snapshot snapshot)
+    {
+        m_letterContext.deliveryLimit = snapshot.deliveryLimit;
+        auto future = QtConcurrent::run([this, &snapshot] { return m_provisional.next(snapshot, m_letterContext); });
+        LetterPage page = co_await qCoro(future).takeResult();
+        noteListed(page, snapshot.settlements);
+        co_return page;
+    }
+
+    Result<void> takeSnapshot()
+    {
+        Result<Snapshot> &snapshot = *m_read->taken;
+        if (!snapshot) {
+            const Error error = snapshot.error();
+            m_read.reset(); // a retry starts again
+            m_provisional = {};
+            return fail(error);
+        }
+        m_read->progress.reset();
+        m_letterContext.deliveryLimit = snapshot->deliveryLimit;
+        m_settlements = snapshot->settlements;
+        m_pages = std::make_shared<SnapshotPages>(std::exchange(snapshot->messages, {}), m_letterContext,
+                                                  snapshot->isPartial ? RowId::parse(m_query.onlyRow) : std::nullopt);
+        return {};
+    }
+
+    void noteListed(const LetterPage &page, quint64 settlements)
+    {
+        const auto access = m_queues->of(m_query.queue.value_or(QString()));
+        for (const LetterEntry &letter : *page.packed)
+            access->noteListed(letter.rowId(), settlements);
     }
 
     std::shared_ptr<QueueAccesses> m_queues;
     std::shared_ptr<PassContext> m_context;
     LetterQuery m_query;
     std::shared_ptr<LetterReader> m_stream;
+    LetterContext m_letterContext;
+    ProvisionalPages m_provisional;
     std::shared_ptr<SnapshotPages> m_pages;
     std::shared_ptr<PendingRead> m_read;
     quint64 m_settlements = 0;

@@ -116,6 +116,33 @@ private Q_SLOTS:
         expectRefreshToCheck(*m_session, 4);
     }
 
+    void rowsAppearBeforeTheReadEnds()
+    {
+        QByteArrayList bodies{"twin"};
+        for (int n = 0; n < 300; ++n)
+            bodies += QByteArray::number(n);
+        bodies += "twin";
+        openDlq(RabbitServer::QueueType::Quorum, RabbitServer::withBodies(bodies));
+        LetterLoader &loader = m_session->loader();
+        const auto *rows = find<QTableView>("letterTable")->model();
+        loader.load({});
+        QCOMPARE(rows->rowCount(), 0);
+
+        int firstCount = 0;
+        const QObject context;
+        connect(&loader, &LetterLoader::changed, &context,
+                [&] { firstCount = firstCount > 0 ? firstCount : rows->rowCount(); });
+        loader.load({.queue = m_dlq});
+        QTRY_COMPARE(loader.state(), LetterLoader::State::Complete);
+        QVERIFY(firstCount > 0 && firstCount < bodies.size());
+        QCOMPARE(rows->rowCount(), bodies.size());
+        QCOMPARE(select(0), "twin");
+        QCOMPARE(select(1), "0");
+        QCOMPARE(select(301), "twin");
+        QVERIFY(find<LetterPane>("letterPane")->letter().value_or(DeadLetter()).rowId.endsWith(u"-2-of-2"));
+        QCOMPARE(m_server->bodies(m_dlq), bodies);
+    }
+
     void aFixAppliesToAllAndRepeatFailuresAreRecognised()
     {
         openDlq(RabbitServer::QueueType::Classic, RabbitServer::withBodies({"{\"v\":7,\"n\":1}", "{\"v\":7,\"n\":2}"}));
