@@ -15,8 +15,10 @@
 
 namespace dlo {
 
-/*! What the entries of one resolve share on a broker that identifies messages by content (Broker::twinsOf()). Every
-    pass through a queue counts as a delivery there, so they use one lease, and at most one read of each queue.
+class PresenceCheck;
+
+/*! What the entries of one resolve share: the listing of their DLQ. On a broker that identifies messages by content
+    (Broker::twinsOf()), every pass through a queue counts as a delivery, so they use one lease, and at most one read.
     Destroying it releases the lease. GUI thread. */
 class RecoveryPass
 {
@@ -39,6 +41,8 @@ public:
     void noteHandled(qint64 entry) { m_handled.insert(entry); }
     [[nodiscard]] const QSet<qint64> &handled() const { return m_handled; }
     void noteRemoved(const QString &queue, const QString &content);
+
+    std::shared_ptr<PresenceCheck> presence; //!< null: each entry lists the DLQ for itself
 
     //! When the pass began. Entries that have not changed since then had no request under way afterwards.
     const std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();

@@ -306,9 +306,15 @@ QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveReq
 }
 
 //! The action that continues an unfinished \a entry. It is over if somebody else has the entry.
-QCoro::Task<std::shared_ptr<Action>> Redriver::takeOver(JournalEntry entry, std::shared_ptr<Lease> lease)
+QCoro::Task<std::shared_ptr<Action>> Redriver::takeOver(JournalEntry entry, std::shared_ptr<Lease> lease,
+                                                        std::shared_ptr<PresenceCheck> presence)
 {
-    auto action = std::make_shared<Action>(Action{.context = context({}, std::move(lease))});
+    SendContext own = *context({}, std::move(lease));
+    if (presence) {
+        own.presence = std::move(presence);
+        own.options.listAge = SendOptions::sharedListAge;
+    }
+    auto action = std::make_shared<Action>(Action{.context = std::make_shared<const SendContext>(std::move(own))});
     const auto taken = co_await m_journal.takeOver(entry.id);
     action->verdict = verdictAbout(taken.value_or(entry));
     action->verdict.settlement = action->context->can.settlementOf(entry.letter);
@@ -345,7 +351,9 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<Recov
     pass->noteHandled(entry.id);
     const auto twins = m_broker->twinsOf(entry.letter);
     const bool sharesLease = m_broker->info().capabilities.settlement == Settlement::Acknowledge;
-    const auto action = co_await takeOver(entry, sharesLease ? pass->lease(*m_broker) : nullptr);
+    const bool waitsForOthers = verdictCodeOf(entry.note) == VerdictCode::RemovalDeferred; // so it needs a new list
+    const auto action = co_await takeOver(entry, sharesLease ? pass->lease(*m_broker) : nullptr,
+                                          waitsForOthers ? nullptr : pass->presence);
     if (action->entry.action == RedriveAction::Purge)
         co_await queueactions::resolvePurge(action.get());
     else if (action->entry.action == RedriveAction::MoveAll)

@@ -34,6 +34,7 @@ using UnwrittenMessages = QHash<qint64, PushItem>;
 struct SendOptions
 {
     std::shared_ptr<SendWindow> window = nullptr; //!< null: a single action
+    static constexpr std::chrono::seconds sharedListAge{30}; //!< for the messages of one run or one resolve
     std::chrono::milliseconds listAge{0}; //!< how old a cached list of dead letters may be
     qint64 run = 0; //!< JournalEntry::run
     EpochMs plannedAt = 0; //!< RedrivePlan::madeAt
@@ -126,7 +127,8 @@ private:
     QCoro::Task<Verdict> actOnQueue(Address address, std::optional<MoveRequest> move, QString reason = {});
     [[nodiscard]] std::shared_ptr<const SendContext> context(SendOptions options = {},
                                                              std::shared_ptr<Lease> lease = nullptr);
-    QCoro::Task<std::shared_ptr<Action>> takeOver(JournalEntry entry, std::shared_ptr<Lease> lease = nullptr);
+    QCoro::Task<std::shared_ptr<Action>> takeOver(JournalEntry entry, std::shared_ptr<Lease> lease = nullptr,
+                                                  std::shared_ptr<PresenceCheck> presence = nullptr);
     void enter(const LetterKey &key);
 
     Origin m_origin;

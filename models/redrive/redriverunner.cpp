@@ -31,7 +31,7 @@ namespace dlo {
 namespace {
 
 //! The maximum age of the cached list for a presence check.
-constexpr std::chrono::seconds listAge{30};
+constexpr auto listAge = SendOptions::sharedListAge;
 //! A longer back-off requeues the waiting messages, because their presence checks would be stale.
 constexpr std::chrono::seconds longestHold{5};
 constexpr std::chrono::milliseconds progressInterval{50};

@@ -3,9 +3,11 @@
 
 #include "redrive/unfinishedbatch.h"
 
+#include "redrive/preflight/presencecheck.h"
 #include "redrive/recovery.h"
 #include "redrive/recoverypass.h"
 #include "redrive/redriver.h"
+#include "redrive/selection.h"
 
 #include <QLockFile>
 
@@ -121,6 +123,20 @@ EntryScope scopeOf(const Broker *broker, const JournalEntry &entry, BatchMode mo
     return {.letter = entry.letter, .lane = maySend && !isUnordered ? std::optional(entry.to) : std::nullopt};
 }
 
+//! Lets the entries share one listing of their DLQ, as the messages of a run do.
+QCoro::Task<> shareListing(BatchTools tools, const std::vector<JournalEntry> *entries)
+{
+    std::vector<DeadLetter> letters;
+    for (const JournalEntry &entry : *entries) {
+        if (!tools)
+            co_return;
+        if (auto kept = co_await tools.journal->kept(entry.id))
+            letters.push_back(*std::move(kept));
+    }
+    tools.pass->presence = std::make_shared<PresenceCheck>();
+    tools.pass->presence->setSelection(std::make_shared<const Selection>(PlannedLetters(std::move(letters))));
+}
+
 QCoro::Task<UnfinishedBatch::Report> reportBusy(JournalEntry entry)
 {
     co_return UnfinishedBatch::Report{.entry = entry.id, .verdict = leftAlone(entry, VerdictCode::Busy)};
@@ -148,6 +164,8 @@ QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEn
               : QString());
     lock.setStaleLockTime(0);
     const bool isBusy = tools && mode == Mode::FindOut && !lock.tryLock() && lock.error() == QLockFile::LockFailedError;
+    if (entries.size() > 1 && mode != Mode::NotSent && !isBusy)
+        co_await shareListing(tools, &entries);
     constexpr std::size_t mostAtOnce = 64;
     std::deque<QCoro::Task<Report>> pending;
     std::deque<EntryScope> scopes;

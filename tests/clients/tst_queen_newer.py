@@ -542,6 +542,18 @@ class NewerQueenTest(unittest.TestCase):
         [left] = self.rows("list", "orders", "--decrypted")
         self.assertEqual(left["payload"], str(self.refused))
 
+    def test_resolve_lists_the_dlq_once(self):
+        self.start("pg-1.3")
+        for n in range(12):
+            self.dead_letter(n)
+        self.answer = lambda request: request.command == "DELETE" and (504, {})
+        self.redrive("republish", "--at-once", "12", "--any-order", code=7)
+        paths = []
+        self.answer = lambda request: paths.append(request.path)
+        self.dlo("resolve", "--all")
+        self.assertLessEqual(sum("/dlq?" in path for path in paths), 4, paths)
+        self.assertEqual(self.rows("list", "orders"), [])
+
     def test_pending_deletes_are_completed_together(self):
         self.start()
         for n in range(6):
