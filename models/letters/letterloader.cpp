@@ -12,6 +12,7 @@
 #include <QStandardPaths>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -269,7 +270,8 @@ QCoro::Task<bool> LetterLoader::readPages()
             co_return false;
         }
         if (page->isProvisional) {
-            pass->refreshing = true; // the final list replaces these rows
+            pass->refreshing = true; // the final list is collected, and replaces these rows
+            pass->hasProvisionalRows = true;
             m_total = page->total;
             m_model->append(*page->packed);
             m_read = m_model->total();
@@ -304,6 +306,18 @@ QCoro::Task<bool> LetterLoader::readPages()
     co_return !isLate() && m_state == State::Loading;
 }
 
+//! They stay, with the selection, unless the final list begins with other rows.
+void LetterLoader::replaceProvisionalRows()
+{
+    const EntryList &shown = m_model->store().entries();
+    const auto kept = std::ssize(shown);
+    if (std::ranges::equal(shown, m_waiting | std::views::take(kept), {}, &LetterEntry::rowId, &LetterEntry::rowId))
+        m_waiting.erase(m_waiting.begin(), m_waiting.begin() + kept);
+    else
+        m_model->clear();
+    m_model->append(std::exchange(m_waiting, {}));
+}
+
 QCoro::Task<void> LetterLoader::run()
 {
     const auto generation = m_generation;
@@ -316,7 +330,9 @@ QCoro::Task<void> LetterLoader::run()
     }
     m_read = m_pass->blocks->pages().read(); // the last page may have come while the pass was stopped
     m_unreadable = m_pass->blocks->pages().unreadable();
-    if (m_pass->refreshing && m_model) {
+    if (m_pass->hasProvisionalRows && m_model) {
+        replaceProvisionalRows();
+    } else if (m_pass->refreshing && m_model) {
         co_await m_model->update(std::exchange(m_waiting, {}));
     } else {
         show();

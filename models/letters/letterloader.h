@@ -114,6 +114,7 @@ private:
         std::shared_ptr<LetterReader> reader;
         std::shared_ptr<BlockBuilder> blocks;
         bool refreshing = false;
+        bool hasProvisionalRows = false;
         bool resumable = false; //!< a first reading, of which a page has come
         bool running = false; //!< run() has not returned: after stop() it still keeps the page that it waits for
     };
@@ -127,6 +128,7 @@ private:
     void interrupt(State state, Error error = {});
     void fail(Error error);
     void show();
+    void replaceProvisionalRows();
     [[nodiscard]] bool canSpill(const DeadLetter &letter) const;
     QCoro::Task<void> run();
     QCoro::Task<bool> readPages();

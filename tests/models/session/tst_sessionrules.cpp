@@ -239,8 +239,9 @@ void SessionRulesTest::listTellsSiblings()
     QCOMPARE(m_session->siblings().areKnown(sampleLetter(1)), tells);
     // A removal may have taken rows that are not shown: what is shown is read again.
     const auto readings = [&] {
-        return std::ranges::count_if(broker->pages.calls(),
-                                     [&](const auto &call) { return std::get<0>(call) == query; });
+        return std::ranges::count_if(broker->pages.calls(), [&](const auto &call) {
+            return std::get<0>(call).queue == query.queue && std::get<0>(call).group == query.group;
+        });
     };
     const auto before = readings();
     QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {}))).outcome, Outcome::Done);
