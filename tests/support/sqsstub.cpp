@@ -251,7 +251,8 @@ SqsStub::Answer SqsStub::carryOut(const Request &request)
         = request.operation == u"GetQueueUrl" ? request.body["QueueName"_L1].toString() : nameOf(request.body);
     for (const QString &action : {request.operation, withoutBatch(request.operation)}) {
         if (denied.contains(action) || denied.contains(QString(action + u':' + name)))
-            return refuse(u"com.amazonaws.sqs#AccessDeniedException"_s);
+            return refuse(action == u"GetQueueUrl" ? u"com.amazonaws.sqs#QueueDoesNotExist"_s
+                                                   : u"com.amazonaws.sqs#AccessDeniedException"_s);
     }
     const QString base = url().toString() + u'/' + request.account + u'/';
     if (request.operation == u"ListQueues")

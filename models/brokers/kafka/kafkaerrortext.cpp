@@ -77,7 +77,9 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
     {errors::timeout, QT_TRANSLATE_NOOP("KafkaErrorText", "Kafka did not respond in time."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Check the cluster, then try again.")},
     {errors::topicDenied, QT_TRANSLATE_NOOP("KafkaErrorText", "An ACL denies access to the topic."),
-     QT_TRANSLATE_NOOP("KafkaErrorText", "Ask for Read on the topic to read it, or Write to send to it.")},
+     QT_TRANSLATE_NOOP("KafkaErrorText",
+                       "Ask for Read on the topic to read it, or Write to send to it. Sending to Kafka before 2.8 also "
+                       "needs IdempotentWrite on the cluster, and to MSK with IAM, WriteDataIdempotently.")},
     {errors::groupDenied, QT_TRANSLATE_NOOP("KafkaErrorText", "An ACL denies access to the consumer group."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Ask for Describe on the group.")},
     {errors::clusterDenied, QT_TRANSLATE_NOOP("KafkaErrorText", "An ACL denies this operation on the cluster."),
@@ -130,7 +132,9 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
     {ledgererror::noTopicId,
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "The broker reports no ID for the topic %1, so its records cannot be marked as handled."),
-     QT_TRANSLATE_NOOP("KafkaErrorText", "Reading and exporting work. Redrive and discard need Kafka 2.8 or later.")},
+     QT_TRANSLATE_NOOP("KafkaErrorText",
+                       "Azure Event Hubs, older Redpanda and Kafka before 2.8 have no topic IDs. You can read and "
+                       "export, but not redrive or discard.")},
     {ledgererror::notARecord, QT_TRANSLATE_NOOP("KafkaErrorText", "The message is not a record of the topic %1."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Select it again in the list.")},
     {ledgererror::recordGone,

@@ -159,6 +159,8 @@ std::optional<Error> BrokerHealth::classify(const QString &address, Node &node, 
 {
     if (node.certificate)
         return std::exchange(node.certificate, std::nullopt);
+    if (text.contains(u"Decommissioning this broker")) // newer clients drop a bootstrap connection this way
+        return std::nullopt;
     const QString reason = text.section(u" (after "_s, 0, 0);
     const auto as = [&](ErrorKind kind, QLatin1StringView code) {
         return transportError(kind, code, address + u": "_s + reason);

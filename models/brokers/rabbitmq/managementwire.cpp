@@ -229,6 +229,8 @@ Result<QStringList> columnIn(const QByteArray &body, QByteArrayView key)
 
 Result<Overview> parseOverview(const QByteArray &body)
 {
+    if (objectIn(body, "lavinmq_version", [](JsonMembers &) { return true; }))
+        return fail({.kind = ErrorKind::Malformed, .code = managementcode::lavinMq});
     return objectIn(body, "rabbitmq_version", [](JsonMembers &m) {
         return Overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
     });

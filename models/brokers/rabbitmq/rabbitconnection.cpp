@@ -141,6 +141,22 @@ QCoro::Task<Result<bool>> RabbitConnection::hasAmqp10Clients()
     co_return protocols.transform([](const QStringList &names) { return !names.filter(u"AMQP 1").isEmpty(); });
 }
 
+QCoro::Task<std::optional<bool>> RabbitConnection::observeAmqp10Clients()
+{
+    if (version.majorVersion() == 3)
+        co_return false;
+    if (!hasManagement())
+        co_return std::nullopt;
+    auto asking = management->whoami();
+    const QStringList protocols = (co_await management->clientProtocols()).value_or(QStringList());
+    const QStringList tags = (co_await asking).value_or(UserFacts()).tags;
+    if (!protocols.filter(u"AMQP 1").isEmpty())
+        co_return true;
+    // Other users see only their own, and without statistics the list is empty.
+    const bool seesAll = !protocols.isEmpty() && (tags.contains(u"monitoring") || tags.contains(u"administrator"));
+    co_return seesAll ? std::optional(false) : std::nullopt;
+}
+
 QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QStringList routingKeys)
 {
     if (!hasAmqp())

@@ -65,6 +65,8 @@ public:
     QCoro::Task<Result<QueueFacts>> facts(QString queue);
     //! Among the connections to the vhost that this user can see.
     QCoro::Task<Result<bool>> hasAmqp10Clients();
+    //! The same, but nothing if other users' connections cannot be seen.
+    QCoro::Task<std::optional<bool>> observeAmqp10Clients();
     //! AmqpHolder::checkWrite(). Empty: it could not be checked.
     QCoro::Task<std::optional<bool>> mayWrite(QString exchange, QStringList routingKeys);
 

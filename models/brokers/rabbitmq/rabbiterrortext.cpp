@@ -225,6 +225,9 @@ private:
 
     [[nodiscard]] std::optional<Text> ofManagement() const
     {
+        if (is(managementcode::lavinMq))
+            return Text{tr("The server is LavinMQ, which is not supported."),
+                        tr("The checks before a redrive are made for RabbitMQ. Use LavinMQ's own tools.")};
         if (is(managementcode::notManagementApi))
             return Text{tr("The server at the management URL is not RabbitMQ's management API."),
                         tr("Check the port and the path prefix, and that the plugin rabbitmq_management is enabled.")};

@@ -157,8 +157,10 @@ inline constexpr FindingType amqp10{
 inline constexpr FindingType amqp10Unchecked{
     .code = "amqp-1-0-unchecked",
     .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP(
-        "Finding", "Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.")};
+    .text
+    = QT_TRANSLATE_NOOP("Finding",
+                        "Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields. To see "
+                        "its clients, the user needs the tag “monitoring”, and the server its statistics.")};
 inline constexpr FindingType ccMoved{
     .code = "cc-moved",
     .level = FindingLevel::Note,

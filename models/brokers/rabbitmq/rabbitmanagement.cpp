@@ -217,7 +217,7 @@ QCoro::Task<Result<Overview>> RabbitManagement::overview()
 {
     return State::fetch(m_state,
                         {.path = {u"overview"_s},
-                         .query = "columns=product_name,rabbitmq_version,cluster_name",
+                         .query = "columns=product_name,rabbitmq_version,lavinmq_version,cluster_name",
                          .missing = managementcode::notManagementApi},
                         management::parseOverview);
 }

@@ -32,6 +32,7 @@ inline constexpr QLatin1StringView accessRefused("access-refused"); //!< Forbidd
 inline constexpr QLatin1StringView noSuchVhost("no-such-vhost"); //!< NotFound; or the user has no access to it
 inline constexpr QLatin1StringView noSuchQueue("no-such-queue"); //!< NotFound
 inline constexpr QLatin1StringView noSuchExchange("no-such-exchange"); //!< NotFound
+inline constexpr QLatin1StringView lavinMq("lavinmq"); //!< Malformed: the server is LavinMQ
 inline constexpr QLatin1StringView notManagementApi("not-management-api"); //!< RouteMissing: wrong port or prefix
 inline constexpr QLatin1StringView badName("name-not-in-url"); //!< Rejected: "", "." and ".." cannot be in a path
 inline constexpr QLatin1StringView publishRefused("publish-refused"); //!< Rejected: a nack, as from a full queue

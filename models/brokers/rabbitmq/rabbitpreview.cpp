@@ -185,7 +185,7 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
 QCoro::Task<Findings> RabbitPreview::finish(Pace pace)
 {
     if (!m_sends.empty() && !m_hasAmqp10) {
-        const auto found = co_await m_rabbit->hasAmqp10Clients();
+        const auto found = co_await m_rabbit->observeAmqp10Clients();
         m_hasAmqp10 = found.value_or(false);
         m_found.addIf(!found, findings::amqp10Unchecked);
     }
@@ -281,7 +281,7 @@ QCoro::Task<> RabbitPreview::checkTimes(const PreviewedPush *push)
     const PushItem *item = &push->item;
     const auto read = [item](const QByteArray &payload) {
         const auto sentAt = failures::firstSentAt(payload);
-        const bool isTask = sentAt || findHeader(item->headers, "expires"_L1);
+        const bool isTask = sentAt || findHeader(item->headers, "expires"_L1) || payload.contains("\"retryUntil\"");
         return std::pair(sentAt, isTask ? FailureRules().read(item->headers, payload).discardedAfter : std::nullopt);
     };
     const auto [statedAt, deadline] = co_await offload(item->payload, read, quickToRead);

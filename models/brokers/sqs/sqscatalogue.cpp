@@ -407,7 +407,9 @@ QCoro::Task<Result<QString>> SqsCatalogue::urlOf(QString name)
     const auto answer = co_await m_link->send(
         {.operation = operation::getQueueUrl, .body = writeGetQueueUrl(bare, arn ? arn->account : QString())});
     auto url = answer.and_then(readQueueUrl);
-    if (!url && url.error().kind == ErrorKind::Forbidden && !derivedUrl(name).isEmpty())
+    // AWS reports a denied GetQueueUrl as a missing queue. The next call tells the two apart.
+    if (!url && (url.error().kind == ErrorKind::Forbidden || url.error().kind == ErrorKind::NotFound)
+        && !derivedUrl(name).isEmpty())
         url = derivedUrl(name);
     if (url)
         m_urls.insert(name, *url);
@@ -454,11 +456,6 @@ QCoro::Task<Result<QueueFacts>> SqsCatalogue::destination(QString name)
     const auto isDenied = [this, &queue] { return m_errors.value(queue).kind == ErrorKind::Forbidden; };
     if (known(queue) || !isDenied() || !m_urls.contains(queue)) {
         auto read = co_await knownFacts(name);
-        // GetQueueUrl may report a queue of another account as missing if it is not allowed.
-        if (!read && read.error().kind == ErrorKind::NotFound && Arn::parse(queue)) {
-            m_urls.insert(queue, derivedUrl(queue));
-            read = co_await facts(name);
-        }
         if (read || read.error().kind != ErrorKind::Forbidden || !m_urls.contains(queue))
             co_return read;
     }

@@ -52,6 +52,15 @@ class TestSqsGuards : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void sendingNeedsNoOtherPermission()
+    {
+        StubbedSqs sqs;
+        QVERIFY(await(sqs.client->probe()));
+        sqs.stub.denied = {u"GetQueueUrl"_s, u"GetQueueAttributes"_s, u"ListQueues"_s};
+        QVERIFY(await(sqs.client->push({.to = {.queue = u"orders"_s}, .payload = "{}"})));
+        QCOMPARE(sqs.stub.queue(u"orders"_s).messages.size(), 1);
+    }
+
     void role_data()
     {
         QTest::addColumn<QStringList>("denied");
@@ -69,6 +78,7 @@ private Q_SLOTS:
     {
         QFETCH(const QStringList, denied);
         StubbedSqs sqs;
+        QVERIFY(await(sqs.client->probe()));
         sqs.stub.denied = denied;
         QTEST(await(sqs.client->role(u"orders-dlq"_s)).value(), "ofDlq");
         QTEST(await(sqs.client->role(u"orders"_s)).value(), "ofLive");
