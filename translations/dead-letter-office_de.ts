@@ -251,6 +251,10 @@
         <source>The schema decoder needs a file.</source>
         <translation>Der Schema-Decoder braucht eine Datei.</translation>
     </message>
+    <message>
+        <source>The codec “%1” was not found, or is not executable.</source>
+        <translation>Der Codec „%1“ wurde nicht gefunden oder ist nicht ausführbar.</translation>
+    </message>
 </context>
 <context>
     <name>CheckText</name>
@@ -476,6 +480,13 @@
     <message>
         <source>Invalid override “%1”. Use route.NAME = PATH or field.NAME = NAME.</source>
         <translation>Ungültige Angabe „%1“. Verwenden Sie route.NAME = PFAD oder field.NAME = NAME.</translation>
+    </message>
+</context>
+<context>
+    <name>FileFault</name>
+    <message>
+        <source>This is a workbook. Save its sheet as CSV.</source>
+        <translation>Dies ist eine Arbeitsmappe. Speichern Sie das Blatt als CSV.</translation>
     </message>
 </context>
 <context>
@@ -788,10 +799,6 @@
     <message>
         <source>Keeps this retry state, which may stop retries or hide the next error: %1.</source>
         <translation>Behält diesen Wiederholungsstatus, der Wiederholungen verhindern oder den nächsten Fehler verdecken kann: %1.</translation>
-    </message>
-    <message>
-        <source>Remove a header with the line “strip = NAME” in the connection&apos;s failure mapping, or a field with a payload change.</source>
-        <translation>Entfernen Sie einen Header mit der Zeile „strip = NAME“ in der Fehlerzuordnung der Verbindung oder ein Feld mit einer Payload-Änderung.</translation>
     </message>
     <message>
         <source>Resets this retry state: %1.</source>
@@ -1366,10 +1373,6 @@
         <source>If the consumer needs them, move the messages with an AMQP 1.0 client.</source>
         <translation>Wenn der Consumer sie braucht, verschieben Sie die Nachrichten mit einem AMQP-1.0-Client.</translation>
     </message>
-    <message>
-        <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields.</source>
-        <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder.</translation>
-    </message>
     <message numerus="yes">
         <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
         <translation>
@@ -1441,6 +1444,73 @@
     <message>
         <source>Redrive or delete the older messages first.</source>
         <translation>Führen Sie zuerst die älteren Nachrichten zurück, oder löschen Sie sie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) have failure data that this mapping would read: %1.</source>
+        <translation>
+            <numerusform>%Ln Nachricht hat Fehlerdaten, die diese Zuordnung lesen würde: %1.</numerusform>
+            <numerusform>%Ln Nachrichten haben Fehlerdaten, die diese Zuordnung lesen würde: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Accept the mapping, and select the messages again.</source>
+        <translation>Übernehmen Sie die Zuordnung und wählen Sie die Nachrichten erneut aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln message(s) with the original key, which is in a header.</source>
+        <translation>
+            <numerusform>Sendet %Ln Nachricht mit dem ursprünglichen Schlüssel aus einem Header.</numerusform>
+            <numerusform>Sendet %Ln Nachrichten mit dem ursprünglichen Schlüssel aus einem Header.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The framework replaced the key of %Ln message(s) with their partition number.</source>
+        <translation>
+            <numerusform>Das Framework hat den Schlüssel von %Ln Nachricht durch ihre Partitionsnummer ersetzt.</numerusform>
+            <numerusform>Das Framework hat den Schlüssel von %Ln Nachrichten durch ihre Partitionsnummer ersetzt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If consumers need the key, edit each message and set record.key.</source>
+        <translation>Wenn Consumer den Schlüssel brauchen, bearbeiten Sie jede Nachricht und setzen Sie record.key.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Laravel also keeps %Ln job(s) in failed_jobs, from where queue:retry would run them again.</source>
+        <translation>
+            <numerusform>Laravel führt %Ln Job auch in failed_jobs, von wo queue:retry ihn erneut ausführen würde.</numerusform>
+            <numerusform>Laravel führt %Ln Jobs auch in failed_jobs, von wo queue:retry sie erneut ausführen würde.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>After the redrive, remove them there with “php artisan queue:forget UUID”.</source>
+        <translation>Entfernen Sie sie dort nach dem Redrive mit „php artisan queue:forget UUID“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The queue&apos;s messages do not confirm the Base64 padding or alphabet of %Ln edited message(s).</source>
+        <translation>
+            <numerusform>Die Nachrichten der Queue bestätigen Base64-Padding oder -Alphabet von %Ln bearbeiteten Nachricht nicht.</numerusform>
+            <numerusform>Die Nachrichten der Queue bestätigen Base64-Padding oder -Alphabet von %Ln bearbeiteten Nachrichten nicht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try one message first. A change file can state the style.</source>
+        <translation>Probieren Sie zuerst eine Nachricht aus. Eine Änderungsdatei kann die Schreibweise festlegen.</translation>
+    </message>
+    <message>
+        <source>Add the line “reset = NAME” or “strip = NAME” to the connection&apos;s failure mapping.</source>
+        <translation>Ergänzen Sie die Fehlerzuordnung der Verbindung um die Zeile „reset = NAME“ oder „strip = NAME“.</translation>
+    </message>
+    <message>
+        <source>A replay keeps the used attempts in %1, so the job may not be run.</source>
+        <translation>Ein Replay behält die verbrauchten Versuche in %1, sodass der Job möglicherweise nicht ausgeführt wird.</translation>
+    </message>
+    <message>
+        <source>Republish instead, which resets them.</source>
+        <translation>Veröffentlichen Sie stattdessen neu; das setzt sie zurück.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields. To see its clients, the user needs the tag “monitoring”, and the server its statistics.</source>
+        <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder. Um solche Clients zu sehen, braucht der Benutzer das Tag „monitoring“ und der Server seine Statistiken.</translation>
     </message>
 </context>
 <context>
@@ -1932,10 +2002,6 @@
         <translation>Eine ACL verweigert den Zugriff auf das Topic.</translation>
     </message>
     <message>
-        <source>Ask for Read on the topic to read it, or Write to send to it.</source>
-        <translation>Fordern Sie Read für das Topic an, um es zu lesen, oder Write, um dorthin zu senden.</translation>
-    </message>
-    <message>
         <source>An ACL denies access to the consumer group.</source>
         <translation>Eine ACL verweigert den Zugriff auf die Consumer-Gruppe.</translation>
     </message>
@@ -2076,10 +2142,6 @@
         <translation>Der Broker meldet keine ID für das Topic %1, daher können dessen Records nicht als erledigt markiert werden.</translation>
     </message>
     <message>
-        <source>Reading and exporting work. Redrive and discard need Kafka 2.8 or later.</source>
-        <translation>Lesen und Exportieren funktionieren. Redrive und Verwerfen erfordern Kafka 2.8 oder neuer.</translation>
-    </message>
-    <message>
         <source>The message is not a record of the topic %1.</source>
         <translation>Die Nachricht ist kein Record des Topics %1.</translation>
     </message>
@@ -2150,6 +2212,14 @@
     <message>
         <source>Upgrade this program.</source>
         <translation>Aktualisieren Sie dieses Programm.</translation>
+    </message>
+    <message>
+        <source>Ask for Read on the topic to read it, or Write to send to it. Sending to Kafka before 2.8 also needs IdempotentWrite on the cluster, and to MSK with IAM, WriteDataIdempotently.</source>
+        <translation>Bitten Sie um Read auf dem Topic zum Lesen oder um Write zum Senden. Das Senden an Kafka vor 2.8 erfordert auch IdempotentWrite auf dem Cluster, an MSK mit IAM WriteDataIdempotently.</translation>
+    </message>
+    <message>
+        <source>Azure Event Hubs, older Redpanda and Kafka before 2.8 have no topic IDs. You can read and export, but not redrive or discard.</source>
+        <translation>Azure Event Hubs, älteres Redpanda und Kafka vor 2.8 haben keine Topic-IDs. Lesen und Exportieren sind möglich, Redrive und Verwerfen nicht.</translation>
     </message>
 </context>
 <context>
@@ -2271,6 +2341,40 @@
     <message>
         <source>This whole array would be one payload. Remove the text around it, or choose the format.</source>
         <translation>Dieses ganze Array wäre eine einzige Payload. Entfernen Sie den umgebenden Text oder wählen Sie das Format.</translation>
+    </message>
+</context>
+<context>
+    <name>MappingProposal</name>
+    <message numerus="yes">
+        <source>%Ln byte(s)</source>
+        <translation>
+            <numerusform>%Ln Byte</numerusform>
+            <numerusform>%Ln Bytes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>to “%1”</source>
+        <translation>an „%1“</translation>
+    </message>
+    <message>
+        <source>partition %1</source>
+        <translation>Partition %1</translation>
+    </message>
+    <message>
+        <source>original key</source>
+        <translation>ursprünglicher Schlüssel</translation>
+    </message>
+    <message>
+        <source>without %1</source>
+        <translation>ohne %1</translation>
+    </message>
+    <message>
+        <source>with the count in %1</source>
+        <translation>mit dem Zähler in %1</translation>
+    </message>
+    <message>
+        <source>Sent now: %1. With the mapping: %2.</source>
+        <translation>Derzeit gesendet: %1. Mit der Zuordnung: %2.</translation>
     </message>
 </context>
 <context>
@@ -2534,10 +2638,6 @@
         <translation>Geben Sie einen dieser Nachrichtentypen an: %1</translation>
     </message>
     <message>
-        <source>The schema is invalid, or exceeds a limit. Check it with protoc.</source>
-        <translation>Das Schema ist ungültig oder überschreitet eine Grenze. Prüfen Sie es mit protoc.</translation>
-    </message>
-    <message>
         <source>Expected a .proto file, a Protobuf descriptor set or an .avsc file.</source>
         <translation>Erwartet wird eine .proto-Datei, ein Protobuf-Descriptor-Set oder eine .avsc-Datei.</translation>
     </message>
@@ -2548,6 +2648,25 @@
     <message>
         <source>The schema exceeds the limit of %1 files or %2 MiB.</source>
         <translation>Das Schema überschreitet die Grenze von %1 Dateien oder %2 MiB.</translation>
+    </message>
+</context>
+<context>
+    <name>ProtobufSchema</name>
+    <message>
+        <source>The schema has more than %L1 message types.</source>
+        <translation>Das Schema hat mehr als %L1 Nachrichtentypen.</translation>
+    </message>
+    <message>
+        <source>The schema nests more than %1 declarations.</source>
+        <translation>Das Schema verschachtelt mehr als %1 Deklarationen.</translation>
+    </message>
+    <message>
+        <source>The schema is invalid. Check it with protoc.</source>
+        <translation>Das Schema ist ungültig. Prüfen Sie es mit protoc.</translation>
+    </message>
+    <message>
+        <source>Protobuf editions are not supported. Use a copy of the schema with syntax = &quot;proto2&quot; or &quot;proto3&quot;.</source>
+        <translation>Protobuf-Editionen werden nicht unterstützt. Verwenden Sie eine Kopie des Schemas mit syntax = &quot;proto2&quot; oder &quot;proto3&quot;.</translation>
     </message>
 </context>
 <context>
@@ -3135,6 +3254,14 @@
         <source>A message cannot be decoded, or exceeds the limit of 512 MiB of body or 1 MiB of headers, so the queue cannot be read.</source>
         <translation>Eine Nachricht kann nicht dekodiert werden oder überschreitet das Limit von 512 MiB Body oder 1 MiB Headern. Deshalb kann die Queue nicht gelesen werden.</translation>
     </message>
+    <message>
+        <source>The server is LavinMQ, which is not supported.</source>
+        <translation>Der Server ist LavinMQ und wird nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>The checks before a redrive are made for RabbitMQ. Use LavinMQ&apos;s own tools.</source>
+        <translation>Die Prüfungen vor einem Redrive sind für RabbitMQ gemacht. Verwenden Sie die Werkzeuge von LavinMQ.</translation>
+    </message>
 </context>
 <context>
     <name>RabbitPreview</name>
@@ -3219,8 +3346,23 @@
         <translation>Die Queue hat keine Redrive-Richtlinie, daher bleibt die Nachricht dort, bis sie abläuft.</translation>
     </message>
     <message>
-        <source>Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Its command messenger:failed:retry has no such risk.</source>
-        <translation>Symfony Messenger verwirft eine Nachricht, die mit ihrem SentToFailureTransportStamp fehlschlägt. Sein Befehl messenger:failed:retry hat dieses Risiko nicht.</translation>
+        <source>Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Let the redrive reset the retry state, or use messenger:failed:retry.</source>
+        <translation>Symfony Messenger verwirft eine Nachricht, die mit ihrem SentToFailureTransportStamp fehlschlägt. Lassen Sie den Redrive den Wiederholungszustand zurücksetzen oder verwenden Sie messenger:failed:retry.</translation>
+    </message>
+</context>
+<context>
+    <name>SchemaMatch</name>
+    <message>
+        <source>The payload was written with another schema than the queue&apos;s file. Its fingerprint is %1.</source>
+        <translation>Die Payload wurde mit einem anderen Schema als der Datei der Queue geschrieben. Sein Fingerabdruck ist %1.</translation>
+    </message>
+    <message>
+        <source>The payload was written with schema %1, and the queue&apos;s file is schema %2.</source>
+        <translation>Die Payload wurde mit Schema %1 geschrieben, die Datei der Queue ist Schema %2.</translation>
+    </message>
+    <message>
+        <source>The messages name the schemas %1. Give the ID of the queue&apos;s schema file, or a Schema Registry URL.</source>
+        <translation>Die Nachrichten nennen die Schemas %1. Geben Sie die ID der Schemadatei der Queue oder eine Schema-Registry-URL an.</translation>
     </message>
 </context>
 <context>
@@ -8608,10 +8750,6 @@
         <translation>Die Zelle für %1 ist leer.</translation>
     </message>
     <message>
-        <source>A spreadsheet has damaged the key or value, as in 1.2E+15 or #N/A. Format the column as text and enter it again.</source>
-        <translation>Eine Tabellenkalkulation hat den Schlüssel oder Wert beschädigt, wie bei 1.2E+15 oder #NV. Formatieren Sie die Spalte als Text und geben Sie ihn erneut ein.</translation>
-    </message>
-    <message>
         <source>The type of %1 is ambiguous. Add :text, :number or :boolean to the field.</source>
         <translation>Der Typ von %1 ist mehrdeutig. Hängen Sie :text, :number oder :boolean an das Feld an.</translation>
     </message>
@@ -8783,6 +8921,10 @@
     <message>
         <source>Resume sends all the rest.</source>
         <translation>„Fortsetzen“ sendet alle übrigen.</translation>
+    </message>
+    <message>
+        <source>A spreadsheet has damaged the key or value, as in 1.2E+15, 88123.0, 7/1/2026 or #N/A. Format the column as text and enter it again. If the value is right, add “:text” to the field&apos;s name.</source>
+        <translation>Eine Tabellenkalkulation hat den Schlüssel oder Wert beschädigt, etwa zu 1.2E+15, 88123.0, 7/1/2026 oder #NV. Formatieren Sie die Spalte als Text und geben Sie ihn erneut ein. Ist der Wert richtig, hängen Sie „:text“ an den Feldnamen an.</translation>
     </message>
 </context>
 <context>
@@ -11376,6 +11518,14 @@ Nicht verfügbar: %2</translation>
         <source>Could not save the decoders: %1</source>
         <translation>Die Decoder konnten nicht gespeichert werden: %1</translation>
     </message>
+    <message>
+        <source>Needed if the messages name several</source>
+        <translation>Nötig, wenn die Nachrichten mehrere nennen</translation>
+    </message>
+    <message>
+        <source>Schema &amp;ID:</source>
+        <translation>Schema-&amp;ID:</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DecryptionController</name>
@@ -12655,6 +12805,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Hinweise</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Accept mapping</source>
+        <translation>Zuordnung übernehmen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ExpiryNotice</name>
@@ -13544,6 +13698,20 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>
             <numerusform>Auf %Ln ähnliche Nachricht anwenden…</numerusform>
             <numerusform>Auf %Ln ähnliche Nachrichten anwenden…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Convert %1 to a number in %Ln similar message(s)…</source>
+        <translation>
+            <numerusform>%1 in %Ln ähnlichen Nachricht in eine Zahl umwandeln…</numerusform>
+            <numerusform>%1 in %Ln ähnlichen Nachrichten in eine Zahl umwandeln…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Convert %1 to text in %Ln similar message(s)…</source>
+        <translation>
+            <numerusform>%1 in %Ln ähnlichen Nachricht in Text umwandeln…</numerusform>
+            <numerusform>%1 in %Ln ähnlichen Nachrichten in Text umwandeln…</numerusform>
         </translation>
     </message>
 </context>

@@ -297,6 +297,51 @@
             <numerusform>A crash or a lost connection can leave the outcome of up to %Ln messages unknown. A lower concurrency leaves fewer.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) have failure data that this mapping would read: %1.</source>
+        <translation>
+            <numerusform>%Ln message has failure data that this mapping would read: %1.</numerusform>
+            <numerusform>%Ln messages have failure data that this mapping would read: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln message(s) with the original key, which is in a header.</source>
+        <translation>
+            <numerusform>Sends %Ln message with the original key, which is in a header.</numerusform>
+            <numerusform>Sends %Ln messages with the original key, which is in a header.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The framework replaced the key of %Ln message(s) with their partition number.</source>
+        <translation>
+            <numerusform>The framework replaced the key of %Ln message with its partition number.</numerusform>
+            <numerusform>The framework replaced the key of %Ln messages with their partition number.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Laravel also keeps %Ln job(s) in failed_jobs, from where queue:retry would run them again.</source>
+        <translation>
+            <numerusform>Laravel also keeps %Ln job in failed_jobs, from where queue:retry would run it again.</numerusform>
+            <numerusform>Laravel also keeps %Ln jobs in failed_jobs, from where queue:retry would run them again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The queue&apos;s messages do not confirm the Base64 padding or alphabet of %Ln edited message(s).</source>
+        <translation>
+            <numerusform>The queue&apos;s messages do not confirm the Base64 padding or alphabet of %Ln edited message.</numerusform>
+            <numerusform>The queue&apos;s messages do not confirm the Base64 padding or alphabet of %Ln edited messages.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MappingProposal</name>
+    <message numerus="yes">
+        <source>%Ln byte(s)</source>
+        <translation>
+            <numerusform>%Ln byte</numerusform>
+            <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>RabbitPreview</name>
@@ -1239,6 +1284,20 @@
         <translation>
             <numerusform>Apply to %Ln similar message…</numerusform>
             <numerusform>Apply to %Ln similar messages…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Convert %1 to a number in %Ln similar message(s)…</source>
+        <translation>
+            <numerusform>Convert %1 to a number in %Ln similar message…</numerusform>
+            <numerusform>Convert %1 to a number in %Ln similar messages…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Convert %1 to text in %Ln similar message(s)…</source>
+        <translation>
+            <numerusform>Convert %1 to text in %Ln similar message…</numerusform>
+            <numerusform>Convert %1 to text in %Ln similar messages…</numerusform>
         </translation>
     </message>
 </context>

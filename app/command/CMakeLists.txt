@@ -60,7 +60,12 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         showcommand.cpp
         counted.h
         decoderscommand.cpp
+        acceptedmapping.cpp
+        acceptedmapping.h
+        mappingcommand.cpp
         markcommand.cpp
+        repeatedoptions.cpp
+        repeatedoptions.h
         templatecommand.cpp
         readwarnings.cpp
         readwarnings.h

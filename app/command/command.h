@@ -17,6 +17,8 @@ namespace dlo {
 QCoro::Task<ExitCode> runConnections(CommandContext *context);
 [[nodiscard]] CommandPage queuesPage();
 QCoro::Task<ExitCode> runQueues(CommandContext *context);
+[[nodiscard]] CommandPage mappingPage();
+QCoro::Task<ExitCode> runMapping(CommandContext *context);
 [[nodiscard]] CommandPage markPage();
 QCoro::Task<ExitCode> runMark(CommandContext *context);
 [[nodiscard]] CommandPage decodersPage();

@@ -3,6 +3,7 @@
 
 #include "command/commandcontext.h"
 
+#include "command/acceptedmapping.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "command/commandfiles.h"
@@ -430,6 +431,10 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
         m_out.warn(loaded.error().code,
                    u"Cannot read the saved connections, so nothing can be sent. %1"_s.arg(loaded.error().serverText));
     BrokerEndpoint endpoint = profile.endpoint(*credential);
+    if (profile.temporary && !endpoint.options.contains(failureMappingOption)) {
+        if (const QString mapping = acceptedmapping::read(journalFile(), profile); !mapping.isEmpty())
+            endpoint.options.insert(failureMappingOption, mapping);
+    }
     const auto proxyPassword = co_await proxyPasswordFor(profile, which);
     if (!proxyPassword)
         co_return std::unexpected(proxyPassword.error());

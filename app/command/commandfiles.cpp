@@ -21,10 +21,16 @@ std::expected<void, ExitCode> claim(CommandContext &context, const QString &file
 
 std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString &file, qint64 limit)
 {
+    return read(context, file, {.limit = limit, .source = userfile::Source::Any});
+}
+
+std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString &file, const userfile::Options &options)
+{
     if (const auto claimed = claim(context, file); !claimed)
         return std::unexpected(claimed.error());
-    return userfile::read(file, {.limit = limit, .source = userfile::Source::Any})
-        .transform_error([&context](const FileFault &fault) { return fail(context, fault); });
+    return userfile::read(file, options).transform_error([&context](const FileFault &fault) {
+        return fail(context, fault);
+    });
 }
 
 ExitCode fail(CommandContext &context, const FileFault &fault, const QString &code)

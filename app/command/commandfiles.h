@@ -19,6 +19,8 @@ namespace commandfiles {
 
 //! The clean text of \a file, of at most \a limit bytes. A fault has been reported.
 [[nodiscard]] std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString &file, qint64 limit);
+[[nodiscard]] std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString &file,
+                                                       const userfile::Options &options);
 
 //! Reports \a fault and returns ExitCode::File. \a code replaces FileFault::code() in the JSON error.
 ExitCode fail(CommandContext &context, const FileFault &fault, const QString &code = {});

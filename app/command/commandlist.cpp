@@ -13,6 +13,7 @@ const std::vector<CommandEntry> &commandList()
         {groupsPage(), runGroups},
         {checkPage(), runCheck},
         {markPage(), runMark},
+        {mappingPage(), runMapping},
         {decodersPage(), runDecoders},
         {listPage(), runList},
         {causesPage(), runCauses},

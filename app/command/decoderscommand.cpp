@@ -38,9 +38,9 @@ std::expected<ChainSettings, ExitCode> readChainSettings(CommandContext &context
         || settings.has(DecoderId::LocalSchema) != arguments.has(u"schema"_s))
         return usage(
             u"The decoders codec and schema go with --codec and --schema, as in: decoders QUEUE gzip schema --schema order.proto"_s);
-    if ((arguments.has(u"type"_s) && !arguments.has(u"schema"_s))
+    if (((arguments.has(u"type"_s) || arguments.has(u"schema-id"_s)) && !arguments.has(u"schema"_s))
         || (arguments.has(u"not-encrypted"_s) && !arguments.has(u"codec"_s)))
-        return usage(u"--type requires --schema, and --not-encrypted requires --codec."_s);
+        return usage(u"--type and --schema-id require --schema, and --not-encrypted requires --codec."_s);
     if (arguments.has(u"remove"_s) && !settings.steps.empty())
         return usage(u"--remove removes all decoders, and takes none."_s);
     if (settings.has(DecoderId::LocalSchema)) {
@@ -49,9 +49,10 @@ std::expected<ChainSettings, ExitCode> readChainSettings(CommandContext &context
             return std::unexpected(context.out().fail(ExitCode::File, sentences::schemaFileFault(schema.error()),
                                                       {.code = schema.error().place.code()}));
         settings.schema = *schema;
+        settings.schema.setIds(arguments.value(u"schema-id"_s));
     }
-    if (!settings.problem().isEmpty())
-        return usage(settings.problem());
+    if (const QString problem = settings.problemToSave(); !problem.isEmpty())
+        return usage(problem);
     return settings;
 }
 
@@ -64,6 +65,7 @@ void printChain(CommandOutput &out, const QString &queue, const ChainSettings &s
                        .texts("codec", settings.codec.words)
                        .text("schema", settings.schema.file)
                        .text("type", settings.schema.type)
+                       .texts("schemaIds", settings.schema.ids)
                        .take());
         return;
     }
@@ -85,15 +87,17 @@ CommandPage decodersPage()
         {u"schema"_s, u"FILE"_s,
          u"The .proto file, descriptor set or .avsc file of the decoder schema. A copy is stored."_s},
         {u"type"_s, u"NAME"_s, u"The Protobuf message, if the schema has several."_s},
+        {u"schema-id"_s, u"ID"_s, u"The Schema Registry IDs that the file is for, separated by commas."_s},
         {u"remove"_s, {}, u"Remove the queue's decoders."_s}};
     return {.name = u"decoders"_s,
             .arguments = u"QUEUE [DECODER...]"_s,
             .least = 1,
             .most = 1 + DecoderStack::maxLayers,
             .summary = u"Show or set how a queue's payloads are decoded."_s,
-            .description = u"Give the decoders in order, outermost first: %1. They are saved on this computer, and the "
-                           u"window and all commands use them. See \"Queue decoders\" in the manual.\n\n"
-                           "JSON: one object with queue, decoders, codec, schema and type."_s.arg(allDecoderNames()),
+            .description
+            = u"Give the decoders in order, outermost first: %1. They are saved on this computer, and the "
+              u"window and all commands use them. See \"Queue decoders\" in the manual.\n\n"
+              "JSON: one object with queue, decoders, codec, schema, type and schemaIds."_s.arg(allDecoderNames()),
             .options = options + connectionOptions()};
 }
 

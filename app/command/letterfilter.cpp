@@ -3,6 +3,7 @@
 
 #include "command/letterfilter.h"
 
+#include "change/chain/queuedecoders.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "core/typedvalue.h"
@@ -158,11 +159,14 @@ void LetterFilter::report(const LetterStream &stream)
         out.warn(u"no-failure-time"_s,
                  u"The filter left out %1 whose failure time, enqueue time or retry count is not known."_s.arg(
                      counted(m_undated, u"message", u"messages")));
+    const auto decoders = stream.broker().decoders();
+    const QString reason = decoders ? decoders->lastFailure() : QString();
     if (m_undecoded > 0)
         out.warn(
             u"payload-not-decoded"_s,
-            u"The filter left out %1 whose payload is missing, encrypted, invalid JSON, or cannot be decoded or compared."_s
-                .arg(counted(m_undecoded, u"message", u"messages")));
+            u"The filter left out %1 whose payload is missing, encrypted, invalid JSON, or cannot be decoded or compared. %2"_s
+                .arg(counted(m_undecoded, u"message", u"messages"), reason)
+                .trimmed());
     if (m_search.isEmpty())
         return;
     const bool isLimited = m_matched == m_limit;

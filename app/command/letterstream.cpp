@@ -125,4 +125,19 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
     co_return std::vector<DeadLetter>();
 }
 
+QCoro::Task<Result<std::vector<DeadLetter>>> readSample(CommandContext *context, Broker *broker, std::size_t count)
+{
+    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::None);
+    std::vector<DeadLetter> sample;
+    while (sample.size() < count) {
+        auto page = co_await stream.next();
+        if (!page)
+            co_return page;
+        if (page->empty())
+            break;
+        std::ranges::move(*page | std::views::take(count - sample.size()), std::back_inserter(sample));
+    }
+    co_return sample;
+}
+
 } // namespace dlo

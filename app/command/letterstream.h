@@ -65,4 +65,7 @@ private:
     std::unique_ptr<Verifier> m_verifier; //!< null without a journal
 };
 
+//! The first \a count dead letters of the command's queue.
+QCoro::Task<Result<std::vector<DeadLetter>>> readSample(CommandContext *context, Broker *broker, std::size_t count);
+
 } // namespace dlo

@@ -3,6 +3,9 @@
 
 #include "command/command.h"
 
+#include "change/chain/queuedecoders.h"
+#include "command/acceptedmapping.h"
+#include "redrive/preflight/frameworkcheck.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/fixescommand.h"
@@ -68,18 +71,43 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
         else if (request.error().code == VerdictCode::DoesNotApply)
             ++report.refusals[request.error()];
     }
+    FrameworkCheck::proposeMapping(report, plan, rules, stop);
     return report;
 }
 
-//! The keys and values of a lookup are those of the payloads, and as secret.
-void markChange(SavedPlan &plan, const RepublishRules &rules)
+//! \a others: the first messages of the queue, as far as they were read. They show its Base64 style.
+QCoro::Task<> markChange(CommandContext *context, Broker *broker, SavedPlan *plan, std::vector<DeadLetter> others)
 {
-    Change &change = plan.head.change;
-    if (change == Change())
-        return;
-    const auto use = DecoderUse::of(plan.letters, rules);
+    Change &change = plan->head.change;
+    if (change == Change() || plan->letters.empty())
+        co_return;
+    const auto survey = [&, rules = RepublishRules::of(broker)] {
+        for (const DeadLetter &letter : others)
+            rules.learnSpelling(letter);
+        return DecoderUse::of(plan->letters, rules);
+    };
+    auto surveying = QtConcurrent::run(survey);
+    DecoderUse use = co_await qCoro(surveying).takeResult();
+    const bool hasReadQueue
+        = !context->arguments().has(u"id"_s) || broker->info().capabilities.reading != ReadEffect::None;
+    if (!hasReadQueue && broker->decoders()->usesBase64(plan->letters[0].address.queue)) {
+        others = (co_await readSample(context, broker, SpellingSurvey::sampleSize)).value_or(std::vector<DeadLetter>());
+        surveying = QtConcurrent::run(survey);
+        use = co_await qCoro(surveying).takeResult();
+    }
+    // The keys and values of a lookup are those of the payloads, and as secret.
     change = change.marked(use.mayDecrypt && change.specification().kind == ChangeSpecification::Kind::Lookup,
-                           use.hasQueueDecoders);
+                           use.hasQueueDecoders, use.spelling);
+}
+
+//! Only a plan sees all of its messages before any is changed.
+ExitCode checkSchemaIds(CommandOutput &out, const SavedPlan &plan, const RepublishRules &rules)
+{
+    const auto chain = plan.head.change == Change() || plan.letters.empty() ? nullptr : rules.chainOf(plan.letters[0]);
+    const QString conflict = chain ? chain->schemaConflict() : QString();
+    return conflict.isEmpty()
+        ? ExitCode::Done
+        : out.fail(ExitCode::Refused, conflict + u" Use `decoders --schema-id`."_s, {.code = u"several-schemas"_s});
 }
 
 Overtaking overtakes(const PlannedLetters &planned, const std::vector<DeadLetter> &listed, const Capabilities &can)
@@ -141,6 +169,7 @@ void keepOldest(const CommandArguments &arguments, const Capabilities &can, std:
 struct PlanListing
 {
     std::vector<DeadLetter> letters; //!< all that were read, without their content
+    std::vector<DeadLetter> sample; //!< the first of them, whole
     bool lacksSome = false; //!< the broker did not hand out all that were asked for
 };
 
@@ -235,13 +264,16 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
             u"The fix \"%1\" was saved for queue \"%2\", not \"%3\"."_s.arg(savedFix->name, savedFix->queue, queue),
             {.code = u"fix-other-queue"_s}));
     // Elsewhere a run reads the queue, and finds out by itself what it overtakes.
-    if (broker->info().capabilities.reading != ReadEffect::None) {
-        stream.setObserver([listing](DeadLetter letter) {
-            letter.payload = {};
-            letter.headers = std::vector<Header>();
-            listing->letters.push_back(std::move(letter));
+    stream.setObserver(
+        [listing, keepsAll = broker->info().capabilities.reading != ReadEffect::None](const DeadLetter &letter) {
+            if (listing->sample.size() < SpellingSurvey::sampleSize)
+                listing->sample.push_back(letter);
+            if (keepsAll) {
+                DeadLetter &kept = listing->letters.emplace_back(letter);
+                kept.payload = {};
+                kept.headers = std::vector<Header>();
+            }
         });
-    }
     if (const auto limit = typedvalue::count(context->arguments().value(u"limit"_s));
         limit && listsOldestFirst(broker->info().capabilities) && ids.isEmpty() && !savedFix)
         filter->setLimit(*limit);
@@ -326,10 +358,11 @@ void reportPlan(CommandContext *context, const PlanWritten &written, const samem
     json.number("ofSameMessage", same.letters).number("copiesLeftOut", same.leftOut);
     preflightoutput::addRepublishCounts(json, expected.republished);
     tellPlanWritten(context->out(), file, counted(written.letters, u"dead letter", u"dead letters"), std::move(json));
-    Findings findings;
+    Findings findings = expected.findings;
     expected.republished.describe(findings, context->arguments().has(u"keep-retry-state"_s));
     for (const Finding &finding : findings)
         preflightoutput::show(context->out(), finding);
+    acceptedmapping::printHint(*context, expected.proposal, context->arguments().words.constFirst());
     for (const auto &[why, count] : expected.refusals.asKeyValueRange())
         context->out().warn(
             codeName(why),
@@ -436,7 +469,7 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     if (head->action != RedriveAction::Remove)
         head->copy.mapping = RepublishRules::of(&broker).mappingDigest();
     SavedPlan plan{.head = *std::move(head), .letters = *std::move(letters)};
-    markChange(plan, RepublishRules::of(&broker));
+    co_await markChange(context, &broker, &plan, std::exchange(listing.sample, {}));
     co_await takeImpliedDestination(context, &broker, &plan);
     const auto defaults = co_await lookUpDefaultPace(&broker, &plan);
     plan.head.pace = paceoptions::apply(context->arguments(), defaults).value_or(defaults); // checked by wantedHead()
@@ -467,6 +500,9 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
                                           stopOnInterrupt(context));
         republished = co_await qCoro(counting).takeResult();
     }
+    if (const auto checked = checkSchemaIds(context->out(), plan, RepublishRules::of(&broker));
+        checked != ExitCode::Done)
+        co_return checked;
     if (plan.head.change != Change())
         co_await warnOfRewriting(context, &broker, plan.redrivePlan());
     auto writing = writePlanFile(context, std::move(plan), context->arguments().words.at(1));

@@ -3,7 +3,7 @@
 
 #include "command/planrun.h"
 
-#include "brokers/curlcommand.h"
+#include "command/repeatedoptions.h"
 #include "command/jsonrecord.h"
 #include "core/platform.h"
 #include "journal/journal.h"
@@ -11,8 +11,6 @@
 #include "command/progressline.h"
 #include "views/text/preflightsentences.h"
 #include "core/errorcode.h"
-
-#include <QRegularExpression>
 
 #include <utility>
 
@@ -159,22 +157,9 @@ void PlanRun::reportProgress()
 //! The commands repeat the options without which they would not work.
 void PlanRun::printNextSteps()
 {
-    const auto repeated = [this](const QStringList &names) {
-        QString words;
-        for (const QString &name : names) {
-            for (const QString &value : m_context.arguments().values(name)) {
-                static const QRegularExpression plain(uR"(^[\w@%+=:,./-]*$)"_s);
-                words += u" --"_s + name;
-                if (!value.isEmpty())
-                    words += u' ' + (value.contains(plain) ? value : shellQuoted(value));
-            }
-        }
-        return words;
-    };
-    const QString run = QString::number(m_runner->run())
-        + repeated({u"connection"_s, u"url"_s, u"kind"_s, u"option"_s, u"client-config"_s, u"region"_s, u"profile"_s,
-                    u"ca-file"_s, u"proxy"_s, u"read-anyway"_s});
-    const QString resume = u"dead-letter-office resume "_s + run + repeated({u"unlock"_s});
+    const QString run = QString::number(m_runner->run()) + repeatedConnection(m_context.arguments());
+    const QString resume
+        = u"dead-letter-office resume "_s + run + repeatedOptions(m_context.arguments(), {u"unlock"_s});
     CommandOutput &out = m_context.out();
     if (counts().of(RowState::Done) > 0 && m_runner->plan().action != RedriveAction::Remove)
         out.note(u"To see whether the fix holds: dead-letter-office verify "_s + run);

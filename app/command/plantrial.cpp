@@ -3,6 +3,7 @@
 
 #include "command/plantrial.h"
 
+#include "command/acceptedmapping.h"
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/preflightoutput.h"
@@ -47,6 +48,8 @@ QCoro::Task<> PlanTrial::warn(preflightoutput::Skipping skipping)
 {
     m_progress.reset();
     preflightoutput::warn(m_context.out(), m_trial.report(), m_trial.plan().action, skipping);
+    if (const PlannedLetters &letters = m_trial.plan().letters; !letters.empty())
+        acceptedmapping::printHint(m_context, m_trial.report().proposal, letters[0].address.queue);
     if (m_change != Change() && m_trial.report().changed > 0)
         co_await warnOfRewriting(&m_context, m_broker, m_trial.plan());
 }

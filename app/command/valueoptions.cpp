@@ -56,8 +56,11 @@ std::expected<Change, ExitCode> readLookup(CommandContext &context)
 {
     const auto lookup = readLookupFields(context);
     const QString file = context.arguments().value(u"lookup"_s);
-    const auto text
-        = lookup ? commandfiles::read(context, file, Change::maxSpecification) : std::unexpected(lookup.error());
+    const auto text = lookup
+        ? commandfiles::read(
+              context, file,
+              {.limit = Change::maxSpecification, .source = userfile::Source::Any, .isFromSpreadsheet = true})
+        : std::unexpected(lookup.error());
     if (!text)
         return std::unexpected(text.error());
     return Change::of({.kind = ChangeSpecification::Kind::Lookup, .text = *text, .lookup = *lookup})

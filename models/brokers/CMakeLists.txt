@@ -140,8 +140,18 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         failures/failurerules.h
         failures/messagefields.cpp
         failures/messagefields.h
-        failures/packedbodies.cpp
-        failures/packedbodies.h
+        failures/frameworks/easynetq.cpp
+        failures/frameworks/frameworks.h
+        failures/frameworks/karafka.cpp
+        failures/frameworks/laravel.cpp
+        failures/frameworks/phpserialized.cpp
+        failures/frameworks/phpserialized.h
+        failures/frameworks/symfony.cpp
+        failures/frameworks/wolverine.cpp
+        failures/mappingproposal.cpp
+        failures/mappingproposal.h
+        failures/stacktrace.cpp
+        failures/stacktrace.h
         queuemarking.cpp
         queuemarking.h
         queuepoller.h
@@ -174,8 +184,6 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         actionpreview.h
         failures/deathhistory.cpp
         failures/deathhistory.h
-        failures/easynetq.cpp
-        failures/easynetq.h
         rabbitmq/amqpcodec.cpp
         rabbitmq/amqpcodec.h
         rabbitmq/amqpconnection.cpp

@@ -243,6 +243,38 @@ inline constexpr FindingType mappingFindsNothing{
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The failure mapping finds no %1 in any message, so the copies have none."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the connection's failure mapping.")};
+inline constexpr FindingType unmappedFailure{
+    .code = "unmapped-failure",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) have failure data that this mapping would read: %1."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Accept the mapping, and select the messages again."),
+    .option = "`mapping QUEUE --accept`"};
+inline constexpr FindingType keyRestored{
+    .code = "key-restored",
+    .level = FindingLevel::Note,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "Sends %Ln message(s) with the original key, which is in a header.")};
+inline constexpr FindingType keyLost{
+    .code = "key-lost",
+    .level = FindingLevel::Warning,
+    .text
+    = QT_TRANSLATE_N_NOOP("Finding", "The framework replaced the key of %Ln message(s) with their partition number."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "If consumers need the key, edit each message and set record.key.")};
+inline constexpr FindingType secondRecord{
+    .code = "second-record",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "Laravel also keeps %Ln job(s) in failed_jobs, from where queue:retry would run them again."),
+    .remedy
+    = QT_TRANSLATE_NOOP("Finding", "After the redrive, remove them there with “php artisan queue:forget UUID”.")};
+inline constexpr FindingType base64Guessed{
+    .code = "base64-guessed",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "The queue's messages do not confirm the Base64 padding or alphabet of %Ln edited message(s)."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Try one message first. A change file can state the style."),
+    .option = "--canary 1"};
 inline constexpr FindingType keepsRetryState{
     .code = "keeps-retry-state",
     .level = FindingLevel::Warning,
@@ -250,8 +282,13 @@ inline constexpr FindingType keepsRetryState{
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Keeps this retry state, which may stop retries or hide the next error: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
-                                "Remove a header with the line “strip = NAME” in the connection's failure mapping, or "
-                                "a field with a payload change.")};
+                                "Add the line “reset = NAME” or “strip = NAME” to the connection's failure mapping.")};
+inline constexpr FindingType replaysRetryState{
+    .code = "replays-retry-state",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_NOOP("Finding", "A replay keeps the used attempts in %1, so the job may not be run."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Republish instead, which resets them."),
+    .option = "`plan --action republish`"};
 inline constexpr FindingType resetsRetryState{.code = "resets-retry-state",
                                               .level = FindingLevel::Note,
                                               .array = FindingArray::Effects,
@@ -486,7 +523,13 @@ inline constexpr std::array all{&liveQueue,
                                 &numbersMayBeRounded,
                                 &jsonReprinted,
                                 &mappingFindsNothing,
+                                &unmappedFailure,
+                                &keyRestored,
+                                &keyLost,
+                                &secondRecord,
+                                &base64Guessed,
                                 &keepsRetryState,
+                                &replaysRetryState,
                                 &resetsRetryState,
                                 &unwrapped,
                                 &stripsHeaders,

@@ -50,6 +50,11 @@ QByteArray pathOfSchema(const SchemaId &id)
     return id.subject.isEmpty() ? path : QByteArray(path + "?subject=" + QUrl::toPercentEncoding(id.subject));
 }
 
+QByteArray cacheKeyOf(const SchemaId &id)
+{
+    return pathOfSchema(id).prepend(id.wantsSource ? "source" : "");
+}
+
 //! ":.context:" of a qualified subject. Empty for any other.
 QString contextOfSubject(const QString &subject)
 {
@@ -121,7 +126,7 @@ struct SchemaRegistry::Cache
         const QMutexLocker lock(&mutex);
         if (!registry)
             return fail(closedError());
-        const QByteArray key = pathOfSchema(id);
+        const QByteArray key = cacheKeyOf(id);
         auto entry = entries.value(key);
         if (!entry || entry->expiry.hasExpired()) {
             if (outage.result && !outage.expiry.hasExpired())
@@ -181,7 +186,7 @@ QCoro::Task<> SchemaRegistry::load(SchemaId id)
 {
     const SchemaLookup result = co_await fetch(id);
     const QMutexLocker lock(&m_cache->mutex);
-    Cache::Entry &entry = *m_cache->entries.value(pathOfSchema(id));
+    Cache::Entry &entry = *m_cache->entries.value(cacheKeyOf(id));
     entry.result = result;
     if (!result) {
         entry.expiry.setRemainingTime(m_options.failureLifetime);
@@ -192,38 +197,60 @@ QCoro::Task<> SchemaRegistry::load(SchemaId id)
     m_cache->loaded.wakeAll();
 }
 
+QCoro::Task<Result<QStringList>> SchemaRegistry::subjectsOf(SchemaId id)
+{
+    const auto body = co_await download(pathOfSchema(id).replace('?', "/subjects?deleted=true&"));
+    const auto answer = body.and_then([](const QByteArray &json) { return jsonread::JsonAnswer::read(json); });
+    if (!answer && answer.error().httpStatus != 404)
+        co_return fail(answer.error());
+    QStringList subjects;
+    for (const auto &each : answer ? answer->root().elements() : std::vector<jsonread::JsonValue>())
+        subjects += each.toText().value_or(QString());
+    co_return subjects;
+}
+
+QCoro::Task<bool> SchemaRegistry::mayHaveSeveralContexts()
+{
+    const auto contexts = co_await download("/contexts");
+    co_return contexts ? contexts->contains(',') : contexts.error().httpStatus != 404;
+}
+
 QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
 {
     auto root = co_await get(pathOfSchema(id));
+    const bool isBySubject = id.guid.isEmpty() && !id.subject.isEmpty();
+    const bool hasFixedContext = m_options.url.path().contains("/contexts/"_L1);
+    const auto isWanted
+        = [&id](const QString &subject) { return subject.sliced(contextOfSubject(subject).size()) == id.subject; };
+    // For a subject that it lacks, a registry with contexts answers with the schema of its default context.
+    if (root && isBySubject && !isWanted(root->subject) && (!hasFixedContext || !root->links.empty())) {
+        const auto subjects = co_await subjectsOf(id);
+        if (!subjects && !root->links.empty())
+            co_return fail(subjects.error());
+        const QStringList names = subjects.value_or(QStringList());
+        const auto wanted = std::ranges::find_if(names, isWanted);
+        if (wanted != names.end() || root->subject.isEmpty())
+            root->subject = wanted == names.end() ? names.value(0) : *wanted;
+    }
     // Registries without contexts use the subject as a filter, and it may be named after the record instead.
-    if (!root && root.error().kind == ErrorKind::NotFound && id.guid.isEmpty()
-        && !std::exchange(id.subject, {}).isEmpty()) {
-        // With several contexts, the ID alone may name another schema.
-        const auto contexts = co_await download("/contexts");
-        if (m_options.url.path().contains("/contexts/"_L1)
-            || (contexts ? !contexts->contains(',') : contexts.error().httpStatus == 404))
-            root = co_await get(pathOfSchema(id));
-        else
-            root = fail(
+    if (isBySubject && (root ? !isWanted(root->subject) : root.error().kind == ErrorKind::NotFound)) {
+        if (!hasFixedContext && co_await mayHaveSeveralContexts()) // then the ID alone may name another schema
+            co_return fail(
                 {.kind = ErrorKind::Rejected,
                  .serverText = u"The topic's subject is not registered. Add /contexts/NAME to the registry URL."_s,
                  .component = Component::SchemaRegistry});
+        if (!root) {
+            id.subject.clear();
+            root = co_await get(pathOfSchema(id));
+        }
     }
     if (!root)
         co_return fail(root.error());
     const QByteArray path = pathOfSchema(id);
-    if (!root->links.empty() && root->subject.isEmpty() && path.contains('?')) {
-        const auto subjects = (co_await download(QByteArray(path).replace('?', "/subjects?deleted=true&")))
-                                  .and_then([](const QByteArray &body) { return jsonread::JsonAnswer::read(body); });
-        if (!subjects && subjects.error().httpStatus != 404)
-            co_return fail(subjects.error());
-        if (subjects && !subjects->root().elements().empty())
-            root->subject = subjects->root().elements().front().toText().value_or(QString());
-    }
 
     // Asked for separately, because registries may reject the parameter for other types, or altogether.
     bool serialized = false;
-    if (root->type == RegisteredSchema::Type::Protobuf) {
+    if (root->type == RegisteredSchema::Type::Protobuf && !id.wantsSource) {
         auto descriptor = co_await get(path + (path.contains('?') ? '&' : '?') + "format=serialized");
         serialized = descriptor.has_value();
         if (descriptor)

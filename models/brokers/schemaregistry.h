@@ -58,6 +58,8 @@ private:
     struct Document;
 
     QCoro::Task<> load(SchemaId id);
+    QCoro::Task<Result<QStringList>> subjectsOf(SchemaId id);
+    QCoro::Task<bool> mayHaveSeveralContexts();
     QCoro::Task<SchemaLookup> fetch(SchemaId id);
     QCoro::Task<Result<Document>> get(QByteArray path);
     QCoro::Task<Result<QByteArray>> download(QByteArray path);

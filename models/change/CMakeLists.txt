@@ -53,6 +53,12 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         readablepayload.h
         jsonsplice.cpp
         jsonsplice.h
+        payloadspelling.cpp
+        payloadspelling.h
+        chain/cipherlayout.cpp
+        chain/cipherlayout.h
+        chain/schemamatch.cpp
+        chain/schemamatch.h
         chain/encryptedvalue.cpp
         chain/encryptedvalue.h
         chain/decryption.cpp

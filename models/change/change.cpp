@@ -189,7 +189,7 @@ std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<Dec
                                                            const QByteArray &payload,
                                                            const SchemaContext &schemas) const
 {
-    const auto decoded = DecodedPayload::of(payload, decoders, values);
+    const auto decoded = DecodedPayload::of(payload, decoders, values, schemas.spelling.payload);
     if (!decoded) {
         return std::unexpected(Refusal{.code = decoded.error()});
     }
@@ -227,7 +227,8 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
             !from.isEmpty() && decoded->leavesEncryption(from, pointerpath::write(operation.path)))
             return std::unexpected(Refusal{.code = Refusal::Code::LeavesEncryption, .pointer = from});
     }
-    SchemaContext inner{.headerValue = schemas.headerValue};
+    SchemaContext inner{.headerValue = schemas.headerValue,
+                        .spelling = decoded->stack().hasBase64() ? Spelling() : schemas.spelling};
     inner.rejectsType = [&](const QByteArray &json, const QString &pointer) {
         return decoded->rejects(json, pointer) || (schemas.rejectsType && schemas.rejectsType(json, pointer));
     };
@@ -337,8 +338,10 @@ std::expected<Changed, Refusal> Change::apply(const QByteArray &payload, const S
 {
     if (specification().needsQueueDecoders && (!schemas.chain || schemas.chain->isAutomatic()))
         return std::unexpected(Refusal{.code = Refusal::Code::NoQueueDecoders});
-    auto result = m_made->needsSchema(payload, schemas) ? m_made->applyBySchema(payload, schemas)
-                                                        : m_made->apply(payload, schemas);
+    SchemaContext context = schemas;
+    context.spelling = specification().spelling.orElse(schemas.spelling);
+    auto result = m_made->needsSchema(payload, context) ? m_made->applyBySchema(payload, context)
+                                                        : m_made->apply(payload, context);
     if (!result && result.error().code == Refusal::Code::NotJson && !schemas.source) {
         if (const auto id = registry::likelyIdOf(payload, schemas)) {
             return std::unexpected(
@@ -351,15 +354,16 @@ std::expected<Changed, Refusal> Change::apply(const QByteArray &payload, const S
     });
 }
 
-Change Change::marked(bool isDecrypted, bool needsQueueDecoders) const
+Change Change::marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling) const
 {
     using Kind = ChangeSpecification::Kind;
     if (specification().kind == Kind::None || specification().kind == Kind::Payload
-        || (!isDecrypted && !needsQueueDecoders))
+        || (!isDecrypted && !needsQueueDecoders && spelling == Spelling()))
         return *this;
     auto made = std::make_shared<Made>(*m_made);
     made->specification.decrypted |= isDecrypted;
     made->specification.needsQueueDecoders |= needsQueueDecoders;
+    made->specification.spelling = spelling.orElse(specification().spelling);
     Change change;
     change.m_made = std::move(made);
     return change;

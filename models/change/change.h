@@ -73,7 +73,7 @@ public:
 
     [[nodiscard]] const ChangeSpecification &specification() const;
     //! The same change with these marks of ChangeSpecification added.
-    [[nodiscard]] Change marked(bool isDecrypted, bool needsQueueDecoders) const;
+    [[nodiscard]] Change marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling = {}) const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload,
                                                         const SchemaContext &schemas = {}) const;
 

@@ -132,7 +132,7 @@ private:
     {
         const auto value = take("version");
         m_version = value ? m_index.token(*value).toInt() : 0;
-        return value && ((m_version >= 1 && m_version <= 3) || fail(Code::UnknownVersion, *value, detailOf(*value)));
+        return value && ((m_version >= 1 && m_version <= 4) || fail(Code::UnknownVersion, *value, detailOf(*value)));
     }
 
     [[nodiscard]] QByteArray detailOf(Token value) const
@@ -207,6 +207,19 @@ private:
         return flag || m_index.token(*value) == "false" || fail(Code::WrongType, *value, name);
     }
 
+    void takeStyle(const QByteArray &name, Base64Style &style)
+    {
+        const auto found = m_members.find(name);
+        if (m_version < 4 || found == m_members.end())
+            return;
+        const Token at = found->second;
+        QByteArray words;
+        if (const auto read = takeText(name, words) ? Base64Style::fromText(words) : std::nullopt)
+            style = *read;
+        else
+            fail(Code::UnknownKind, at, detailOf(at));
+    }
+
     void takeMembersOfVersion2(ChangeSpecification &result)
     {
         if (m_members.contains("decrypted")) {
@@ -214,6 +227,8 @@ private:
         }
         if (m_version >= 3 && m_members.contains("queueDecoders"))
             takeFlag("queueDecoders", result.needsQueueDecoders);
+        takeStyle("base64", result.spelling.payload);
+        takeStyle("cipherTextBase64", result.spelling.cipherText);
         const auto list = m_members.contains("decoders") ? take("decoders") : std::nullopt;
         if (!list) {
             return;
@@ -295,7 +310,9 @@ QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
     const bool needsVersion2 = extendedPatch || !specification.decoders.empty() || specification.decrypted;
     const bool needsVersion3
         = specification.kind == Kind::Lookup || specification.kind == Kind::Convert || specification.needsQueueDecoders;
-    QByteArray result = R"({"version":)" + QByteArray::number(needsVersion3 ? 3 : 1 + int(needsVersion2));
+    const int version
+        = specification.spelling != Spelling() ? 4 : std::max(3 * int(needsVersion3), 1 + int(needsVersion2));
+    QByteArray result = R"({"version":)" + QByteArray::number(version);
     addText(result, "kind", wordOf(kinds, specification.kind));
     switch (specification.kind) {
     case Kind::None:
@@ -347,6 +364,10 @@ QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
     }
     if (specification.needsQueueDecoders)
         add(result, "queueDecoders", "true");
+    if (specification.spelling.payload != Base64Style())
+        addText(result, "base64", specification.spelling.payload.toText());
+    if (specification.spelling.cipherText != Base64Style())
+        addText(result, "cipherTextBase64", specification.spelling.cipherText.toText());
     return result + '}';
 }
 

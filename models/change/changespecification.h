@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/base64style.h"
 #include "payload/decode/decoder.h"
 #include "json/jsontext.h"
 
@@ -98,6 +99,7 @@ struct ChangeSpecification
     ConvertSpecification convert = {};
     //! It was made for payloads as their queue's decoders give them, and is refused where the queue has none.
     bool needsQueueDecoders = false;
+    Spelling spelling = {}; //!< of the queue's messages, for those that do not show it
 
     bool operator==(const ChangeSpecification &) const = default;
 };

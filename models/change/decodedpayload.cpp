@@ -59,7 +59,8 @@ std::vector<DecodedFact> schemaFactsOf(const DecoderStack &stack)
 } // namespace
 
 std::expected<DecodedPayload, Refusal::Code> DecodedPayload::of(const QByteArray &payload,
-                                                                std::span<const DecoderId> decoders, ValueForm values)
+                                                                std::span<const DecoderId> decoders, ValueForm values,
+                                                                const Base64Style &base64)
 {
     if (payload.size() > JsonIndex::maxText) {
         return std::unexpected(Refusal::Code::PayloadTooLarge);
@@ -68,7 +69,9 @@ std::expected<DecodedPayload, Refusal::Code> DecodedPayload::of(const QByteArray
     result.m_stack = DecoderStack(payload);
     result.m_values = values;
     for (const DecoderId id : decoders) {
-        if (const auto pushed = result.m_stack.push(id, {.limit = JsonIndex::maxText, .values = values}); !pushed) {
+        if (const auto pushed
+            = result.m_stack.push(id, {.limit = JsonIndex::maxText, .values = values, .base64 = base64});
+            !pushed) {
             const bool tooLarge = pushed.error().code == DecodeProblem::Code::LimitReached;
             return std::unexpected(tooLarge ? Refusal::Code::PayloadTooLarge : Refusal::Code::NotDecodable);
         }

@@ -18,7 +18,8 @@ public:
     //! NotDecodable or PayloadTooLarge.
     [[nodiscard]] static std::expected<DecodedPayload, Refusal::Code> of(const QByteArray &payload,
                                                                          std::span<const DecoderId> decoders,
-                                                                         ValueForm values = ValueForm::Readable);
+                                                                         ValueForm values = ValueForm::Readable,
+                                                                         const Base64Style &base64 = {});
 
     [[nodiscard]] const QByteArray &text() const { return m_stack.bytes(); }
     //! Both name the same schemas in their headers, which text() does not show.

@@ -3,6 +3,7 @@
 
 #include "change/readablepayload.h"
 
+#include "change/pointerpath.h"
 #include "change/schemapayload.h"
 #include "json/jsonindex.h"
 #include "payload/decode/recordenvelope.h"
@@ -44,6 +45,22 @@ bool isStillEncoded(QByteArrayView text)
     return startsLikeJson(text) ? text.contains("TopicArn") && !text.trimmed().endsWith('}')
                                 : text.startsWith("vault:v") || text.startsWith("-----BEGIN ")
             || QString::fromLatin1(text.left(4096)).contains(base64);
+}
+
+void addBinaryValues(ReadablePayload &payload)
+{
+    constexpr QByteArrayView marker(R"("$base64")");
+    const auto json = payload.text.contains(marker) ? JsonIndex::of(payload.text) : std::unexpected(JsonError());
+    for (JsonIndex::Token token = 1; json && token + 2 < json->count(); ++token) {
+        if (!json->isName(token) || json->token(token) != marker)
+            continue;
+        payload.binaryValues += QByteArray::fromBase64(json->token(token + 2).toByteArray());
+        const QString pointer = json->pointerOf(token - 1);
+        const QByteArray typeUrl = pointer.section(u'/', 0, -2).toUtf8() + "/type_url";
+        if (const auto path = pointerpath::parse(typeUrl);
+            path && pointer.endsWith(u"/value") && pointerpath::find(*json, *path))
+            payload.unreadFields += pointer;
+    }
 }
 
 } // namespace
@@ -95,8 +112,10 @@ std::optional<ReadablePayload> readPayload(QByteArray payload, const SchemaConte
         if (!decoded)
             return std::nullopt;
         result = {decoded->json(), decoded->isDecrypted(), decoded->encryptedFields(), decoded->envelopes()};
-        if (!decoded->fact(DecodedFact::Name::SchemaType).isEmpty())
+        if (!decoded->fact(DecodedFact::Name::SchemaType).isEmpty()) {
+            addBinaryValues(result);
             return result;
+        }
         payload = result.text;
     }
     if (const auto record = RecordEnvelope::of(payload))
@@ -105,6 +124,8 @@ std::optional<ReadablePayload> readPayload(QByteArray payload, const SchemaConte
     if (!guessed)
         return std::nullopt;
     result.text = std::move(guessed->text);
+    if (schemas.chain || !guessed->decoders.empty())
+        addBinaryValues(result);
     return result;
 }
 

@@ -27,8 +27,9 @@ struct ReadablePayload
 {
     QByteArray text = {};
     bool isDecrypted = false;
-    QStringList encryptedFields = {}; //!< that no key opens
+    QStringList unreadFields = {}; //!< that no key opens, and each Any of an unknown type
     QByteArrayList envelopes = {}; //!< SchemaPayload::envelopes()
+    QByteArrayList binaryValues = {}; //!< the bytes behind each {"$base64": …} that a decoder wrote
 };
 //! \a payload as the editor shows it: a SchemaPayload, then guessEncoding(). Nothing: it cannot be decoded. May wait,
 //! so call it on a worker.

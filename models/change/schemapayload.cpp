@@ -110,8 +110,7 @@ std::expected<SchemaPayload, Refusal> SchemaPayload::of(const QByteArray &payloa
     result.m_stack = DecoderStack(payload);
     using Pushed = std::expected<void, Refusal>;
     const auto byRegistry = [&] { return result.pushRegistry(schemas); };
-    const auto byChain
-        = [&] { return schemas.chain ? schemas.chain->pushOnto(result.m_stack, schemas.headers) : Pushed(); };
+    const auto byChain = [&] { return schemas.chain ? schemas.chain->pushOnto(result.m_stack, schemas) : Pushed(); };
     // An encrypted field is inside the schema; the queue's decoders are around it.
     const Pushed first = schemas.chain && schemas.chain->isAutomatic() ? byRegistry() : Pushed();
     return first.and_then(byChain).and_then(byRegistry).transform([&result] { return std::move(result); });
@@ -204,7 +203,7 @@ std::optional<QByteArray> SchemaPayload::withoutEncryption() const
             wrapsCipherText = decoded.decryptedFields.isEmpty();
         } else if (bytes && (!wrapsCipherText || (id != Base64 && id != Base64Url && id != JsonInString))) {
             const auto encoded = decoder::encode(id, *bytes, i == 0 ? m_stack.payload() : layers[i - 1].decoded.bytes,
-                                                 options.schema, options.transform.get());
+                                                 options.schema, options.transform.get(), options.base64);
             if (!encoded)
                 return std::nullopt;
             bytes = *encoded;

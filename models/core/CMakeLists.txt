@@ -58,6 +58,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         userfile.h
         nearestname.cpp
         nearestname.h
+        base64style.cpp
+        base64style.h
         needle.cpp
         needle.h
         observation.h

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/base64style.h"
 #include "core/result.h"
 
 #include <QByteArray>
@@ -22,6 +23,7 @@ struct SchemaId
     quint32 number = 0;
     QByteArray guid = {}; //!< 16 bytes; if set, it is used instead of the number
     QString subject = {}; //!< selects the registry context, since each context has its own numbers
+    bool wantsSource = false; //!< the text of a Protobuf schema, and not its descriptor
 
     //! The number in decimal, or the GUID with hyphens.
     [[nodiscard]] QByteArray toText() const
@@ -73,6 +75,7 @@ struct SchemaContext
     std::function<std::optional<QByteArray>(const QString &name)> headerValue = {};
     //! Whether the queue's JSON Schema rejects the type of a value. Only for changes.
     std::function<bool(const QByteArray &json, const QString &pointer)> rejectsType = {};
+    Spelling spelling = {}; //!< of its queue
 };
 
 } // namespace dlo

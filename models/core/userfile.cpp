@@ -9,6 +9,7 @@
 #include <QBuffer>
 #include <QCoreApplication>
 #include <QFile>
+#include <QRegularExpression>
 #include <QFileInfo>
 #include <QProcess>
 #include <QtEndian>
@@ -232,9 +233,34 @@ bool mayWaitForInput()
     return application == nullptr || !application->inherits("QGuiApplication");
 }
 
+bool isWorkbook(const QByteArray &start)
+{
+    return start == "PK\x03\x04" || start == "\xd0\xcf\x11\xe0";
+}
+
+//! Nothing if the result looks like another code page or like damaged UTF-8: words without any ASCII letter, or with a
+//! symbol inside.
+std::optional<QByteArray> fromWindows1252(const QByteArray &bytes)
+{
+    // 0x80 to 0x9F; the others are as in Latin-1.
+    constexpr QStringView upper = u"€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ";
+    QString text = QString::fromLatin1(bytes);
+    for (QChar &c : text) {
+        if (const qsizetype index = c.unicode() - 0x80; index >= 0 && index < upper.size())
+            c = upper[index];
+    }
+    static const QRegularExpression foreign(uR"(\x{fffd}|\x00|[À-ÿ]{4}|[ÂÃ][¡-¿]|\p{L}[¡-¬®-³¶¸¹¼-¿]\p{Ll})"_s);
+    return text.contains(foreign) ? std::nullopt : std::optional(text.toUtf8());
+}
+
 std::expected<QByteArray, FileFault> textOf(QIODevice &device, const QString &file, const Options &options)
 {
-    TextReader reader(device, file);
+    if (options.isFromSpreadsheet && isWorkbook(device.peek(4)))
+        return std::unexpected(FileFault{
+            .file = file,
+            .detail = QCoreApplication::translate("FileFault", "This is a workbook. Save its sheet as CSV.")});
+    TextReader reader(device, file,
+                      options.isFromSpreadsheet ? TextReader::LineEnds::Kept : TextReader::LineEnds::Clean);
     QByteArray text;
     for (QByteArray piece = reader.next(); !piece.isEmpty(); piece = reader.next()) {
         if (text.size() + piece.size() > options.limit)
@@ -243,6 +269,8 @@ std::expected<QByteArray, FileFault> textOf(QIODevice &device, const QString &fi
     }
     if (const auto &fault = reader.fault())
         return std::unexpected(*fault);
+    if (options.isFromSpreadsheet && reader.start() == 0 && !text.isValidUtf8())
+        text = fromWindows1252(text).value_or(text);
     if (const auto fault = options.mayBeInvalidUtf8 ? std::nullopt : checkUtf8(text, file))
         return std::unexpected(*fault);
     if (!options.mayBeEmpty && QByteArrayView(text).trimmed().isEmpty())

@@ -74,6 +74,8 @@ struct Options
     Source source = Source::RegularFile;
     bool mayBeEmpty = false;
     bool mayBeInvalidUtf8 = false; //!< for formats that ignore parts of the file; see checkUtf8()
+    //! Text that is not UTF-8 is read as Windows-1252 if it looks like that, and line ends are kept.
+    bool isFromSpreadsheet = false;
 };
 
 //! All of \a file as clean text.

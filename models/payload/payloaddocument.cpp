@@ -168,7 +168,7 @@ std::expected<void, DecodeProblem> PayloadDocument::pop()
     lower.pop();
     if (!untouched && !same(m_present, m_stack.bytes())) {
         auto encoded = decoder::encode(m_stack.layers().back().id, m_present, lower.bytes(), m_options.back().schema,
-                                       m_options.back().transform.get());
+                                       m_options.back().transform.get(), m_stack.layers().back().options.base64);
         if (!encoded) {
             return std::unexpected(std::move(encoded.error()));
         }

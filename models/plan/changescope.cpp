@@ -26,7 +26,7 @@ FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLet
 {
     FixScope scope;
     for (DeadLetter &letter : candidates) {
-        if (stop.stop_requested() || errorSignature(letter.error) != cause)
+        if (stop.stop_requested() || !hasErrorSignature(letter.error, cause))
             continue;
         ++scope.ofCause;
         if (fixMayMatch(fix, letter, rules))
@@ -63,6 +63,10 @@ DecoderUse DecoderUse::of(const PlannedLetters &letters, const RepublishRules &r
         use.mayDecrypt = use.mayDecrypt || (chain && chain->mayDecrypt());
         use.hasQueueDecoders = use.hasQueueDecoders && chain && !chain->isAutomatic();
     }
+    for (std::size_t row = 0; row < std::min(letters.size(), SpellingSurvey::sampleSize); ++row)
+        rules.learnSpelling(letters[row]);
+    if (!letters.empty())
+        use.spelling = rules.schemasOf(letters[0]).spelling;
     return use;
 }
 

@@ -34,6 +34,7 @@ struct DecoderUse
 {
     bool mayDecrypt = false; //!< for any message
     bool hasQueueDecoders = false; //!< for all
+    Spelling spelling = {}; //!< of their queue
 
     [[nodiscard]] static DecoderUse of(const PlannedLetters &letters, const RepublishRules &rules);
 };

@@ -48,6 +48,7 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .payloadsAtBroker = head.payloadsAtBroker,
                      .copy = head.copy,
                      .hasValuePerMessage = head.change.specification().kind == ChangeSpecification::Kind::Lookup,
+                     .spelling = head.change.specification().spelling,
                      .hasDecryptedValues = head.change.specification().decrypted,
                      .unverifiable = unverifiable};
     if (plan.payload)

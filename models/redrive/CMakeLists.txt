@@ -23,6 +23,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/checkedmessage.cpp preflight/checkedmessage.h
         preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
         preflight/contentcheck.cpp preflight/contentcheck.h
+        preflight/frameworkcheck.cpp preflight/frameworkcheck.h
         preflight/destinationcheck.cpp preflight/destinationcheck.h
         preflight/duplicatecheck.cpp preflight/duplicatecheck.h
         preflight/ordercheck.cpp preflight/ordercheck.h

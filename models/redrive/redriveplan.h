@@ -115,6 +115,7 @@ struct RedrivePlan
     CopyOptions copy = {};
     bool isAddressed = false; //!< \c to is final, also without a partition
     bool hasValuePerMessage = false; //!< its change looks values up
+    Spelling spelling = {}; //!< that its change was made with
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
     //! Destinations from which a repeat failure reaches no DLQ, by the preflight. No read can verify what goes there.
     QSet<QString> unverifiable = {};

@@ -7,6 +7,7 @@
 #include "brokers/schemaregistry.h"
 #include "payload/decode/registrycodec.h"
 #include "brokers/failures/retrystate.h"
+#include "change/payloadspelling.h"
 #include "change/readablepayload.h"
 #include "letters/search/lettersearch.h"
 #include "change/chain/queuedecoders.h"
@@ -14,6 +15,7 @@
 #include "redrive/preflight/payloadchecks.h"
 
 #include <algorithm>
+#include <ranges>
 #include <QRegularExpression>
 
 namespace dlo {
@@ -38,7 +40,10 @@ RepublishRules RepublishRules::of(const Broker *broker, IdScheme ids)
     // The accessor changes nothing; like the other abilities it is not const.
     if (const auto schemas = broker ? const_cast<Broker *>(broker)->schemaRegistry() : nullptr)
         rules.m_schemas = schemas->source();
-    if (!broker || !broker->info().capabilities.deadLetterQueues || ids == IdScheme::PerJournal)
+    if (!broker || ids == IdScheme::PerJournal)
+        return rules;
+    rules.m_resetsPayloads = !broker->failureRules().keepsFailureData();
+    if (!broker->info().capabilities.deadLetterQueues)
         return rules;
     if (!broker->failureRules().keepsFailureData())
         rules.m_failures = broker->failureRules();
@@ -53,6 +58,8 @@ SchemaContext RepublishRules::schemasOf(const DeadLetter &letter, const QString 
     if (!letter.payload.isPresent())
         return {};
     SchemaContext context{.source = m_schemas, .chain = chainOf(letter)};
+    if (m_decoders)
+        context.spelling = m_decoders->spellingOf(letter.address.queue);
     if (m_schemas) {
         static const QRegularExpression dlqAffix(QStringLiteral("^dlq[-.]|[-._](dlt|dlq|dead-letter)$"),
                                                  QRegularExpression::CaseInsensitiveOption);
@@ -165,7 +172,42 @@ std::vector<Header> RepublishRules::withoutFailureHeaders(std::vector<Header> he
     std::erase_if(headers, [&](const Header &header) {
         return names.contains(header.name) && std::ranges::contains(own, header);
     });
-    return failures::withRetryStateReset(std::move(headers), own);
+    const auto isKey = [](const Header &row) { return row.name == recordKeyRow && row.type == u"record"; };
+    const auto key = m_numbersPartitions ? m_failures->originalKey(own) : std::nullopt;
+    if (key && std::ranges::equal(headers | std::views::filter(isKey), own | std::views::filter(isKey))) {
+        std::erase_if(headers, isKey);
+        if (!key->isEmpty())
+            headers.push_back({recordKeyRow, QStringLiteral("record"), key});
+    }
+    return failures::withRetryStateReset(std::move(headers), own, m_failures->mapping());
+}
+
+QStringList RepublishRules::retryStateIn(QByteArrayView payload) const
+{
+    QByteArray copy = QByteArray::fromRawData(payload.data(), payload.size());
+    return m_resetsPayloads ? failures::resetRetryState(copy, payload) : QStringList();
+}
+
+MappingProposal RepublishRules::proposeMapping(const std::vector<DeadLetter> &sample) const
+{
+    return m_failures ? MappingProposal::of(sample, *m_failures) : MappingProposal();
+}
+
+void RepublishRules::learnSpelling(const DeadLetter &letter) const
+{
+    if (!m_decoders || !letter.payload.isPresent() || letter.protection == Protection::Envelope)
+        return;
+    const DeadLetter original = unwrapped(letter);
+    m_decoders->noteSpelling(letter.address.queue, spellingOf(original.payload.bytes(), schemasOf(original)));
+}
+
+void RepublishRules::resetPayload(OutgoingMessage &message, const RedriveRequest &request) const
+{
+    QByteArray reset = message.payload;
+    (request.copy.keepsRetryState ? message.notReset : message.resetInPayload) += failures::resetRetryState(
+        reset, message.unedited, message.headers, m_failures ? m_failures->mapping() : nullptr);
+    if (!request.copy.keepsRetryState)
+        message.payload = reset;
 }
 
 QString RepublishRules::defaultDestination(const DeadLetter &letter) const
@@ -229,6 +271,8 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
     const bool isEdited = request.payload != letter.payload.view();
     message.unedited = isEdited ? letter.payload.bytes() : request.payload;
     const bool restoresToDlq = request.action == RedriveAction::Push && queue == letter.address.queue;
+    if (!m_failures && m_resetsPayloads)
+        resetPayload(message, request);
     if (!m_failures || (restoresToDlq && !request.isUnwrapped))
         return message;
 
@@ -260,20 +304,20 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
     for (const Header &header : headers) {
         if (std::ranges::contains(message.headers, header))
             continue;
+        if (header.name == recordKeyRow) {
+            message.restoresKey = true;
+            continue;
+        }
         QStringList &names = std::ranges::contains(message.headers, header.name, &Header::name) ? message.resetInHeaders
                                                                                                 : message.stripped;
         if (!names.contains(header.name))
             names.append(header.name);
     }
-    message.notReset = failures::remainingRetryState(message.headers, message.payload)
+    resetPayload(message, request);
+    message.notReset += failures::remainingRetryState(message.headers, message.payload)
         + m_failures->mappedState(message.headers, message.payload);
     message.notReset.removeDuplicates();
     message.notReset.removeIf([&message](const QString &name) { return message.resetInHeaders.contains(name); });
-    QByteArray reset = message.payload;
-    (request.copy.keepsRetryState ? message.notReset : message.resetInPayload)
-        += failures::resetRetryState(reset, message.unedited);
-    if (!request.copy.keepsRetryState)
-        message.payload = reset;
     return message;
 }
 

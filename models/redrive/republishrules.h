@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/endpointoptions.h"
-#include "brokers/failures/failurerules.h"
+#include "brokers/failures/mappingproposal.h"
 #include "core/registeredschema.h"
 #include "redrive/redriverequest.h"
 #include "brokers/headerrules.h"
@@ -27,6 +27,7 @@ struct OutgoingMessage
     QStringList stripped = {}; //!< names of the failure headers that are left out
     bool isUnwrapped = false;
     bool usesDefaultDestination = false;
+    bool restoresKey = false; //!< from a header
     bool lacksOriginal = false; //!< \c payload is a wrapper, and must not be sent
     // A framework's retry state, by header name or JSON Pointer:
     QStringList resetInHeaders = {};
@@ -46,11 +47,13 @@ class RepublishRules
 {
 public:
     RepublishRules() = default; //!< changes nothing
-    /*! Changes nothing without a \a broker, on one that stores dead letters as they were delivered (no
-        Capabilities::deadLetterQueues), and for plans of release 0.1.0, whose changes address the whole body. */
+    /*! Changes nothing without a \a broker, and for plans of release 0.1.0, whose changes address the whole body. On a
+        broker that stores dead letters as they were delivered (no Capabilities::deadLetterQueues), it only resets
+        retry state. */
     [[nodiscard]] static RepublishRules of(const Broker *broker, IdScheme ids = IdScheme::Shared);
 
     [[nodiscard]] bool numbersPartitions() const { return m_numbersPartitions; } //!< Capabilities::numbersPartitions
+    [[nodiscard]] const FailureRules &reading() const { return m_reading; }
     [[nodiscard]] bool mayUnwrap() const { return m_failures.has_value(); }
     [[nodiscard]] QString mappingDigest() const { return m_failures ? m_failures->mappingDigest() : QString(); }
     //! The message that is sent in place of \a letter, if its body only reports a failure.
@@ -66,6 +69,11 @@ public:
     //! Gives a request that publishes and names no destination the default one.
     void address(RedriveRequest &request) const;
     [[nodiscard]] OutgoingMessage messageOf(const RedriveRequest &request) const;
+    //! The retry state in \a payload that a republish resets and a replay keeps.
+    [[nodiscard]] QStringList retryStateIn(QByteArrayView payload) const;
+    [[nodiscard]] MappingProposal proposeMapping(const std::vector<DeadLetter> &sample) const;
+    //! Notes how \a letter spells Base64, for the repairs in its queue. May wait for a codec or a registry.
+    void learnSpelling(const DeadLetter &letter) const;
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const { return m_reading.originOf(letter); }
     //! For decoding the payload of \a letter. \a destination stands in for a source that it does not name.
     [[nodiscard]] SchemaContext schemasOf(const DeadLetter &letter, const QString &destination = {}) const;
@@ -82,6 +90,7 @@ public:
 
 private:
     [[nodiscard]] bool wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const;
+    void resetPayload(OutgoingMessage &message, const RedriveRequest &request) const;
     [[nodiscard]] Failure wrapperOf(const DeadLetter &letter) const;
     [[nodiscard]] std::vector<Header> mappedHeaders(const WrappedMessage &original,
                                                     const std::vector<Header> &own) const;
@@ -94,6 +103,7 @@ private:
     std::optional<FailureRules> m_failures;
     DeadLetterMarks m_marks;
     bool m_numbersPartitions = false;
+    bool m_resetsPayloads = false;
 };
 
 //! \a letter with the payload of \a original, and with its headers if it has them.

@@ -28,6 +28,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         secretstore.cpp
         secretstore.h
         session.cpp
+        spellingwatch.cpp
+        spellingwatch.h
         session.h
         workspace.cpp
         workspace.h

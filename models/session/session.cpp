@@ -82,6 +82,20 @@ void Session::setProfile(const ConnectionProfile &profile)
     Q_EMIT stateChanged();
 }
 
+Result<void> Session::setFailureMapping(const QString &mapping)
+{
+    if (const auto saved = m_writeMapping ? m_writeMapping(mapping) : Result<void>(); !saved)
+        return saved;
+    m_profile.options.insert(failureMappingOption, mapping);
+    if (!m_broker)
+        return {};
+    m_broker->setFailureRules(FailureRules::fromOptions(m_profile.options));
+    m_letters.setDecoding(RepublishRules::of(m_broker.get()).payloadDecoding());
+    m_letters.clear();
+    loader().refresh();
+    return {};
+}
+
 void Session::setQueueOptions(const QMap<QString, QString> &options)
 {
     const auto marks = deadLetterMarks(options);

@@ -54,6 +54,10 @@ public:
     [[nodiscard]] const ConnectionProfile &profile() const { return m_profile; }
     //! Another name, environment or read-only mark; locks. The way to the broker stays: open() again when that changed.
     void setProfile(const ConnectionProfile &profile);
+    using MappingWriter = std::function<Result<void>(const QString &mapping)>;
+    void setMappingWriter(MappingWriter writer) { m_writeMapping = std::move(writer); }
+    //! Saves \a mapping with the connection, and reads the list again with it. Refused during an action.
+    [[nodiscard]] Result<void> setFailureMapping(const QString &mapping);
     //! Takes the DLQ marks and added queues of \a options, without reconnecting or locking.
     void setQueueOptions(const QMap<QString, QString> &options);
     [[nodiscard]] State state() const { return m_state; }
@@ -137,6 +141,7 @@ private:
     void onFinished(const Verdict &verdict);
 
     ConnectionProfile m_profile;
+    MappingWriter m_writeMapping;
     Journal &m_journal;
     State m_state = State::Closed;
     BrokerInfo m_info;

@@ -3,6 +3,7 @@
 
 #include "session/workspace.h"
 
+#include "session/spellingwatch.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
@@ -82,6 +83,13 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
     connect(opened, &Session::credentialNeeded, this,
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
     connect(opened, &Session::stateChanged, this, [this, opened] { bindAccount(opened); });
+    opened->setMappingWriter([this, id = profile.id](const QString &mapping) {
+        return refuseWhileBusy(id).and_then([&] {
+            return m_profiles.changeOptions(
+                id, [&mapping](auto &options) { options.insert(failureMappingOption, mapping); });
+        });
+    });
+    new SpellingWatch(*opened);
     m_sessions.emplace(profile.id, std::move(made));
     Q_EMIT sessionOpened(opened);
     return session(profile.id);

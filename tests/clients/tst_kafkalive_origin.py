@@ -74,7 +74,9 @@ class ContextRegistry(http.server.BaseHTTPRequestHandler):
         elif self.path.endswith("unregistered-value"):
             body = {"error_code": 40401}
         elif "/subjects?" in self.path:
-            body = [":.shop:orders-value" if is_orders else "stock-value"]
+            body = [
+                ":.shop:" + self.path.split("=")[-1] if is_orders else "stock-value"
+            ]
         else:
             schema = {
                 "type": "record",
@@ -200,10 +202,11 @@ class OriginTest(JavaClientCase):
         (self.program.home / "fix").write_text('{"line":{"qty":3}}')
         self.execute("--filter", "not /line/qty = 1", "--merge-patch", "fix")
         self.assertEqual(self.values(), [b"\0\0\0\0\1\6\2"])
-        [other] = self.create("unregistered")
-        self.fill(record("\0\0\0\0\1\2\4", *connect(other)))
-        self.execute("--merge-patch", "fix", code=6)
-        self.assertEqual(self.copies(other), [])
+        # For the second, the registry answers with the schema of its default context.
+        for other in self.create("unregistered", "unknown"):
+            self.fill(record("\0\0\0\0\1\2\4", *connect(other)))
+            self.execute("--merge-patch", "fix", code=6)
+            self.assertEqual(self.copies(other), [])
 
     def test_schema_does_not_turn_a_tombstone_into_a_record(self):
         home = self.program.home

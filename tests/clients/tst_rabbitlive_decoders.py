@@ -220,7 +220,8 @@ class Decryption(DecoderCase):
         self.assertEqual(self.repair("--convert", "ssn:upper", left=sealed), [])
 
     def test_unknown_envelope_is_not_patched(self):
-        sealed = self.seed([Envelope("iv data").seal(plain(0))])
+        unopened = json.dumps({"iv": "A" * 16, "data": "A" * 44}).encode()
+        sealed = self.seed([unopened])
         self.decoders("decrypt")
         self.assertEqual(self.repair(*self.fix, left=sealed), [])
 

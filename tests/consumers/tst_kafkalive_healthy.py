@@ -63,6 +63,24 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.assertCountEqual([n for _, n in stored], [*ORDERS, *redriven])
         self.assertEqual(len(set(stored)), len(ORDERS))  # each in its own partition
 
+    def test_karafka_copy_has_its_key_and_partition(self):
+        self.create("payments", "dead_messages")
+        self.dlq = self.prefix + "dead_messages"
+        origin = {"topic": self.source, "partition": 2, "offset": 0}
+        origin |= {"consumer_group": "app", "key": "customer-1"}
+        headers = [
+            {"name": f"original_{name}", "value": str(value).encode()}
+            for name, value in origin.items()
+        ]
+        self.kafka.produce(
+            self.dlq, [{"key": b"2", "value": b"{}", "headers": headers}]
+        )
+        self.redrive()
+        [copy] = self.call("records", self.source)
+        self.assertEqual(copy["partition"], 2)
+        self.assertEqual(base64.b64decode(copy["key"]), b"customer-1")
+        self.assertNotIn("original_", str(copy["headers"]))
+
     def test_spring(self):
         self.fail_orders(spring_headers)
         self.commit("billing-dlt", self.dlq)  # the default handler, which only logs

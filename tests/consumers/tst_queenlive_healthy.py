@@ -32,6 +32,18 @@ class HealthyQueen(HealthyCase):
         self.assert_quiet_redrive(action)
         self.assertEqual(self.arrived(), REDRIVEN)
 
+    def test_laravel_job_gets_its_attempts_back(self):
+        job = '{"_queen":{"attempts":2},"displayName":"Bill","job":"H@call","uuid":"u"}'
+        self.queen.dead_letter("orders", "Default", [("t", job)])
+        self.plan(action="replay")
+        preview = self.command("redrive", "plan.jsonl", "--dry-run")
+        self.assertIn("/_queen/attempts", preview.stderr)
+        self.plan()
+        run = self.command("redrive", "plan.jsonl", "--run")
+        self.assertIn("failed_jobs", run.stderr)
+        [copy] = self.queen.arrived("orders")
+        self.assertEqual(json.loads(copy["data"])["_queen"], {"attempts": 0})
+
     def test_replay_with_one_group(self):
         self.check_one_group("replay")
 

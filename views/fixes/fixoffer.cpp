@@ -4,6 +4,8 @@
 #include "views/fixes/fixoffer.h"
 
 #include "brokers/failures/errorsignature.h"
+#include "change/fixsummary.h"
+#include "change/values/conversion.h"
 #include "letters/groups/similarletters.h"
 #include "plan/changescope.h"
 
@@ -29,6 +31,26 @@ LetterList withShownFirst(const LetterEntry &shown, const LetterList &similar)
     return entries;
 }
 
+//! An edit that only adds or removes the quotes of a number means the same for any other number.
+Change generalised(const Change &fix)
+{
+    const auto steps = summariseFix(fix);
+    if (steps.size() != 1 || steps.front().kind != FixOperation::Kind::Replace)
+        return fix;
+    const FixOperation &step = steps.front();
+    const auto isQuoted = [](const QString &text, const QString &number) {
+        return text == u'"' + number + u'"' && numberFromText(number.toUtf8(), false).has_value();
+    };
+    const bool isToNumber = isQuoted(step.oldValue, step.newValue);
+    if (!isToNumber && !isQuoted(step.newValue, step.oldValue))
+        return fix;
+    ChangeSpecification conversion = fix.specification();
+    conversion.kind = ChangeSpecification::Kind::Convert;
+    conversion.text.clear();
+    conversion.convert = {step.path, isToNumber ? ConvertSpecification::To::Number : ConvertSpecification::To::Text};
+    return Change::of(conversion).value_or(fix);
+}
+
 std::optional<FixOffer> offerOfEdit(FixOffer::Source source, const MessageEdit &edit, const EntryList &all,
                                     const RepublishRules &rules, const std::atomic_bool &cancelled)
 {
@@ -39,8 +61,8 @@ std::optional<FixOffer> offerOfEdit(FixOffer::Source source, const MessageEdit &
     if (offer.candidates.empty() || cancelled)
         return std::nullopt;
     if (const auto fix = deriveFix(edit.payload)) {
-        offer.fix.change = *fix;
-        offer.matching = countFixMatches(*fix, offer.candidates, rules, cancelled);
+        offer.fix.change = generalised(*fix);
+        offer.matching = countFixMatches(offer.fix.change, offer.candidates, rules, cancelled);
     } else {
         offer.noFix = fix.error();
     }
@@ -51,10 +73,9 @@ std::optional<FixOffer> offerOfEdit(FixOffer::Source source, const MessageEdit &
 std::optional<FixOffer> offerOfSaved(const std::vector<SavedFix> &saved, const LetterEntry &shown, const EntryList &all,
                                      const RepublishRules &rules, const std::atomic_bool &cancelled)
 {
-    const QString cause = errorSignature(shown.error());
     LetterList candidates;
     for (auto fix = saved.crbegin(); fix != saved.crend(); ++fix) {
-        if (fix->queue != shown.queue() || fix->cause != cause)
+        if (fix->queue != shown.queue() || !hasErrorSignature(shown.error(), fix->cause))
             continue;
         if (candidates.empty())
             candidates = withShownFirst(shown, similarLetters(all, shown.letter()));

@@ -67,9 +67,17 @@ void FixOfferBar::showOffer(const FixOffer &offer, bool isListComplete, const QS
 
     const QString name
         = fontMetrics().elidedText(offer.fix.name, Qt::ElideRight, 20 * fontMetrics().averageCharWidth());
-    m_apply->setText(offer.source == FixOffer::Source::Saved
-                         ? tr("Apply saved fix “%1” to %Ln message(s)…", nullptr, count).arg(actionText(name))
-                         : tr("Apply to %Ln similar message(s)…", nullptr, count));
+    const ChangeSpecification &change = offer.fix.change.specification();
+    const QString field = actionText(
+        fontMetrics().elidedText(change.convert.place, Qt::ElideLeft, 20 * fontMetrics().averageCharWidth()));
+    if (offer.source == FixOffer::Source::Saved)
+        m_apply->setText(tr("Apply saved fix “%1” to %Ln message(s)…", nullptr, count).arg(actionText(name)));
+    else if (change.kind != ChangeSpecification::Kind::Convert)
+        m_apply->setText(tr("Apply to %Ln similar message(s)…", nullptr, count));
+    else if (change.convert.to == ConvertSpecification::To::Number)
+        m_apply->setText(tr("Convert %1 to a number in %Ln similar message(s)…", nullptr, count).arg(field));
+    else
+        m_apply->setText(tr("Convert %1 to text in %Ln similar message(s)…", nullptr, count).arg(field));
     m_apply->setAccessibleDescription(m_note->fullText());
     m_apply->setEnabled(whyNot.isEmpty());
     m_apply->setVisible(count > 0);

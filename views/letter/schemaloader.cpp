@@ -70,6 +70,7 @@ void SchemaLoader::load(bool decode)
     if (!letter || !m_current.session())
         return;
     const SchemaContext schemas = RepublishRules::of(m_current.session()->client()).schemasOf(*letter);
+    m_views.setBase64Style(schemas.spelling.payload);
     if (letter->protection == Protection::Envelope || !SchemaPayload::appliesTo(letter->payload.view(), schemas))
         return;
     onWorker(decodingOf, letter->payload, schemas)

@@ -36,6 +36,7 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     , m_schema(new FileField(u"decodersSchema"_s, tr("Schema file"),
                              tr("Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;All files (*)")))
     , m_type(new QLineEdit)
+    , m_ids(new QLineEdit)
     , m_problem(wrappedLabel("decodersProblem", this))
 {
     setObjectName("decodersDialog"_L1);
@@ -43,6 +44,8 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     setAttribute(Qt::WA_DeleteOnClose);
     m_command->setObjectName("decodersCommand"_L1);
     m_command->setPlaceholderText(tr("A program and its arguments, without a shell"));
+    m_ids->setObjectName("decodersSchemaIds"_L1);
+    m_ids->setPlaceholderText(tr("Needed if the messages name several"));
     m_type->setObjectName("decodersType"_L1);
     m_type->setPlaceholderText(tr("Needed if a Protobuf schema has several"));
     m_steps->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
@@ -65,6 +68,7 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     form->addRow(QString(), m_secret);
     form->addRow(tr("Schema &file:"), m_schema);
     form->addRow(tr("Message t&ype:"), m_type);
+    form->addRow(tr("Schema &ID:"), m_ids);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     column->addWidget(m_problem, 1);
     column->addWidget(buttons);
@@ -115,6 +119,7 @@ void DecodersDialog::load()
     m_secret->setChecked(m_settings.codec.isSecret);
     m_schema->setFile(m_settings.schema.file);
     m_type->setText(m_settings.schema.type);
+    m_ids->setText(m_settings.schema.ids.join(", "_L1));
     m_problem->setText(chain ? chain->fault() : QString());
     showSteps();
 }
@@ -129,6 +134,7 @@ void DecodersDialog::showSteps()
     m_secret->setEnabled(m_settings.has(DecoderId::Codec));
     m_schema->setEnabled(m_settings.has(DecoderId::LocalSchema));
     m_type->setEnabled(m_settings.has(DecoderId::LocalSchema));
+    m_ids->setEnabled(m_type->isEnabled());
 }
 
 void DecodersDialog::save()
@@ -139,7 +145,7 @@ void DecodersDialog::save()
         m_settings.codec.folder = QDir::homePath();
     setEnabled(false);
     onWorker([settings = m_settings, store = m_store, queue = m_queue->currentData().toString(),
-              file = m_schema->file(), type = m_type->text().trimmed()] mutable {
+              file = m_schema->file(), type = m_type->text().trimmed(), ids = m_ids->text()] mutable {
         // The stored copy stays if its file has gone.
         if (settings.has(DecoderId::LocalSchema)
             && (file != settings.schema.file || type != settings.schema.type || QFileInfo::exists(file))) {
@@ -148,8 +154,9 @@ void DecodersDialog::save()
                 return sentences::schemaFileFault(schema.error());
             settings.schema = *schema;
         }
-        if (!settings.problem().isEmpty())
-            return settings.problem();
+        settings.schema.setIds(ids);
+        if (const QString problem = settings.problemToSave(); !problem.isEmpty())
+            return problem;
         const auto saved = store->save(queue, settings);
         return saved ? QString() : tr("Could not save the decoders: %1").arg(saved.error().serverText);
     }).then(this, [this](const QString &problem) {

@@ -42,6 +42,7 @@ private:
     QCheckBox *m_secret;
     FileField *m_schema;
     QLineEdit *m_type;
+    QLineEdit *m_ids;
     PlainLabel *m_problem;
 };
 

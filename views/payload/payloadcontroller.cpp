@@ -187,7 +187,7 @@ void PayloadController::decode(const std::vector<DecoderId> &ids, const QByteArr
     std::vector<DecoderLayer> layers;
     for (std::size_t at = m_document.options().size(); const DecoderId id : ids) {
         const bool isOfQueue = at < m_queueLayers.size() && m_queueLayers[at].id == id && schema.isEmpty();
-        layers.push_back(isOfQueue ? m_queueLayers[at] : DecoderLayer{id, {.schema = schema}});
+        layers.push_back(isOfQueue ? m_queueLayers[at] : DecoderLayer{id, {.schema = schema, .base64 = m_base64}});
         ++at;
     }
     run(isShort() && !std::ranges::contains(ids, DecoderId::Codec),

@@ -72,6 +72,7 @@ public:
 
     //! The layers of the SchemaPayload, which are then suggested. They outlast setDocument().
     void setQueueLayers(const std::vector<DecoderLayer> &layers);
+    void setBase64Style(const Base64Style &style) { m_base64 = style; } //!< of the queue's other messages
     [[nodiscard]] std::vector<DecoderId> queueDecoders() const;
     [[nodiscard]] std::vector<DecoderId> decoders() const; //!< that are on, outermost first
     void decode(const std::vector<DecoderId> &ids, const QByteArray &schema = {});
@@ -137,6 +138,7 @@ private:
     std::optional<Problem> m_problem;
     Suggestions m_suggestions;
     std::vector<DecoderLayer> m_queueLayers;
+    Base64Style m_base64;
     quint64 m_generation = 0; //!< of documents
     quint64 m_edition = 0; //!< of edits
     std::optional<ViewEdit> m_next; //!< while a worker composes the one before: only the last counts

@@ -49,6 +49,7 @@ public:
     };
     //! With \a decode, also decodes with it, unless the user has meanwhile edited or chosen a view.
     void setQueueDecoding(const QueueDecoding &decoding, bool decode);
+    void setBase64Style(const Base64Style &style) { m_controller.setBase64Style(style); }
     void clear();
     [[nodiscard]] PayloadBar *bar() const { return m_bar; }
 

@@ -118,7 +118,8 @@ ChangeSpecification ChangeForm::specification() const
 {
     ChangeSpecification specification{.decoders = m_given.specification().decoders,
                                       .decrypted = m_given.specification().decrypted,
-                                      .needsQueueDecoders = m_given.specification().needsQueueDecoders};
+                                      .needsQueueDecoders = m_given.specification().needsQueueDecoders,
+                                      .spelling = m_given.specification().spelling};
     switch (m_kind->currentIndex()) {
     case MergePatch:
     case JsonPatch:

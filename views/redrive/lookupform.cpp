@@ -24,7 +24,7 @@ namespace {
 
 std::expected<Change, QString> readLookup(const QString &file, const LookupSpecification &lookup)
 {
-    const auto text = userfile::read(file, {.limit = Change::maxSpecification});
+    const auto text = userfile::read(file, {.limit = Change::maxSpecification, .isFromSpreadsheet = true});
     if (!text)
         return std::unexpected(text.error().sentence());
     return Change::of({.kind = ChangeSpecification::Kind::Lookup, .text = *text, .lookup = lookup})

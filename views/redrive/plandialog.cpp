@@ -391,7 +391,8 @@ void PlanDialog::takeChange()
 void PlanDialog::markChange()
 {
     if (m_change && m_scope)
-        m_change = m_change->marked(m_scope->decoders.mayDecrypt, m_scope->decoders.hasQueueDecoders);
+        m_change = m_change->marked(m_scope->decoders.mayDecrypt, m_scope->decoders.hasQueueDecoders,
+                                    m_scope->decoders.spelling);
     showLine(m_decrypted,
              m_change && m_change->specification().decrypted
                  ? tr("The fix may contain decrypted values and is not written to disk, so this run cannot be "

@@ -53,6 +53,21 @@ void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning
     }
 }
 
+//! Puts a button beside the latest line if \a finding proposes a mapping.
+void EffectsView::offerMapping(QGridLayout *grid, const Finding &finding, QToolButton *fold)
+{
+    if (&finding.type() != &finding::unmappedFailure)
+        return;
+    auto *accept = addButton("acceptMapping"_L1);
+    accept->setText(tr("Accept mapping"));
+    connect(accept, &QToolButton::clicked, this, &EffectsView::mappingAccepted);
+    grid->addWidget(accept, grid->rowCount() - 1, 2, Qt::AlignTop);
+    if (fold) {
+        accept->setVisible(m_isUnfolded);
+        connect(fold, &QToolButton::toggled, accept, &QWidget::setVisible);
+    }
+}
+
 void EffectsView::showReport(const PreflightReport &report)
 {
     m_findings = report.findings; // equal texts may be about other rows
@@ -77,6 +92,7 @@ void EffectsView::showReport(const PreflightReport &report)
     for (qsizetype at = 0; at < warnings; ++at) {
         addLine(grid, lines.at(at), true, nullptr);
         const Finding &warning = m_findings.begin()[at];
+        offerMapping(grid, warning, nullptr);
         if (!m_offersSkipping || !report.isOfSome(warning))
             continue;
         auto *skip = addButton("skipMessages"_L1);
@@ -101,8 +117,11 @@ void EffectsView::showReport(const PreflightReport &report)
         showState(m_isUnfolded);
         grid->addWidget(fold, grid->rowCount(), 0, 1, 2, Qt::AlignLeading);
     }
-    for (const QString &line : lines.mid(warnings))
-        addLine(grid, line, false, fold);
+    for (qsizetype at = warnings; at < lines.size(); ++at) {
+        addLine(grid, lines.at(at), false, fold);
+        if (at < m_findings.size())
+            offerMapping(grid, m_findings.begin()[at], fold);
+    }
     m_grid->addWidget(m_rows, 0, 0);
     // At once, so that a dialog can fit its height to the new lines.
     m_rows->show();

@@ -26,9 +26,11 @@ public:
 
 Q_SIGNALS:
     void skipRequested(const QSet<quint32> &rows);
+    void mappingAccepted(); //!< PreflightReport::proposal
 
 private:
     void addLine(QGridLayout *grid, const QString &text, bool isWarning, QToolButton *fold);
+    void offerMapping(QGridLayout *grid, const Finding &finding, QToolButton *fold);
     [[nodiscard]] QToolButton *addButton(QLatin1StringView name);
 
     QGridLayout *m_grid;

@@ -84,6 +84,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     for (auto *box : {m_create, m_accept, m_confirm})
         connect(box, &QCheckBox::toggled, this, &PreflightPanel::changed);
     connect(m_export, &QPushButton::clicked, this, &PreflightPanel::exportRequested);
+    connect(m_effects, &EffectsView::mappingAccepted, this, &PreflightPanel::acceptMapping, Qt::QueuedConnection);
     connect(m_retry, &QPushButton::clicked, this, &PreflightPanel::restart);
     connect(m_read, &QPushButton::clicked, this, &PreflightPanel::readQueue);
     connect(session, &Session::stateChanged, this, &PreflightPanel::restart);
@@ -157,6 +158,24 @@ void PreflightPanel::readQueue()
     m_mode = Preflight::Mode::DryRun;
     m_read->hide();
     restart();
+}
+
+//! The selected messages were read without the mapping, so the dialog ends.
+void PreflightPanel::acceptMapping()
+{
+    if (!m_session || !report())
+        return;
+    const QPointer<QWidget> dialog = window();
+    const QString mapping = report()->proposal.addedTo(m_session->profile().options.value(failureMappingOption));
+    QString problem = FailureRules::mappingProblem(mapping);
+    if (const auto saved = problem.isEmpty() ? m_session->setFailureMapping(mapping) : Result<void>(); !saved)
+        problem = sentences::ofError(saved.error()).what;
+    if (dialog && problem.isEmpty()) {
+        dialog->close();
+    } else if (dialog) {
+        m_outcome->setText(u"⚠ "_s + problem);
+        m_outcome->show();
+    }
 }
 
 void PreflightPanel::invalidate()

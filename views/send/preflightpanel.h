@@ -59,6 +59,7 @@ Q_SIGNALS:
 
 private:
     void readQueue();
+    void acceptMapping();
     void restart();
     void showReport();
 

@@ -173,8 +173,9 @@ QString schemaSentence(const Refusal &refusal)
     case Code::EmptyCell:
         return Tr::tr("The cell for %1 is empty.").arg(path);
     case Code::DamagedNumber:
-        return Tr::tr("A spreadsheet has damaged the key or value, as in 1.2E+15 or #N/A. Format the column as text "
-                      "and enter it again.");
+        return Tr::tr("A spreadsheet has damaged the key or value, as in 1.2E+15, 88123.0, 7/1/2026 or #N/A. Format "
+                      "the column as text "
+                      "and enter it again. If the value is right, add “:text” to the field's name.");
     case Code::AmbiguousType:
         return Tr::tr("The type of %1 is ambiguous. Add :text, :number or :boolean to the field.").arg(path);
     case Code::AmbiguousNumber:

@@ -3,6 +3,8 @@
 
 #include "brokers/failures/errorsignature.h"
 
+#include "brokers/failures/stacktrace.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -267,12 +269,24 @@ QString signatureWith(const QString &text, const SpecialStretches &stretches)
     return beginning(result.simplified());
 }
 
+QString signatureOfText(QStringView error)
+{
+    const QString text = readPart(error);
+    return signatureWith(text, specialStretches(text));
+}
+
 } // namespace
 
 QString errorSignature(QStringView error)
 {
-    const QString text = readPart(error);
-    return signatureWith(text, specialStretches(text));
+    const QString exception = stacktrace::exceptionOf(error.trimmed());
+    return signatureOfText(exception.isEmpty() ? error : exception);
+}
+
+bool hasErrorSignature(QStringView error, const QString &signature)
+{
+    const ErrorSignatures signatures = errorSignatures(error);
+    return signatures.current == signature || signatures.legacy == signature;
 }
 
 QString legacyErrorSignature(QStringView error)
@@ -282,6 +296,12 @@ QString legacyErrorSignature(QStringView error)
 
 ErrorSignatures errorSignatures(QStringView error)
 {
+    if (const QString exception = stacktrace::exceptionOf(error.trimmed()); !exception.isEmpty()) {
+        ErrorSignatures signatures{.current = signatureOfText(exception), .legacy = signatureOfText(error)};
+        if (signatures.legacy == signatures.current)
+            signatures.legacy.reset();
+        return signatures;
+    }
     const QString text = readPart(error);
     const SpecialStretches stretches = specialStretches(text);
     ErrorSignatures signatures{.current = signatureWith(text, stretches)};

@@ -96,6 +96,7 @@ struct Failure
     std::optional<EpochMs> discardedAfter = std::nullopt; //!< consumers discard the task from then on
     std::optional<OriginPosition> position = std::nullopt;
     bool lacksOriginal = false; //!< the body only reports a failure, and the message cannot be taken out of it
+    QStringList possibleSources = {}; //!< Format::guessSources
 
     bool operator==(const Failure &) const = default;
 };

@@ -3,8 +3,7 @@
 
 #include "brokers/failures/failureformats.h"
 
-#include "brokers/failures/easynetq.h"
-#include "brokers/failures/packedbodies.h"
+#include "brokers/failures/frameworks/frameworks.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,21 +14,6 @@ namespace {
 
 using Decode = Source::Decode;
 using Encoding = WrappedMessage::Encoding;
-
-Source inHeader(const char *name, Decode decode = Decode::Text)
-{
-    return {.header = QString::fromLatin1(name), .decode = decode};
-}
-
-Source inJsonHeader(const char *name, const char *pointer, Decode decode = Decode::Text)
-{
-    return {.header = QString::fromLatin1(name), .pointer = QString::fromLatin1(pointer), .decode = decode};
-}
-
-Source inBody(const char *pointer, Decode decode = Decode::Text)
-{
-    return {.pointer = QString::fromLatin1(pointer), .decode = decode};
-}
 
 Source firstHeader(const char *name)
 {
@@ -192,21 +176,7 @@ std::vector<Format> amqpFormats()
          .exchange = {inHeader("x-original-exchange")},
          .routingKey = {inHeader("x-original-routingKey")},
          .strip = {u"x-exception-message"_s, u"x-exception-stacktrace"_s, u"retry-count"_s}},
-        {.name = u"EasyNetQ"_s,
-         .marker = "\"BasicProperties\"",
-         .required = {inBody("/BasicProperties"), inBody("/Exception"), inBody("/DateTime")},
-         .error = {inBody("/Exception", Decode::DumpMessage)},
-         .type = {inBody("/Exception", Decode::DumpType)},
-         .stackTrace = {inBody("/Exception")},
-         .time = {inBody("/DateTime")},
-         .origin = {inBody("/Queue")},
-         .sourceQueue = {inBody("/Queue")},
-         .exchange = {inBody("/Exchange")},
-         .routingKey = {inBody("/RoutingKey")},
-         .wrapping = Wrapping{.pointer = u"/Message"_s,
-                              .encoding = Encoding::String,
-                              .redrive = WrappedMessage::Redrive::Original,
-                              .unpackHeaders = easyNetQHeaders}},
+        easyNetQ(),
         // Celery records no error; the broker's x-death has the reason.
         {.name = u"Celery"_s,
          .required = {inHeader("task"), inHeader("id"), inHeader("lang")},
@@ -215,7 +185,8 @@ std::vector<Format> amqpFormats()
          .taskId = {inHeader("id")},
          .notBefore = {inHeader("eta")},
          .discardedAfter = {inHeader("expires")},
-         .resets = {{inHeader("retries")}}},
+         .resets = {{inHeader("retries")}},
+         .retriesByReceivedRoute = true},
         {.name = u"Dramatiq"_s,
          .marker = "\"actor_name\"",
          .required = {inBody("/actor_name"), inBody("/queue_name"), inBody("/message_timestamp")},
@@ -241,9 +212,6 @@ std::vector<Format> amqpFormats()
 
 std::vector<Format> frameworkFormats()
 {
-    constexpr auto details = R"(X-Message-Stamp-Symfony\Component\Messenger\Stamp\ErrorDetailsStamp)";
-    constexpr auto redelivery = R"(X-Message-Stamp-Symfony\Component\Messenger\Stamp\RedeliveryStamp)";
-    constexpr auto sentToFailure = R"(X-Message-Stamp-Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp)";
     return {
         {.name = u"MassTransit"_s,
          .required = {inHeader("MT-Reason")},
@@ -264,7 +232,14 @@ std::vector<Format> frameworkFormats()
          .origin = {inHeader("NServiceBus.FailedQ")},
          .sourceQueue = {inHeader("NServiceBus.FailedQ")},
          .strip = {u"NServiceBus.ExceptionInfo.*"_s, u"NServiceBus.FailedQ"_s, u"NServiceBus.TimeOfFailure"_s,
-                   u"NServiceBus.Retries*"_s}},
+                   u"NServiceBus.Retries*"_s},
+         .packings
+         = {{.header = u"NServiceBus.AmazonSQS.Headers"_s, .object = inHeader("NServiceBus.AmazonSQS.Headers")}}},
+        {.name = u"NServiceBus"_s,
+         .marker = "\"NServiceBus.MessageId\"",
+         .required = {inBody("/Headers/NServiceBus.MessageId")},
+         .wrapping = Wrapping{.pointer = u"/Body"_s, .encoding = Encoding::Base64, .headers = u"/Headers"_s},
+         .packings = {{.marker = "\"NServiceBus.MessageId\"", .object = inBody("/Headers")}}},
         {.name = u"Rebus"_s,
          .required = {inHeader("rbs2-error-details")},
          .error = {inHeader("rbs2-error-details", Decode::DumpMessage)},
@@ -274,40 +249,20 @@ std::vector<Format> frameworkFormats()
          .origin = {inHeader("rbs2-source-queue")},
          .sourceQueue = {inHeader("rbs2-source-queue")},
          .strip = {u"rbs2-error-details"_s, u"rbs2-source-queue"_s, u"rbs2-delivery-count"_s}},
-        {.name = u"Symfony Messenger"_s,
-         .required = {inHeader(details)},
-         .error = {inJsonHeader(details, "/-/exceptionMessage")},
-         .type = {inJsonHeader(details, "/-/exceptionClass")},
-         .stackTrace = {inJsonHeader(details, "/-/flattenException/trace_as_string")},
-         .time = {inJsonHeader(redelivery, "/-/redeliveredAt")},
-         .origin = {inJsonHeader(sentToFailure, "/-/originalReceiverName")},
-         .strip = {QString::fromLatin1(details), QString::fromLatin1(redelivery), QString::fromLatin1(sentToFailure)}},
-        {.name = u"Symfony Messenger"_s,
-         .required = {inHeader("ErrorDetailsStamp::exceptionClass")},
-         .error = {inHeader("ErrorDetailsStamp::exceptionMessage")},
-         .type = {inHeader("ErrorDetailsStamp::exceptionClass")},
-         .stackTrace = {inHeader("FlattenException::traceAsString")},
-         .origin = {inHeader("SentToFailureTransportStamp::originalReceiverName")}},
-        {.name = u"Wolverine"_s,
-         .required = {inHeader("exception-type"), inHeader("failed-at")},
-         .error = {inHeader("exception-message")},
-         .type = {inHeader("exception-type")},
-         .stackTrace = {inHeader("exception-stack")},
-         .time = {inHeader("failed-at")},
-         .attempts = {inHeader("attempts")},
-         .origin = {inHeader("original-destination")},
-         .sourceQueue = {inHeader("original-destination", Decode::LastSegment)},
-         .partition = {inHeader("original-partition")},
-         .offset = {inHeader("original-offset")},
-         .strip = {u"exception-type"_s, u"exception-message"_s, u"exception-stack"_s, u"failed-at"_s, u"attempts"_s,
-                   u"original-partition"_s, u"original-offset"_s}},
+        {.name = u"Rebus"_s,
+         .marker = "\"rbs2-msg-id\"",
+         .required = {inBody("/headers/rbs2-msg-id")},
+         .wrapping = Wrapping{.pointer = u"/body"_s, .encoding = Encoding::Base64, .headers = u"/headers"_s},
+         .packings = {{.marker = "\"rbs2-msg-id\"", .object = inBody("/headers")}}},
+        wolverine(),
         {.name = u"Brighter"_s,
          .required = {inHeader("rejectionTimestamp"), inHeader("originalTopic")},
          .error = {inHeader("rejectionMessage")},
          .type = {inHeader("rejectionReason")},
          .time = {inHeader("rejectionTimestamp")},
          .origin = {inHeader("originalTopic")},
-         .strip = {u"rejectionMessage"_s, u"rejectionReason"_s, u"rejectionTimestamp"_s}},
+         .strip = {u"rejectionMessage"_s, u"rejectionReason"_s, u"rejectionTimestamp"_s},
+         .packings = {{.header = u"bag"_s, .object = inHeader("bag")}}},
         {.name = u"Watermill"_s,
          .required = {inHeader("reason_poisoned")},
          .error = {inHeader("reason_poisoned")},
@@ -326,6 +281,13 @@ std::vector<Format> frameworkFormats()
          .partition = {inHeader("x-original-partition")},
          .offset = {inHeader("x-original-offset")},
          .strip = {u"x-original-topic"_s, u"x-original-partition"_s, u"x-original-offset"_s}},
+        // Arroyo records no topic, but applications often add one under this name.
+        {.name = u"Arroyo"_s,
+         .required = {inHeader("original_partition"), inHeader("original_offset")},
+         .sourceQueue = {inHeader("original_topic")},
+         .partition = {inHeader("original_partition")},
+         .offset = {inHeader("original_offset")},
+         .strip = {u"original_topic"_s, u"original_partition"_s, u"original_offset"_s}},
         // On its own this may be the application's header, so it is not stripped.
         {.name = u"ErrorMessage"_s, .required = {inHeader("ErrorMessage")}, .error = {inHeader("ErrorMessage")}},
     };
@@ -339,15 +301,8 @@ std::vector<Format> envelopeFormats()
          .marker = "\"TopicArn\"",
          .required = {inBody("/Type"), inBody("/TopicArn"), inBody("/MessageId")},
          .origin = {inBody("/TopicArn")},
-         .wrapping = Wrapping{.pointer = u"/Message"_s, .encoding = Encoding::String}},
-        {.name = u"NServiceBus"_s,
-         .marker = "\"NServiceBus.MessageId\"",
-         .required = {inBody("/Headers/NServiceBus.MessageId")},
-         .wrapping = Wrapping{.pointer = u"/Body"_s, .encoding = Encoding::Base64, .headers = u"/Headers"_s}},
-        {.name = u"Rebus"_s,
-         .marker = "\"rbs2-msg-id\"",
-         .required = {inBody("/headers/rbs2-msg-id")},
-         .wrapping = Wrapping{.pointer = u"/body"_s, .encoding = Encoding::Base64, .headers = u"/headers"_s}},
+         .wrapping = Wrapping{.pointer = u"/Message"_s, .encoding = Encoding::String},
+         .packings = {{.marker = "\"TopicArn\"", .object = inBody("/MessageAttributes"), .valuePointer = u"/Value"_s}}},
     };
 }
 
@@ -357,7 +312,8 @@ const std::vector<Format> &builtInFormats()
 {
     static const auto all = [] {
         std::vector<Format> formats;
-        for (const auto &rows : {logFormats(), awsFormats(), amqpFormats(), frameworkFormats(), envelopeFormats()})
+        for (const auto &rows : {logFormats(), karafka(), awsFormats(), amqpFormats(), symfonyMessenger(), laravel(),
+                                 frameworkFormats(), envelopeFormats()})
             formats.insert(formats.end(), rows.begin(), rows.end());
         return formats;
     }();
@@ -366,16 +322,12 @@ const std::vector<Format> &builtInFormats()
 
 const std::vector<Packing> &builtInPackings()
 {
-    static const std::vector<Packing> all{
-        {.header = u"NServiceBus.AmazonSQS.Headers"_s, .object = inHeader("NServiceBus.AmazonSQS.Headers")},
-        {.header = u"X-Symfony-Messenger"_s, .object = inHeader("X-Symfony-Messenger")},
-        {.header = u"bag"_s, .object = inHeader("bag")},
-        {.header = u"wolverine-protocol-version"_s, .unpack = wolverineHeaders},
-        {.marker = "\"NServiceBus.MessageId\"", .object = inBody("/Headers")},
-        {.marker = "\"rbs2-msg-id\"", .object = inBody("/headers")},
-        {.marker = "\"TopicArn\"", .object = inBody("/MessageAttributes"), .valuePointer = u"/Value"_s},
-        {.marker = R"(Stamp\\ErrorDetailsStamp\0)", .unpack = symfonyProperties},
-    };
+    static const auto all = [] {
+        std::vector<Packing> packings;
+        for (const Format &format : builtInFormats())
+            packings.insert(packings.end(), format.packings.begin(), format.packings.end());
+        return packings;
+    }();
     return all;
 }
 

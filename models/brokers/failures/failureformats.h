@@ -9,11 +9,17 @@
 
 #include <vector>
 
+namespace dlo {
+struct FindingType;
+}
+
 namespace dlo::jsonread {
 class JsonValue;
 }
 
 namespace dlo::failures {
+
+class MessageFields;
 
 //! Where a message keeps one value.
 struct Source
@@ -54,7 +60,8 @@ struct Wrapping
     std::optional<WrappedMessage::Encoding> encoding = std::nullopt;
     WrappedMessage::Redrive redrive = WrappedMessage::Redrive::Wrapper;
     QString headers = {}; //!< pointer to an object with the original's own headers
-    std::vector<Header> (*unpackHeaders)(const jsonread::JsonValue &body) = nullptr; //!< instead of \c headers
+    //! Instead of \c headers. Nothing: they cannot be read, so there is no original.
+    std::optional<std::vector<Header>> (*unpackHeaders)(const jsonread::JsonValue &body) = nullptr;
     QString key = {}; //!< pointer to the original's key
     std::optional<WrappedMessage::Encoding> keyEncoding = std::nullopt;
     std::optional<WrappedMessage::Encoding> headerEncoding = std::nullopt;
@@ -68,7 +75,26 @@ struct Reset
     QByteArray value = "0";
 };
 
-//! How one service or framework states a failure.
+//! Headers that a transport packs into one header or into the body. Formats find them like any other header.
+struct Packing
+{
+    using Unpack = std::vector<Header> (*)(QByteArrayView body);
+
+    QString header = {}; //!< must be present
+    QByteArrayView marker = {}; //!< as in Format
+    Source object = {}; //!< a JSON object with one member for each header, unless \c unpack is set
+    QString valuePointer = {}; //!< into each member
+    Unpack unpack = nullptr;
+};
+
+//! A harm that a redrive of the format's messages can cause.
+struct Caution
+{
+    const FindingType *type = nullptr;
+    bool (*holds)(MessageFields &fields) = nullptr; //!< null: for every message
+};
+
+//! All that the program knows about the messages of one service or framework. A user's mapping is one too.
 struct Format
 {
     QString name = {};
@@ -89,6 +115,7 @@ struct Format
     Sources offset = {};
     Sources timestamp = {};
     Sources group = {};
+    Sources key = {}; //!< a header with the original's key, if the dead letter has another
     Sources task = {};
     Sources taskId = {};
     Sources notBefore = {};
@@ -98,21 +125,18 @@ struct Format
     QStringList strip = {}; //!< header names; a trailing '*' matches any rest
     std::optional<Wrapping> wrapping = std::nullopt;
     std::vector<Reset> resets = {};
+    //! For retry state in a body that is not JSON. Returns the names of what it has removed. Called for every body.
+    QStringList (*resetBody)(QByteArray &body, const std::vector<Header> &headers) = nullptr;
+    //! Whether the framework discards this body after another failure. Called for every body.
+    bool (*dropsSecondFailure)(QByteArrayView body) = nullptr;
+    //! On RabbitMQ: names of which the first that is a queue is the source.
+    QStringList (*guessSources)(const std::vector<Header> &headers) = nullptr;
+    std::vector<Packing> packings = {}; //!< unpacked before any format is matched
+    std::vector<Caution> cautions = {};
     bool prependsHeaders = false; //!< so their position does not show which failure is the latest
     bool copiesTimestamp = false; //!< OriginPosition::isTimestampCopied
     bool rejects = false; //!< the broker dead-letters for it, so x-death has the time
-};
-
-//! Headers that a transport packs into one header or into the body. Formats find them like any other header.
-struct Packing
-{
-    using Unpack = std::vector<Header> (*)(QByteArrayView body);
-
-    QString header = {}; //!< must be present
-    QByteArrayView marker = {}; //!< as in Format
-    Source object = {}; //!< a JSON object with one member for each header, unless \c unpack is set
-    QString valuePointer = {}; //!< into each member
-    Unpack unpack = nullptr;
+    bool retriesByReceivedRoute = false; //!< its consumer publishes a retry with the exchange and key that it received
 };
 
 //! In order of precedence. The first ones have a Format::topic, and need nothing but plain headers.

@@ -50,6 +50,9 @@ constexpr std::array encodingFields{
     EncodingField{"header-encoding"_L1, &Wrapping::headerEncoding},
 };
 constexpr auto stripField = "strip"_L1;
+constexpr auto resetField = "reset"_L1;
+constexpr auto whenField = "when"_L1;
+constexpr auto retriesField = "retries"_L1;
 
 QString addStripped(Format &format, const QString &value)
 {
@@ -70,9 +73,10 @@ void setDefaultStrip(Format &format)
     if (reasons.empty())
         return;
     for (const auto field : {&Format::error, &Format::type, &Format::stackTrace, &Format::attempts,
-                             &Format::sourceQueue, &Format::partition, &Format::offset, &Format::group}) {
+                             &Format::sourceQueue, &Format::partition, &Format::offset, &Format::group, &Format::key}) {
         for (const Source &source : format.*field) {
-            if (source.pointer.isEmpty())
+            const auto isReset = [&source](const Reset &reset) { return reset.source.header == source.header; };
+            if (source.pointer.isEmpty() && std::ranges::none_of(format.resets, isReset))
                 format.strip += source.header;
         }
     }
@@ -87,6 +91,24 @@ QString setEncoding(std::optional<WrappedMessage::Encoding> &encoding, const QSt
         return MappingTr::tr("An encoding is json, text or base64.");
     encoding = WrappedMessage::Encoding(index);
     return {};
+}
+
+//! False if \a field is none of those that do more than name a value.
+bool addRule(Format &format, const QString &field, Source source)
+{
+    if (field == resetField) {
+        format.resets.push_back({source});
+    } else if (field == whenField) {
+        format.required.push_back(source);
+    } else if (field == retriesField) {
+        source.decode = Source::Decode::Retries;
+        format.attempts.push_back(source);
+    } else if (field == "key"_L1 && !source.header.isEmpty()) {
+        format.key.push_back(source);
+    } else {
+        return false;
+    }
+    return true;
 }
 
 //! Returns what is wrong with \a line, and then leaves \a format as it is.
@@ -110,6 +132,8 @@ QString addMappingLine(Format &format, Wrapping &wrapping, const QString &line)
     if (value.startsWith(u"$.") || !jsonpointer::parse(source.pointer))
         return MappingTr::tr("\"%1\" is not a JSON Pointer, such as /error/message.").arg(value);
 
+    if (addRule(format, field, source))
+        return {};
     if (const auto found = std::ranges::find(wrappedFields, field, &WrappedField::first);
         found != wrappedFields.end()) {
         if (!source.header.isEmpty() || !(wrapping.*found->second).isEmpty())
@@ -136,7 +160,7 @@ QStringList mappingFieldNames()
         names << each.first;
     for (const EncodingField &each : encodingFields)
         names << each.first;
-    names << stripField;
+    names << retriesField << whenField << resetField << stripField;
     return names;
 }
 

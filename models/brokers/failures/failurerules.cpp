@@ -125,8 +125,10 @@ Failure readFormat(const Format &format, MessageFields &fields)
     }
     if (format.wrapping)
         readWrapper(failure, format, *format.wrapping, fields);
-    if (failure != Failure())
+    if (failure != Failure()) {
         failure.format = format.name;
+        failure.possibleSources = format.guessSources ? format.guessSources(fields.headers()) : QStringList();
+    }
     return failure;
 }
 
@@ -151,6 +153,7 @@ void fillGaps(Failure &failure, Failure other)
         failure.attempts = other.attempts;
     if (!failure.wrapped)
         failure.wrapped = std::move(other.wrapped);
+    failure.possibleSources += other.possibleSources;
     failure.lacksOriginal = !failure.wrapped && (failure.lacksOriginal || other.lacksOriginal);
 }
 
@@ -254,7 +257,9 @@ Failure readLayer(const std::optional<Format> &custom, const std::vector<Header>
     MessageFields fields(headers, payload);
     for (const auto &packing : failures::builtInPackings())
         fields.unpack(packing);
-    Failure failure = custom ? readFormat(*custom, fields) : Failure();
+    const auto isThere = [&fields](const failures::Source &source) { return !fields.bytes(source).isNull(); };
+    Failure failure
+        = custom && std::ranges::all_of(custom->required, isThere) ? readFormat(*custom, fields) : Failure();
     const auto formats = matchingFormats(fields, dlq);
     if (custom && isStale(failure, *custom, formats, headers, fields))
         failure = {};
@@ -294,6 +299,7 @@ struct FailureRules::Mapping
     std::optional<Format> custom = std::nullopt;
     bool keepsFailureData = false;
     QString digest = {};
+    QString text = {};
 };
 
 FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
@@ -302,6 +308,7 @@ FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
     if (const QString text = options.value(failureMappingOption); !text.trimmed().isEmpty()) {
         auto parsed = failures::parseMapping(text);
         mapping.custom = parsed.format;
+        mapping.text = text;
         std::ranges::stable_sort(parsed.lines, {}, [](const QString &line) { return line.section(u'=', 0, 0); });
         mapping.digest = QString::fromLatin1(
             QCryptographicHash::hash(parsed.lines.join(u'\n').toUtf8(), QCryptographicHash::Sha256).first(8).toHex());
@@ -314,6 +321,33 @@ FailureRules FailureRules::fromOptions(const QMap<QString, QString> &options)
 QString FailureRules::mappingDigest() const
 {
     return m_mapping ? m_mapping->digest : QString();
+}
+
+QString FailureRules::mappingText() const
+{
+    return m_mapping ? m_mapping->text : QString();
+}
+
+const Format *FailureRules::mapping() const
+{
+    return m_mapping && m_mapping->custom ? &*m_mapping->custom : nullptr;
+}
+
+std::optional<QByteArray> FailureRules::originalKey(const std::vector<Header> &headers) const
+{
+    MessageFields fields(headers, {});
+    const auto keyIn = [&fields](const Format &format) -> std::optional<QByteArray> {
+        for (const failures::Source &source : format.key) {
+            if (const QByteArrayView key = fields.bytes(source); !key.isNull() && fields.mayMatch(format))
+                return source.pointer.isEmpty() ? key.toByteArray()
+                                                : fields.text({source}, longestStatedError).toUtf8();
+        }
+        return std::nullopt;
+    };
+    auto key = mapping() ? keyIn(*mapping()) : std::nullopt;
+    for (auto format = failures::builtInFormats().begin(); !key && format != failures::builtInFormats().end(); ++format)
+        key = keyIn(*format);
+    return key;
 }
 
 QString FailureRules::mappingProblem(const QString &mapping)
@@ -382,8 +416,7 @@ QStringList FailureRules::strippedHeaders(const std::vector<Header> &headers) co
         return {};
     MessageFields fields(headers, {});
     QStringList patterns;
-    if (const auto *custom = m_mapping && m_mapping->custom ? &*m_mapping->custom : nullptr;
-        custom && (custom->oneOf.empty() || fields.lastIndexOf(*custom) >= 0))
+    if (const Format *custom = mapping(); custom && fields.mayMatch(*custom))
         patterns = custom->strip;
     for (const Format &format : failures::builtInFormats()) {
         if (fields.matches(format))
@@ -411,7 +444,7 @@ QStringList FailureRules::mappedState(const std::vector<Header> &headers, QByteA
                        .time = custom.time,
                        .attempts = custom.attempts};
     for (const failures::Source &source : failures::mappedSources(state)) {
-        if (!fields.bytes(source).isNull())
+        if (const QByteArrayView value = fields.bytes(source); !value.isNull() && value != "0" && value != R"("0")")
             names += source.header.isEmpty() ? source.pointer : source.header;
     }
     return names;

@@ -11,6 +11,10 @@
 
 namespace dlo {
 
+namespace failures {
+struct Format;
+}
+
 /*! Entry of BrokerEndpoint::options: the user's mapping, as "field = source" lines. docs/reference/failure-reasons.md
    lists the fields. A source is a header name, a JSON Pointer into the body, or "header#/pointer" for a header that
    holds JSON. */
@@ -32,6 +36,10 @@ public:
     [[nodiscard]] Failure read(const std::vector<Header> &headers, QByteArrayView payload,
                                const QString &dlq = {}) const;
     [[nodiscard]] QString mappingDigest() const; //!< empty without a custom mapping
+    [[nodiscard]] QString mappingText() const;
+    [[nodiscard]] const failures::Format *mapping() const; //!< null without one
+    //! The key that the headers record for the original. Empty for an original without a key.
+    [[nodiscard]] std::optional<QByteArray> originalKey(const std::vector<Header> &headers) const;
     //! DeadLetter::origin() with its route. On a worker, like read().
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const;
     //! False if read() certainly finds no wrapper. Does not parse the payload.

@@ -3,6 +3,7 @@
 
 #include "brokers/failures/messagefields.h"
 
+#include "brokers/failures/stacktrace.h"
 #include "json/jsonindex.h"
 #include "json/jsonpointer.h"
 
@@ -43,6 +44,13 @@ std::optional<JsonValue> descend(JsonValue value, const QString &pointer)
         value = elements[size_t(index)];
     }
     return value;
+}
+
+//! In an AMQP table, a number such as {"$int32":3} is tagged with its type.
+JsonValue withoutIntegerTag(const JsonValue &value)
+{
+    const bool isTagged = value.raw().startsWith(R"({"$int)") || value.raw().startsWith(R"({"$uint)");
+    return isTagged ? JsonMembers(value).inOrder().front().second : value;
 }
 
 QString plainText(const JsonValue &value)
@@ -98,16 +106,6 @@ QString tracedListenerCause(const QString &trace)
     return isWrapper ? cause.match(trace).captured(1) : QString();
 }
 
-//! Type and message: the first line that is not indented after the last stack frame, and all that follows it.
-std::pair<QString, QString> parseTraceback(const QString &traceback)
-{
-    static const QRegularExpression raised(uR"(^([\w.<>]+)(?:: |$))"_s, QRegularExpression::MultilineOption);
-    const auto match = raised.match(traceback, std::max<qsizetype>(traceback.lastIndexOf(u"\n  File "), 0));
-    if (!match.hasMatch())
-        return {{}, traceback.section(u'\n', -1)};
-    return {match.captured(1), traceback.sliced(match.capturedEnd())};
-}
-
 WrappedMessage::Encoding encodingOf(const JsonValue &value, std::optional<WrappedMessage::Encoding> stated)
 {
     return stated.value_or(value.isString() ? WrappedMessage::Encoding::String : WrappedMessage::Encoding::Json);
@@ -125,7 +123,10 @@ bool unwrapValue(const JsonValue &value, std::optional<WrappedMessage::Encoding>
         return false;
     if (stated != Base64)
         return true;
-    auto decoded = QByteArray::fromBase64Encoding(*bytes, QByteArray::AbortOnBase64DecodingErrors);
+    bytes->removeIf([](char c) { return c == '\n' || c == '\r'; });
+    const auto alphabet
+        = bytes->contains('-') || bytes->contains('_') ? QByteArray::Base64UrlEncoding : QByteArray::Base64Encoding;
+    auto decoded = QByteArray::fromBase64Encoding(*bytes, alphabet | QByteArray::AbortOnBase64DecodingErrors);
     bytes = *decoded;
     return bool(decoded);
 }
@@ -178,9 +179,9 @@ QString decodedText(const QString &text, Source::Decode decode)
     case Source::Decode::TracedListenerCause:
         return tracedListenerCause(text);
     case Source::Decode::TracebackType:
-        return parseTraceback(text).first;
+        return stacktrace::pythonException(text).first;
     case Source::Decode::TracebackMessage:
-        return parseTraceback(text).second;
+        return stacktrace::pythonException(text).second;
     case Source::Decode::BeforeColon:
         return text.left(text.indexOf(u':'));
     case Source::Decode::Text:
@@ -307,6 +308,8 @@ std::optional<WrappedMessage> MessageFields::wrapped(const Wrapping &wrapping)
         return std::nullopt;
     if (const auto body = wrapping.unpackHeaders ? json({}) : std::nullopt) {
         message.headers = wrapping.unpackHeaders(*body);
+        if (!message.headers)
+            return std::nullopt;
     } else if (!wrapping.headers.isEmpty()) {
         message.headers = wrapping.isMapped ? unwrapHeaders(member(wrapping.headers), wrapping.headerEncoding)
                                             : members({.pointer = wrapping.headers}, {});
@@ -371,7 +374,8 @@ std::optional<JsonValue> MessageFields::json(const Source &source)
     auto parsed = m_parsed.find(key);
     if (parsed == m_parsed.end())
         parsed = m_parsed.emplace(key, jsonread::JsonAnswer::read(text.toByteArray())).first;
-    return parsed->second ? descend(parsed->second->root(), source.pointer) : std::nullopt;
+    const auto found = parsed->second ? descend(parsed->second->root(), source.pointer) : std::nullopt;
+    return source.header.isEmpty() ? found : found.transform(withoutIntegerTag);
 }
 
 QString MessageFields::value(const Source &source)

@@ -38,6 +38,7 @@ public:
     [[nodiscard]] QByteArrayView bytes(const Source &source);
     //! The index of the last header by which \a format is recognised, or -1.
     [[nodiscard]] qsizetype lastIndexOf(const Format &format) const;
+    [[nodiscard]] const std::vector<Header> &headers() const { return m_headers; }
     [[nodiscard]] const std::vector<Header> &unpacked() const { return m_unpacked; }
 
 private:

@@ -45,6 +45,9 @@ Failure failureOf(const DeadLetter &letter, const LetterContext &context)
         else if (const QString sole = routed(route->exchange, route->routingKey);
                  !sole.isEmpty() && (source.isEmpty() || (death && source == death->queue)))
             source = sole;
+    } else if (!failure.possibleSources.isEmpty()) {
+        for (const QString &name : std::as_const(failure.possibleSources))
+            source = source.isEmpty() ? routed({}, name) : source;
     } else if (failure.format.isEmpty()) { // it was unroutable, and may have a binding by now
         source = routed(rowText(findEnvelope(rows, "exchange"_L1)), rowText(findEnvelope(rows, "routing_key"_L1)));
     }

@@ -8,10 +8,12 @@
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
 #include "brokers/failures/deathhistory.h"
+#include "brokers/failures/retrystate.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -34,10 +36,11 @@ public:
             return row && row->value ? QString::fromUtf8(*row->value) : QString();
         };
         m_arrival = {envelope("exchange"_L1), envelope("routing_key"_L1)};
-        m_original = item.origin.route ? item.origin.route : inferredOriginal();
+        m_history = failures::deathHistory(item.headers);
+        m_original = item.origin.route && !isRetryHop(*item.origin.route) ? item.origin.route : inferredOriginal();
         static const QRegularExpression retryAffix(
             uR"(^(retry|delay|wait)[._-]|[._-](retry|delay|wait)([._-]?\d\w*)?$)"_s);
-        m_retry = ownRetry(item.headers);
+        m_retry = ownRetry();
         if (m_retry && m_original && m_original->exchange.isEmpty()) // the retry queue returned it by name
             m_original = boundWith(QString(m_retry->routingKey).remove(retryAffix)).value_or(*m_original);
         m_firstKey = m_original ? m_original->routingKey : firstRoutingKey(item.headers);
@@ -101,6 +104,28 @@ private:
         return exchange && exchange->internal;
     }
 
+    //! The message took \a route to a queue other than the destination, and only waited there.
+    [[nodiscard]] bool isRetryHop(const OriginRoute &route) const
+    {
+        const auto tookIt = [&route](const DeadLettering &each) {
+            return each.exchange == route.exchange && each.routingKeys.value(0) == route.routingKey;
+        };
+        const auto isWait = [this](const DeadLettering &each) {
+            return each.reason == DeadLettering::Reason::Expired && each.queue != m_queue;
+        };
+        auto taken = m_history | std::views::filter(tookIt);
+        return !taken.empty() && std::ranges::all_of(taken, isWait)
+            && !reached(route.exchange, {route.routingKey}).queues.contains(m_queue);
+    }
+
+    //! On the default exchange, a key also leads to the queue of that name, or to a direct reply-to. A queue that has
+    //! existed may be declared again at any time, as delay queues are.
+    [[nodiscard]] bool mayNameQueue(const QString &key) const
+    {
+        return !reached({}, {key}).goesNowhere() || key.startsWith("amq."_L1)
+            || std::ranges::contains(m_history, key, &DeadLettering::queue) || m_original == OriginRoute{{}, key};
+    }
+
     //! An alternate exchange keeps exchange and key. An application that moves its own failures often keeps the key.
     [[nodiscard]] std::optional<OriginRoute> inferredOriginal() const
     {
@@ -113,10 +138,9 @@ private:
     }
 
     //! How the consumer itself published the message to a retry queue, probably with the key that it had received.
-    [[nodiscard]] std::optional<OriginRoute> ownRetry(const std::vector<Header> &headers) const
+    [[nodiscard]] std::optional<OriginRoute> ownRetry() const
     {
-        const auto history = failures::deathHistory(headers);
-        const DeadLettering first = history.empty() ? DeadLettering() : history.back();
+        const DeadLettering first = m_history.empty() ? DeadLettering() : m_history.back();
         const QString exchange = first.exchange.value_or(QString());
         if (first.reason != DeadLettering::Reason::Expired || first.queue == m_queue || exchange.isEmpty()
             || exchange == m_target.queue.deadLetterExchange)
@@ -151,9 +175,7 @@ private:
     [[nodiscard]] std::vector<PublishRoute> candidates() const
     {
         std::vector<PublishRoute> routes{{{}, m_queue}};
-        // On the default exchange, a key also leads to the queue of that name, or to a direct reply-to.
-        if (m_firstKey && reached({}, {*m_firstKey}).goesNowhere() && !m_firstKey->startsWith("amq."_L1)
-            && m_firstKey->toUtf8().size() <= maxNameBytes) {
+        if (m_firstKey && !mayNameQueue(*m_firstKey) && m_firstKey->toUtf8().size() <= maxNameBytes) {
             routes.push_back({{}, m_queue, m_firstKey});
             routes.insert(isBoundWithOriginalKey() ? routes.begin() : routes.end(), {{}, *m_firstKey, m_queue});
         }
@@ -216,8 +238,7 @@ private:
     //! A consumer that moves its failures itself, like Spring's, derives their key from the one that it received.
     [[nodiscard]] RepeatFailure whenRepublished(const PublishRoute &route) const
     {
-        // Celery publishes a retry with the exchange and key that it received, and does not know of the BCC.
-        if (route.bcc == m_queue && findHeader(m_headers, "task"_L1) && findHeader(m_headers, "lang"_L1))
+        if (route.bcc == m_queue && failures::retriesByReceivedRoute(m_headers)) // it does not know of the BCC
             return RepeatFailure::Unroutable;
         const bool wasRepublished
             = findHeader(m_headers, "x-original-routingKey"_L1) || !findHeader(m_headers, "x-death"_L1);
@@ -233,7 +254,8 @@ private:
 
     [[nodiscard]] RepeatFailure repeatFailure(const PublishRoute &route) const
     {
-        const bool mayMissRetry = m_retry && !m_retry->routingKey.endsWith(route.routingKey)
+        const bool mayMissRetry = m_retry
+            && (route.routingKey.isEmpty() || !m_retry->routingKey.endsWith(route.routingKey))
             && reached(m_retry->exchange, {route.routingKey}).goesNowhere();
         return std::max({whenDeadLettered(route), whenRepublished(route),
                          mayMissRetry ? RepeatFailure::Unchecked : RepeatFailure::SamePath});
@@ -243,6 +265,7 @@ private:
     const QString &m_queue;
     const Topology *m_topology; //!< null: unknown
     std::vector<Header> m_headers; //!< as exchanges see them
+    std::vector<DeadLettering> m_history;
     OriginRoute m_arrival; //!< in the DLQ
     std::optional<OriginRoute> m_original;
     std::optional<OriginRoute> m_retry;

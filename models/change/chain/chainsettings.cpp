@@ -7,6 +7,9 @@
 #include "change/exactstring.h"
 #include "change/pointerpath.h"
 
+#include <QDir>
+#include <QStandardPaths>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -28,6 +31,17 @@ QString ChainSettings::problem() const
     return has(DecoderId::LocalSchema) && schema.packed.isEmpty() ? tr("The schema decoder needs a file.") : QString();
 }
 
+QString ChainSettings::problemToSave() const
+{
+    if (!problem().isEmpty() || !has(DecoderId::Codec))
+        return problem();
+    const QString &program = codec.words.constFirst();
+    const QDir folder(codec.folder.isEmpty() ? QDir::homePath() : codec.folder);
+    const QString found
+        = QStandardPaths::findExecutable(program.contains(u'/') ? folder.absoluteFilePath(program) : program);
+    return found.isEmpty() ? tr("The codec “%1” was not found, or is not executable.").arg(program) : QString();
+}
+
 QByteArray ChainSettings::toJson() const
 {
     const auto text = [](const QString &value) { return exactstring::quoted(value.toUtf8()); };
@@ -42,7 +56,7 @@ QByteArray ChainSettings::toJson() const
             + (codec.isSecret ? "true}" : "false}");
     if (has(DecoderId::LocalSchema))
         json += R"(,"schema":{"file":)" + text(schema.file) + R"(,"type":)" + text(schema.type) + R"(,"packed":)"
-            + exactstring::quoted(schema.packed.toBase64()) + '}';
+            + exactstring::quoted(schema.packed.toBase64()) + R"(,"ids":)" + list(schema.ids) + '}';
     return json + "}\n";
 }
 
@@ -70,7 +84,7 @@ std::optional<ChainSettings> ChainSettings::fromJson(const QByteArray &json)
     ChainSettings settings{
         .codec = {list(at("codec.command")), text(at("codec.folder")), document->token(at("codec.secret")) != "false"},
         .schema = {text(at("schema.file")), text(at("schema.type")),
-                   QByteArray::fromBase64(text(at("schema.packed")).toLatin1())}};
+                   QByteArray::fromBase64(text(at("schema.packed")).toLatin1()), list(at("schema.ids"))}};
     for (const QString &name : list(at("decoders"))) {
         const auto id = decoder::named(name);
         if (!id)

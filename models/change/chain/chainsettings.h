@@ -20,6 +20,7 @@ struct ChainSettings
     [[nodiscard]] QStringList stepNames() const;
     //! Why they cannot be used; empty if they can.
     [[nodiscard]] QString problem() const;
+    [[nodiscard]] QString problemToSave() const; //!< the same, or that the codec's program does not exist
 
     [[nodiscard]] QByteArray toJson() const;
     //! Nothing: damaged, or of a newer version.

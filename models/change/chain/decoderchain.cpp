@@ -7,6 +7,8 @@
 #include "change/chain/encryptedvalue.h"
 #include "change/chain/externalcodec.h"
 #include "change/chain/keyring.h"
+#include "change/chain/schemamatch.h"
+#include "payload/decode/registrycodec.h"
 
 namespace dlo {
 
@@ -65,6 +67,7 @@ DecoderChain::DecoderChain(ChainSettings settings, std::shared_ptr<KeyRing> keys
     : m_settings(std::move(settings))
     , m_keys(std::move(keys))
     , m_codec(std::make_shared<ExternalCodec>(m_settings.codec))
+    , m_match(std::make_shared<SchemaMatch>(m_settings.schema))
     , m_fault(std::move(fault))
 { }
 
@@ -74,50 +77,110 @@ bool DecoderChain::mayDecrypt() const
         || (m_settings.has(DecoderId::Codec) && m_settings.codec.isSecret);
 }
 
-DecodeOptions DecoderChain::optionsFor(DecoderId id, const HeaderValues &headers) const
+QString DecoderChain::schemaConflict() const
 {
-    DecodeOptions options{.isOfQueue = true};
+    return m_match->conflict();
+}
+
+QString DecoderChain::lastFailure() const
+{
+    const QMutexLocker lock(&m_mutex);
+    return m_lastFailure;
+}
+
+std::unexpected<Refusal> DecoderChain::failure(const QString &sentence) const
+{
+    const QMutexLocker lock(&m_mutex);
+    m_lastFailure = sentence;
+    return std::unexpected(Refusal{.code = Refusal::Code::DecoderFailed, .detail = sentence});
+}
+
+std::vector<Secret> DecoderChain::keys() const
+{
+    return m_keys ? m_keys->keys() : std::vector<Secret>();
+}
+
+DecodeOptions DecoderChain::optionsFor(DecoderId id, const SchemaContext &message) const
+{
+    DecodeOptions options{.isOfQueue = true, .base64 = message.spelling.payload};
     if (id == DecoderId::LocalSchema)
         options.schema = m_settings.schema.packed;
     else if (id == DecoderId::Codec)
-        options.transform = std::make_shared<RepeatableTransform>(std::make_unique<CodecOfMessage>(m_codec, headers));
+        options.transform
+            = std::make_shared<RepeatableTransform>(std::make_unique<CodecOfMessage>(m_codec, message.headers));
     else if (id == DecoderId::Decrypt)
-        options.transform = std::make_shared<RepeatableTransform>(
-            std::make_unique<Decryption>(m_keys ? m_keys->keys() : std::vector<Secret>()));
+        options.transform
+            = std::make_shared<RepeatableTransform>(std::make_unique<Decryption>(keys(), message.spelling.cipherText));
     return options;
 }
 
-std::expected<void, Refusal> DecoderChain::pushOnto(DecoderStack &stack, const HeaderValues &headers) const
+std::expected<void, Refusal> DecoderChain::push(DecoderStack &stack, DecoderId id, const SchemaContext &message) const
 {
-    using Code = DecodeProblem::Code;
-    if (!m_fault.isEmpty())
-        return std::unexpected(Refusal{.code = Refusal::Code::DecoderFailed, .detail = m_fault});
-    const auto push = [&](DecoderId id, bool isOptional) -> std::expected<void, Refusal> {
-        const auto pushed = stack.push(id, optionsFor(id, headers));
-        if (pushed && stack.layers().back().decoded.cutAtLimit)
-            return std::unexpected(Refusal{.code = Refusal::Code::PayloadTooLarge});
-        if (pushed || (isOptional && pushed.error().code == Code::NotThis))
+    const auto pushed = stack.push(id, optionsFor(id, message));
+    if (pushed && stack.layers().back().decoded.cutAtLimit)
+        return std::unexpected(Refusal{.code = Refusal::Code::PayloadTooLarge});
+    if (pushed)
+        return {};
+    if (pushed.error().code == DecodeProblem::Code::TransformFailed)
+        return failure(pushed.error().expected);
+    return std::unexpected(Refusal{.code = Refusal::Code::NotInQueueFormat, .detail = decoder::nameOf(id)});
+}
+
+//! A payload that names its schema is read with the registry's, unless the file is known to be that schema.
+std::expected<void, Refusal> DecoderChain::pushSchema(DecoderStack &stack, const SchemaContext &message) const
+{
+    DecoderStack framed = stack;
+    const bool hasPrefix = !stack.layers().empty() && stack.layers().back().id == DecoderId::Confluent;
+    if (hasPrefix)
+        framed.pop();
+    const bool mayNameSchema = hasPrefix || !m_settings.schema.type.isEmpty() || registry::isInHeader(message);
+    if (const auto id = mayNameSchema ? registry::idOf(framed.bytes(), message) : std::nullopt;
+        id && !m_settings.schema.ids.contains(QString::fromLatin1(id->toText()))) {
+        const auto schema = registry::resolve(framed.bytes(), message);
+        if (schema && framed.push(DecoderId::Registry, {.schema = *schema, .isOfQueue = true})
+            && !framed.layers().back().decoded.cutAtLimit) {
+            stack = framed;
             return {};
-        if (pushed.error().code == Code::TransformFailed)
-            return std::unexpected(Refusal{.code = Refusal::Code::DecoderFailed, .detail = pushed.error().expected});
-        return std::unexpected(Refusal{.code = Refusal::Code::NotInQueueFormat, .detail = decoder::nameOf(id)});
+        }
+    }
+    if (const QString objection = m_match->objection(stack, message); !objection.isEmpty())
+        return failure(objection);
+    return push(stack, DecoderId::LocalSchema, message);
+}
+
+//! What has been decrypted may have encrypted fields of its own.
+std::expected<void, Refusal> DecoderChain::decryptFields(DecoderStack &stack, const SchemaContext &message) const
+{
+    const auto mayBeEncrypted = [this](const QByteArray &bytes) {
+        return (EncryptedValue::mayBeIn(bytes) && (EncryptedValue::ofJwe(bytes) || jsontext::validate(bytes)))
+            || (EncryptedValue::mayBeUnmarkedIn(bytes) && Decryption(keys()).opensAnyOf(bytes));
     };
-    std::expected<void, Refusal> result;
-    for (const DecoderId id : m_settings.steps)
-        result = result.and_then(std::bind_front(push, id, false));
-    // What has been decrypted may have encrypted fields of its own.
-    while (result && EncryptedValue::mayBeIn(stack.bytes())
-           && (EncryptedValue::ofJwe(stack.bytes()) || jsontext::validate(stack.bytes()))) {
-        const std::size_t depth = stack.layers().size();
-        const QStringList closed = depth == 0 ? QStringList() : stack.layers().back().decoded.encryptedFields;
-        result = push(DecoderId::Decrypt, true);
-        if (stack.layers().size() == depth)
-            break;
+    while (mayBeEncrypted(stack.bytes())) {
+        const QStringList closed
+            = stack.layers().empty() ? QStringList() : stack.layers().back().decoded.encryptedFields;
+        if (auto pushed = push(stack, DecoderId::Decrypt, message); !pushed) {
+            const bool hasNone = pushed.error().code == Refusal::Code::NotInQueueFormat
+                && stack.layers().size() < DecoderStack::maxLayers;
+            return hasNone ? std::expected<void, Refusal>() : pushed;
+        }
         if (const Decoded &top = stack.layers().back().decoded; !top.isDecrypted && top.encryptedFields == closed) {
             stack.pop();
             break;
         }
     }
+    return {};
+}
+
+std::expected<void, Refusal> DecoderChain::pushOnto(DecoderStack &stack, const SchemaContext &message) const
+{
+    if (!m_fault.isEmpty())
+        return failure(m_fault);
+    std::expected<void, Refusal> result;
+    for (const DecoderId id : m_settings.steps) {
+        result = result.and_then(
+            [&] { return id == DecoderId::LocalSchema ? pushSchema(stack, message) : push(stack, id, message); });
+    }
+    result = result.and_then([&] { return decryptFields(stack, message); });
     if (stack.plainText() || (isAutomatic() && (!result || stack.has(DecoderId::Decrypt)))) // the key may follow
         m_hasDecrypted = true;
     return result;

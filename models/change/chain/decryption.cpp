@@ -20,17 +20,32 @@ struct EncryptedField
     bool isText = false; //!< \c shown is its content as a string
 };
 
-std::optional<EncryptedValue> wholePayload(QByteArrayView bytes, const std::expected<JsonIndex, JsonError> &json)
+//! One that a key opens, or else one that is marked as encrypted.
+std::optional<EncryptedValue> encryptedValueAt(const JsonIndex &json, JsonIndex::Token token,
+                                               std::span<const Secret> keys)
 {
-    return json ? EncryptedValue::ofJson(*json, 0)
-                : EncryptedValue::ofJwe(bytes).or_else([bytes] { return EncryptedValue::ofBytes(bytes); });
+    const auto marked = EncryptedValue::ofJson(json, token);
+    if (marked && EncryptedValue(*marked).decrypt(keys))
+        return marked;
+    auto opened = EncryptedValue::openedJson(json, token, keys);
+    return opened ? opened : marked;
+}
+
+std::optional<EncryptedValue> wholePayload(QByteArrayView bytes, const std::expected<JsonIndex, JsonError> &json,
+                                           std::span<const Secret> keys)
+{
+    if (json)
+        return encryptedValueAt(*json, 0, keys);
+    return EncryptedValue::ofJwe(bytes).or_else([&] { return EncryptedValue::openedBytes(bytes, keys); }).or_else([&] {
+        return EncryptedValue::openedText(bytes.toByteArray(), keys);
+    });
 }
 
 std::vector<EncryptedField> encryptedFields(const JsonIndex &json, std::span<const Secret> keys)
 {
     std::vector<EncryptedField> fields;
     for (JsonIndex::Token token = 1; token < json.count() && fields.size() <= Decryption::maxFields; ++token) {
-        auto value = json.isName(token) ? std::nullopt : EncryptedValue::ofJson(json, token);
+        auto value = json.isName(token) ? std::nullopt : encryptedValueAt(json, token, keys);
         if (!value)
             continue;
         const auto plain = value->decrypt(keys);
@@ -45,9 +60,17 @@ std::vector<EncryptedField> encryptedFields(const JsonIndex &json, std::span<con
     return fields;
 }
 
-EncodeResult encryptAgain(const EncryptedValue &value, const QByteArray &plain)
+Base64Style styleOf(const std::vector<EncryptedField> &fields)
 {
-    if (auto encrypted = value.encrypt(plain))
+    Base64Style style;
+    for (const EncryptedField &field : fields)
+        style = style.orElse(field.value.style());
+    return style;
+}
+
+EncodeResult encryptAgain(const EncryptedValue &value, const QByteArray &plain, const Base64Style &style)
+{
+    if (auto encrypted = value.encrypt(plain, style))
         return *std::move(encrypted);
     return Transform::failure(Decryption::tr("The payload could not be encrypted. Fields that are stored beside the "
                                              "cipher text must stay first and unchanged."));
@@ -83,7 +106,8 @@ bool isExposed(const QByteArray &secret, const QByteArray &before, const QByteAr
     return secret.size() > 2 && isNew(secret);
 }
 
-EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, const std::vector<EncryptedField> &fields)
+EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, const std::vector<EncryptedField> &fields,
+                           const Base64Style &style)
 {
     const auto moved = [&before](const EncryptedField &field) {
         return Transform::failure(Decryption::tr("The encrypted field %1 cannot be moved, copied or removed.")
@@ -107,7 +131,8 @@ EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, cons
         auto again = value == field.shown
             ? EncodeResult(before.value(field.token).toByteArray())
             : encryptAgain(field.value,
-                           field.isText && after.isString(*now) ? exactstring::unescape(value) : value.toByteArray());
+                           field.isText && after.isString(*now) ? exactstring::unescape(value) : value.toByteArray(),
+                           styleOf(fields).orElse(style));
         if (!again)
             return again;
         encrypted.emplace(*now, *std::move(again));
@@ -122,16 +147,22 @@ EncodeResult encryptFields(const JsonIndex &before, const JsonIndex &after, cons
 
 } // namespace
 
-Decryption::Decryption(std::vector<Secret> keys)
+Decryption::Decryption(std::vector<Secret> keys, const Base64Style &style)
     : m_keys(std::move(keys))
+    , m_style(style)
 { }
+
+bool Decryption::opensAnyOf(QByteArrayView bytes) const
+{
+    return !m_keys.empty() && bytes.isValidUtf8() && decode(bytes).value_or(Decoded()).isDecrypted;
+}
 
 DecodeResult Decryption::decode(QByteArrayView bytes) const
 {
     const auto json = JsonIndex::ofView(bytes);
-    if (auto whole = wholePayload(bytes, json); whole || !json) {
+    if (auto whole = wholePayload(bytes, json, m_keys); whole || !json) {
         if (auto plain = whole ? whole->decrypt(m_keys) : std::nullopt)
-            return Decoded{.bytes = *std::move(plain), .isDecrypted = true};
+            return Decoded{.bytes = *std::move(plain), .isDecrypted = true, .cipherTextStyle = whole->style()};
         return failure(m_keys.empty() ? tr("The payload is encrypted, and there is no decryption key.")
                                       : tr("No key decrypts the payload. It may also be damaged."));
     }
@@ -151,20 +182,21 @@ DecodeResult Decryption::decode(QByteArrayView bytes) const
     return Decoded{.bytes = spliced(*json, opened),
                    .isDecrypted = !opened.empty(),
                    .encryptedFields = closed,
-                   .decryptedFields = decrypted};
+                   .decryptedFields = decrypted,
+                   .cipherTextStyle = styleOf(fields)};
 }
 
 EncodeResult Decryption::encode(QByteArrayView edited, QByteArrayView original) const
 {
     const auto before = JsonIndex::ofView(original);
-    if (auto whole = wholePayload(original, before); whole || !before) {
-        return whole && whole->decrypt(m_keys) ? encryptAgain(*whole, edited.toByteArray())
+    if (auto whole = wholePayload(original, before, m_keys); whole || !before) {
+        return whole && whole->decrypt(m_keys) ? encryptAgain(*whole, edited.toByteArray(), m_style)
                                                : std::unexpected(DecodeProblem{.code = DecodeProblem::Code::OneWay});
     }
     const auto after = JsonIndex::ofView(edited);
     if (!after)
         return std::unexpected(DecodeProblem{.code = DecodeProblem::Code::NotJson, .offset = after.error().offset});
-    return encryptFields(*before, *after, encryptedFields(*before, m_keys));
+    return encryptFields(*before, *after, encryptedFields(*before, m_keys), m_style);
 }
 
 } // namespace dlo

@@ -19,7 +19,11 @@ class Decryption final : public Transform
 public:
     static constexpr std::size_t maxFields = 1000;
 
-    explicit Decryption(std::vector<Secret> keys);
+    //! \a style: that of the queue's other encrypted values.
+    explicit Decryption(std::vector<Secret> keys, const Base64Style &style = {});
+
+    //! Whether a key opens \a bytes, which are text, or any of their fields.
+    [[nodiscard]] bool opensAnyOf(QByteArrayView bytes) const;
 
     [[nodiscard]] DecodeResult decode(QByteArrayView bytes) const override;
     //! Fields that were not edited keep their bytes.
@@ -27,6 +31,7 @@ public:
 
 private:
     std::vector<Secret> m_keys;
+    Base64Style m_style;
 };
 
 } // namespace dlo

@@ -5,12 +5,13 @@
 
 #include "change/exactstring.h"
 #include "change/jsonsplice.h"
-#include "change/pointerpath.h"
 #include "payload/decode/decoder.h"
 #include "core/needle.h"
 #include "json/jsontext.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <cctype>
 #include <QRegularExpression>
 #include <QSet>
@@ -29,41 +30,65 @@ bool isBase64UrlText(std::string_view text)
     return std::ranges::all_of(text, [](uchar c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; });
 }
 
-//! How an envelope writes its bytes.
-struct ByteSpelling
-{
-    bool isHex = false;
-    QByteArray::Base64Options base64 = {};
-
-    [[nodiscard]] static ByteSpelling of(const QByteArrayList &texts)
-    {
-        const QByteArray all = texts.join();
-        const bool isPadded = std::ranges::all_of(texts, [](const QByteArray &text) { return text.size() % 4 == 0; });
-        const bool isUrl
-            = all.contains('-') || all.contains('_') || (!isPadded && isBase64UrlText(QByteArrayView(all)));
-        ByteSpelling spelling{.isHex = std::ranges::all_of(all, [](uchar c) { return std::isxdigit(c) != 0; })};
-        spelling.base64.setFlag(QByteArray::Base64UrlEncoding, isUrl)
-            .setFlag(QByteArray::OmitTrailingEquals, !isPadded);
-        return spelling;
-    }
-    [[nodiscard]] QByteArray read(const QByteArray &text) const
-    {
-        return isHex ? QByteArray::fromHex(text) : QByteArray::fromBase64(text, base64);
-    }
-    [[nodiscard]] QByteArray write(const QByteArray &bytes) const
-    {
-        return isHex ? bytes.toHex() : bytes.toBase64(base64);
-    }
-};
-
-//! The first of \a names that is a string. 0: none.
+//! The first of \a names, in any case, that is a string. 0: none.
 JsonIndex::Token stringMember(const JsonIndex &json, JsonIndex::Token object, std::initializer_list<QByteArray> names)
 {
-    for (const QByteArray &name : names) {
-        if (const auto value = pointerpath::find(json, {&name, 1}, object); value && json.isString(*value))
-            return *value;
+    JsonIndex::Token found = 0;
+    for (const auto *wanted = names.begin(); wanted != names.end() && found == 0 && json.isObject(object); ++wanted) {
+        json.forEach(object, [&](JsonIndex::Token name, JsonIndex::Token value) {
+            if (json.isString(value)
+                && json.token(name).sliced(1).chopped(1).compare(*wanted, Qt::CaseInsensitive) == 0)
+                found = value;
+            return found == 0;
+        });
     }
-    return 0;
+    return found;
+}
+
+//! The members of \a object, apart from those that \a isLeftOut takes by their value. Empty: none.
+QByteArray membersWithout(const JsonIndex &json, JsonIndex::Token object,
+                          const std::function<bool(JsonIndex::Token name, JsonIndex::Token value)> &isLeftOut)
+{
+    QByteArrayList members;
+    json.forEach(object, [&](JsonIndex::Token name, JsonIndex::Token value) {
+        if (!isLeftOut(name, value))
+            members += json.token(name).toByteArray().append(':').append(json.value(value));
+        return true;
+    });
+    return members.isEmpty() ? QByteArray() : members.join(',').prepend('{').append('}');
+}
+
+bool isAboutEncryption(QByteArrayView quotedName)
+{
+    static const QRegularExpression names(
+        uR"re(\A"(iv|nonce|(auth_?)?tag|encrypted(data)?|cipher_?text|content|data|kid|key_?(id|version)|alg(orithm)?|enc|v)"\z)re"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return QString::fromUtf8(quotedName).contains(names);
+}
+
+bool isCipherLetter(char c)
+{
+    return std::isalnum(uchar(c)) != 0 || QByteArrayView("+/-_=\\").contains(c);
+}
+
+//! Puts texts in place of the string \a members of \a object.
+auto memberWriter(const JsonIndex &json, JsonIndex::Token object, const QList<JsonIndex::Token> &members)
+{
+    return [envelope = json.value(object).toByteArray(), object, members](const QByteArrayList &texts) {
+        Splices splices;
+        for (qsizetype i = 0; i < members.size(); ++i)
+            splices.emplace(members[i] - object, exactstring::quoted(texts[i]));
+        const auto index = JsonIndex::of(envelope);
+        return index ? spliced(*index, splices) : QByteArray();
+    };
+}
+
+QByteArrayList textsOf(const JsonIndex &json, const QList<JsonIndex::Token> &strings)
+{
+    QByteArrayList texts;
+    for (const JsonIndex::Token token : strings)
+        texts += exactstring::unescape(json.token(token));
+    return texts;
 }
 
 //! The tag follows the cipher text.
@@ -98,13 +123,23 @@ bool EncryptedValue::mayBeIn(QByteArrayView payload)
             return true;
         at = text.find("eyJ", at + token.size());
     }
-    static const Needle ivMember(R"("iv")", Needle::Case::Exact);
-    static const Needle nonceMember(R"("nonce")", Needle::Case::Exact);
-    const bool hasIv = ivMember.isIn(payload) || nonceMember.isIn(payload) || text.contains(R"(\"iv\")")
-        || text.contains(R"(\"nonce\")");
-    return hasIv
-        && (text.contains("\"encrypted") || text.contains("\"cipher") || text.contains("ag\"")
-            || text.contains(R"(ag\")"));
+    const auto isIn = [payload](const Needle &needle) { return needle.isIn(payload); };
+    using enum Needle::Case;
+    static const std::array nonces{Needle(R"("iv")", Ascii), Needle(R"("nonce")", Ascii), Needle(R"(\"iv\")", Ascii),
+                                   Needle(R"(\"nonce\")", Ascii)};
+    static const std::array others{Needle("\"encrypted", Ascii), Needle("\"cipher", Ascii), Needle("ag\"", Ascii),
+                                   Needle(R"(ag\")", Ascii)};
+    return std::ranges::any_of(nonces, isIn) && std::ranges::any_of(others, isIn);
+}
+
+bool EncryptedValue::mayBeUnmarkedIn(QByteArrayView payload)
+{
+    constexpr int lettersOfTag = 22;
+    int run = 0;
+    return std::ranges::any_of(payload, [&run](char c) {
+        run = isCipherLetter(c) ? run + 1 : 0;
+        return run == lettersOfTag;
+    });
 }
 
 std::optional<EncryptedValue> EncryptedValue::ofJwe(QByteArrayView text)
@@ -113,16 +148,17 @@ std::optional<EncryptedValue> EncryptedValue::ofJwe(QByteArrayView text)
         = text.trimmed().startsWith('e') ? text.trimmed().toByteArray().split('.') : QByteArrayList();
     if (parts.size() != 5)
         return std::nullopt;
-    const ByteSpelling spelling{.base64 = jweBase64};
-    const auto header = JsonIndex::of(spelling.read(parts[0]));
+    const auto read = [&parts](qsizetype i) { return QByteArray::fromBase64(parts[i], jweBase64); };
+    const auto header = JsonIndex::of(read(0));
     if (!header
         || stringMember(*header, 0, {"enc"_ba})
             == 0) // no key opens the other algorithms, but they are encrypted all the same
         return std::nullopt;
-    EncryptedValue value({spelling.read(parts[2]), spelling.read(parts[3]), spelling.read(parts[4]), parts[0]},
-                         [spelling, wrappedKey = parts[1]](const AesGcmMessage &message) {
-                             return QByteArrayList{message.associatedData, wrappedKey, spelling.write(message.nonce),
-                                                   spelling.write(message.cipherText), spelling.write(message.tag)}
+    EncryptedValue value({read(2), read(3), read(4), parts[0]},
+                         [wrappedKey = parts[1]](const AesGcmMessage &message, const Base64Style &) {
+                             return QByteArrayList{
+                                 message.associatedData, wrappedKey, message.nonce.toBase64(jweBase64),
+                                 message.cipherText.toBase64(jweBase64), message.tag.toBase64(jweBase64)}
                                  .join('.');
                          });
     value.m_isDeflated = header->token(stringMember(*header, 0, {"zip"_ba})) == R"("DEF")";
@@ -140,8 +176,9 @@ std::optional<EncryptedValue> EncryptedValue::ofJson(const JsonIndex &json, Json
     const auto inner = JsonIndex::of(text);
     auto found = inner ? ofEnvelope(*inner, 0) : ofJwe(text);
     if (found)
-        found->m_write
-            = [write = found->m_write](const AesGcmMessage &message) { return exactstring::quoted(write(message)); };
+        found->m_write = [write = found->m_write](const AesGcmMessage &message, const Base64Style &style) {
+            return exactstring::quoted(write(message, style));
+        };
     return found;
 }
 
@@ -151,72 +188,158 @@ std::optional<EncryptedValue> EncryptedValue::ofEnvelope(const JsonIndex &json, 
     if (iv == 0)
         return std::nullopt;
     const auto tag = stringMember(json, object, {"authTag"_ba, "auth_tag"_ba, "tag"_ba});
-    const auto named = stringMember(
-        json, object, {"encrypted"_ba, "encryptedData"_ba, "ciphertext"_ba, "cipherText"_ba, "cipher_text"_ba});
+    const auto named
+        = stringMember(json, object, {"encrypted"_ba, "encryptedData"_ba, "ciphertext"_ba, "cipher_text"_ba});
     const auto data = named == 0 && tag != 0 ? stringMember(json, object, {"content"_ba, "data"_ba}) : named;
-    const auto textOf = [&json](JsonIndex::Token token) {
-        return token == 0 ? QByteArray() : exactstring::unescape(json.token(token));
-    };
-    const auto spelling = ByteSpelling::of({textOf(iv), textOf(data), textOf(tag)});
-    const QByteArray nonce = spelling.read(textOf(iv));
-    const QByteArray tagBytes = spelling.read(textOf(tag));
-    if (data == 0 || (named == 0 && tagBytes.size() != AesGcmMessage::tagSize)
+    const auto members = tag == 0 ? QList{iv, data} : QList{iv, data, tag};
+    auto readings = data == 0 ? std::vector<CipherTexts>() : CipherTexts::readingsOf(textsOf(json, members));
+    if (readings.empty() && named != 0) // damaged, but encrypted all the same
+        readings = CipherTexts::readingsOf(textsOf(json, {iv, iv}));
+    if (readings.empty())
+        return std::nullopt;
+    const CipherTexts &texts = readings.front();
+    const QByteArray nonce = texts.parts().constFirst();
+    const QByteArray tagBytes = texts.parts().value(2);
+    if ((named == 0 && tagBytes.size() != AesGcmMessage::tagSize)
         || (nonce.size() != AesGcmMessage::usualNonceSize && nonce.size() != longIvSize))
         return std::nullopt;
-    const auto write = [=, envelope = json.value(object).toByteArray()](const AesGcmMessage &message) {
-        const auto quoted = [&spelling](const QByteArray &bytes) { return exactstring::quoted(spelling.write(bytes)); };
-        Splices members{{iv - object, quoted(message.nonce)},
-                        {data - object, quoted(message.cipherText + (tag == 0 ? message.tag : QByteArray()))}};
-        if (tag != 0)
-            members.emplace(tag - object, quoted(message.tag));
-        return spliced(*JsonIndex::of(envelope), members);
+    const auto write = [texts, tag, join = memberWriter(json, object, members)](const AesGcmMessage &message,
+                                                                                const Base64Style &style) {
+        return join(texts.write(tag == 0 ? QByteArrayList{message.nonce, message.cipherText + message.tag}
+                                         : QByteArrayList{message.nonce, message.cipherText, message.tag},
+                                style));
     };
-    EncryptedValue value(withTrailingTag(nonce, spelling.read(textOf(data)) + tagBytes), write);
-    value.m_envelope = json.value(object).toByteArray();
+    EncryptedValue value(withTrailingTag(nonce, texts.parts().at(1) + tagBytes), write);
+    value.m_style = texts.style();
+    value.m_plainMembers = membersWithout(json, object, [&json](JsonIndex::Token name, JsonIndex::Token member) {
+        return !json.isContainer(member) && isAboutEncryption(json.token(name));
+    });
     value.m_isField = object != 0;
     return value;
 }
 
 QByteArray EncryptedValue::plainMembers(QByteArrayView payload)
 {
-    static const QRegularExpression ofEncryption(
-        uR"re(\A"(iv|nonce|(auth_?)?tag|encrypted(data)?|cipher_?text|content|data|kid|key_?(id|version)|alg(orithm)?|enc|v)"\z)re"_s,
-        QRegularExpression::CaseInsensitiveOption);
     const auto json = JsonIndex::ofView(payload);
-    if (!json || !json->isObject(0) || !ofEnvelope(*json, 0))
-        return {};
-    QByteArrayList members;
-    json->forEach(0, [&](JsonIndex::Token name, JsonIndex::Token value) {
-        if (json->isContainer(value) || !QString::fromUtf8(json->token(name)).contains(ofEncryption))
-            members += json->token(name).toByteArray().append(':').append(json->value(value));
-        return true;
-    });
-    return members.isEmpty() ? QByteArray() : members.join(',').prepend('{').append('}');
+    const auto envelope = json && json->isObject(0) ? ofEnvelope(*json, 0) : std::nullopt;
+    return envelope ? envelope->m_plainMembers : QByteArray();
 }
 
 bool EncryptedValue::hasPlainMembers(QByteArrayView payload)
 {
     const auto json = JsonIndex::ofView(payload);
     for (JsonIndex::Token token = 0; json && token < json->count(); ++token) {
-        if (const auto value = ofJson(*json, token); value && !plainMembers(value->m_envelope).isEmpty())
+        if (const auto value = ofJson(*json, token); value && !value->m_plainMembers.isEmpty())
             return true;
     }
     return false;
 }
 
-std::optional<EncryptedValue> EncryptedValue::ofBytes(QByteArrayView bytes)
+std::optional<EncryptedValue> EncryptedValue::openedBytes(QByteArrayView bytes, std::span<const Secret> keys)
 {
-    constexpr qsizetype nonceSize = AesGcmMessage::usualNonceSize;
-    if (bytes.size() < nonceSize + AesGcmMessage::tagSize)
+    const QByteArrayList parts{bytes.toByteArray()};
+    for (const CipherLayout &layout : CipherLayout::fitting(parts)) {
+        EncryptedValue value(layout.read(parts), [layout](const AesGcmMessage &message, const Base64Style &) {
+            return layout.write(message).constFirst();
+        });
+        if (EncryptedValue(value).decrypt(keys))
+            return value;
+    }
+    return std::nullopt;
+}
+
+std::optional<EncryptedValue> EncryptedValue::opened(const QByteArrayList &texts, const Joiner &join,
+                                                     std::span<const Secret> keys)
+{
+    for (const CipherTexts &reading : CipherTexts::readingsOf(texts)) {
+        for (const CipherLayout &layout : CipherLayout::fitting(reading.parts())) {
+            EncryptedValue value(layout.read(reading.parts()),
+                                 [=](const AesGcmMessage &message, const Base64Style &style) {
+                                     return join(reading.write(layout.write(message), style));
+                                 });
+            value.m_style = reading.style();
+            if (EncryptedValue(value).decrypt(keys))
+                return value;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<EncryptedValue> EncryptedValue::openedText(const QByteArray &text, std::span<const Secret> keys)
+{
+    if (keys.empty() || !mayBeUnmarkedIn(text) || !text.isValidUtf8())
         return std::nullopt;
-    return EncryptedValue(
-        withTrailingTag(bytes.first(nonceSize).toByteArray(), bytes.sliced(nonceSize).toByteArray()),
-        [](const AesGcmMessage &message) -> QByteArray { return message.nonce + message.cipherText + message.tag; });
+    if (auto whole = opened({text}, [](const QByteArrayList &texts) { return texts.constFirst(); }, keys))
+        return whole;
+    for (const QByteArray &separator : {":"_ba, "."_ba, "|"_ba, "$"_ba, ";"_ba, ","_ba, "--"_ba}) {
+        QByteArrayList texts;
+        qsizetype end = text.size();
+        // The last one, two and three pieces.
+        while (texts.size() < 3 && end > 0 && text.contains(separator)) {
+            const qsizetype found = text.first(end).lastIndexOf(separator);
+            const qsizetype start = found < 0 ? 0 : found + separator.size();
+            texts.prepend(text.sliced(start, end - start));
+            const auto join = [prefix = text.first(start), separator](const QByteArrayList &written) -> QByteArray {
+                return prefix + written.join(separator);
+            };
+            if (auto value = opened(texts, join, keys))
+                return value;
+            end = found;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<EncryptedValue> EncryptedValue::openedObject(const JsonIndex &json, JsonIndex::Token object,
+                                                           std::span<const Secret> keys)
+{
+    constexpr qsizetype mostMembers = 6;
+    QList<JsonIndex::Token> strings;
+    json.forEach(object, [&](JsonIndex::Token, JsonIndex::Token value) {
+        if (json.isString(value) && std::ranges::all_of(json.token(value).sliced(1).chopped(1), isCipherLetter))
+            strings += value;
+        return strings.size() <= mostMembers;
+    });
+    for (unsigned chosen = 1; strings.size() <= mostMembers && chosen < 1U << unsigned(strings.size()); ++chosen) {
+        if (std::popcount(chosen) != 2 && std::popcount(chosen) != 3)
+            continue;
+        QList<JsonIndex::Token> members;
+        for (qsizetype i = 0; i < strings.size(); ++i) {
+            if ((chosen >> unsigned(i) & 1U) != 0)
+                members += strings[i];
+        }
+        if (auto value = opened(textsOf(json, members), memberWriter(json, object, members), keys)) {
+            value->m_plainMembers = membersWithout(json, object, [&](JsonIndex::Token name, JsonIndex::Token member) {
+                return members.contains(member) || (!json.isContainer(member) && isAboutEncryption(json.token(name)));
+            });
+            value->m_isField = true;
+            return value;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<EncryptedValue> EncryptedValue::openedJson(const JsonIndex &json, JsonIndex::Token value,
+                                                         std::span<const Secret> keys)
+{
+    if (keys.empty() || (!json.isObject(value) && !json.isString(value)))
+        return std::nullopt;
+    if (json.isObject(value))
+        return openedObject(json, value, keys);
+    const QByteArray text = exactstring::unescape(json.token(value));
+    const auto inner = text.startsWith('{') ? JsonIndex::of(text) : std::unexpected(JsonError());
+    auto found = inner ? openedObject(*inner, 0, keys) : openedText(text, keys);
+    if (found) {
+        found->m_write = [write = found->m_write](const AesGcmMessage &message, const Base64Style &style) {
+            return exactstring::quoted(write(message, style));
+        };
+    }
+    return found;
 }
 
 QByteArray EncryptedValue::withPlainMembers(const QByteArray &content)
 {
-    const QByteArray members = plainMembers(m_envelope);
+    const QByteArray &members = m_plainMembers;
     if (members.isEmpty())
         return content;
     QSet<QByteArrayView> inner;
@@ -274,7 +397,7 @@ std::optional<QByteArray> EncryptedValue::decrypt(std::span<const Secret> keys)
     return std::nullopt;
 }
 
-std::optional<QByteArray> EncryptedValue::encrypt(const QByteArray &plain) const
+std::optional<QByteArray> EncryptedValue::encrypt(const QByteArray &plain, const Base64Style &style) const
 {
     const auto own = withoutPlainMembers(plain);
     if (!own)
@@ -284,7 +407,7 @@ std::optional<QByteArray> EncryptedValue::encrypt(const QByteArray &plain) const
     if (!content || !message.renewNonce() || !message.encrypt(*content, m_key))
         return std::nullopt;
     message.nonce += m_unusedIv;
-    return m_write(message);
+    return m_write(message, style);
 }
 
 } // namespace dlo

@@ -29,4 +29,10 @@ std::vector<Secret> KeyRing::keys()
     return m_keys.value_or(std::vector<Secret>());
 }
 
+std::optional<std::vector<Secret>> KeyRing::loadedKeys()
+{
+    const QMutexLocker lock(&m_mutex);
+    return m_keys;
+}
+
 } // namespace dlo

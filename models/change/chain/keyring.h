@@ -24,6 +24,8 @@ public:
     void setKeys(std::vector<Secret> keys);
     //! On a worker, this waits up to a minute for the first setKeys().
     [[nodiscard]] std::vector<Secret> keys();
+    //! Without waiting or asking. Nothing: they have not been read.
+    [[nodiscard]] std::optional<std::vector<Secret>> loadedKeys();
 
 private:
     std::function<void()> m_request;

@@ -3,11 +3,14 @@
 
 #include "change/chain/queuedecoders.h"
 
+#include "change/chain/decryption.h"
 #include "change/chain/encryptedvalue.h"
+#include "change/chain/keyring.h"
 #include "storage/lockedfile.h"
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QThread>
 
 using namespace Qt::StringLiterals;
 
@@ -64,7 +67,49 @@ QueueDecoders::Chain QueueDecoders::chainFor(const QString &dlq, const QString &
         if (auto chain = chainOf(*queue))
             return chain;
     }
-    return payload.size() <= JsonIndex::maxText && EncryptedValue::mayBeIn(payload) ? m_automatic : nullptr;
+    if (payload.size() > JsonIndex::maxText)
+        return nullptr;
+    return EncryptedValue::mayBeIn(payload) || mayOpenUnmarked(payload) ? m_automatic : nullptr;
+}
+
+bool QueueDecoders::mayOpenUnmarked(QByteArrayView payload) const
+{
+    constexpr qsizetype quickToTry = qsizetype(16) * 1024;
+    const auto loaded = m_keys ? m_keys->loadedKeys() : std::vector<Secret>();
+    if ((loaded && loaded->empty()) || !EncryptedValue::mayBeUnmarkedIn(payload))
+        return false;
+    if (QThread::isMainThread() && (!loaded || payload.size() > quickToTry))
+        return true;
+    return Decryption(m_keys->keys()).opensAnyOf(payload);
+}
+
+void QueueDecoders::noteSpelling(const QString &queue, const std::optional<Spelling> &seen) const
+{
+    const QMutexLocker lock(&m_mutex);
+    if (seen)
+        m_spellings[queue].add(*seen);
+}
+
+Spelling QueueDecoders::spellingOf(const QString &queue) const
+{
+    const QMutexLocker lock(&m_mutex);
+    return m_spellings.value(queue).result();
+}
+
+bool QueueDecoders::usesBase64(const QString &queue) const
+{
+    const QMutexLocker lock(&m_mutex);
+    return m_spellings.contains(queue);
+}
+
+QString QueueDecoders::lastFailure() const
+{
+    const QMutexLocker lock(&m_mutex);
+    for (const Chain &chain : std::as_const(m_chains)) {
+        if (chain && !chain->lastFailure().isEmpty())
+            return chain->lastFailure();
+    }
+    return m_automatic->lastFailure();
 }
 
 Result<void> QueueDecoders::save(const QString &queue, const ChainSettings &settings)

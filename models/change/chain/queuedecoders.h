@@ -32,6 +32,12 @@ public:
     //! Without steps, removes the chain.
     [[nodiscard]] Result<void> save(const QString &queue, const ChainSettings &settings);
 
+    //! What the messages of a DLQ show of their Base64. Kept in memory.
+    void noteSpelling(const QString &queue, const std::optional<Spelling> &seen) const;
+    [[nodiscard]] Spelling spellingOf(const QString &queue) const;
+    [[nodiscard]] bool usesBase64(const QString &queue) const;
+    [[nodiscard]] QString lastFailure() const; //!< DecoderChain::lastFailure() of any chain
+
     //! Any payload has been decrypted, so what the user types may come from one.
     [[nodiscard]] bool hasDecrypted() const;
     //! Of the JSON Schemas that are attached to queues.
@@ -39,6 +45,7 @@ public:
 
 private:
     [[nodiscard]] QString fileOf(const QString &queue) const;
+    [[nodiscard]] bool mayOpenUnmarked(QByteArrayView payload) const;
     [[nodiscard]] Chain load(const QString &queue) const;
 
     QString m_folder;
@@ -48,6 +55,7 @@ private:
     std::atomic_bool m_hasFolder;
     mutable QMutex m_mutex;
     mutable QHash<QString, Chain> m_chains;
+    mutable QHash<QString, SpellingSurvey> m_spellings;
 };
 
 } // namespace dlo

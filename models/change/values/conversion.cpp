@@ -78,7 +78,12 @@ std::expected<QByteArray, Refusal::Code> numberFromText(const QByteArray &text, 
 {
     static const QRegularExpression number(uR"(\A-?(0|[1-9]\d*)([.,]\d+)?([Ee][+-]?\d+)?\z)"_s);
     static const QRegularExpression grouped(uR"(\A-?[1-9]\d{0,2}[.,]\d{3}\z)"_s);
-    const QString trimmed = QString::fromUtf8(text).trimmed();
+    // Two different signs, or two of the same, show which groups the digits.
+    static const QRegularExpression clearlyGrouped(
+        uR"(\A-?[1-9]\d{0,2}([.,])\d{3}(?:(?:\1\d{3})*(?!\1)[.,]\d+|(?:\1\d{3})+)\z)"_s);
+    QString trimmed = QString::fromUtf8(text).trimmed();
+    if (const auto match = clearlyGrouped.match(trimmed); match.hasMatch())
+        return trimmed.remove(match.captured(1)).toLatin1().replace(',', '.');
     if (!trimmed.contains(number))
         return std::unexpected(Refusal::Code::NotConvertible);
     if (trimmed.contains(grouped) && (mayGroupWithDots || trimmed.contains(u',')))

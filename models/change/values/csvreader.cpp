@@ -40,12 +40,18 @@ std::optional<QByteArray> CsvReader::cell()
 std::optional<QByteArrayList> CsvReader::next()
 {
     QByteArrayList cells;
+    m_untrimmed.clear();
     do {
+        const qsizetype begin = m_at;
         const auto text = cell();
         if (!text)
             return std::nullopt;
         cells += *text;
+        const QByteArrayView written = m_text.sliced(begin, m_at - begin);
+        m_untrimmed += written.trimmed().startsWith('"') ? QByteArray() : written.toByteArray();
     } while (!atEnd() && m_text[m_at++] == m_separator);
+    if (m_text.sliced(std::max<qsizetype>(m_at - 1, 0)).startsWith("\r\n"))
+        ++m_at;
     return cells;
 }
 

@@ -20,6 +20,8 @@ public:
     [[nodiscard]] char separator() const { return m_separator; }
     //! Nothing: a quote is not closed, or text follows it.
     [[nodiscard]] std::optional<QByteArrayList> next();
+    //! The cells of the latest row before they were trimmed. Empty for a quoted one.
+    [[nodiscard]] const QByteArrayList &untrimmed() const { return m_untrimmed; }
 
 private:
     [[nodiscard]] std::optional<QByteArray> cell();
@@ -28,6 +30,7 @@ private:
     QByteArrayView m_text;
     char m_separator;
     qsizetype m_at = 0;
+    QByteArrayList m_untrimmed;
 };
 
 } // namespace dlo

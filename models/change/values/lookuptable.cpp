@@ -4,6 +4,7 @@
 #include "change/values/lookuptable.h"
 
 #include "change/values/csvreader.h"
+#include "core/typedvalue.h"
 
 #include <QRegularExpression>
 
@@ -126,9 +127,13 @@ std::expected<LookupTable, ChangeError> LookupTable::of(const QByteArray &csv, c
         if (!cells || isWiderThanHeading(*cells, heading->cells))
             return std::unexpected(ChangeError{.code = cells ? Code::TooManyCells : Code::BadQuotes, .offset = offset});
         if (const QByteArrayList some = wanted(*cells); !some.first().isEmpty()) {
-            table.keep(some);
+            // A spreadsheet does not quote a key that ends in a space.
+            const QByteArray spacedKey = reader.untrimmed().value(positions.constFirst());
+            table.keep(some, spacedKey);
             std::ranges::transform(some, std::back_inserter(table.m_rows.emplace_back()), cellOf);
             table.m_rowsByKey.insert(table.m_rows.back().front().text, table.m_rows.size() - 1);
+            if (!spacedKey.isEmpty() && spacedKey != some.first())
+                table.m_rowsByKey.insert(cellOf(spacedKey).text, table.m_rows.size() - 1);
         }
     }
     if (table.m_rows.empty())
@@ -139,10 +144,22 @@ std::expected<LookupTable, ChangeError> LookupTable::of(const QByteArray &csv, c
     return table;
 }
 
-void LookupTable::keep(const QByteArrayList &cells)
+void LookupTable::keep(const QByteArrayList &cells, const QByteArray &unquotedKey)
 {
-    for (QByteArray cell : cells)
-        m_reduced += '"' + cell.replace('"', R"("")") + '"' + m_separator;
+    const bool isHeading = m_reduced.isEmpty();
+    const auto isPlain = [this](uchar c) { return c > ' ' && c != '"' && c != uchar(m_separator); };
+    for (qsizetype i = 0; i < cells.size(); ++i) {
+        QByteArray cell = cells[i];
+        const QString text = QString::fromUtf8(cell);
+        if (i == 0 && !unquotedKey.isEmpty())
+            m_reduced += unquotedKey;
+        else if (!isHeading && typedvalue::trimmed(text) == text
+                 && std::ranges::all_of(QByteArray(cell).replace(' ', 'x'), isPlain))
+            m_reduced += cell;
+        else
+            m_reduced += '"' + cell.replace('"', R"("")") + '"';
+        m_reduced += m_separator;
+    }
     m_reduced.back() = '\n';
 }
 
@@ -150,7 +167,7 @@ void LookupTable::keep(const QByteArrayList &cells)
 void LookupTable::markDamage(std::size_t column)
 {
     static const QRegularExpression damaged(
-        uR"(\A(-?\d([.,]\d+)?[Ee]\+0?[1-9]\d|#\p{Lu}/\p{Lu}|#NV|#YOK|#HIÁNYZIK|#NENÍ_K_DISPOZICI|#[¡¿]?[\p{Lu}/0_.]+[!?]|#{4,}|Err:\d{3})\z)"_s);
+        uR"(\A(-?\d([.,]\d+)?[Ee]\+0?[1-9]\d|-?\d[.,]\d+E[1-9]\d|#\p{Lu}/\p{Lu}|#NV|#YOK|#HIÁNYZIK|#NENÍ_K_DISPOZICI|#[¡¿]?[\p{Lu}/0_.]+[!?]|#{4,}|Err:\d{3})\z)"_s);
     const auto isLong = [](const Cell &cell) {
         return !cell.isMarkedAsText && cell.text.size() > spreadsheetDigits && isAllDigits(cell.text);
     };

@@ -36,7 +36,7 @@ public:
     [[nodiscard]] const QByteArray &reducedCsv() const { return m_reduced; }
 
 private:
-    void keep(const QByteArrayList &cells);
+    void keep(const QByteArrayList &cells, const QByteArray &unquotedKey = {});
     void markDamage(std::size_t column);
 
     std::vector<Row> m_rows;

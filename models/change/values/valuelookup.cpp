@@ -48,6 +48,18 @@ std::optional<ValueType> typeOfValue(const JsonIndex &document, std::optional<Js
     return document.kind(*value) == JsonTokenKind::Number ? ValueType::Number : ValueType::Boolean;
 }
 
+//! Why \a cell, which would replace the text \a old, is probably a spreadsheet's or a data tool's work.
+std::optional<Refusal::Code> doubtOfText(const QString &old, const QString &cell)
+{
+    static const QRegularExpression isoDate(uR"(\A\d{4}-\d\d-\d\d)"_s);
+    static const QRegularExpression localDate(uR"(\A\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\b)"_s);
+    static const QRegularExpression wholeAsDecimal(uR"(\A\d+\.0\z)"_s);
+    static const QRegularExpression countryCode(uR"(\A[A-Z]{2}\z)"_s);
+    if ((old.contains(isoDate) && cell.contains(localDate)) || (cell.contains(wholeAsDecimal) && !old.contains(u'.')))
+        return Refusal::Code::DamagedNumber;
+    return cell == u"NA" && !old.contains(countryCode) ? std::optional(Refusal::Code::EmptyCell) : std::nullopt;
+}
+
 } // namespace
 
 std::expected<std::vector<LookupField>, ChangeError> ValueLookup::fieldsOf(const LookupSpecification &specification)
@@ -107,6 +119,11 @@ ValueLookup::Json ValueLookup::withCell(const QByteArray &json, const LookupFiel
     if (const QByteArray dotted = QByteArrayList(field.path.begin(), field.path.end()).join('.');
         !existing && pointerpath::find(*document, {&dotted, 1}))
         return std::unexpected(PathNotFound); // that member is meant, and needs a JSON Pointer
+    if (existing && document->isString(*existing) && !field.type && !cell.isMarkedAsText) {
+        if (const auto doubt = doubtOfText(QString::fromUtf8(exactstring::unescape(document->token(*existing))),
+                                           QString::fromUtf8(cell.text)))
+            return std::unexpected(*doubt);
+    }
     const auto put = [&](const QByteArray &token) { return withValueAt(*document, field.path, token); };
     const auto accepts = [&](const QByteArray &text) {
         const Json tried = put(exactstring::quoted(text));

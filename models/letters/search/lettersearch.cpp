@@ -217,9 +217,13 @@ private:
         const auto &read = decoded();
         if (!read || !read->text.isValidUtf8())
             return SearchMatch::unknown(SearchGap::Payload);
-        const bool isInDecoded = isUntested(read->text) && pattern.matches(QByteArrayView(read->text));
-        return isInDecoded || read->encryptedFields.isEmpty() ? SearchMatch(isInDecoded)
-                                                              : SearchMatch::unknown(SearchGap::Payload);
+        const auto isInBytes = [&pattern](const QByteArray &bytes) {
+            return pattern.matches(QByteArrayView(QString::fromUtf8(bytes).toUtf8()));
+        };
+        const bool isInDecoded = (isUntested(read->text) && pattern.matches(QByteArrayView(read->text)))
+            || std::ranges::any_of(read->binaryValues, isInBytes);
+        return isInDecoded || read->unreadFields.isEmpty() ? SearchMatch(isInDecoded)
+                                                           : SearchMatch::unknown(SearchGap::Payload);
     }
 
     SearchMatch testDecoded(const SearchNode &node, bool isIncomparable)
@@ -228,7 +232,7 @@ private:
             return path.contains(field.section(u'/', -1)) || path.contains(u'*') || path.contains(".."_L1);
         };
         const auto &read = decoded();
-        if (!read || read->text.size() > JsonIndex::maxText || std::ranges::any_of(read->encryptedFields, mayReach))
+        if (!read || read->text.size() > JsonIndex::maxText || std::ranges::any_of(read->unreadFields, mayReach))
             return SearchMatch::unknown(SearchGap::Payload);
         const QByteArray &text = read->text;
         if (isUntested(text) && node.json->holds(text, &isIncomparable))

@@ -94,27 +94,26 @@ DecodeResult decodeBase64(QByteArrayView text, Base64Alphabet alphabet, qsizetyp
     return decoded;
 }
 
-QByteArray encodeBase64(QByteArrayView bytes, Base64Alphabet alphabet, QByteArrayView original)
+QByteArray encodeBase64(QByteArrayView bytes, Base64Alphabet alphabet, QByteArrayView original,
+                        const Base64Style &style)
 {
-    const auto firstLine = original.first(std::max<qsizetype>(original.indexOf('\n'), 0));
-    const bool broken = original.contains('\n');
-    const QByteArray lineEnd = firstLine.endsWith('\r') ? "\r\n" : "\n";
-    const auto lineLength = firstLine.size() - (firstLine.endsWith('\r') ? 1 : 0);
-    // A whole number of groups does not tell whether padding is written; then it is as the alphabet is mostly used.
-    const auto letters = std::ranges::count_if(original, [](char c) { return !isSpace(c) && c != '='; });
-    const bool padded = letters % 4 == 0 ? alphabet == Base64Alphabet::Standard : original.contains('=');
+    const Base64Style own = Base64Style::of(original);
+    const Base64Style known = own.orElse(style);
+    const bool padded = known.isPadded.value_or(alphabet == Base64Alphabet::Standard); // as it is mostly used
+    // A line that is longer than the queue's is from a producer that does not break them.
+    const int lineLength
+        = own.lineLength || original.trimmed().size() <= known.lineLength ? known.lineLength.value_or(0) : 0;
+    const QByteArray lineEnd = known.hasCrLf == true ? "\r\n" : "\n";
 
     auto options = QByteArray::Base64Options(alphabet == Base64Alphabet::Url ? QByteArray::Base64UrlEncoding
                                                                              : QByteArray::Base64Encoding);
     options |= padded ? QByteArray::KeepTrailingEquals : QByteArray::OmitTrailingEquals;
     auto encoded = QByteArray::fromRawData(bytes.data(), bytes.size()).toBase64(options);
-    if (!broken) {
+    if (lineLength == 0 && !original.endsWith('\n')) {
         return encoded;
     }
-    // One line with a line end after it says nothing about the length of a line.
-    const bool oneLine = skipSpace(original, firstLine.size()) == original.size();
     QByteArray lines;
-    const auto step = oneLine || lineLength == 0 ? std::max<qsizetype>(encoded.size(), 1) : lineLength;
+    const auto step = lineLength == 0 ? std::max<qsizetype>(encoded.size(), 1) : lineLength;
     for (qsizetype at = 0; at < encoded.size(); at += step) {
         if (at > 0) {
             lines += lineEnd;

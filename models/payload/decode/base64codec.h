@@ -17,7 +17,8 @@ enum class Base64Alphabet : std::uint8_t
 /*! White space between the letters is allowed (RFC 2045 breaks lines at 76), padding may be missing but not be wrong.
    The reversal is exact when lines, padding and the unused bits of the last letter are as an encoder leaves them. */
 [[nodiscard]] DecodeResult decodeBase64(QByteArrayView text, Base64Alphabet alphabet, qsizetype limit);
-//! With padding, line length and line ends as \a original has them.
-[[nodiscard]] QByteArray encodeBase64(QByteArrayView bytes, Base64Alphabet alphabet, QByteArrayView original);
+//! With padding, line length and line ends as \a original has them. \a style decides what it does not show.
+[[nodiscard]] QByteArray encodeBase64(QByteArrayView bytes, Base64Alphabet alphabet, QByteArrayView original,
+                                      const Base64Style &style = {});
 
 } // namespace dlo::codec

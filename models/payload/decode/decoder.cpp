@@ -131,14 +131,14 @@ DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &opt
 }
 
 EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original, const QByteArray &schema,
-                    const Transform *transform)
+                    const Transform *transform, const Base64Style &base64)
 {
     using namespace codec;
     switch (id) {
     case DecoderId::Base64:
-        return encodeBase64(edited, Base64Alphabet::Standard, original);
+        return encodeBase64(edited, Base64Alphabet::Standard, original, base64);
     case DecoderId::Base64Url:
-        return encodeBase64(edited, Base64Alphabet::Url, original);
+        return encodeBase64(edited, Base64Alphabet::Url, original, base64);
     case DecoderId::UrlEncoding:
         return encodeUrl(edited, original);
     case DecoderId::Gzip:

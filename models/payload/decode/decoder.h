@@ -99,6 +99,7 @@ struct Decoded
     bool isDecrypted = false; //!< must stay off the disk
     QStringList encryptedFields = {}; //!< JSON Pointers of those that no key opens
     QStringList decryptedFields = {}; //!< empty if the whole payload was encrypted
+    Base64Style cipherTextStyle = {}; //!< as far as the decrypted values show it
     HeaderValues newHeaders = {}; //!< a codec set them when it encoded these bytes
 };
 
@@ -176,6 +177,7 @@ struct DecodeOptions
     ValueForm values = ValueForm::Readable;
     std::shared_ptr<const Transform> transform = nullptr;
     bool isOfQueue = false; //!< from the queue's DecoderChain, so a fix need not name it
+    Base64Style base64 = {}; //!< for a Base64 decoder: that of the queue's other messages
     bool operator==(const DecodeOptions &) const = default;
 };
 
@@ -206,7 +208,13 @@ inline constexpr QByteArrayView bigNumberKey("$bignum");
    and choice of %xx, compression level, escapes of a JSON string, widths of binary numbers. Parts that were not edited
    keep their bytes where the format allows it. */
 [[nodiscard]] EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original,
-                                  const QByteArray &schema = {}, const Transform *transform = nullptr);
+                                  const QByteArray &schema = {}, const Transform *transform = nullptr,
+                                  const Base64Style &base64 = {});
+
+[[nodiscard]] inline bool isBase64(DecoderId id)
+{
+    return id == DecoderId::Base64 || id == DecoderId::Base64Url;
+}
 
 //! As files and commands spell it. Empty for those that they cannot name.
 [[nodiscard]] QLatin1StringView nameOf(DecoderId id);

@@ -35,11 +35,16 @@ std::expected<void, DecodeProblem> DecoderStack::push(DecoderId id, const Decode
     if (bounded.limit <= 0) {
         return std::unexpected(DecodeProblem{.code = DecodeProblem::Code::LimitReached});
     }
+    auto kept = options;
+    if (!decoder::isBase64(id) || hasBase64())
+        kept.base64 = {};
+    if (const auto isUrlSafe = kept.base64.isUrlSafe) // most texts are valid in both alphabets
+        id = Base64Style::of(bytes()).isUrlSafe.value_or(*isUrlSafe) ? DecoderId::Base64Url : DecoderId::Base64;
     auto decoded = decoder::decode(id, bytes(), bounded);
     if (!decoded) {
         return std::unexpected(std::move(decoded.error()));
     }
-    m_layers.push_back({.id = id, .decoded = std::move(*decoded), .options = options});
+    m_layers.push_back({.id = id, .decoded = std::move(*decoded), .options = kept});
     return {};
 }
 
@@ -72,7 +77,8 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
         if (decoded.reversal == Reversal::None) {
             return std::unexpected(LayerProblem{layer, {.code = DecodeProblem::Code::OneWay}});
         }
-        auto encoded = decoder::encode(id, result.bytes, under(layer), options.schema, options.transform.get());
+        auto encoded
+            = decoder::encode(id, result.bytes, under(layer), options.schema, options.transform.get(), options.base64);
         if (!encoded) {
             return std::unexpected(LayerProblem{layer, std::move(encoded.error())});
         }
@@ -87,6 +93,22 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
 bool DecoderStack::has(DecoderId id) const
 {
     return std::ranges::contains(m_layers, id, &Layer::id);
+}
+
+bool DecoderStack::hasBase64() const
+{
+    return std::ranges::any_of(m_layers, decoder::isBase64, &Layer::id);
+}
+
+Spelling DecoderStack::spelling() const
+{
+    Spelling spelling;
+    for (auto layer = m_layers.size(); layer-- > 0;) {
+        if (decoder::isBase64(m_layers[layer].id))
+            spelling.payload = Base64Style::of(under(layer));
+        spelling.cipherText = m_layers[layer].decoded.cipherTextStyle.orElse(spelling.cipherText);
+    }
+    return spelling;
 }
 
 const QByteArray *DecoderStack::plainText() const

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] Reversal reversal() const;
 
     [[nodiscard]] bool has(DecoderId id) const;
+    [[nodiscard]] bool hasBase64() const;
+    [[nodiscard]] Spelling spelling() const; //!< as far as the payload shows it
     //! The bytes of the last layer that decrypts. Null: none does.
     [[nodiscard]] const QByteArray *plainText() const;
 

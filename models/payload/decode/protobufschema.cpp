@@ -7,6 +7,7 @@
 #include "payload/decode/typedjson.h"
 
 #include <QByteArrayList>
+#include <QRegularExpression>
 
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/descriptor.pb.h>
@@ -129,7 +130,7 @@ std::expected<pb::FileDescriptorProto, DecodeLimit> readProtoFile(const QByteArr
 struct ProtobufSchema::Types
 {
     pb::DescriptorPool pool;
-    pb::DynamicMessageFactory factory{&pool};
+    mutable pb::DynamicMessageFactory factory{&pool};
     const pb::FileDescriptor *root = nullptr;
     std::set<std::string> mapEntries;
     int messageCount = 0;
@@ -183,6 +184,21 @@ struct ProtobufSchema::Types
         const bool isKeyType
             = type <= Field::CPPTYPE_UINT64 || type == Field::CPPTYPE_BOOL || key->type() == Field::TYPE_STRING;
         return isKeyType && !key->is_repeated() && !entry->field(1)->is_repeated() && entry->oneof_decl_count() == 0;
+    }
+
+    //! An empty message of the type that \a any names. Null: it is no Any, or the schema lacks that type.
+    [[nodiscard]] std::unique_ptr<pb::Message> createContentOf(const pb::Message &any) const
+    {
+        const pb::Descriptor &descriptor = *any.GetDescriptor();
+        const auto isText = [&descriptor](int i) {
+            return descriptor.field(i)->cpp_type() == Field::CPPTYPE_STRING && !descriptor.field(i)->is_repeated();
+        };
+        if (descriptor.full_name() != "google.protobuf.Any" || descriptor.field_count() != 2 || !isText(0)
+            || !isText(1))
+            return nullptr;
+        const std::string url = any.GetReflection()->GetString(any, descriptor.field(0));
+        const pb::Descriptor *type = pool.FindMessageTypeByName(url.substr(url.rfind('/') + 1));
+        return std::unique_ptr<pb::Message>(type ? factory.GetPrototype(type)->New() : nullptr);
     }
 
     std::unique_ptr<pb::Message> create(std::span<const quint64> path)
@@ -272,6 +288,8 @@ private:
     {
         m_out.key(name);
         if (!field->is_repeated()) {
+            if (field->index() == 1 && contentOfAny(message, field))
+                return;
             return value(message, field, -1);
         }
         const bool isMap = m_types.isMap(field);
@@ -280,6 +298,19 @@ private:
             isMap ? entry(message.GetReflection()->GetRepeatedMessage(message, field, i)) : value(message, field, i);
         }
         isMap ? m_out.closeObject() : m_out.closeArray();
+    }
+
+    //! False if nothing was written.
+    bool contentOfAny(const pb::Message &any, const Field *field)
+    {
+        constexpr int deepest = 8;
+        const auto content = m_anyDepth < deepest ? m_types.createContentOf(any) : nullptr;
+        if (!content || !content->ParsePartialFromString(any.GetReflection()->GetString(any, field)))
+            return false;
+        ++m_anyDepth;
+        object(*content);
+        --m_anyDepth;
+        return true;
     }
 
     void entry(const pb::Message &pair)
@@ -337,6 +368,7 @@ private:
     const ProtobufSchema::Types &m_types;
     JsonWriter &m_out;
     bool m_lossy = false;
+    int m_anyDepth = 0;
 };
 
 class JsonToMessage
@@ -358,6 +390,7 @@ public:
         }
         std::set<const Field *> seen;
         std::set<const pb::OneofDescriptor *> oneofs;
+        std::optional<Index> contentOfAny;
         for (const Index key : m_json.children(at)) {
             const QByteArray name = m_json.string(key);
             const Field *field = fieldNamed(type, name);
@@ -371,9 +404,14 @@ public:
             if (!seen.insert(field).second || (oneof && !oneofs.insert(oneof).second)) {
                 return typed::memberProblem(Code::ConflictingField, m_json, at, name);
             }
-            if (auto done = field ? member(message, field, key + 2, depth) : unknown(message, key + 2); !done) {
+            if (type.full_name() == "google.protobuf.Any" && name == "value" && !typed::readBytes(m_json, key + 2)) {
+                contentOfAny = key + 2; // its type may follow
+            } else if (auto done = field ? member(message, field, key + 2, depth) : unknown(message, key + 2); !done) {
                 return done;
             }
+        }
+        if (contentOfAny) {
+            return pack(message, *contentOfAny, depth);
         }
         for (int i = 0; i < type.field_count(); ++i) {
             if (type.field(i)->is_required() && !seen.contains(type.field(i))) {
@@ -394,6 +432,17 @@ private:
         }
         const Field *extension = m_types.pool.FindExtensionByName(name.sliced(1, name.size() - 2).toStdString());
         return extension && extension->containing_type() == &type ? extension : nullptr;
+    }
+
+    Done pack(pb::Message &any, Index at, int depth)
+    {
+        const auto content = m_types.createContentOf(any);
+        if (!content) {
+            return typed::invalid(m_json, at, R"({"$base64": …})");
+        }
+        return object(*content, at, depth + 1).transform([&] {
+            any.GetReflection()->SetString(&any, any.GetDescriptor()->field(1), content->SerializePartialAsString());
+        });
     }
 
     Done unknown(pb::Message &message, Index at)
@@ -639,6 +688,15 @@ std::expected<ProtobufSchema, DecodeLimit> ProtobufSchema::parse(const Registere
     return result;
 }
 
+QString ProtobufSchema::describe(DecodeLimit error)
+{
+    if (error == DecodeLimit::ProtobufTypes)
+        return tr("The schema has more than %L1 message types.").arg(maxMessageTypes);
+    if (error == DecodeLimit::ProtobufDeclarations)
+        return tr("The schema nests more than %1 declarations.").arg(maxDeclarationDepth);
+    return tr("The schema is invalid. Check it with protoc.");
+}
+
 DecodeResult ProtobufSchema::toJson(QByteArrayView data, std::span<const quint64> path, qsizetype limit) const
 {
     const pb::LogSilencer silencer;
@@ -694,8 +752,12 @@ std::expected<ProtobufSchema::Outline, FileFault> ProtobufSchema::outline(const 
     const pb::LogSilencer silencer;
     FirstSyntaxError errors;
     const auto file = readProtoFile(text, errors);
+    static const QRegularExpression edition(QStringLiteral(R"(^\s*edition\s*=)"), QRegularExpression::MultilineOption);
+    if (file ? file->syntax() == "editions" : QString::fromUtf8(text).contains(edition))
+        return std::unexpected(FileFault{.detail = tr("Protobuf editions are not supported. Use a copy of the schema "
+                                                      "with syntax = \"proto2\" or \"proto3\".")});
     if (!file)
-        return std::unexpected(errors.fault);
+        return std::unexpected(errors.fault.line > 0 ? errors.fault : FileFault{.detail = describe(file.error())});
     Outline outline;
     for (const std::string &name : file->dependency()) {
         if (!pb::DescriptorPool::generated_pool()->FindFileByName(name))

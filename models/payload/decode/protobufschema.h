@@ -7,16 +7,21 @@
 #include "payload/decode/codec.h"
 #include "core/userfile.h"
 
+#include <QCoreApplication>
+
 #include <memory>
 #include <span>
 
 namespace dlo::codec {
 
 /*! A Protobuf file with its imports, and its messages as JSON. Unlike the canonical JSON mapping, this one loses
-    nothing: fields have their .proto names, 64-bit integers are numbers, well-known types are plain messages, and the
-    fields that the schema lacks are kept under "$unknown". Cheap to copy; any thread. */
+    nothing: fields have their .proto names, 64-bit integers are numbers, well-known types are plain messages, the
+    value of an Any is its message if the schema declares that, and the fields that the schema lacks are kept under
+   "$unknown". Cheap to copy; any thread. */
 class ProtobufSchema
 {
+    Q_DECLARE_TR_FUNCTIONS(ProtobufSchema)
+
 public:
     //! libprotobuf recurses through nested declarations and through the types that a message uses.
     static constexpr int maxDeclarationDepth = 30;
@@ -27,6 +32,8 @@ public:
     //! An import that is neither a reference nor well-known is tolerated: its messages have only unknown fields.
     //! The error is None for an invalid schema.
     [[nodiscard]] static std::expected<ProtobufSchema, DecodeLimit> parse(const RegisteredSchema &schema);
+
+    [[nodiscard]] static QString describe(DecodeLimit error); //!< of parse(), as a sentence
 
     //! \a path: the index of a message in the file, then of those nested in it.
     [[nodiscard]] DecodeResult toJson(QByteArrayView data, std::span<const quint64> path, qsizetype limit) const;

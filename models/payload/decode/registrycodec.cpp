@@ -260,7 +260,14 @@ Result<QByteArray> resolve(QByteArrayView payload, const SchemaContext &context)
 {
     SchemaId id = idOf(payload, context).value_or(SchemaId());
     id.subject = context.subject;
-    return context.source(id).transform([&](const auto &schema) {
+    auto found = context.source(id);
+    // Karapace gives invalid descriptors for valid schemas.
+    if (found && (*found)->type == RegisteredSchema::Type::Protobuf
+        && std::holds_alternative<DecodeProblem>(*compiledSchema(packSchema(**found)))) {
+        id.wantsSource = true;
+        found = context.source(id).value_or(*found);
+    }
+    return found.transform([&](const auto &schema) {
         const QByteArray packed = packSchema(*schema);
         compiledSchema(packed); // here, so that the GUI thread finds it compiled
         QByteArray resolved;
@@ -280,6 +287,13 @@ QByteArray packLocal(const RegisteredSchema &schema, const QList<quint64> &messa
     for (const quint64 index : messagePath)
         stream << index;
     return resolved;
+}
+
+QByteArray avroFingerprintOf(const QByteArray &local)
+{
+    const auto framed = frameOf({}, local);
+    const auto *avro = framed ? std::get_if<codec::AvroSchema>(framed->schema.get()) : nullptr;
+    return avro ? QByteArray::number(avro->fingerprint(), 16).rightJustified(16, '0') : QByteArray();
 }
 
 DecodeResult decode(QByteArrayView payload, const DecodeOptions &options)

@@ -28,6 +28,9 @@ inline constexpr QLatin1StringView valueHeader("__value_schema_id");
 //! DecodeOptions::schema for DecoderId::LocalSchema. \a messagePath: see ProtobufSchema::toJson().
 [[nodiscard]] QByteArray packLocal(const RegisteredSchema &schema, const QList<quint64> &messagePath = {});
 
+//! As DecodedFact::Name::Fingerprint, of a result of packLocal(). Empty unless that is an Avro schema.
+[[nodiscard]] QByteArray avroFingerprintOf(const QByteArray &local);
+
 [[nodiscard]] DecodeResult decode(QByteArrayView payload, const DecodeOptions &options);
 //! With the prefix of \a original, if it has one.
 [[nodiscard]] EncodeResult encode(QByteArrayView json, QByteArrayView original, const QByteArray &schema);

@@ -3,11 +3,14 @@
 
 #include "payload/schema/localschema.h"
 
+#include "payload/decode/avroschema.h"
 #include "payload/decode/protobufschema.h"
 #include "payload/decode/registrycodec.h"
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QDirIterator>
+#include <QRegularExpression>
 #include <QSet>
 
 using namespace Qt::StringLiterals;
@@ -41,11 +44,13 @@ public:
             return fault(tr("Specify one of these message types: %1")
                              .arg((names.isEmpty() ? m_types.keys() : names).mid(0, 20).join(", "_L1)));
         const Type chosen = m_types[names.first()];
-        const RegisteredSchema schema{RegisteredSchema::Type::Protobuf,
-                                      m_files[chosen.file].text,
-                                      {m_files.begin(), m_files.begin() + qsizetype(chosen.file)}};
+        // The other files of a set declare what an Any may hold.
+        RegisteredSchema schema{RegisteredSchema::Type::Protobuf, m_files[chosen.file].text, m_files};
+        schema.references.erase(schema.references.begin() + qsizetype(chosen.file));
         if (!codec::ProtobufSchema::parse(schema))
-            return fault(invalid());
+            schema.references.resize(chosen.file);
+        if (const auto parsed = codec::ProtobufSchema::parse(schema); !parsed)
+            return fault(codec::ProtobufSchema::describe(parsed.error()));
         return LocalSchema{m_file, names.first(), registry::packLocal(schema, chosen.path)};
     }
 
@@ -57,8 +62,6 @@ private:
         std::size_t file = 0;
         QList<quint64> path;
     };
-
-    static QString invalid() { return tr("The schema is invalid, or exceeds a limit. Check it with protoc."); }
 
     [[nodiscard]] std::unexpected<FileFault> fault(const QString &sentence) const
     {
@@ -117,7 +120,7 @@ private:
         if (!outline) {
             FileFault syntax = outline.error();
             syntax.file = QString::fromUtf8(file.name);
-            return syntax.detail.isEmpty() ? fault(invalid()) : std::unexpected(syntax);
+            return syntax.line == 0 ? fault(syntax.detail) : std::unexpected(syntax);
         }
         for (const QByteArray &name : outline->imports) {
             if (auto added = addImport(name); !added)
@@ -137,15 +140,79 @@ private:
     qsizetype m_bytes = 0;
 };
 
+//! Finds the types that an Avro schema names in the other .avsc files of its folder and the folders below.
+class AvroFiles
+{
+public:
+    explicit AvroFiles(const QString &file)
+        : m_file(file)
+    {
+        m_seen.insert(file);
+    }
+
+    std::optional<LocalSchema> read()
+    {
+        const auto text = userfile::read(m_file, {.limit = AvroSchemaFault::maxSize});
+        if (!text || !define(*text))
+            return std::nullopt;
+        return LocalSchema{.file = m_file, .packed = registry::packLocal({.text = *text, .references = m_defined})};
+    }
+
+private:
+    //! Adds what \a text needs to m_defined.
+    bool define(const QByteArray &text)
+    {
+        for (;;) {
+            const auto parsed = codec::AvroSchema::parse(text, m_defined);
+            if (parsed || parsed.error().cause != AvroSchemaFault::Cause::UnknownType || !addType(parsed.error().name))
+                return parsed.has_value();
+        }
+    }
+
+    bool addType(const QByteArray &name)
+    {
+        const QString shortName = QString::fromUtf8(name).section(u'.', -1);
+        const QRegularExpression declaration(
+            uR"re("name"\s*:\s*"([\w.]+\.)?%1")re"_s.arg(QRegularExpression::escape(shortName)));
+        QStringList files;
+        for (QDirIterator each(QFileInfo(m_file).path(), {u"*.avsc"_s}, QDir::Files, QDirIterator::Subdirectories);
+             each.hasNext() && files.size() < LocalSchema::maxFiles;)
+            files += each.next();
+        files.removeIf([&](const QString &file) {
+            const auto text = userfile::read(file, {.limit = AvroSchemaFault::maxSize});
+            return m_seen.contains(file) || !text || !QString::fromUtf8(*text).contains(declaration);
+        });
+        if (const QStringList named
+            = files.filter(QRegularExpression(u"[/.]%1\\.avsc$"_s.arg(QRegularExpression::escape(shortName))));
+            !named.isEmpty())
+            files = named;
+        if (files.size() != 1) // several versions: a guess could misread every message
+            return false;
+        m_seen.insert(files.constFirst());
+        const auto text = userfile::read(files.constFirst(), {.limit = AvroSchemaFault::maxSize});
+        if (!text || !define(*text))
+            return false;
+        m_defined.push_back({files.constFirst().toUtf8(), *text});
+        return true;
+    }
+
+    QString m_file;
+    QSet<QString> m_seen;
+    std::vector<RegisteredSchema::Reference> m_defined; //!< each after those that it names
+};
+
 } // namespace
 
 std::expected<LocalSchema, schemafile::Fault> LocalSchema::read(const QString &file, const QString &type)
 {
     const QFileInfo info(file);
     if (QStringList{u"avsc"_s, u"avro"_s, u"json"_s}.contains(info.suffix(), Qt::CaseInsensitive)) {
-        return schemafile::readAvroSchema(file).transform([&info](const QByteArray &text) {
-            return LocalSchema{.file = info.absoluteFilePath(), .packed = registry::packLocal({.text = text})};
-        });
+        const auto text = schemafile::readAvroSchema(file);
+        if (text)
+            return LocalSchema{.file = info.absoluteFilePath(), .packed = registry::packLocal({.text = *text})};
+        if (auto split = AvroFiles(info.absoluteFilePath()).read())
+            return *std::move(split);
+        return std::unexpected(text.error());
     }
     return ProtobufFiles(info.absoluteFilePath()).read(type).transform_error([](const FileFault &fault) {
         return schemafile::Fault{.place = fault};

@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! A .proto file with its imports, a descriptor set or an Avro schema.
+//! A .proto file with its imports, a descriptor set or an Avro schema with the types that it names.
 struct LocalSchema
 {
     static constexpr qsizetype maxBytes = qsizetype(8) * 1024 * 1024; //!< of all its files
@@ -16,6 +16,9 @@ struct LocalSchema
     QString file = {}; //!< where it was read from
     QString type = {}; //!< the Protobuf message
     QByteArray packed = {}; //!< registry::packLocal()
+    QStringList ids = {}; //!< the Schema Registry IDs of this schema, if the user has given them
+
+    void setIds(QString list) { ids = list.replace(u',', u' ').split(u' ', Qt::SkipEmptyParts); }
 
     //! \a type may lack its package, or be empty if there is only one. Blocks.
     [[nodiscard]] static std::expected<LocalSchema, schemafile::Fault> read(const QString &file, const QString &type);

@@ -29,10 +29,15 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     verdict = request.verdict();
     isOpen = hasRequest = true;
     isKnown = rules.known.mayContain(verdict.letter);
-    if (isSent())
+    if (isSent()) {
         inspectCopy(rules.can);
-    if (request.action == RedriveAction::Replay)
+        cautions
+            = failures::cautionsFor(request.headers ? *request.headers : letter().headers, letter().payload.view());
+    }
+    if (request.action == RedriveAction::Replay) {
         checkSchema(QByteArray::fromRawData(letter().payload.view().data(), letter().payload.size()), rules);
+        replayedRetryState = rules.republish.retryStateIn(letter().payload.view());
+    }
     if (!request.pushes())
         return;
     message = prepareMessage(request, rules.can, rules.check, rules.key, rules.republish);
@@ -47,8 +52,14 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     mayBeDecrypted = chain && chain->mayDecrypt() && letter().protection != Protection::Envelope;
     changesEnvelope = isChanged && !chain && changesOnlyEnvelope(content.unedited, content.payload);
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
-    if (isChanged && !rules.hasValuePerMessage && (row < allCompared || row % 97 == 0))
-        filled = filledFields(content.unedited, content.payload, rules.republish.schemasOf(letter(), queue()));
+    if (!isChanged || (row >= allCompared && row % 97 != 0))
+        return;
+    SchemaContext context = rules.republish.schemasOf(letter(), queue());
+    if (!rules.hasValuePerMessage)
+        filled = filledFields(content.unedited, content.payload, context);
+    context.spelling = rules.spelling.orElse(context.spelling);
+    if (isEdited() && !content.isSentDecrypted)
+        spelling = doubtOfSpelling(content.unedited, content.payload, context);
 }
 
 void CheckedMessage::inspectCopy(const Capabilities &can)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "change/payloadspelling.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/preparedmessage.h"
@@ -25,6 +26,7 @@ struct CheckedMessage
         std::shared_ptr<AttachedSchemas> schemas = nullptr;
         bool hasChange = false;
         bool hasValuePerMessage = false;
+        Spelling spelling = {}; //!< RedrivePlan::spelling
     };
 
     RedriveLanes::Row row = 0;
@@ -44,6 +46,9 @@ struct CheckedMessage
     bool isReprinted = false; //!< FateReason::BrokerReprints
     bool mayBeRounded = false;
     bool dropsSecondFailure = false; //!< failures::dropsSecondFailure()
+    SpellingDoubt spelling = SpellingDoubt::None;
+    std::vector<const FindingType *> cautions = {}; //!< failures::cautionsFor()
+    QStringList replayedRetryState = {};
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
 

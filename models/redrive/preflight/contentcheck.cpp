@@ -40,6 +40,8 @@ void ContentCheck::add(const CheckedMessage &message)
 
 void ContentCheck::checkChange(const CheckedMessage &message)
 {
+    m_guessedSpellings += message.spelling == SpellingDoubt::None ? 0 : 1;
+    m_mayMisspell |= message.spelling == SpellingDoubt::Unconfirmed;
     if (message.isMissed)
         m_missed.push_back(message.row);
     if (message.changesEnvelope)
@@ -116,6 +118,8 @@ QCoro::Task<> ContentCheck::finish()
             Finding::about(finding::violatesSchema, std::move(m_invalid))
                 .because(m_invalidExample.isEmpty() ? QString() : tr("For example: %1").arg(m_invalidExample)));
     findings().addIf(!m_filledTwice.isEmpty(), {finding::fillsOneValue, 0, {namelist::quoted(m_filledTwice)}});
+    findings().addIf(m_guessedSpellings > 0,
+                     Finding(finding::base64Guessed, m_guessedSpellings).warnsIf(m_mayMisspell));
     findings().addRows(finding::changesNothing, std::move(m_missed));
     findings().addRows(finding::changesEnvelope, std::move(m_changedEnvelopes));
     findings().addRows(finding::movesEnvelope, std::move(m_movedEnvelopes));

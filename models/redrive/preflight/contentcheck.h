@@ -38,6 +38,8 @@ private:
     QStringList m_filledTwice;
     std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
     qsizetype m_sent = 0;
+    qsizetype m_guessedSpellings = 0;
+    bool m_mayMisspell = false;
     qsizetype m_reprinted = 0;
     qsizetype m_sentDecrypted = 0;
     qsizetype m_encryptedAgain = 0;

@@ -13,6 +13,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
 #include "redrive/preflight/canarycheck.h"
+#include "redrive/preflight/frameworkcheck.h"
 #include "redrive/preflight/interruptioncheck.h"
 #include "redrive/preflight/consumergroupcheck.h"
 #include "redrive/preflight/contentcheck.h"
@@ -152,7 +153,8 @@ QCoro::Task<> Preflight::run()
                       RepublishRules::of(broker(), plan().ids),
                       m_schemas,
                       bool(plan().payloadBySchema),
-                      plan().hasValuePerMessage};
+                      plan().hasValuePerMessage,
+                      plan().spelling};
     std::deque<QFuture<Batch>> ahead;
     Batch checked; // the next worker clears and reuses it
     do {
@@ -242,8 +244,9 @@ QCoro::Task<bool> Preflight::prepare()
     m_context->readings->needsBrokerList |= broker() && reachesOthers();
     auto ordering = QtConcurrent::run(
         [plan = m_context->plan, order = RedriveLanes::orderOf(can())] { return RedriveLanes(*plan, order); });
-    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, ContentCheck, DuplicateCheck, RemovalCheck,
-                          RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(*m_context);
+    m_checks
+        = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, ContentCheck, FrameworkCheck, DuplicateCheck,
+                     RemovalCheck, RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(*m_context);
     if (!presence->hasSelection()) {
         auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
         presence->setSelection(co_await qCoro(selecting).takeResult());

@@ -21,6 +21,7 @@ void RepublishCounts::add(const OutgoingMessage &message, const QString &queue)
         ++resetRetryState[name];
     for (const QString &name : message.notReset)
         ++keptRetryState[name];
+    restoredKeys += message.restoresKey ? 1 : 0;
     resetsPayloads = resetsPayloads || !message.resetInPayload.isEmpty();
     if (message.usesDefaultDestination)
         ++defaultDestinations[queue];
@@ -33,11 +34,12 @@ void RepublishCounts::describe(Findings &findings, bool isKeptByChoice) const
     };
     if (!emptyMappedFields.isEmpty())
         findings.add({finding::mappingFindsNothing, unwrapped, {namelist::quoted(emptyMappedFields)}});
-    const bool isInPayload
-        = std::ranges::all_of(keptRetryState.keys(), [](const QString &at) { return at.startsWith(u'/'); });
+    const bool isInPayload = std::ranges::all_of(
+        keptRetryState.keys(), [](const QString &at) { return at.startsWith(u'/') || at.endsWith(u"Stamp"); });
     findings.addIf(!keptRetryState.isEmpty(),
                    listing(finding::keepsRetryState, keptRetryState).warnsIf(!isKeptByChoice || !isInPayload));
     findings.addCount(finding::unwrapped, unwrapped);
+    findings.addCount(finding::keyRestored, restoredKeys);
     findings.addIf(!strippedHeaders.isEmpty(), listing(finding::stripsHeaders, strippedHeaders));
     findings.addIf(!resetRetryState.isEmpty(), listing(finding::resetsRetryState, resetRetryState));
     findings.addIf(!defaultDestinations.isEmpty(), listing(finding::defaultDestination, defaultDestinations));

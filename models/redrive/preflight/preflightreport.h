@@ -21,6 +21,7 @@ namespace dlo {
 struct RepublishCounts
 {
     qsizetype unwrapped = 0; //!< failure records of which only the original message is sent
+    qsizetype restoredKeys = 0;
     QStringList emptyMappedFields = {}; //!< in every one of them
     QMap<QString, qsizetype> strippedHeaders = {};
     QMap<QString, qsizetype> resetRetryState = {}; //!< by header name or JSON Pointer
@@ -64,6 +65,7 @@ struct PreflightReport
     std::vector<Sample> samples = {}; //!< the first of those
     QByteArrayList pushed = {}; //!< of a Push: the first payloads that are not encrypted
     RepublishCounts republished = {};
+    MappingProposal proposal = {};
     QStringList unknownFields = {}; //!< of the broker's rows, which a republish cannot carry
     bool mayDecrypt = false; //!< CopyOptions::sendsPlainText would make a difference
     std::map<Trait, CopyRules::Rule> differences = {}; //!< ActionPreview::differences()

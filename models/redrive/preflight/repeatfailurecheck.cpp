@@ -73,8 +73,9 @@ QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
 {
     QString why;
     if (m_dropping.contains(queue)) {
-        why = tr("Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Its command "
-                 "messenger:failed:retry has no such risk.");
+        why = tr(
+            "Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Let the redrive "
+            "reset the retry state, or use messenger:failed:retry.");
     } else if (!can().deadLetterQueues && broker()) {
         if ((co_await broker()->mayDropFailures(queue)).value_or(false))
             why = tr("Its DLQ is turned off.");

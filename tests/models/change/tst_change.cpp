@@ -187,7 +187,7 @@ void TestChange::notASavedChange_data()
     row("", Code::NotJson);
     row("[]", Code::WrongType);
     row("{}", Code::MissingMember);
-    row(R"({"version":4,"kind":"none"})", Code::UnknownVersion);
+    row(R"({"version":5,"kind":"none"})", Code::UnknownVersion);
     row(R"({"version":1.0,"kind":"none"})", Code::UnknownVersion);
     row(R"({"version":"1","kind":"none"})", Code::UnknownVersion);
     row(R"({"version":[1],"kind":"none"})", Code::UnknownVersion);

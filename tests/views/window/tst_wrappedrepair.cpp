@@ -124,6 +124,40 @@ private Q_SLOTS:
         QCOMPARE(sent(), QByteArrayList{"{\"v\":3,\"n\":1.10}"});
     }
 
+    void aProposedMappingIsAccepted()
+    {
+        put(R"({"originalMessage":{"v":7},"error":"boom"})");
+        showFirst();
+        trigger("actionRepublish");
+        QTRY_VERIFY(effects("sendEffects").contains(u"With the mapping: {v}"_s));
+        click("acceptMapping");
+        auto *table = find<QTableView>("letterTable");
+        QTRY_VERIFY(m_session->letters().total() == 1
+                    && m_session->letters().store().entries().front().error() == u"boom");
+        QVERIFY(m_fixture->profiles.find(m_session->profile().id)->options.contains(failureMappingOption));
+        QTRY_VERIFY(!find<QAbstractButton>("sendConfirm"));
+        table->selectRow(0);
+        trigger("actionRepublish");
+        click("sendConfirm");
+        QCOMPARE(sent(), QByteArrayList{"{\"v\":7}"});
+    }
+
+    void aChangeOfTypeIsOfferedForOtherValues()
+    {
+        for (const char *amount : {"7", "231.66", "0.10"})
+            put(lambdaRecord("{\"v\":\""_ba + amount + "\"}"));
+        showFirst();
+        auto *editor = find<PayloadEditor>("payloadEditor");
+        QTRY_VERIFY(editorText().startsWith(u"{\n  \"v\""_s) && !editor->isReadOnly());
+        editor->moveCursor(QTextCursor::Start);
+        QVERIFY(editor->QPlainTextEdit::find(QRegularExpression(u"\"[0-9.]+\""_s)));
+        editor->insertPlainText(editor->textCursor().selectedText().remove(u'"'));
+        QTRY_VERIFY(find<QAbstractButton>("fixOfferApply")->text().startsWith(u"Convert /v to a number in 2"_s));
+        click("fixOfferApply");
+        click("planConfirm");
+        QCOMPARE(sent(), (QByteArrayList{"{\"v\":0.10}", "{\"v\":231.66}", "{\"v\":7}"}));
+    }
+
     void strippedHeadersAreNamed()
     {
         auto &message = put("{}");

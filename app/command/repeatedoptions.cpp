@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "command/repeatedoptions.h"
+
+#include "brokers/curlcommand.h"
+#include "command/commandcontext.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+QString shellWord(const QString &value)
+{
+    static const QRegularExpression plain(uR"(^[\w@%+=:,./-]*$)"_s);
+    return value.contains(plain) ? value : shellQuoted(value);
+}
+
+QString repeatedOptions(const CommandArguments &arguments, const QStringList &names)
+{
+    QString words;
+    for (const QString &name : names) {
+        for (const QString &value : arguments.values(name)) {
+            words += u" --"_s + name;
+            if (!value.isEmpty())
+                words += u' ' + shellWord(value);
+        }
+    }
+    return words;
+}
+
+QString repeatedConnection(const CommandArguments &arguments)
+{
+    return repeatedOptions(arguments,
+                           {u"connection"_s, u"url"_s, u"kind"_s, u"option"_s, u"client-config"_s, u"region"_s,
+                            u"profile"_s, u"ca-file"_s, u"proxy"_s, u"read-anyway"_s});
+}
+
+} // namespace dlo

@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/frameworkcheck.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+
+namespace dlo {
+
+void FrameworkCheck::add(const CheckedMessage &message)
+{
+    if (context().isRestore(message))
+        return;
+    for (const FindingType *type : message.cautions)
+        ++m_cautions[type];
+    for (const QString &name : message.replayedRetryState)
+        ++m_replayedRetryState[name];
+}
+
+void FrameworkCheck::proposeMapping(PreflightReport &report, const RedrivePlan &plan, const RepublishRules &rules,
+                                    const std::stop_token &stop)
+{
+    const std::size_t size = plan.pushes() && rules.mayUnwrap() ? plan.letters.size() : 0;
+    if (size == 0 || (plan.to && plan.to->queue == plan.letters[0].address.queue)) // a restore changes nothing
+        return;
+    const std::size_t sampled = std::min(size, MappingProposal::sampleSize);
+    std::vector<DeadLetter> sample;
+    sample.reserve(sampled);
+    for (std::size_t i = 0; i < sampled; ++i)
+        sample.push_back(plan.letters[i * size / sampled]);
+    const MappingProposal &proposal = report.proposal = rules.proposeMapping(sample);
+    if (proposal.lines.isEmpty())
+        return;
+    qsizetype count = 0;
+    for (std::size_t row = 0; row < size && !stop.stop_requested(); ++row) {
+        const MappingProposal own = MappingProposal::of(plan.letters[row], rules.reading());
+        count += own.lines.value(0) == proposal.lines.constFirst() ? 1 : 0;
+    }
+    report.findings.add(Finding(finding::unmappedFailure, count, {proposal.lines.join(QStringLiteral("; "))})
+                            .because(proposal.sample())
+                            .warnsIf(proposal.changesCopy));
+}
+
+QCoro::Task<> FrameworkCheck::finish()
+{
+    for (const auto &[type, count] : m_cautions)
+        findings().addCount(*type, count);
+    if (!m_replayedRetryState.isEmpty()) {
+        findings().add(Finding(finding::replaysRetryState, std::ranges::max(m_replayedRetryState),
+                               {namelist::withCounts(m_replayedRetryState)}));
+    }
+    if (!can().deadLetterQueues || !plan().pushes())
+        co_return;
+    auto proposing = QtConcurrent::run(
+        [plan = context().plan, rules = RepublishRules::of(broker(), plan().ids), stop = context().stop.get_token()] {
+            PreflightReport found;
+            proposeMapping(found, *plan, rules, stop);
+            return found;
+        });
+    const PreflightReport found = co_await qCoro(proposing).takeResult();
+    report().proposal = found.proposal;
+    for (const Finding &finding : found.findings)
+        findings().add(finding);
+}
+
+} // namespace dlo
