@@ -44,6 +44,11 @@ class HealthyQueen(HealthyCase):
         [copy] = self.queen.arrived("orders")
         self.assertEqual(json.loads(copy["data"])["_queen"], {"attempts": 0})
 
+    def test_trace_filter_says_that_the_list_has_no_trace_ids(self):
+        self.fail_orders([1])
+        said = self.command("list", self.dlq, "--filter", "trace:4bf9").stderr
+        self.assertIn("left out 1 message", said)
+
     def test_replay_with_one_group(self):
         self.check_one_group("replay")
 

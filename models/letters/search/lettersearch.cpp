@@ -210,6 +210,10 @@ private:
     SearchMatch testText(SearchField field, const TextPattern &pattern)
     {
         const bool isFound = hasText(m_letter, field, pattern);
+        // A list that has partition IDs but no message IDs, as that of Queen 1.x, has no trace IDs either.
+        if (field == SearchField::Trace && m_letter.traceId().isEmpty() && m_letter.messageId().isEmpty()
+            && !m_letter.partitionId().isEmpty())
+            return SearchMatch::unknown(SearchGap::NotReported);
         if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
             return SearchMatch(isFound);
         if (const QByteArray plain = plainPart(); (!hasChain() || !plain.isEmpty()) && hasPayload(plain, pattern))
