@@ -5,6 +5,8 @@
 
 #include "command/commandcontext.h"
 #include "command/repeatedoptions.h"
+#include "core/userfile.h"
+#include "session/brokerkey.h"
 #include "storage/lockedfile.h"
 
 #include <QCryptographicHash>
