@@ -12,6 +12,7 @@ from unittest import mock
 
 import pika
 from consumer_case import ACCEPTED, order, records
+from healthy_case import warnings_in
 from rabbit_checks import RabbitConsumerChecks, VhostCase
 
 WORKER = Path(__file__).with_name("symfony_worker.php")
@@ -34,6 +35,12 @@ class SymfonyJson(RabbitConsumerChecks, VhostCase):
 
     def test_repaired_orders_are_processed_once_and_in_order(self, count=5):
         super().test_repaired_orders_are_processed_once_and_in_order(count)
+
+    def test_healthy_redrive_has_no_warning(self):
+        self.fail_orders(2)
+        self.plan()
+        arguments = ("plan.jsonl", "--dry-run", "--canary", "1", "--json")
+        self.assertEqual(warnings_in(self.command("redrive", *arguments)), [])
 
     def test_delay_queue_that_returns_gets_no_copy(self):
         self.fail_orders(1)

@@ -138,6 +138,18 @@ bool retriesByReceivedRoute(const std::vector<Header> &headers)
     });
 }
 
+bool isPolled(const std::vector<Header> &headers, QByteArrayView payload)
+{
+    MessageFields fields(headers, payload);
+    return std::ranges::any_of(builtInFormats(), [&fields](const Format &format) {
+        if (!format.polls)
+            return false;
+        for (const Packing &packing : format.packings)
+            fields.unpack(packing);
+        return fields.matches(format);
+    });
+}
+
 std::vector<const FindingType *> cautionsFor(const std::vector<Header> &headers, QByteArrayView payload)
 {
     MessageFields fields(headers, payload);

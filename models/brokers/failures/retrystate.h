@@ -30,6 +30,9 @@ QStringList resetRetryState(QByteArray &payload, QByteArrayView unedited, const 
 //! Format::retriesByReceivedRoute
 [[nodiscard]] bool retriesByReceivedRoute(const std::vector<Header> &headers);
 
+//! Format::polls
+[[nodiscard]] bool isPolled(const std::vector<Header> &headers, QByteArrayView payload);
+
 //! The Format::cautions that hold for a dead letter.
 [[nodiscard]] std::vector<const FindingType *> cautionsFor(const std::vector<Header> &headers, QByteArrayView payload);
 

@@ -14,6 +14,7 @@ void CanaryCheck::add(const CheckedMessage &message)
     if (!plan().pace.canary || !message.isSent())
         return;
     ++m_sent;
+    m_isPolled |= message.isPolled;
     DestinationCopies &copies = m_destinations[message.queue()];
     copies.queue = message.queue();
     copies.origins.insert(message.letter().address.queue);
@@ -31,7 +32,8 @@ QCoro::Task<> CanaryCheck::finish()
     const auto predicted = co_await Verifier::predict(broker(), copies);
     const Verification obstacle
         = predicted.value_or(Verification{.reason = Verification::Reason::ReadFailed, .queue = copies.front().queue});
-    if (obstacle.reason != Verification::Reason::None)
+    if (obstacle.reason != Verification::Reason::None
+        && !(m_isPolled && obstacle.reason == Verification::Reason::NoConsumer))
         findings().add(Finding(finding::canaryUnverifiable, 0, {obstacle.reasonText()}).because(obstacle.advice()));
 }
 

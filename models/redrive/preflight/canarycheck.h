@@ -22,6 +22,7 @@ public:
 private:
     std::map<QString, DestinationCopies> m_destinations;
     qsizetype m_sent = 0;
+    bool m_isPolled = false;
 };
 
 } // namespace dlo

@@ -45,6 +45,7 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     verdict.newTransactionId = message.item.transactionId;
     isKnown = isKnown || (!message.originPrefix.isEmpty() && !rules.known.isEmpty());
     isChanged = content.payload != content.unedited;
+    isPolled = rules.can.hasExchanges && failures::isPolled(content.ownHeaders, content.unedited);
     dropsSecondFailure = failures::dropsSecondFailure(content.payload);
     checkSchema(content.isSentDecrypted ? request.payload : content.payload, rules);
     isMissed = rules.hasChange && request.payload == content.unedited;

@@ -46,6 +46,7 @@ struct CheckedMessage
     bool isReprinted = false; //!< FateReason::BrokerReprints
     bool mayBeRounded = false;
     bool dropsSecondFailure = false; //!< failures::dropsSecondFailure()
+    bool isPolled = false; //!< failures::isPolled(), on a broker that cannot see that
     SpellingDoubt spelling = SpellingDoubt::None;
     std::vector<const FindingType *> cautions = {}; //!< failures::cautionsFor()
     QStringList replayedRetryState = {};

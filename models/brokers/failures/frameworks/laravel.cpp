@@ -16,16 +16,17 @@ std::vector<Format> laravel()
     const QString name = u"Laravel"_s;
     const Source onRabbitMq = inJsonHeader("laravel", "/attempts", Source::Decode::Retries);
     const Source onQueen = inBody("/_queen/attempts", Source::Decode::Retries);
-    return {{.name = name,
-             .marker = "\"displayName\"",
-             .required = {inBody("/uuid"), inBody("/displayName"), inBody("/job")},
-             .attempts = {onQueen},
-             .task = {inBody("/displayName")},
-             .taskId = {inBody("/uuid")},
-             .discardedAfter = {inBody("/retryUntil")},
-             .resets = {{onQueen}},
-             .cautions = {{&finding::secondRecord}}},
-            {.name = name, .required = {onRabbitMq}, .attempts = {onRabbitMq}, .resets = {{onRabbitMq}}}};
+    return {
+        {.name = name,
+         .marker = "\"displayName\"",
+         .required = {inBody("/uuid"), inBody("/displayName"), inBody("/job")},
+         .attempts = {onQueen},
+         .task = {inBody("/displayName")},
+         .taskId = {inBody("/uuid")},
+         .discardedAfter = {inBody("/retryUntil")},
+         .resets = {{onQueen}},
+         .cautions = {{&finding::secondRecord}}},
+        {.name = name, .required = {onRabbitMq}, .attempts = {onRabbitMq}, .resets = {{onRabbitMq}}, .polls = true}};
 }
 
 } // namespace dlo::failures

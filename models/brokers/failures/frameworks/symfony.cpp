@@ -104,7 +104,8 @@ std::vector<Format> symfonyMessenger()
                      .stackTrace = {stamp(details, "/-/flattenException/trace_as_string")},
                      .time = {stamp(redelivery, "/-/redeliveredAt")},
                      .origin = {stamp(sentToFailure, "/-/originalReceiverName")},
-                     .guessSources = sourcesByDelayQueue};
+                     .guessSources = sourcesByDelayQueue,
+                     .polls = true};
     Format onSqs{.name = name, .required = {packed}, .packings = {{.header = packed.header, .object = packed}}};
     for (const char *type : failureStamps) {
         inHeaders.strip += stamp(type).header;
@@ -122,7 +123,8 @@ std::vector<Format> symfonyMessenger()
              .dropsSecondFailure = hasFailureTransportStamp,
              .guessSources = sourcesByDelayQueue,
              .packings = {{.marker = R"(Stamp\\ErrorDetailsStamp\0)", .unpack = symfonyProperties},
-                          {.marker = base64Envelope, .unpack = symfonyProperties}}}};
+                          {.marker = base64Envelope, .unpack = symfonyProperties}},
+             .polls = true}};
 }
 
 } // namespace dlo::failures
