@@ -2376,6 +2376,18 @@
         <source>Sent now: %1. With the mapping: %2.</source>
         <translation>Derzeit gesendet: %1. Mit der Zuordnung: %2.</translation>
     </message>
+    <message>
+        <source>nothing, because the original cannot be read</source>
+        <translation>nichts, weil das Original nicht lesbar ist</translation>
+    </message>
+    <message>
+        <source>routing key “%1”</source>
+        <translation>Routing-Key „%1“</translation>
+    </message>
+    <message>
+        <source>not with the properties in the wrapper</source>
+        <translation>nicht mit den Properties aus der Hülle</translation>
+    </message>
 </context>
 <context>
     <name>MappingTr</name>

@@ -77,6 +77,16 @@ class Producers(VhostCase):
         _, properties, body = self.rabbit.channel.basic_get(self.source, auto_ack=True)
         return properties.headers, body
 
+    def test_key_of_a_retry_hop_is_kept(self):
+        self.rabbit.declare_exchange("shop", "topic")
+        self.rabbit.bind(self.source, "shop", "order.*")
+        hop = {"queue": "wait", "reason": "expired", "exchange": "retry"}
+        hop["routing-keys"] = ["order.created"]
+        self.dead_letter(["{}"], headers={"x-death": [hop]})
+        self.redrive("--to-queue", self.source)
+        delivery, *_ = self.rabbit.channel.basic_get(self.source, auto_ack=True)
+        self.assertEqual(delivery.routing_key, "order.created")
+
     def test_laravel_job_gets_its_attempts_back(self):
         job = {"uuid": "u1", "displayName": "Bill", "job": "Handler@call"}
         self.dead_letter([json.dumps(job)], headers={"laravel": {"attempts": 3}})

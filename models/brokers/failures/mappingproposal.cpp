@@ -35,6 +35,8 @@ enum class Role : std::uint8_t
     Partition,
     Offset,
     Group,
+    Exchange,
+    RoutingKey,
 };
 
 struct RoleNames
@@ -44,8 +46,10 @@ struct RoleNames
 };
 
 //! In the order of Role.
-constexpr std::array<RoleNames, 13> roleNames{{
-    {"original", "(value|payload|message|msg|body|data|event|record|content|request|job)(json|base64|b64)?|"},
+constexpr std::array<RoleNames, 15> roleNames{{
+    {"original",
+     "(message|msg|record|event)?(value|payload|message|msg|body|data|event|record|content|request|job)(json|base64|"
+     "b64)?|"},
     {"key", "(message|record)?key"},
     {"headers", "(message|record)?(headers|attributes)"},
     {"error", "(error|err|exception|failure)(message|msg|text|reason|details?|description)?|reason|cause"},
@@ -58,6 +62,8 @@ constexpr std::array<RoleNames, 13> roleNames{{
     {"partition", "partition"},
     {"offset", "offset"},
     {"group", "(consumer)?group(id)?"},
+    {"exchange", "exchange(name)?"},
+    {"routing-key", "routingkey"},
 }};
 
 struct Candidate
@@ -102,12 +108,12 @@ void readErrorObject(Candidates &found, const Candidate &error)
 {
     for (const auto &[name, value] : jsonread::JsonMembers(error.value).inOrder()) {
         const Candidate inner{error.source + jsonpointer::step(name), error.isQualified, value};
-        if (QStringList{u"message"_s, u"msg"_s}.contains(name, Qt::CaseInsensitive))
+        if (QStringList{u"message"_s, u"msg"_s, u"reason"_s}.contains(name, Qt::CaseInsensitive))
             found[Role::Error] = inner;
         else if (QStringList{u"name"_s, u"type"_s, u"class"_s}.contains(name, Qt::CaseInsensitive))
             addCandidate(found, Role::Type, inner);
-        else if (const auto role = roleOfName(name); role && role->first == Role::StackTrace)
-            addCandidate(found, Role::StackTrace, inner);
+        else if (const auto role = roleOfName(name); role && role->first >= Role::StackTrace)
+            addCandidate(found, role->first, inner);
     }
 }
 
@@ -116,15 +122,17 @@ bool isReceivedRecord(const jsonread::JsonValue &value)
 {
     const jsonread::JsonMembers members(value);
     const auto has = [&members](const char *name) { return members.has(name); };
-    return (has("value") && (has("offset") || (has("key") && has("headers")))) || (has("Body") && has("ReceiptHandle"))
+    return (has("value") && (has("offset") || (has("key") && has("headers")))) || (has("Value") && has("Offset"))
+        || (has("content") && has("fields") && has("properties")) || (has("Body") && has("ReceiptHandle"))
         || (has("body") && has("receiptHandle"));
 }
 
 //! Returns how many members have no role.
 int readMembers(Candidates &found, const QString &pointer, const jsonread::JsonValue &object, bool isQualified)
 {
-    static const QRegularExpression metadata(u"^(meta(data)?|context|source|origin|dlq.*|failure.+|error.+)$"_s,
-                                             QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression metadata(
+        u"^(meta(data)?|properties|fields|context|source|origin|dlq.*|failure.+|error.+)$"_s,
+        QRegularExpression::CaseInsensitiveOption);
     int others = 0;
     for (const auto &[name, value] : jsonread::JsonMembers(object).inOrder()) {
         const auto role = roleOfName(name);
@@ -135,7 +143,7 @@ int readMembers(Candidates &found, const QString &pointer, const jsonread::JsonV
             addCandidate(found, Role::Error, member); // the "message" of metadata
         else if (role && (!value.isNull() || role->first == Role::Key))
             addCandidate(found, role->first, member);
-        else if (!role && pointer.isEmpty() && value.isObject() && name.contains(metadata))
+        else if (!role && pointer.count(u'/') < 2 && value.isObject() && name.contains(metadata))
             readMembers(found, member.source, value, false);
         else
             ++others;
@@ -151,6 +159,29 @@ bool holdsBase64(const Candidate &original)
     const auto decoded = QByteArray::fromBase64Encoding(text, QByteArray::AbortOnBase64DecodingErrors);
     return decoded && text.size() % 4 == 0
         && (original.source.endsWith(u"64") || decoded.decoded.startsWith("{\"") || text.size() >= shortest);
+}
+
+//! Most short words are valid Base64 too, but they have no padding and do not decode to text.
+bool isBase64Word(const jsonread::JsonValue &value)
+{
+    const QByteArray text = value.toBytes().value_or(QByteArray());
+    const auto decoded = QByteArray::fromBase64Encoding(text, QByteArray::AbortOnBase64DecodingErrors);
+    const auto isPrintable = [](char c) { return c >= ' ' && c <= '~'; };
+    return decoded && !text.isEmpty() && text.size() % 4 == 0
+        && (text.endsWith('=') || std::ranges::all_of(decoded.decoded, isPrintable));
+}
+
+bool hasBase64Values(const jsonread::JsonValue &headers)
+{
+    std::vector<jsonread::JsonValue> values;
+    for (const auto &[name, value] : jsonread::JsonMembers(headers).inOrder())
+        values.push_back(value);
+    for (const jsonread::JsonValue &header : headers.elements()) {
+        const jsonread::JsonMembers members(header);
+        const auto pair = header.elements();
+        values.push_back(pair.empty() ? members.value(members.has("Value") ? "Value" : "value") : pair.back());
+    }
+    return !values.empty() && std::ranges::all_of(values, isBase64Word);
 }
 
 //! An ordinary event may have "data" and "reason" too, so it takes more than two names.
@@ -191,17 +222,36 @@ QStringList linesForBody(const DeadLetter &letter)
         return {};
     if (const auto error = found.find(Role::Error); error != found.end())
         readErrorObject(found, Candidate(error->second));
-    if (!letter.isLogRecord()) {
-        for (const Role role : {Role::Key, Role::Partition, Role::Offset})
-            found.erase(role);
-    }
+    for (const Role role : letter.isLogRecord() ? QList{Role::Exchange, Role::RoutingKey}
+                                                : QList{Role::Key, Role::Partition, Role::Offset})
+        found.erase(role);
+    const bool isBase64 = holdsBase64(found[Role::Original]);
     QStringList lines;
     for (const auto &[role, candidate] : found) {
         lines += mappingLine(role, candidate);
-        if (role == Role::Original && holdsBase64(candidate))
+        if (isBase64 && role == Role::Original)
             lines += u"encoding = base64"_s;
+        else if (isBase64 && role == Role::Key && isBase64Word(candidate.value))
+            lines += u"key-encoding = base64"_s;
+        else if (isBase64 && role == Role::Headers && hasBase64Values(candidate.value))
+            lines += u"header-encoding = base64"_s;
     }
     return lines;
+}
+
+bool wasRejected(const Failure &failure)
+{
+    return std::ranges::any_of(failure.history,
+                               [](const DeadLettering &each) { return each.reason != DeadLettering::Reason::Expired; });
+}
+
+//! The broker or a known framework has dead-lettered this very body, so it is no team's wrapper.
+bool hasKnownBody(const DeadLetter &letter, const Failure &failure)
+{
+    if (failure.wrapped || failure.lacksOriginal || !failure.task.isEmpty() || wasRejected(failure))
+        return true;
+    return !failure.error.isEmpty() && failure.history.empty()
+        && !FailureRules().read(letter.headers, {}).error.isEmpty();
 }
 
 //! Drops what is known without a mapping, and what means nothing without the rest.
@@ -221,6 +271,9 @@ void keepUnread(Candidates &found, const DeadLetter &letter, const Failure &fail
         case Role::Offset:
         case Role::Group:
             return !each.second.isQualified || !letter.isLogRecord() || failure.position.has_value();
+        case Role::Exchange:
+        case Role::RoutingKey:
+            return !each.second.isQualified || letter.isLogRecord() || failure.route || wasRejected(failure);
         case Role::Key:
             return !each.second.isQualified || !letter.isLogRecord() || hasKey;
         default:
@@ -230,6 +283,8 @@ void keepUnread(Candidates &found, const DeadLetter &letter, const Failure &fail
     const auto keyRow = std::ranges::find(letter.headers, u"record.key"_s, &Header::name);
     const bool isKeyedByPartition = keyRow != letter.headers.end() && failure.position && failure.position->partition
         && keyRow->value == QByteArray::number(*failure.position->partition);
+    if (!found.contains(Role::RoutingKey))
+        found.erase(Role::Exchange);
     if (!found.contains(Role::Source) && !found.contains(Role::Partition) && !isKeyedByPartition)
         found.erase(Role::Key);
 }
@@ -244,7 +299,7 @@ MappingProposal proposalForHeaders(const DeadLetter &letter, const Failure &fail
     }
     keepUnread(found, letter, failure, rules.originalKey(letter.headers).has_value());
     MappingProposal proposal{.changesCopy = found.contains(Role::Key) || found.contains(Role::Source)
-                                 || found.contains(Role::Partition)};
+                                 || found.contains(Role::Partition) || found.contains(Role::RoutingKey)};
     QStringList stripped;
     for (const auto &[role, candidate] : found) {
         proposal.lines += mappingLine(role, candidate);
@@ -275,6 +330,8 @@ QString outlineOf(QByteArrayView payload)
 QString describeCopy(const DeadLetter &letter, const FailureRules &rules)
 {
     const Failure failure = rules.read(letter.headers, letter.payload.view(), letter.address.queue);
+    if (failure.lacksOriginal)
+        return MappingProposal::tr("nothing, because the original cannot be read");
     const bool isUnwrapped = failure.wrapped && failure.wrapped->redrive == WrappedMessage::Redrive::Original;
     QStringList parts{outlineOf(isUnwrapped ? QByteArrayView(failure.wrapped->payload) : letter.payload.view())};
     if (const QString source = letter.sourceQueue.isEmpty() ? failure.sourceQueue : letter.sourceQueue;
@@ -284,6 +341,10 @@ QString describeCopy(const DeadLetter &letter, const FailureRules &rules)
         parts += MappingProposal::tr("partition %1").arg(*failure.position->partition);
     if ((isUnwrapped && failure.wrapped->hasKey) || rules.originalKey(letter.headers))
         parts += MappingProposal::tr("original key");
+    if (failure.route)
+        parts += MappingProposal::tr("routing key “%1”").arg(failure.route->routingKey);
+    if (isUnwrapped && letter.payload.view().contains("roperties\":"))
+        parts += MappingProposal::tr("not with the properties in the wrapper");
     if (!failure.strippedHeaders.isEmpty())
         parts += MappingProposal::tr("without %1").arg(failure.strippedHeaders.join(", "_L1));
     auto copied = failures::withRetryStateReset(letter.headers, letter.headers, rules.mapping());
@@ -298,10 +359,15 @@ QString describeCopy(const DeadLetter &letter, const FailureRules &rules)
 MappingProposal MappingProposal::of(const DeadLetter &letter, const FailureRules &rules)
 {
     const Failure failure = rules.read(letter.headers, letter.payload.view(), letter.address.queue);
-    const bool isKnownBody = failure.wrapped || failure.lacksOriginal || !failure.task.isEmpty();
-    MappingProposal proposal{.lines = isKnownBody ? QStringList() : linesForBody(letter), .changesCopy = true};
-    if (proposal.lines.isEmpty())
-        proposal = proposalForHeaders(letter, failure, rules);
+    MappingProposal proposal = proposalForHeaders(letter, failure, rules);
+    if (const QStringList body = hasKnownBody(letter, failure) ? QStringList() : linesForBody(letter);
+        !body.isEmpty()) {
+        proposal.lines.removeIf([&body](const QString &line) {
+            return std::ranges::contains(body, line.section(u' ', 0, 0),
+                                         [](const QString &each) { return each.section(u' ', 0, 0); });
+        });
+        proposal = {.lines = body + proposal.lines, .changesCopy = true};
+    }
     // A name with a line break or a comment sign would become another line of the mapping.
     static const QRegularExpression unsafe(uR"([\p{C}\p{Zl}\p{Zp}]|\s(#|//|;))"_s);
     return proposal.lines.filter(unsafe).isEmpty() ? proposal : MappingProposal();

@@ -111,12 +111,33 @@ WrappedMessage::Encoding encodingOf(const JsonValue &value, std::optional<Wrappe
     return stated.value_or(value.isString() ? WrappedMessage::Encoding::String : WrappedMessage::Encoding::Json);
 }
 
+//! As Node.js writes bytes: {"type":"Buffer","data":[104,105]}.
+std::optional<QByteArray> bytesOfBuffer(const JsonValue &value)
+{
+    if (!value.isObject() || !value.raw().contains(R"("Buffer")"))
+        return std::nullopt;
+    JsonMembers members(value);
+    if (members.text("type") != u"Buffer" || !members.value("data").isArray() || members.inOrder().size() != 2)
+        return std::nullopt;
+    QByteArray bytes("");
+    for (const JsonValue &element : members.value("data").elements()) {
+        const qint64 byte = element.toInteger().value_or(-1);
+        if (byte < 0 || byte > 255)
+            return std::nullopt;
+        bytes += char(byte);
+    }
+    return bytes;
+}
+
 //! False if \a value does not have that encoding. \a bytes stays empty for null, unless the encoding is Json.
 bool unwrapValue(const JsonValue &value, std::optional<WrappedMessage::Encoding> stated,
                  std::optional<QByteArray> &bytes)
 {
     using enum WrappedMessage::Encoding;
     if (value.isNull() && stated != Json)
+        return true;
+    bytes = stated ? std::nullopt : bytesOfBuffer(value);
+    if (bytes)
         return true;
     bytes = encodingOf(value, stated) == Json ? std::optional(value.raw().toByteArray()) : value.toBytes();
     if (!bytes || !bytes->isValidUtf8())
@@ -141,8 +162,12 @@ std::optional<std::vector<Header>> unwrapHeaders(const JsonValue &list,
     for (const JsonValue &element : list.elements()) {
         JsonMembers members(element);
         const auto pair = element.elements();
-        const auto name = pair.size() == 2 ? pair[0].toText() : members.text(members.has("key") ? "key" : "name");
-        const JsonValue *value = pair.size() == 2 ? &pair[1] : members.find("value");
+        const auto first = [&members](std::initializer_list<QByteArrayView> names) {
+            const auto *found = std::ranges::find_if(names, std::bind_front(&JsonMembers::has, &members));
+            return found == names.end() ? *names.begin() : *found;
+        };
+        const auto name = pair.size() == 2 ? pair[0].toText() : members.text(first({"key", "name", "Key", "Name"}));
+        const JsonValue *value = pair.size() == 2 ? &pair[1] : members.find(first({"value", "Value"}));
         if (!name)
             return std::nullopt;
         pairs.emplace_back(*name, value ? *value : JsonValue("null"));

@@ -17,7 +17,7 @@ QString ofPython(const QString &text)
 {
     if (!text.contains(u"  File \""))
         return {};
-    static const QRegularExpression groupMargin(uR"(^ *[|+] )"_s, QRegularExpression::MultilineOption);
+    static const QRegularExpression groupMargin(uR"(^ *(?:[|+] |\+-.*))"_s, QRegularExpression::MultilineOption);
     const auto [type, message] = pythonException(QString(text).remove(groupMargin));
     if (type.isEmpty())
         return {};

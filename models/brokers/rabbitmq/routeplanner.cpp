@@ -37,9 +37,13 @@ public:
         };
         m_arrival = {envelope("exchange"_L1), envelope("routing_key"_L1)};
         m_history = failures::deathHistory(item.headers);
-        m_original = item.origin.route && !isRetryHop(*item.origin.route) ? item.origin.route : inferredOriginal();
         static const QRegularExpression retryAffix(
             uR"(^(retry|delay|wait)[._-]|[._-](retry|delay|wait)([._-]?\d\w*)?$)"_s);
+        m_original = item.origin.route;
+        if (m_original && isRetryHop(*m_original)) // its key may still be the one that the consumer received
+            m_original = boundWith(QString(m_original->routingKey).remove(retryAffix));
+        if (!m_original)
+            m_original = inferredOriginal();
         m_retry = ownRetry();
         if (m_retry && m_original && m_original->exchange.isEmpty()) // the retry queue returned it by name
             m_original = boundWith(QString(m_retry->routingKey).remove(retryAffix)).value_or(*m_original);

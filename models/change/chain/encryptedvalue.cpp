@@ -71,6 +71,9 @@ bool isCipherLetter(char c)
     return std::isalnum(uchar(c)) != 0 || QByteArrayView("+/-_=\\").contains(c);
 }
 
+//! Before the encrypted bytes: none, a version, or Tink's version and key ID.
+constexpr std::array<qsizetype, 3> prefixSizes{0, 1, 5};
+
 //! Puts texts in place of the string \a members of \a object.
 auto memberWriter(const JsonIndex &json, JsonIndex::Token object, const QList<JsonIndex::Token> &members)
 {
@@ -237,13 +240,17 @@ bool EncryptedValue::hasPlainMembers(QByteArrayView payload)
 
 std::optional<EncryptedValue> EncryptedValue::openedBytes(QByteArrayView bytes, std::span<const Secret> keys)
 {
-    const QByteArrayList parts{bytes.toByteArray()};
-    for (const CipherLayout &layout : CipherLayout::fitting(parts)) {
-        EncryptedValue value(layout.read(parts), [layout](const AesGcmMessage &message, const Base64Style &) {
-            return layout.write(message).constFirst();
-        });
-        if (EncryptedValue(value).decrypt(keys))
-            return value;
+    for (const qsizetype size : prefixSizes) {
+        const QByteArrayList parts{bytes.mid(size).toByteArray()};
+        for (const CipherLayout &layout : CipherLayout::fitting(parts)) {
+            EncryptedValue value(layout.read(parts),
+                                 [layout, prefix = bytes.left(size).toByteArray()](const AesGcmMessage &message,
+                                                                                   const Base64Style &) -> QByteArray {
+                                     return prefix + layout.write(message).constFirst();
+                                 });
+            if (EncryptedValue(value).decrypt(keys))
+                return value;
+        }
     }
     return std::nullopt;
 }
@@ -252,7 +259,15 @@ std::optional<EncryptedValue> EncryptedValue::opened(const QByteArrayList &texts
                                                      std::span<const Secret> keys)
 {
     for (const CipherTexts &reading : CipherTexts::readingsOf(texts)) {
-        for (const CipherLayout &layout : CipherLayout::fitting(reading.parts())) {
+        if (auto value = texts.size() == 1 ? openedBytes(reading.parts().constFirst(), keys) : std::nullopt) {
+            value->m_style = reading.style();
+            value->m_write = [=, write = value->m_write](const AesGcmMessage &message, const Base64Style &style) {
+                return join(reading.write({write(message, style)}, style));
+            };
+            return value;
+        }
+        for (const CipherLayout &layout :
+             texts.size() == 1 ? std::vector<CipherLayout>() : CipherLayout::fitting(reading.parts())) {
             EncryptedValue value(layout.read(reading.parts()),
                                  [=](const AesGcmMessage &message, const Base64Style &style) {
                                      return join(reading.write(layout.write(message), style));

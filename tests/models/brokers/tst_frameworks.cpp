@@ -57,6 +57,12 @@ private Q_SLOTS:
             "in "
             "g\nhttpx.ReadTimeout",
             "httpx.ReadTimeout");
+        row("Python, group",
+            "  + Exception Group Traceback (most recent call last):\n  |   File \"a.py\", line 1, in f\n  | "
+            "ExceptionGroup: g\n"
+            "  +-+---- 1 ----\n    | Traceback (most recent call last):\n    |   File \"b.py\", line 2, in g\n    | "
+            "OSError: x\n    +-------",
+            "OSError: x");
         row("Java",
             "a.ListenerException: failed\n\tat a.B.c(B.java:1)\nCaused by: java.io.IOException: reset 12\n\tat "
             "a.C.d(C.java:2)\n\t... 3 more",
@@ -169,6 +175,13 @@ private Q_SLOTS:
         QCOMPARE(failure.wrapped.value_or(WrappedMessage()).payload, R"({"a":1})");
     }
 
+    void nodeBufferIsItsBytes()
+    {
+        const Failure failure
+            = mapped(u"error = /e\noriginal = /p"_s).read({}, R"({"e":"x","p":{"type":"Buffer","data":[104,255]}})");
+        QCOMPARE(failure.wrapped.value_or(WrappedMessage()).payload, "h\xff");
+    }
+
     void unknownFailureDataIsNoticed_data()
     {
         QTest::addColumn<QByteArray>("payload");
@@ -189,6 +202,21 @@ private Q_SLOTS:
             "original = /record/value; error = /err; source-queue = /record/topic");
         row("origin header", "{}", {u"x-source-queue=orders"_s, u"x-retry-count=3"_s},
             "source-queue = x-source-queue; reset = x-retry-count; strip = x-source-queue");
+        row("Go", R"({"MessageValue":"eyJhIjoxfQ==","Headers":[{"Key":"t","Value":"YWNtZQ=="}],"Error":"x"})",
+            {u"x-retry-count=3"_s},
+            "original = /MessageValue; encoding = base64; headers = /Headers; header-encoding = base64; error = "
+            "/Error; reset = x-retry-count");
+        row("AMQP",
+            R"({"content":{},"routingKey":"a.b","properties":{"headers":{}},"failure":{"reason":"x","attempts":3}})",
+            {},
+            "original = /content; headers = /properties/headers; error = /failure/reason; attempts = "
+            "/failure/attempts; routing-key = /routingKey");
+        row("route headers", "{}", {u"x-original-exchange=ev"_s, u"x-original-routing-key=a.b"_s},
+            "exchange = x-original-exchange; routing-key = x-original-routing-key; strip = x-original-exchange, "
+            "x-original-routing-key");
+        const char *bounce = R"({"errorMessage":"550","originalMessage":{"a":1}})";
+        row("rejected", bounce, {uR"(x-death=[{"queue":"q","reason":"rejected"}])"_s}, "");
+        row("moved by a framework", bounce, {u"kafka_dlt-exception-message=boom"_s}, "");
         row("business event", R"({"data":{"id":1},"reason":"card declined","timestamp":1})", {}, "");
         row("error report", R"({"message":"It broke","error":"E42","service":"a"})", {}, "");
         row("response", R"({"id":1,"status":"failed","error":"x","data":{"a":1}})", {}, "");

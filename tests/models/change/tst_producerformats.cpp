@@ -147,6 +147,7 @@ private Q_SLOTS:
         };
         const auto text = [](const QByteArray &bytes) -> QByteArray { return '"' + bytes.toBase64() + '"'; };
         row("one text", [=](const auto &m) { return text(m.nonce + m.cipherText + m.tag); });
+        row("version byte", [=](const auto &m) { return text('\1' + m.nonce + m.cipherText + m.tag); });
         row("tag first", [=](const auto &m) { return text(m.nonce + m.tag + m.cipherText); }, 16);
         row("hex", [](const auto &m) -> QByteArray {
             return '"' + QByteArray(m.nonce + m.cipherText + m.tag).toHex().toUpper() + '"';
