@@ -136,10 +136,12 @@ private Q_SLOTS:
         QTRY_COMPARE(loader.state(), LetterLoader::State::Complete);
         QVERIFY(firstCount > 0 && firstCount < bodies.size());
         QCOMPARE(rows->rowCount(), bodies.size());
-        QCOMPARE(select(0), "twin");
-        QCOMPARE(select(1), "0");
-        QCOMPARE(select(301), "twin");
-        QVERIFY(find<LetterPane>("letterPane")->letter().value_or(DeadLetter()).rowId.endsWith(u"-2-of-2"));
+        const EntryList &entries = m_session->letters().store().entries();
+        QByteArrayList listed;
+        for (const LetterEntry &entry : entries)
+            listed += entry.letter().payload.bytes();
+        QCOMPARE(listed, bodies);
+        QVERIFY(entries.front().rowId().endsWith(u"-1-of-2") && entries.back().rowId().endsWith(u"-2-of-2"));
         QCOMPARE(m_server->bodies(m_dlq), bodies);
     }
 
