@@ -156,9 +156,10 @@ void LetterFilter::report(const LetterStream &stream)
             u"producer-timestamps"_s,
             u"--since and --until use the record timestamp. Kafka Connect, Kafka Streams and some consumers copy it from the source record. It is then not the failure time, and such records may be missing or wrongly included."_s);
     if (m_undated > 0)
-        out.warn(u"no-failure-time"_s,
-                 u"The filter left out %1 whose failure time, enqueue time, retry count or trace ID is not known."_s.arg(
-                     counted(m_undated, u"message", u"messages")));
+        out.warn(
+            u"no-failure-time"_s,
+            u"The filter left out %1 whose failure time, enqueue time, retry count or trace ID is not known."_s.arg(
+                counted(m_undated, u"message", u"messages")));
     const auto decoders = stream.broker().decoders();
     const QString reason = decoders ? decoders->lastFailure() : QString();
     if (m_undecoded > 0)

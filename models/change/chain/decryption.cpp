@@ -24,7 +24,7 @@ struct EncryptedField
 std::optional<EncryptedValue> encryptedValueAt(const JsonIndex &json, JsonIndex::Token token,
                                                std::span<const Secret> keys)
 {
-    const auto marked = EncryptedValue::ofJson(json, token);
+    auto marked = EncryptedValue::ofJson(json, token);
     if (marked && EncryptedValue(*marked).decrypt(keys))
         return marked;
     auto opened = EncryptedValue::openedJson(json, token, keys);
