@@ -48,6 +48,16 @@ private Q_SLOTS:
         QVERIFY(planhead::write(plan->head).contains("\"version\":4,"));
     }
 
+    void changeOfVersion3IsReadWhole() // saved by commit ce986b31
+    {
+        QFile file(QStringLiteral(DLO_TEST_DATA "/plans/change-version-3.json"));
+        QVERIFY(file.open(QFile::ReadOnly));
+        const QByteArray saved = file.readAll().trimmed();
+        const Change change = Change::fromJson(saved).value_or(Change());
+        QCOMPARE(change.toJson(), saved);
+        QCOMPARE(change.apply("{\"version\":7}").value_or(Changed()).bytes, "{\"version\":\"7\"}");
+    }
+
     void concurrencyIsAutomaticUntilItIsEdited()
     {
         PlanHead head;
