@@ -77,6 +77,12 @@ class Producers(VhostCase):
         _, properties, body = self.rabbit.channel.basic_get(self.source, auto_ack=True)
         return properties.headers, body
 
+    def test_management_user_cannot_rule_out_amqp_1_0(self):
+        self.dead_letter(["{}"])
+        self.plan()
+        preview = self.command("redrive", "plan.jsonl", "--dry-run", "--json")
+        self.assertIn("amqp-1-0-unchecked", preview.stdout + preview.stderr)
+
     def test_key_of_a_retry_hop_is_kept(self):
         self.rabbit.declare_exchange("shop", "topic")
         self.rabbit.bind(self.source, "shop", "order.*")

@@ -6,6 +6,7 @@
 #include "brokers/failures/mappingproposal.h"
 #include "brokers/failures/retrystate.h"
 #include "brokers/findingtypes.h"
+#include "brokers/rabbitmq/managementwire.h"
 
 #include <QTest>
 
@@ -173,6 +174,12 @@ private Q_SLOTS:
         const Failure failure
             = mapped(u"error = /e\noriginal = /p\nencoding = base64"_s).read({}, R"({"e":"x","p":"eyJh\nIjoxfQ==\n"})");
         QCOMPARE(failure.wrapped.value_or(WrappedMessage()).payload, R"({"a":1})");
+    }
+
+    void lavinMqIsRefusedByName()
+    {
+        const auto overview = rabbitmq::management::parseOverview(R"({"lavinmq_version":"2.4.0"})");
+        QCOMPARE(overview.error_or(Error()).code, u"lavinmq"_s);
     }
 
     void nodeBufferIsItsBytes()
