@@ -130,8 +130,10 @@ QCoro::Task<> shareListing(BatchTools tools, const std::vector<JournalEntry> *en
     for (const JournalEntry &entry : *entries) {
         if (!tools)
             co_return;
-        if (auto kept = co_await tools.journal->kept(entry.id))
-            letters.push_back(*std::move(kept));
+        auto kept = co_await tools.journal->kept(entry.id);
+        if (!kept) // a listing for the others could report this one as gone
+            co_return;
+        letters.push_back(*std::move(kept));
     }
     tools.pass->presence = std::make_shared<PresenceCheck>();
     tools.pass->presence->setSelection(std::make_shared<const Selection>(PlannedLetters(std::move(letters))));
