@@ -9,6 +9,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         connectionprofile.h
         decryptionkeys.cpp
         decryptionkeys.h
+        causenote.cpp
+        causenote.h
         groupcounts.cpp
         groupcounts.h
         groupnotes.cpp

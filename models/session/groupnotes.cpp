@@ -33,9 +33,9 @@ void GroupNotes::load()
     });
 }
 
-QHash<QByteArray, QString> GroupNotes::notes(const QString &connection, const QString &by) const
+QHash<QByteArray, CauseNote> GroupNotes::notes(const QString &connection, const QString &by) const
 {
-    QHash<QByteArray, QString> result;
+    QHash<QByteArray, CauseNote> result;
     for (const auto *notes : {&m_notes, &m_unwritten, &m_unkept}) { // the later ones are newer
         for (const auto &[id, note] : notes->asKeyValueRange()) {
             if (id.connection != connection || id.by != by)
@@ -49,7 +49,7 @@ QHash<QByteArray, QString> GroupNotes::notes(const QString &connection, const QS
     return result;
 }
 
-void GroupNotes::set(const GroupNoteId &id, const QString &note, bool kept)
+void GroupNotes::set(const GroupNoteId &id, const CauseNote &note, bool kept)
 {
     if (!kept) {
         m_unkept.insert(id, note);
@@ -59,12 +59,12 @@ void GroupNotes::set(const GroupNoteId &id, const QString &note, bool kept)
     m_unwritten.insert(id, note);
     // Those that could not be written are tried again with it.
     const auto unwritten = m_unwritten;
-    for (const auto &[each, text] : unwritten.asKeyValueRange())
-        write(each, text);
+    for (const auto &[each, pending] : unwritten.asKeyValueRange())
+        write(each, pending);
     Q_EMIT changed();
 }
 
-void GroupNotes::write(const GroupNoteId &id, const QString &note)
+void GroupNotes::write(const GroupNoteId &id, const CauseNote &note)
 {
     WorkerResult(m_worker.run([file = m_file, id, note] {
         return file.put(id, note);

@@ -12,9 +12,8 @@
 
 namespace dlo {
 
-/*! The notes at groups of letters for a window: GroupNotesFile on a thread of its own, and what is in it, by heart. GUI
-   thread; nothing here waits for the disk but the destructor, which lets what was typed be written first, for exitWait
-   at most. */
+/*! The notes on failure causes, cached for a window and written to a GroupNotesFile on a thread of its own. GUI thread.
+   Only the destructor waits for the disk, for at most exitWait. */
 class GroupNotes final : public QObject
 {
     Q_OBJECT
@@ -24,13 +23,13 @@ public:
     explicit GroupNotes(const QString &file, QObject *parent = nullptr);
     ~GroupNotes() override;
 
-    //! Looks what is in the file; changed() when that is something else than what is known.
+    //! Reads the file again, and emits changed() if it differs from the cache.
     void load();
-    //! By key of the group.
-    [[nodiscard]] QHash<QByteArray, QString> notes(const QString &connection, const QString &by) const;
-    //! Known at once, and written soon. Empty: none any more. \a kept: false for a connection that is forgotten at the
-    //! end of the program, as are its notes.
-    void set(const GroupNoteId &id, const QString &note, bool kept);
+    //! By GroupValue::key. \a connection is a profile's id, and \a by a GroupBy::id().
+    [[nodiscard]] QHash<QByteArray, CauseNote> notes(const QString &connection, const QString &by) const;
+    //! Takes effect at once and is written soon. An empty \a note removes it. \a kept is false for a temporary
+    //! connection, whose notes stay in memory.
+    void set(const GroupNoteId &id, const CauseNote &note, bool kept);
 
 Q_SIGNALS:
     void changed();
@@ -38,7 +37,7 @@ Q_SIGNALS:
     void failed(const dlo::Error &error);
 
 private:
-    void write(const GroupNoteId &id, const QString &note);
+    void write(const GroupNoteId &id, const CauseNote &note);
     void takeOver(const GroupNotesFile::Notes &stored);
 
     GroupNotesFile m_file;

@@ -9,7 +9,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -52,7 +51,7 @@ GroupNotesFile::Notes notesOf(const QJsonObject &document)
     GroupNotesFile::Notes notes;
     for (const auto &value : document[notesName].toArray()) {
         const QJsonObject entry = value.toObject();
-        const QString note = entry["note"_L1].toString();
+        const CauseNote note = CauseNote::fromJson(entry);
         if (!note.isEmpty())
             notes.insert(idOf(entry), note);
     }
@@ -60,7 +59,7 @@ GroupNotesFile::Notes notesOf(const QJsonObject &document)
 }
 
 //! Other entries, and members of this one that a newer version wrote, stay as they were.
-void change(QJsonArray &entries, const GroupNoteId &id, const QString &note)
+void change(QJsonArray &entries, const GroupNoteId &id, const CauseNote &note)
 {
     QJsonObject entry;
     for (qsizetype i = entries.size() - 1; i >= 0; --i) {
@@ -72,7 +71,7 @@ void change(QJsonArray &entries, const GroupNoteId &id, const QString &note)
     entry["connection"_L1] = id.connection;
     entry["by"_L1] = id.by;
     entry["key"_L1] = written(id.key);
-    entry["note"_L1] = note.first(std::min(note.size(), GroupNotesFile::longestNote));
+    note.writeTo(entry);
     entries.append(entry);
 }
 
@@ -92,7 +91,7 @@ Result<GroupNotesFile::Notes> GroupNotesFile::read() const
     return readNotesDocument(LockedFile(m_file, notesName)).transform(notesOf);
 }
 
-Result<GroupNotesFile::Notes> GroupNotesFile::put(const GroupNoteId &id, const QString &note) const
+Result<GroupNotesFile::Notes> GroupNotesFile::put(const GroupNoteId &id, const CauseNote &note) const
 {
     LockedFile file(m_file, notesName);
     if (const auto locked = file.lock(notesLockWait); !locked)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/result.h"
+#include "session/causenote.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -24,21 +25,20 @@ struct GroupNoteId
 };
 [[nodiscard]] size_t qHash(const GroupNoteId &id, size_t seed = 0) noexcept;
 
-/*! The notes at groups of letters as a file: JSON, written whole and renamed (QSaveFile). Several processes may have
-   it: put() reads it again under a lock file and changes one note only. A damaged file is reported and
-   never changed. It waits for the disk and for others, so it is for a worker. */
+/*! The file of notes on failure causes: JSON, replaced as a whole. Several processes may share it: put() reads it again
+   under a lock and changes only one note. A damaged file is reported and never changed. It blocks, so use it on a
+   worker. */
 class GroupNotesFile
 {
 public:
-    static constexpr qsizetype longestNote = 2000; //!< characters; the rest is cut
-    using Notes = QHash<GroupNoteId, QString>;
+    using Notes = QHash<GroupNoteId, CauseNote>;
 
     explicit GroupNotesFile(QString file);
 
     //! No file is no notes. "notes-unreadable": see LockedFile.
     [[nodiscard]] Result<Notes> read() const;
     //! An empty \a note removes it. "notes-unreadable" as above, "notes-not-saved" with the system's words.
-    [[nodiscard]] Result<Notes> put(const GroupNoteId &id, const QString &note) const;
+    [[nodiscard]] Result<Notes> put(const GroupNoteId &id, const CauseNote &note) const;
 
 private:
     QString m_file;

@@ -187,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(read);
         QCOMPARE(read->size(), 1);
         QCOMPARE(read->value({.connection = shop, .by = u"signature"_s, .key = "tunknown payload version <n>"}),
-                 u"fixture-note"_s);
+                 CauseNote{.text = u"fixture-note"_s});
     }
 
     void schema()

@@ -130,7 +130,7 @@ QWidget *GroupDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem
 {
     auto *editor = new QLineEdit(parent);
     editor->setObjectName(QStringLiteral("groupNoteEditor"));
-    editor->setMaxLength(int(GroupNotesFile::longestNote));
+    editor->setMaxLength(int(CauseNote::longestText));
     editor->setAccessibleName(tr("Note"));
     editor->setFrame(false);
     editor->setAutoFillBackground(true);

@@ -15,12 +15,12 @@
 
 namespace dlo {
 
-CausesController::CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters,
-                                   const QString &notesFile, QObject *parent)
+CausesController::CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes,
+                                   QObject *parent)
     : SessionController(parent)
     , m_pane(pane)
     , m_letters(letters)
-    , m_notes(new GroupNotes(notesFile, this))
+    , m_notes(&notes)
 {
     connect(m_notes, &GroupNotes::changed, this, &CausesController::reflectNotes);
     connect(m_notes, &GroupNotes::changed, this, &CausesController::findLegacyNotes);
@@ -128,10 +128,10 @@ void CausesController::collect(RedriveAction action, const QByteArray &key)
         [this, action](const LetterList &letters) { Q_EMIT redriveRequested(action, letters); });
 }
 
-QHash<QByteArray, QString> CausesController::storedNotes() const
+QHash<QByteArray, CauseNote> CausesController::storedNotes() const
 {
     return m_session ? m_notes->notes(m_session->profile().id, m_pane.rows()->groupBy().id())
-                     : QHash<QByteArray, QString>();
+                     : QHash<QByteArray, CauseNote>();
 }
 
 //! A note that belongs to no row may have been written by release 0.1.0 for messages that are in the list.
@@ -159,7 +159,9 @@ void CausesController::findLegacyNotes()
 
 void CausesController::reflectNotes()
 {
-    const auto stored = storedNotes();
+    QHash<QByteArray, QString> stored;
+    for (const auto &[key, note] : storedNotes().asKeyValueRange())
+        stored.insert(key, note.text);
     auto shown = stored;
     for (const auto &[key, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
         QStringList parts{stored.value(key)};
@@ -187,9 +189,12 @@ void CausesController::keepNote(const QByteArray &key, const QString &note)
     for (const QByteArray &legacyKey : replaced)
         changes.append({legacyKey, {}});
     const ConnectionProfile &profile = m_session->profile();
-    for (const auto &[changed, text] : std::as_const(changes))
-        m_notes->set({.connection = profile.id, .by = m_pane.rows()->groupBy().id(), .key = changed}, text,
+    for (const auto &[changed, text] : std::as_const(changes)) {
+        CauseNote stored = storedNotes().value(changed);
+        stored.text = text;
+        m_notes->set({.connection = profile.id, .by = m_pane.rows()->groupBy().id(), .key = changed}, stored,
                      !profile.temporary);
+    }
 }
 
 } // namespace dlo

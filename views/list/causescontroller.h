@@ -6,6 +6,7 @@
 #include "core/latestjob.h"
 #include "letters/groups/legacycauses.h"
 #include "letters/letterlist.h"
+#include "session/causenote.h"
 #include "views/causes/causespane.h"
 #include "views/common/sessioncontroller.h"
 
@@ -18,14 +19,13 @@ class LettersPane;
 class Workspace;
 
 /*! Connects the failure causes to the rest of the window: which messages are grouped, the filter term that shows a
-   cause in the list, the actions on its messages, and the notes, which are kept in \c notesFile. GUI thread. */
+   cause in the list, the actions on its messages, and the notes. GUI thread. */
 class CausesController final : public SessionController
 {
     Q_OBJECT
 public:
     //! All outlive this.
-    CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, const QString &notesFile,
-                     QObject *parent);
+    CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes, QObject *parent);
 
 Q_SIGNALS:
     //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().
@@ -38,7 +38,7 @@ private:
     void dropEmptiedCause();
     void updateUi() override;
     void collect(RedriveAction action, const QByteArray &key);
-    [[nodiscard]] QHash<QByteArray, QString> storedNotes() const;
+    [[nodiscard]] QHash<QByteArray, CauseNote> storedNotes() const;
     void findLegacyNotes();
     void reflectNotes();
     void keepNote(const QByteArray &key, const QString &note);

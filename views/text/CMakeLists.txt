@@ -4,6 +4,8 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         alertsentences.cpp
         alertsentences.h
         brokersentences.cpp
+        causetexts.cpp
+        causetexts.h
         changesentences.cpp
         changesentences.h
         componentsentences.cpp

@@ -4,6 +4,7 @@
 #include "views/window/mainwindow.h"
 
 #include "session/decryptionkeys.h"
+#include "session/groupnotes.h"
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/workspace.h"
@@ -82,6 +83,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_workspace(workspace)
     , m_settings(settings)
     , m_keys(new DecryptionKeys(settings, workspace.secrets(), this))
+    , m_notes(new GroupNotes(dataFile(u"group-notes.json"_s), this))
     , m_actions(new WindowActions(this))
     , m_edit(new EditCommands(this))
     , m_layout(new WindowLayout(*this, settings))
@@ -216,8 +218,7 @@ void MainWindow::addCausesAndConsumerGroups()
     auto *causes = new CausesPane(m_settings, this);
     m_layout->setPane(Pane::Causes, causes);
     causes->addCauseAction(m_ticket->action());
-    const auto *causesFlow
-        = new CausesController(m_workspace, *causes, *m_letters, dataFile(u"group-notes.json"_s), this);
+    const auto *causesFlow = new CausesController(m_workspace, *causes, *m_letters, *m_notes, this);
     connect(causesFlow, &CausesController::redriveRequested, m_many, &BulkRedriveController::ask);
 
     const auto *consumers = new ConsumerGroupsController(m_workspace, *m_tree, *m_many, *m_export, *m_purge, this);

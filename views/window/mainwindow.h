@@ -25,6 +25,7 @@ class RepeatFailureMonitor;
 class EditCommands;
 struct Error;
 class ExportController;
+class GroupNotes;
 class LetterPane;
 class BulkRedriveController;
 class MaskingController;
@@ -98,6 +99,7 @@ private:
     Workspace &m_workspace;
     QSettings &m_settings;
     DecryptionKeys *m_keys;
+    GroupNotes *m_notes;
     WindowActions *m_actions;
     EditCommands *m_edit;
     WindowLayout *m_layout;

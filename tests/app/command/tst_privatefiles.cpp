@@ -113,7 +113,8 @@ private Q_SLOTS:
         QVERIFY(ProfileStore(own(u"config"_s, u"connections.json"_s))
                     .put({.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}));
         QVERIFY(AlertRuleStore(own(u"config"_s, u"alerts.json"_s)).put({.id = u"id"_s, .name = u"rule"_s}));
-        QVERIFY(GroupNotesFile(own(u"data"_s, u"group-notes.json"_s)).put({.connection = u"id"_s}, u"note"_s));
+        QVERIFY(
+            GroupNotesFile(own(u"data"_s, u"group-notes.json"_s)).put({.connection = u"id"_s}, {.text = u"note"_s}));
         QSettings(own(u"config"_s, u"window.ini"_s), QSettings::IniFormat).setValue("window/zoom", 100);
         QLockFile lock(own(u"config"_s, u"connections.json.lock"_s));
         QVERIFY(lock.tryLock());

@@ -52,17 +52,17 @@ private Q_SLOTS:
         const GroupNotesFile notes(file());
         QVERIFY(of(notes.read()).isEmpty());
         const QByteArray odd = "s\0\xff%/\"\n\xe2\x82\xac"_ba;
-        of(notes.put(id("a"), u"one 💥 \"x\"\nline"_s));
-        of(notes.put(id(odd), u"odd"_s));
-        of(notes.put(id("a", u"other"_s), u"not the same"_s));
+        of(notes.put(id("a"), {.text = u"one 💥 \"x\"\nline"_s}));
+        of(notes.put(id(odd), {.text = u"odd"_s}));
+        of(notes.put(id("a", u"other"_s), {.text = u"not the same"_s}));
         auto read = of(GroupNotesFile(file()).read());
         QCOMPARE(read.size(), 3);
-        QCOMPARE(read.value(id("a")), u"one 💥 \"x\"\nline"_s);
-        QCOMPARE(read.value(id(odd)), u"odd"_s);
-        of(notes.put(id("a"), u"two"_s));
-        read = of(notes.put(id(odd), QString()));
+        QCOMPARE(read.value(id("a")).text, u"one 💥 \"x\"\nline"_s);
+        QCOMPARE(read.value(id(odd)).text, u"odd"_s);
+        of(notes.put(id("a"), {.text = u"two"_s}));
+        read = of(notes.put(id(odd), {}));
         QCOMPARE(read.size(), 2);
-        QCOMPARE(read.value(id("a")), u"two"_s);
+        QCOMPARE(read.value(id("a")).text, u"two"_s);
     }
 
     void writersLoseNothingOfEachOther()
@@ -76,7 +76,7 @@ private Q_SLOTS:
                     const QByteArray key = QByteArray::number(writer) + "-" + QByteArray::number(i);
                     // On a slow disk a writer may not get the lock in time, which it reports.
                     const QDeadlineTimer deadline(test::tryTimeout());
-                    while (!notes.put(id(key), QString::fromLatin1(key)))
+                    while (!notes.put(id(key), {.text = QString::fromLatin1(key)}))
                         QVERIFY(!deadline.hasExpired());
                 }
             }));
@@ -87,16 +87,16 @@ private Q_SLOTS:
         const auto notes = of(GroupNotesFile(file()).read());
         QCOMPARE(notes.size(), 4 * each);
         for (const auto &[noteId, note] : notes.asKeyValueRange())
-            QCOMPARE(note, QString::fromLatin1(noteId.key));
+            QCOMPARE(note.text, QString::fromLatin1(noteId.key));
     }
 
     void twoWindowsSeeEachOther()
     {
         GroupNotes one(file());
         GroupNotes other(file());
-        one.set(id("a"), u"of one"_s, true);
-        QCOMPARE(one.notes(u"c"_s, u"signature"_s).value("a"), u"of one"_s); // at once
-        other.set(id("b"), u"of other"_s, true);
+        one.set(id("a"), {.text = u"of one"_s}, true);
+        QCOMPARE(one.notes(u"c"_s, u"signature"_s).value("a").text, u"of one"_s); // at once
+        other.set(id("b"), {.text = u"of other"_s}, true);
         QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 2);
         one.load();
         other.load();
@@ -115,7 +115,7 @@ private Q_SLOTS:
         {
             GroupNotes notes(file());
             for (int i = 0; i < 20; ++i)
-                notes.set(id(QByteArray::number(i)), u"x"_s, true);
+                notes.set(id(QByteArray::number(i)), {.text = u"x"_s}, true);
         }
         QCOMPARE(of(GroupNotesFile(file()).read()).size(), 20);
     }
@@ -124,8 +124,8 @@ private Q_SLOTS:
     {
         {
             GroupNotes notes(file());
-            notes.set(id("a"), u"x"_s, false);
-            QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a"), u"x"_s);
+            notes.set(id("a"), {.text = u"x"_s}, false);
+            QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a").text, u"x"_s);
         }
         QVERIFY(!QFile::exists(file()));
     }
@@ -144,13 +144,13 @@ private Q_SLOTS:
         writeFile(bytes);
         GroupNotes notes(file());
         QSignalSpy failed(&notes, &GroupNotes::failed);
-        notes.set(id("a"), u"x"_s, true);
+        notes.set(id("a"), {.text = u"x"_s}, true);
         QTRY_COMPARE(failed.size(), 1);
         const auto error = failed.first().first().value<Error>();
         QCOMPARE(error.code, u"notes-unreadable"_s);
         QVERIFY(error.serverText.contains(bytes.isEmpty() ? file() : u"line 1, column"_s));
         QCOMPARE(contents(), bytes);
-        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a"), u"x"_s);
+        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a").text, u"x"_s);
     }
 
     void leavesWhatANewerVersionWrote()
@@ -158,7 +158,7 @@ private Q_SLOTS:
         writeFile(R"({"version":9,"more":1,"notes":[{"connection":"c","by":"signature","key":"a","note":"x","stars":5},
                      {"what":"else"}]})");
         const GroupNotesFile notes(file());
-        of(notes.put(id("a"), u"y"_s));
+        of(notes.put(id("a"), {.text = u"y"_s}));
         const QJsonObject document = QJsonDocument::fromJson(contents()).object();
         QCOMPARE(document["version"_L1].toInt(), 9);
         QCOMPARE(document["more"_L1].toInt(), 1);
@@ -177,20 +177,67 @@ private Q_SLOTS:
         inTheWay.close();
         GroupNotes notes(file());
         QSignalSpy failed(&notes, &GroupNotes::failed);
-        notes.set(id("a"), u"x"_s, true);
+        notes.set(id("a"), {.text = u"x"_s}, true);
         QTRY_COMPARE(failed.size(), 1);
         QCOMPARE(failed.first().first().value<Error>().code, u"notes-not-saved"_s);
-        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a"), u"x"_s);
+        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a").text, u"x"_s);
         QVERIFY(inTheWay.remove());
-        notes.set(id("b"), u"y"_s, true);
+        notes.set(id("b"), {.text = u"y"_s}, true);
         QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 2);
+    }
+
+    void addsToAFileOfTheLastRelease()
+    {
+        writeFile(
+            R"({"notes":[{"by":"signature","connection":"c","key":"tversion %3Cn%3E","note":"old"}],"version":1})");
+        const GroupNotesFile notes(file());
+        QCOMPARE(of(notes.read()).value(id("tversion <n>")), CauseNote{.text = u"old"_s});
+        const CauseNote withoutText{.status = CauseStatus::FixReady, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
+        of(notes.put(id("b"), withoutText));
+        const GroupNotesFile::Notes expected{{id("tversion <n>"), {.text = u"old"_s}}, {id("b"), withoutText}};
+        QCOMPARE(of(notes.read()), expected);
+        QCOMPARE(QJsonDocument::fromJson(contents())["version"_L1].toInt(), 1); // that release can still read it
+    }
+
+    void storedNamesNeverChange()
+    {
+        QStringList names;
+        for (const CauseStatus status : causeStatuses) {
+            names.append(storedName(status));
+            const CauseNote note{.text = u"a"_s, .status = status, .owner = u"b"_s, .ticket = u"c"_s};
+            QCOMPARE(CauseNote::fromJson(note.toJson()), note);
+        }
+        QCOMPARE(names.join(u' '), u"none investigating fix-ready resolved wont-fix"_s);
+        QVERIFY(CauseNote().toJson().isEmpty());
+    }
+
+    void keepsAStatusFromANewerRelease()
+    {
+        QJsonObject object{{u"status"_s, u"parked"_s}, {u"owner"_s, 7}};
+        QVERIFY(CauseNote::fromJson(object).isEmpty());
+        CauseNote{.text = u"x"_s}.writeTo(object);
+        QCOMPARE(object, (QJsonObject{{u"status"_s, u"parked"_s}, {u"note"_s, u"x"_s}}));
+        CauseNote{.status = CauseStatus::Resolved}.writeTo(object);
+        QCOMPARE(object, (QJsonObject{{u"status"_s, u"resolved"_s}}));
+        CauseNote().writeTo(object);
+        QVERIFY(object.isEmpty());
+    }
+
+    void onlyAWebAddressIsALink()
+    {
+        for (const QString &ticket : {u"https://jira.example.com/browse/PAY-7?a=b#c"_s, u"HTTP://tickets:8080/7"_s})
+            QVERIFY2(CauseNote{.ticket = ticket}.ticketUrl(), qPrintable(ticket));
+        for (const QString &ticket :
+             {QString(), u"PAY-7"_s, u"file:///tmp/a"_s, u"javascript:void(0)"_s, u"dlo://a/b"_s, u"https:"_s,
+              u"//example.com"_s, u"https://jira.example.com@other.example/"_s, u"https://example.com/a b"_s})
+            QVERIFY2(!CauseNote{.ticket = ticket}.ticketUrl(), qPrintable(ticket));
     }
 
     void cutsALongNote()
     {
         const GroupNotesFile notes(file());
-        of(notes.put(id("a"), u"x"_s.repeated(5000)));
-        QCOMPARE(of(notes.read()).value(id("a")).size(), GroupNotesFile::longestNote);
+        of(notes.put(id("a"), {.text = u"x"_s.repeated(5000)}));
+        QCOMPARE(of(notes.read()).value(id("a")).text.size(), CauseNote::longestText);
     }
 };
 

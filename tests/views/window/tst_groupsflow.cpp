@@ -236,9 +236,9 @@ private Q_SLOTS:
         const GroupNotesFile file(m_fixture->dir.filePath(u"group-notes.json"_s));
         const auto noteId
             = [&](const QByteArray &key) { return GroupNoteId{.connection = id, .by = u"signature"_s, .key = key}; };
-        QVERIFY(file.put(noteId("tHTTP <n>"), u"gateway"_s));
-        QVERIFY(file.put(noteId("tno user a@example.org"), u"first"_s));
-        QVERIFY(file.put(noteId("tno user b@example.org"), u"second"_s));
+        QVERIFY(file.put(noteId("tHTTP <n>"), {.text = u"gateway"_s}));
+        QVERIFY(file.put(noteId("tno user a@example.org"), {.text = u"first"_s}));
+        QVERIFY(file.put(noteId("tno user b@example.org"), {.text = u"second"_s}));
         auto all = test::sampleLetters(6);
         const QStringList errors{u"no user a@example.org"_s,
                                  u"no user b@example.org"_s,
@@ -254,8 +254,8 @@ private Q_SLOTS:
         QCOMPARE(note(2), u"gateway"_s);
         QVERIFY(groups()->model()->setData(groups()->model()->index(1, GroupRows::Note), QString(), Qt::EditRole));
         QVERIFY(groups()->model()->setData(groups()->model()->index(0, GroupRows::Note), u"both"_s, Qt::EditRole));
-        const GroupNotesFile::Notes expected{{noteId("tno user <email>"), u"both"_s},
-                                             {noteId("tHTTP 404"), u"gateway"_s}};
+        const GroupNotesFile::Notes expected{{noteId("tno user <email>"), {.text = u"both"_s}},
+                                             {noteId("tHTTP 404"), {.text = u"gateway"_s}}};
         QTRY_VERIFY(file.read().value() == expected);
         QTRY_COMPARE(note(0), u"both"_s);
         QCOMPARE(note(1), QString());

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "session/causenote.h"
+
+#include <QString>
+
+//! The text for a note on a failure cause. Translated plain text on one line, with hidden characters made visible.
+namespace dlo::causetexts {
+
+//! "Investigating", "Fix ready"; "No status" for None.
+[[nodiscard]] QString status(CauseStatus status);
+//! "Fix ready · Owner: Ana · https://jira.example.com/PAY-7 · Deploys at noon", without the empty parts.
+[[nodiscard]] QString line(const CauseNote &note);
+
+} // namespace dlo::causetexts
