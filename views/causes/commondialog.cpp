@@ -59,7 +59,6 @@ void CommonDialog::build(const QString &of)
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
     QHeaderView *header = m_table->horizontalHeader();
     const int wide = m_table->fontMetrics().averageCharWidth();
     for (const auto &[column, characters] :

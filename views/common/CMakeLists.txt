@@ -22,6 +22,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         rowtable.h
         sessioncontroller.cpp
         sessioncontroller.h
+        style.cpp
+        style.h
         theme.cpp
         theme.h
         timefield.cpp

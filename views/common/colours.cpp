@@ -78,6 +78,18 @@ QColor accent(State state, const QPalette &palette)
     return {};
 }
 
+Pair neutral(const QPalette &palette)
+{
+    const auto text = palette.color(QPalette::Active, QPalette::Text);
+    return {.background = mixed(palette.color(QPalette::Active, QPalette::Base), text, isDark(palette) ? 0.16 : 0.10),
+            .text = text};
+}
+
+QColor divider(const QPalette &palette)
+{
+    return mixed(palette.color(QPalette::Window), palette.color(QPalette::Active, QPalette::WindowText), 0.14);
+}
+
 Pair environment(Environment environment, const QPalette &palette)
 {
     const bool dark = isDark(palette);

@@ -34,12 +34,16 @@ enum class State : std::uint8_t
 [[nodiscard]] Pair state(State state, const QPalette &palette);
 //! A stronger tone of the same state, for a mark beside text (not for text).
 [[nodiscard]] QColor accent(State state, const QPalette &palette);
+//! For a count or a chip that states no problem.
+[[nodiscard]] Pair neutral(const QPalette &palette);
+//! A hairline between areas, and the border of a tile.
+[[nodiscard]] QColor divider(const QPalette &palette);
 //! The band that names a connection.
 [[nodiscard]] Pair environment(Environment environment, const QPalette &palette);
 //! Lines of a comparison.
 [[nodiscard]] Pair added(const QPalette &palette);
 [[nodiscard]] Pair removed(const QPalette &palette);
-//! The inside of an empty check box of a dark palette: 3:1 on Window.
+//! The edge of a check box, field or menu in a dark palette: 3:1 on Window.
 [[nodiscard]] QColor box(const QPalette &palette);
 //! Text that matters less than the palette's own, still at least 4.5:1 on Window and Base.
 [[nodiscard]] QColor muted(const QPalette &palette);

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "views/common/style.h"
+
 #include <QHeaderView>
 #include <QTableView>
 
@@ -16,6 +18,7 @@ inline void setUpRowTable(QTableView *table)
     table->setWordWrap(false);
     table->setShowGrid(false);
     table->verticalHeader()->hide();
+    table->verticalHeader()->setDefaultSectionSize(style::rowHeight(table->font()));
     table->setAlternatingRowColors(true);
     table->horizontalHeader()->setHighlightSections(false);
 }

@@ -209,7 +209,6 @@ void ConsumerGroupsPane::sizeColumns()
         {titleWidth(ConsumerGroupModel::Queue), std::min(forQueue, rest / 2), std::min(forQueue, rest - forGroup)});
     m_table->setColumnWidth(ConsumerGroupModel::Queue, queue);
     m_table->setColumnWidth(ConsumerGroupModel::Group, std::max(titleWidth(ConsumerGroupModel::Group), rest - queue));
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
 }
 
 void ConsumerGroupsPane::showMenu(const QPoint &at)

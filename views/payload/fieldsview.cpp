@@ -54,7 +54,6 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     m_table->horizontalHeader()->resizeSection(FieldsModel::Pointer, 220);
     m_table->horizontalHeader()->resizeSection(FieldsModel::Type, 90);
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 8);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     setUpRowTable(m_table);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);

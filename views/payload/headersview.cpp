@@ -120,7 +120,6 @@ void HeadersView::buildTable()
     m_table->horizontalHeader()->resizeSection(HeadersModel::Name, 170);
     m_table->horizontalHeader()->resizeSection(HeadersModel::Type, 90);
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 10);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     setUpRowTable(m_table);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed);

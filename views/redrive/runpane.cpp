@@ -80,8 +80,6 @@ void RunPane::buildLayout()
     m_table->setModel(m_rows);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
     setUpRowTable(m_table);
-    constexpr int margin = 8;
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + margin);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     new ColumnFitter(m_table, RunTableModel::Why);
     m_onlyDied->hide();

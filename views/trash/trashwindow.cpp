@@ -108,8 +108,6 @@ void TrashWindow::buildTable()
     m_table->setModel(m_model);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
     setUpRowTable(m_table);
-    constexpr int margin = 8;
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + margin);
     auto *header = m_table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->moveSection(TrashModel::Group, TrashModel::Reason);

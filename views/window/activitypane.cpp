@@ -72,7 +72,6 @@ void ActivityPane::build()
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->addActions({m_copy, m_clear});
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
     m_table->horizontalHeader()->setMinimumSectionSize(40);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     connect(m_table->verticalScrollBar(), &QAbstractSlider::valueChanged, this,
@@ -175,7 +174,7 @@ void ActivityPane::fitStatus(int firstRow, int lastRow)
 void ActivityPane::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::FontChange) {
-        m_table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+        m_table->verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
         if (m_session)
             sizeColumns();
     }

@@ -7,9 +7,10 @@
 
 namespace dlo {
 
-//! The platform's style with our own line icons on the buttons of docks and line edits, so that they follow light and
-//! dark as all others do. It saves time too: the style's own are looked for in the icon theme and in sixteen files
-//! each, for every button anew (a seventh of the time to start). For QApplication::setStyle(). GUI thread.
+/*! The platform's style with the rows, padding and titles of style.h, flat headers and tabs, and edges that show in a
+    dark palette. The buttons of a dock appear under the pointer or with the keyboard focus. They and the buttons of
+   line edits have our line icons, which follow the palette and load much faster than the style's own. For
+   QApplication::setStyle(). GUI thread. */
 class WindowStyle : public QProxyStyle
 {
     Q_OBJECT
@@ -21,6 +22,16 @@ public:
                      const QWidget *widget) const override;
     void drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter,
                        const QWidget *widget) const override;
+    void drawComplexControl(ComplexControl control, const QStyleOptionComplex *option, QPainter *painter,
+                            const QWidget *widget) const override;
+    int pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override;
+    QSize sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size,
+                           const QWidget *widget) const override;
+    using QProxyStyle::polish;
+    void polish(QWidget *widget) override;
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
 };
 
 } // namespace dlo

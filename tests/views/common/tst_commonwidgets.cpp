@@ -4,9 +4,11 @@
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 
 #include <QAction>
 #include <QLabel>
+#include <QPainter>
 #include <QPalette>
 #include <QSignalSpy>
 #include <QTest>
@@ -59,11 +61,45 @@ private Q_SLOTS:
             bands.insert(pair.background.rgb());
         }
         QCOMPARE(bands.size(), 3);
-        for (const auto &pair : {colours::added(palette), colours::removed(palette)})
+        for (const auto &pair : {colours::added(palette), colours::removed(palette), colours::neutral(palette)})
             QVERIFY(colours::contrast(pair.background, pair.text) >= 4.5);
         QVERIFY(colours::contrast(colours::muted(palette), palette.color(QPalette::Window)) >= 4.5);
         QVERIFY(colours::contrast(colours::muted(palette), palette.color(QPalette::Base)) >= 4.5);
         QVERIFY(colours::contrast(QColor(Qt::black), QColor(Qt::white)) > 20.9);
+    }
+
+    void aStyledFontFollowsTheTextSize()
+    {
+        QWidget first;
+        auto *label = new QLabel(&first);
+        style::setFont(label, style::Text::Headline);
+        QVERIFY(label->font().pointSizeF() > first.font().pointSizeF());
+        QWidget second;
+        label->setParent(&second);
+        QFont large = second.font();
+        large.setPointSizeF(30);
+        second.setFont(large);
+        QCOMPARE(label->font().pointSizeF(), 36.0);
+        QCOMPARE(label->font().weight(), QFont::DemiBold);
+        QVERIFY(style::rowHeight(large) > QFontMetrics(large).height());
+    }
+
+    void aShareBarShowsEvenTheSmallestShare()
+    {
+        const auto filled = [](double share) {
+            QImage image(200, 6, QImage::Format_RGB32);
+            image.fill(Qt::white);
+            QPainter painter(&image);
+            style::paintShareBar(painter, QRect(0, 0, 100, 6), share, Qt::black);
+            int count = 0;
+            for (int x = 0; x < image.width(); ++x)
+                count += qGray(image.pixel(x, 3)) < 128 ? 1 : 0;
+            return count;
+        };
+        QCOMPARE(filled(0), 0);
+        QVERIFY(filled(0.0001) > 0);
+        QCOMPARE(filled(0.5), 50);
+        QCOMPARE(filled(7), 100);
     }
 
     void labelsShowMarkupLiterally()
