@@ -14,6 +14,7 @@
 
 #include <QAbstractTextDocumentLayout>
 #include <QCheckBox>
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -194,15 +195,18 @@ QCoro::Task<bool> Incident::republish()
         co_return false;
     co_await m_driver.settle();
     // Queen 0.15 deletes the stored message with its dead letter, so there the dialog proposes to keep it.
-    if (m_driver.shown<QCheckBox>("sendKeepOriginal")->isChecked()) {
-        if (!co_await m_driver.clickButton("sendKeepOriginal"))
+    if (m_driver.shown<QCheckBox>("sendKeep")->isChecked()) {
+        if (!co_await m_driver.clickButton("sendKeep"))
             co_return false;
         if (!co_await m_driver.until(isChecked, u"it shows the effects of deleting the original too"_s))
             co_return false;
     }
     co_await m_driver.screenshot(u"republish"_s);
     m_announced += announcedForAudit("sendEffects");
-    const QString id = m_driver.text("sendTransactionId");
+    const QString headline = m_driver.text("sendSummary");
+    if (!m_driver.check(headline == u"1 message: DLQ of orders → orders", u"it is headed “%1”"_s.arg(headline)))
+        co_return false;
+    const QString id = m_driver.shown("sendDialog")->findChild<QLabel *>("sendTransactionId"_L1)->text();
     if (!co_await m_driver.confirm("sendConfirm"))
         co_return false;
     const auto isSent = [this] {
@@ -212,7 +216,7 @@ QCoro::Task<bool> Incident::republish()
         co_return false;
     const auto sent = m_office.practiceBroker()->messages(incidentQueue);
     co_return m_driver.check(sent.size() == 1 && sent.front().transactionId == id,
-                             u"the broker has it once, under the ID that the dialog showed"_s);
+                             u"the broker has it once, under the ID that the review states"_s);
 }
 
 QCoro::Task<bool> Incident::applyToSimilar()
@@ -231,10 +235,11 @@ QCoro::Task<bool> Incident::applyToSimilar()
         co_return false;
     const auto hasPassed = [this] {
         return m_driver.text("dryRunResult").contains(u": %L1 ready"_s.arg(similar()))
+            && m_driver.text("planSummary") == u"%L1 messages: DLQ of orders → orders"_s.arg(similar())
             && m_driver.text("fixSummary").contains(u"/version: 7 → 3, only where it is 7"_s)
             && m_driver.shown("planSampleDiff");
     };
-    if (!co_await m_driver.until(hasPassed, u"the review sheet shows the fix, a sample and a passed dry run"_s))
+    if (!co_await m_driver.until(hasPassed, u"the same review shows the fix, a sample and a passed dry run"_s))
         co_return false;
     co_await m_driver.screenshot(u"review"_s);
     Driver::say(u"review_words: %1"_s.arg(wordsIn(*m_driver.shown("planDialog"))));

@@ -192,7 +192,9 @@ class MainJob(DesktopCase):
         self.offer(len(self.similar()) - 1)
 
         app.click("Redrive…", "push button", app.find("Message", "frame"))
-        self.confirm(app.dialog("Republish message"), re.compile("^Republish and "))
+        review = app.dialog("Republish message")
+        app.find(re.compile(f"^1 message: .+ → {re.escape(self.source)}$"), within=review)
+        self.confirm(review, re.compile("^Republish and "))
         self.card("1 republished")
         self.expect_sent([letter])
         self.check_counts(self.similar())
@@ -210,6 +212,7 @@ class MainJob(DesktopCase):
         self.tick(app.find(re.compile("^Preserve order"), "check box", review))
         for text in (
             "Fix: /version: 7 → 3, only where it is 7",
+            re.compile(f"^{count} messages: .+ → {re.escape(self.source)}$"),
             f"Destination: {self.source} ({count})",
             passed,
         ):

@@ -72,6 +72,8 @@ class RabbitTest(EncryptedJob):
         app.click(self.list.cell(self.listed().index("task-1")))
         app.click("Redrive…", "push button", app.find("Message", "frame"))
         dialog = app.dialog("Republish message")
+        app.find(f"1 message: {self.dlq} → {self.source}", within=dialog)
+        self.tick(app.find("Advanced settings", within=dialog))
         for text in (
             r"Changed: payload, headers, exchange\.",
             "overtakes",

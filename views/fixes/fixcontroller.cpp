@@ -11,7 +11,8 @@
 #include "views/fixes/savedfixesdialog.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/plandialog.h"
+#include "views/redrive/planreview.h"
+#include "views/send/reviewdialog.h"
 #include "views/text/sentences.h"
 
 #include <QAction>
@@ -253,18 +254,19 @@ void FixController::review()
 {
     if (!m_offer || !whyNot().isEmpty())
         return;
-    auto *sheet = new PlanDialog(m_offer->fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
-    sheet->setNotice(notice(*m_offer));
+    auto *sheet = new PlanReview(m_offer->fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
+    sheet->dialog()->setNotice(notice(*m_offer));
     if (m_offerSources.shown)
         sheet->setEdited(m_offerSources.shown.key());
     m_many.review(sheet, m_offer->candidates); // first, so that runStarted() comes before the handler below
-    connect(sheet, &ConfirmationDialog::confirmed, this, [this, sheet, offer = *m_offer, from = m_offerSources] {
-        if (offer.source == FixOffer::Source::Saved)
-            return; // it is suggested for as long as it matches
-        if (offer.includesShown && !offer.headersEdited && sheet->plan().head.change == offer.fix.change)
-            m_editInRun = from.edit;
-        dismiss(offer, from);
-    });
+    connect(sheet->dialog(), &ConfirmationDialog::confirmed, this,
+            [this, sheet, offer = *m_offer, from = m_offerSources] {
+                if (offer.source == FixOffer::Source::Saved)
+                    return; // it is suggested for as long as it matches
+                if (offer.includesShown && !offer.headersEdited && sheet->plan().head.change == offer.fix.change)
+                    m_editInRun = from.edit;
+                dismiss(offer, from);
+            });
 }
 
 QString FixController::notice(const FixOffer &offer) const

@@ -24,7 +24,7 @@ class Workspace;
 struct Verdict;
 
 /*! From the edit of one message to a run over similar ones. Offers the fix in the message pane before and after the
-   edit is sent, suggests saved fixes, and opens the review sheet. GUI thread; the search runs on a worker. */
+   edit is sent, suggests saved fixes, and opens the review. GUI thread; the search runs on a worker. */
 class FixController : public SessionController
 {
     Q_OBJECT

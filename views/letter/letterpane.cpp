@@ -231,6 +231,11 @@ void LetterPane::setSettings(QSettings *settings)
     m_flow->setSettings(settings);
 }
 
+void LetterPane::setNotes(GroupNotes *notes)
+{
+    m_flow->setNotes(notes);
+}
+
 void LetterPane::setDecryptionKeys(DecryptionKeys *keys)
 {
     m_decryption->setKeys(keys);

@@ -40,6 +40,7 @@ class LetterNotice;
 class MaskedTabs;
 class PayloadPanel;
 class PlainLabel;
+class GroupNotes;
 class RedriveController;
 class SchemaStore;
 class SchemaView;
@@ -61,6 +62,7 @@ public:
 
     void setSession(Session *session);
     void setSettings(QSettings *settings); //!< remembers the diff layout; must outlive the pane
+    void setNotes(GroupNotes *notes); //!< on failure causes, for the review
     void setDecryptionKeys(DecryptionKeys *keys);
     void openKeys(); //!< their dialog
     void setSchemaStore(SchemaStore *schemas);

@@ -8,17 +8,15 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         changeform.h
         columnfitter.cpp
         columnfitter.h
-        dryrunview.cpp
-        dryrunview.h
         fileworkdialog.cpp
         fileworkdialog.h
         fixform.cpp
         fixform.h
         importdialog.cpp
         importdialog.h
-        leftoutmodel.cpp
-        leftoutmodel.h
         lookthrough.h
+        lookupform.cpp
+        lookupform.h
         movecontroller.cpp
         movecontroller.h
         movedialog.cpp
@@ -31,8 +29,8 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         paceform.h
         plancontroller.cpp
         plancontroller.h
-        plandialog.cpp
-        plandialog.h
+        planreview.cpp
+        planreview.h
         planscope.cpp
         planscope.h
         policydialog.cpp
@@ -67,10 +65,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         samplesview.h
         saveplandialog.cpp
         saveplandialog.h
-        sentbeforeform.cpp
-        sentbeforeform.h
         startform.cpp
         startform.h
-        lookupform.cpp
-        lookupform.h
     LINK dlo_views_export dlo_views_send dlo_change dlo_plan dlo_watch)

@@ -8,15 +8,12 @@
 #include "views/common/fieldlimit.h"
 #include "views/redrive/paceform.h"
 #include "views/redrive/startform.h"
-#include "views/send/fidelityview.h"
 #include "views/send/routeform.h"
 #include "views/text/plantexts.h"
 #include "views/text/sentences.h"
-#include "views/text/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
-#include <QPushButton>
 #include <QRegularExpressionValidator>
 #include <QVBoxLayout>
 #include <QCheckBox>
@@ -33,15 +30,7 @@ constexpr int mostDestinationName = 300;
 
 AdvancedForm::AdvancedForm(RedriveAction action, const ActionPolicy &policy, bool choosesDestination, QWidget *parent)
     : QWidget(parent)
-    , m_toggle(plainButton("planAdvanced"_L1, {}, this))
-    , m_summary(wrappedLabel("planAdvancedSummary"_L1, this))
-    , m_fields(new QWidget(this))
 {
-    m_toggle->setAccessibleName(tr("Advanced settings"));
-    m_toggle->setCheckable(true);
-    m_toggle->setFlat(true);
-    m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
-
     const PartitionKind kind = policy.partitionKind();
     auto *destination = buildDestination(kind == PartitionKind::FifoGroup);
     if (kind == PartitionKind::Number) {
@@ -49,44 +38,32 @@ AdvancedForm::AdvancedForm(RedriveAction action, const ActionPolicy &policy, boo
         m_partition->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,9}|key"_s), this));
     }
     destination->setVisible(choosesDestination);
-    m_route = new RouteForm(m_fields);
+    m_route = new RouteForm(this);
     m_route->setVisible(policy.hasRouting() && action != RedriveAction::Remove);
-    m_pace = new PaceForm(action != RedriveAction::Remove, m_fields);
+    m_pace = new PaceForm(action != RedriveAction::Remove, this);
     if (kind == PartitionKind::None || kind == PartitionKind::FifoGroup)
         setHasFifoGroups(kind == PartitionKind::FifoGroup);
-    m_start = new StartForm(m_fields);
-    m_fidelity = new FidelityView(m_fields);
-    m_details = wrappedLabel("planDetails"_L1, m_fields);
+    m_start = new StartForm(this);
+    m_details = wrappedLabel("planDetails"_L1, this);
     m_defaults = m_pace->pace();
 
-    auto *fields = new QVBoxLayout(m_fields);
-    fields->setContentsMargins(20, 0, 0, 0);
-    fields->setSpacing(6);
-    for (auto *widget : std::initializer_list<QWidget *>{destination, m_route, m_pace, m_start, m_fidelity, m_details})
-        fields->addWidget(widget);
-    auto *heading = new QHBoxLayout;
-    heading->addWidget(m_toggle);
-    heading->addWidget(m_summary, 1);
     auto *column = innerColumn(this, 6);
-    column->addLayout(heading);
-    column->addWidget(m_fields);
-    showExpanded(false);
+    for (auto *widget : std::initializer_list<QWidget *>{destination, m_route, m_pace, m_start, m_details})
+        column->addWidget(widget);
 
-    connect(m_toggle, &QPushButton::toggled, this, &AdvancedForm::showExpanded);
     connect(m_elsewhere, &QCheckBox::toggled, this, &AdvancedForm::effectsChanged);
     for (auto *edit : {m_queue, m_partition})
         connect(edit, &QLineEdit::textChanged, this, &AdvancedForm::effectsChanged);
     connect(m_route, &RouteForm::changed, this, &AdvancedForm::effectsChanged);
     connect(m_pace, &PaceForm::orderChanged, this, &AdvancedForm::effectsChanged);
-    connect(m_pace, &PaceForm::changed, this, &AdvancedForm::summarise);
+    connect(m_pace, &PaceForm::changed, this, &AdvancedForm::changed);
     connect(m_start, &StartForm::changed, this, &AdvancedForm::changed);
-    connect(this, &AdvancedForm::effectsChanged, this, &AdvancedForm::summarise);
-    connect(this, &AdvancedForm::changed, this, &AdvancedForm::summarise);
+    connect(this, &AdvancedForm::effectsChanged, this, &AdvancedForm::changed);
 }
 
 QWidget *AdvancedForm::buildDestination(bool hasFifoGroups)
 {
-    auto *row = new QWidget(m_fields);
+    auto *row = new QWidget(this);
     m_elsewhere = checkBox("planElsewhere"_L1, tr("Send &to a different queue"), row);
     auto *names = new QWidget(row);
     auto *line = new QHBoxLayout(names);
@@ -117,32 +94,16 @@ QWidget *AdvancedForm::buildDestination(bool hasFifoGroups)
     return row;
 }
 
-void AdvancedForm::showExpanded(bool expanded)
-{
-    m_toggle->setText((expanded ? u"▾ "_s : u"▸ "_s) + tr("Ad&vanced"));
-    m_fields->setVisible(expanded);
-    Q_EMIT toggled();
-}
-
-void AdvancedForm::expand()
-{
-    m_toggle->setChecked(true);
-}
-
-void AdvancedForm::summarise()
+QStringList AdvancedForm::summary() const
 {
     QStringList parts;
     if (const auto to = destination(); to && !to->queue.isEmpty())
         parts.append(tr("to %1", "a destination queue").arg(sentences::destination(*to)));
-    if (const auto &exchange = m_route->choice().exchange)
-        parts.append(tr("exchange %1").arg(visible(*exchange)));
-    if (const auto &key = m_route->choice().routingKey)
-        parts.append(tr("routing key %1").arg(visible(*key)));
+    parts.append(m_route->summary());
     parts.append(plantexts::differences(pace(), m_defaults));
     if (const auto at = startsAt())
         parts.append(tr("starts %1 %2", "time and zone").arg(DisplayTime::dateAndMinute(*at), DisplayTime::zoneName()));
-    m_summary->setText(parts.join(u" · "_s));
-    m_toggle->setAccessibleDescription(m_summary->fullText());
+    return parts;
 }
 
 std::optional<Destination> AdvancedForm::destination() const
@@ -173,7 +134,7 @@ void AdvancedForm::setDefaults(const RunOptions &suggested)
 {
     m_defaults.keepOrder = suggested.keepOrder;
     m_defaults.stopPartition = suggested.stopPartition;
-    summarise();
+    Q_EMIT changed();
 }
 
 std::optional<EpochMs> AdvancedForm::startsAt() const

@@ -12,18 +12,15 @@
 
 class QCheckBox;
 class QLineEdit;
-class QPushButton;
 
 namespace dlo {
 
-class FidelityView;
 class PaceForm;
 class PlainLabel;
 class RouteForm;
 class StartForm;
 
-/*! The collapsed part of the review sheet: destination, pacing, start time and background details. Its heading lists
-   the settings that are not at their defaults. Object names: planAdvanced, planAdvancedSummary. */
+//! The folded options in the review of a plan: destination, pacing, start time and background details.
 class AdvancedForm final : public QWidget
 {
     Q_OBJECT
@@ -35,40 +32,31 @@ public:
     void setDestination(const std::optional<Destination> &to);
     [[nodiscard]] RunOptions pace() const;
     void setPace(const RunOptions &pace);
-    //! Takes the order from \a suggested as the defaults that the heading compares with.
+    //! Takes the order from \a suggested as the defaults that summary() compares with.
     void setDefaults(const RunOptions &suggested);
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
     //! Why the settings cannot be used; empty if they can.
     [[nodiscard]] QString problem() const;
 
     void setDetails(const QString &text);
-    [[nodiscard]] FidelityView &fidelity() { return *m_fidelity; }
     [[nodiscard]] RouteForm &route() const { return *m_route; }
-    void expand();
-    [[nodiscard]] bool isExpanded() const { return !m_fields->isHidden(); }
 
+    [[nodiscard]] QStringList summary() const; //!< a phrase for each setting that is not at its default
     [[nodiscard]] bool hasChanges() const; //!< from the defaults
 
 Q_SIGNALS:
     void effectsChanged(); //!< destination or order: the dry run is out of date
-    void changed(); //!< problem() may have changed
-    void toggled();
+    void changed(); //!< problem() or summary() may have changed
 
 private:
     QWidget *buildDestination(bool hasFifoGroups);
-    void showExpanded(bool expanded);
-    void summarise();
 
-    QPushButton *m_toggle;
-    PlainLabel *m_summary;
-    QWidget *m_fields;
     QCheckBox *m_elsewhere = nullptr;
     QLineEdit *m_queue = nullptr;
     QLineEdit *m_partition = nullptr;
     RouteForm *m_route = nullptr;
     PaceForm *m_pace = nullptr;
     StartForm *m_start = nullptr;
-    FidelityView *m_fidelity = nullptr;
     PlainLabel *m_details = nullptr;
     RunOptions m_defaults;
 };

@@ -5,8 +5,10 @@
 
 #include "plan/savedplan.h"
 #include "session/session.h"
-#include "views/redrive/plandialog.h"
+#include "views/redrive/planreview.h"
 #include "views/redrive/runpane.h"
+#include "views/send/causenotesview.h"
+#include "views/send/reviewdialog.h"
 #include "views/text/runtexts.h"
 #include "views/redrive/progressdialog.h"
 #include "views/redrive/movepane.h"
@@ -60,7 +62,7 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
 {
     if (letters.empty() || !isFree())
         return;
-    auto *dialog = new PlanDialog(action, PlannedLetters::of(letters), m_session, m_window);
+    auto *review = new PlanReview(action, PlannedLetters::of(letters), m_session, m_window);
     QStringList notices;
     if (action != RedriveAction::Push && m_session->loader().canHaveMore())
         notices.append(tr("The list is not fully loaded. The broker may have more dead letters."));
@@ -68,39 +70,25 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
     if (action != RedriveAction::Remove
         && std::ranges::any_of(listed.drafts(), [&](const LetterKey &key) { return listed.store().find(key) >= 0; }))
         notices.append(tr("Your drafts are not sent."));
-    if (!notices.isEmpty())
-        dialog->setNotice(notices.join(u' '));
-    openQuestion(dialog, letters);
+    review->dialog()->setNotice(notices.join(u' '));
+    openQuestion(review, letters);
 }
 
 void BulkRedriveController::askPlan(const SavedPlan &plan, const QString &notice)
 {
     if (plan.letters.empty() || !isFree())
         return;
-    auto *dialog = new PlanDialog(plan, m_session, m_window);
-    dialog->setNotice(notice);
-    openQuestion(dialog, {});
+    auto *review = new PlanReview(plan, m_session, m_window);
+    review->dialog()->setNotice(notice);
+    openQuestion(review, {});
 }
 
-void BulkRedriveController::review(PlanDialog *dialog, const LetterList &listed)
+void BulkRedriveController::review(PlanReview *review, const LetterList &listed)
 {
     if (isFree())
-        openQuestion(dialog, listed);
+        openQuestion(review, listed);
     else
-        dialog->deleteLater();
-}
-
-void BulkRedriveController::confirm(ConfirmationDialog *dialog, std::function<SavedPlan()> plan)
-{
-    if (!isFree())
-        return dialog->deleteLater();
-    m_question = dialog;
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, plan = std::move(plan)] { begin(plan()); });
-    connect(dialog, &QDialog::finished, this, [this, dialog] {
-        if (m_question == dialog) // it is deleted later, and may hand over to another question first
-            m_question = nullptr;
-    });
-    dialog->open();
+        review->dialog()->deleteLater();
 }
 
 bool BulkRedriveController::isFree()
@@ -115,22 +103,24 @@ bool BulkRedriveController::isFree()
 }
 
 //! It deletes itself when it is closed.
-void BulkRedriveController::openQuestion(PlanDialog *dialog, const LetterList &listed)
+void BulkRedriveController::openQuestion(PlanReview *review, const LetterList &listed)
 {
+    ReviewDialog *dialog = review->dialog();
     m_question = dialog;
-    connect(dialog, &PlanDialog::moveRequested, this, &BulkRedriveController::moveRequested);
-    connect(dialog, &PlanDialog::replacementRequested, this, [this](const SavedPlan &plan) {
+    dialog->causes().setNotes(m_notes);
+    connect(review, &PlanReview::moveRequested, this, &BulkRedriveController::moveRequested);
+    connect(review, &PlanReview::replacementRequested, this, [this](const SavedPlan &plan) {
         m_question = nullptr;
         askPlan(plan, {});
     });
-    connect(dialog, &ConfirmationDialog::switchRequested, this, [this, listed](RedriveAction other) {
+    connect(dialog, &ReviewDialog::switchRequested, this, [this, listed](RedriveAction other) {
         m_question = nullptr;
         ask(other, listed);
     });
-    connect(dialog, &PlanDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
-    connect(dialog, &PlanDialog::saveRequested, this, [this, dialog] { Q_EMIT saveRequested(dialog); });
+    connect(dialog, &ReviewDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
+    connect(review, &PlanReview::saveRequested, this, [this, review] { Q_EMIT saveRequested(review); });
     connect(dialog, &ConfirmationDialog::confirmed, this,
-            [this, dialog] { begin(dialog->confirmedPlan(), dialog->startsAt()); });
+            [this, review] { begin(review->confirmedPlan(), review->startsAt()); });
     dialog->open();
 }
 

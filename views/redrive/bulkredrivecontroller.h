@@ -10,7 +10,6 @@
 #include <QObject>
 #include <QPointer>
 
-#include <functional>
 #include <optional>
 #include <vector>
 
@@ -19,15 +18,16 @@ class QWidget;
 namespace dlo {
 
 class ConfirmationDialog;
+class GroupNotes;
 class Journal;
-class PlanDialog;
+class PlanReview;
 class ProgressDialog;
 class ProgressPane;
 class RunPane;
 class Session;
 struct SavedPlan;
 
-/*! From "do this to all of them" to the run: asks in a PlanDialog, lets the session carry the plan out, and keeps the
+/*! From "do this to all of them" to the run: asks in a PlanReview, lets the session carry the plan out, and keeps the
    progress dialog, which opens only on request. One run for each connection at a time. GUI thread. */
 class BulkRedriveController : public QObject
 {
@@ -39,15 +39,16 @@ public:
     //! That the next one is asked for; runs of others go on. Closes an open question.
     void setSession(Session *session);
     [[nodiscard]] Session *session() const;
+    void setNotes(GroupNotes *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
     //! \a letters as they are listed.
     void ask(RedriveAction action, const LetterList &letters);
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
     void askPlan(const SavedPlan &plan, const QString &notice);
-    //! Opens a dialog that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
+    //! Opens a review that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
     //! while a run or another question is open. \a listed: its messages, for exportRequested().
-    void review(PlanDialog *dialog, const LetterList &listed = {});
-    //! The same for any other confirmation. \a plan is called when it is confirmed.
-    void confirm(ConfirmationDialog *dialog, std::function<SavedPlan()> plan);
+    void review(PlanReview *review, const LetterList &listed = {});
+    //! Saves a plan that has been confirmed, then runs it now or \a at a time.
+    void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
     //! The run and the moves of the connection that is shown.
     void showProgress();
     void showRun();
@@ -64,18 +65,16 @@ Q_SIGNALS:
     void runStarted(dlo::RedriveRunner *run);
     void runsRequested();
     void trashRequested();
-    void moveRequested(); //!< PlanDialog::moveRequested()
-    //! PlanDialog::exportRequested(), with the messages under review. Empty for a plan from a file.
+    void moveRequested(); //!< PlanReview::moveRequested()
+    //! ReviewDialog::exportRequested(), with the messages under review. Empty for a plan from a file.
     void exportRequested(const dlo::LetterList &letters);
     //! By the open question, which lives on.
-    void saveRequested(dlo::PlanDialog *question);
+    void saveRequested(dlo::PlanReview *question);
 
 private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
     bool isFree();
-    void openQuestion(PlanDialog *dialog, const LetterList &listed);
-    //! Writes down what is to be done, then lets it start.
-    void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
+    void openQuestion(PlanReview *review, const LetterList &listed);
     [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;
     RunPane *openRun(RedriveRunner *run, const SavedPlan &plan);
     //! \a plan: to note in the journal; nothing for a resumed run.
@@ -88,6 +87,7 @@ private:
 
     Journal &m_journal;
     QWidget *m_window;
+    GroupNotes *m_notes = nullptr;
     QPointer<Session> m_session;
     QPointer<ConfirmationDialog> m_question;
     std::vector<QPointer<ProgressDialog>> m_progress; //!< one a session

@@ -101,7 +101,6 @@ void FixForm::setChange(const std::optional<Change> &change)
             if (described != m_fix.change)
                 return;
             m_summary->setText(tr("Fix: %1").arg(fixtexts::describe(described, steps)));
-            Q_EMIT resized();
         });
     }
     updateButtons();
@@ -141,7 +140,6 @@ QCoro::Task<void> FixForm::save()
 void FixForm::say(const QString &status)
 {
     showLine(m_status, status);
-    Q_EMIT resized();
 }
 
 } // namespace dlo

@@ -18,7 +18,7 @@ namespace dlo {
 
 class PlainLabel;
 
-/*! A fix in the review sheet: what it does, and fields to save it by name. Object names: fixSummary, fixEdit, fixSave,
+/*! A fix in the review: what it does, and fields to save it by name. Object names: fixSummary, fixEdit, fixSave,
    fixName, fixDecrypted, fixReplace, fixSaveConfirm, fixSaveStatus. */
 class FixForm final : public QWidget
 {
@@ -32,7 +32,6 @@ public:
 
 Q_SIGNALS:
     void editRequested();
-    void resized(); //!< it needs another height
 
 private:
     void buildSaveFields();

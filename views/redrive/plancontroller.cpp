@@ -9,9 +9,10 @@
 #include "views/text/visibletext.h"
 #include "views/redrive/importdialog.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/plandialog.h"
+#include "views/redrive/planreview.h"
 #include "views/text/planfiletexts.h"
 #include "views/redrive/saveplandialog.h"
+#include "views/send/reviewdialog.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -117,11 +118,11 @@ void PlanController::takePlan(FileWorkDialog *dialog, SavedPlan plan)
     m_flow.askPlan(plan, planfiletexts::noticeOfPlan(plan, isElsewhere));
 }
 
-void PlanController::savePlan(PlanDialog *question)
+void PlanController::savePlan(PlanReview *question)
 {
     if (!m_session)
         return;
-    auto *dialog = new SavePlanDialog(question->plan(), folder(), question);
+    auto *dialog = new SavePlanDialog(question->plan(), folder(), question->dialog());
     connect(dialog, &SavePlanDialog::saved, this,
             [this](const QString &file) { m_folder = QFileInfo(file).absolutePath(); });
     dialog->open();

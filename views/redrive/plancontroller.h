@@ -17,10 +17,10 @@ namespace dlo {
 
 class FileWorkDialog;
 class BulkRedriveController;
-class PlanDialog;
+class PlanReview;
 class Session;
 
-/*! Plans and files: opens a plan, imports letters as one (both end in a PlanDialog) and saves the plan of an
+/*! Plans and files: opens a plan, imports letters as one (both end in a PlanReview) and saves the plan of an
    open review. Files are read and written on a worker. GUI thread. */
 class PlanController : public QObject
 {
@@ -36,7 +36,7 @@ public:
     void importLetters(); //!< the same
     void openPlanFile(const QString &file);
     void importFile(const QString &file);
-    void savePlan(PlanDialog *question);
+    void savePlan(PlanReview *question);
 
 private:
     using Opened = std::expected<SavedPlan, PlanFault>;

@@ -10,6 +10,7 @@
 #include "redrive/plantotals.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/style.h"
 #include "views/payload/diffview.h"
 #include "views/redrive/lookthrough.h"
 #include "views/redrive/samplepreview.h"
@@ -79,6 +80,7 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     preview->setSpacing(4);
     preview->addWidget(m_words);
     preview->addWidget(m_diff, 1);
+    preview->addStretch();
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->setSpacing(6);
     m_layout->addWidget(m_list, 1);
@@ -108,8 +110,10 @@ void SamplesView::arrange()
         m_list->setColumnHidden(column,
                                 hasDiff || (column == 1 && policy.partitionKind() == PartitionKind::None)
                                     || (column == 2 && !policy.exists(Ability::ListGroups)));
-    for (int column = 0; column < 4; ++column)
+    for (int column = 0; column < 4; ++column) {
         m_list->resizeColumnToContents(column);
+        m_list->setColumnWidth(column, m_list->columnWidth(column) + style::gap);
+    }
     m_list->setColumnWidth(0, std::min(m_list->columnWidth(0), hasDiff ? 120 : 320));
 }
 
@@ -117,6 +121,7 @@ void SamplesView::setLetters(const PlannedLetters &letters)
 {
     m_list->clear(); // its rows index the previous messages
     m_letters = letters;
+    m_list->setHidden(letters.size() == 1);
     const auto listing = ++m_listing;
     const auto choose = [](const PlannedLetters &all) { return spreadSamples(all, mostSamples); };
     lookThrough(letters, choose, this, [this, listing](const std::vector<qsizetype> &samples) {
@@ -140,7 +145,7 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
         item->setFirstColumnSpanned(true);
     }
     arrange();
-    constexpr int rows = 5;
+    constexpr int rows = 3;
     m_list->setMinimumHeight(m_list->header()->sizeHint().height() + rows * m_list->sizeHintForRow(0)
                              + 2 * m_list->frameWidth());
     if (count > 0)

@@ -1,11 +1,11 @@
 dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        causenotesview.cpp
+        causenotesview.h
         confirmationdialog.cpp
         confirmationdialog.h
-        deletedialog.cpp
-        deletedialog.h
-        dialogbody.cpp
-        dialogbody.h
+        dryrunview.cpp
+        dryrunview.h
         effectsview.cpp
         effectsview.h
         fidelityview.cpp
@@ -14,6 +14,10 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         headerchangesview.h
         historywindow.cpp
         historywindow.h
+        leftoutmodel.cpp
+        leftoutmodel.h
+        messagereview.cpp
+        messagereview.h
         preflightpanel.cpp
         preflightpanel.h
         questiondialog.cpp
@@ -22,10 +26,12 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         readingtime.h
         redrivecontroller.cpp
         redrivecontroller.h
+        reviewdialog.cpp
+        reviewdialog.h
         routeform.cpp
         routeform.h
-        senddialog.cpp
-        senddialog.h
+        sentbeforeform.cpp
+        sentbeforeform.h
         unfinishedbatchpane.cpp
         unfinishedbatchpane.h
         unfinisheddialog.cpp

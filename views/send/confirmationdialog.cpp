@@ -3,8 +3,6 @@
 
 #include "views/send/confirmationdialog.h"
 
-#include "session/session.h"
-#include "views/common/dialogparts.h"
 #include "views/send/readingtime.h"
 
 #include <QAbstractSpinBox>
@@ -14,7 +12,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QShortcut>
-#include <QHBoxLayout>
 
 using namespace Qt::StringLiterals;
 
@@ -93,37 +90,6 @@ void ConfirmationDialog::confirmOnce()
     m_confirm->setEnabled(false);
     Q_EMIT confirmed();
     accept();
-}
-
-QWidget *ConfirmationDialog::methodRow(const Session &session, RedriveAction action, bool isEdited)
-{
-    const bool canReplay = session.policy().preferredRedrive() == RedriveAction::Replay;
-    const bool replays = action == RedriveAction::Replay;
-    const QString why = replays                     ? tr("Replay: the broker moves the original.")
-        : !session.policy().exists(Ability::Replay) ? tr("Republish: this broker cannot replay.")
-        : !canReplay                                ? tr("Republish: replay is unavailable here.")
-        : isEdited                                  ? tr("Republish: a replay cannot carry edits.")
-                                                    : tr("Republish: sends a new copy.");
-    auto *row = new QWidget(this);
-    m_switch = plainButton("switchMethod"_L1, replays ? tr("Republish instead") : tr("Replay instead"), row);
-    m_switch->setVisible(canReplay && session.info().capabilities.can(Ability::Push));
-    connect(m_switch, &QPushButton::clicked, this, [this, replays] {
-        reject();
-        Q_EMIT switchRequested(replays ? RedriveAction::Republish : RedriveAction::Replay);
-    });
-    auto *line = new QHBoxLayout(row);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->addWidget(wrappedLabel("redriveMethod"_L1, row, why), 1);
-    line->addWidget(m_switch);
-    return row;
-}
-
-void ConfirmationDialog::setCanSwitch(bool can)
-{
-    if (!m_switch)
-        return;
-    m_switch->setEnabled(can);
-    m_switch->setToolTip(can ? QString() : tr("Switching would drop your settings. Undo them first."));
 }
 
 } // namespace dlo

@@ -5,13 +5,10 @@
 
 #include <QDialog>
 #include <QDialogButtonBox>
-#include "journal/verdict.h"
 
 class QPushButton;
 
 namespace dlo {
-
-class Session;
 
 class ReadingTime;
 
@@ -28,14 +25,10 @@ public:
     [[nodiscard]] ReadingTime *readingTime() const { return m_readingTime; }
 
 Q_SIGNALS:
-    void switchRequested(dlo::RedriveAction other); //!< after the dialog has closed
     void confirmed(); //!< once
     void exportRequested(); //!< of the messages, instead of confirming
 
 protected:
-    //! Says why it is a replay or a republish, and offers the other if the broker has it.
-    QWidget *methodRow(const Session &session, RedriveAction action, bool isEdited);
-    void setCanSwitch(bool can); //!< not while that would drop the user's settings
     //! To be called once by the constructor of each subclass.
     //! A row of \a confirm and Cancel, named \a name + "Confirm" and "Cancel".
     [[nodiscard]] QDialogButtonBox *buttonRow(const QString &name, QPushButton *confirm, bool focusesCancel = false);
@@ -44,7 +37,6 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    QPushButton *m_switch = nullptr;
     void confirmOnce();
     void confirmByKey();
 

@@ -14,6 +14,13 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+bool proposesMapping(const Finding &finding)
+{
+    return &finding.type() == &finding::unmappedFailure;
+}
+} // namespace
+
 EffectsView::EffectsView(QWidget *parent)
     : QWidget(parent)
     , m_grid(new QGridLayout(this))
@@ -35,7 +42,7 @@ QToolButton *EffectsView::addButton(QLatin1StringView name)
 }
 
 //! \a fold shows and hides the line, unless it is null.
-void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning, QToolButton *fold)
+void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning, bool hasButton, QToolButton *fold)
 {
     auto *mark = new QLabel(isWarning ? u"⚠"_s : u"•"_s, m_rows);
     mark->setTextFormat(Qt::PlainText);
@@ -43,9 +50,11 @@ void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning
     mark->setAlignment(Qt::AlignTop | Qt::AlignHCenter);
     setTextColour(mark, isWarning ? colours::accent(colours::State::Warning, palette()) : colours::muted(palette()));
     const int row = grid->rowCount();
-    const QWidgetList cells{mark, new PlainLabel(text, PlainLabel::Fit::Wrap, m_rows)};
+    auto *label = new PlainLabel(text, PlainLabel::Fit::Wrap, m_rows);
+    label->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+    const QWidgetList cells{mark, label};
     for (QWidget *cell : cells) {
-        grid->addWidget(cell, row, cell == mark ? 0 : 1);
+        grid->addWidget(cell, row, cell == mark ? 0 : 1, 1, cell == mark || hasButton ? 1 : 2);
         if (fold) {
             cell->setVisible(m_isUnfolded);
             connect(fold, &QToolButton::toggled, cell, &QWidget::setVisible);
@@ -56,7 +65,7 @@ void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning
 //! Puts a button beside the latest line if \a finding proposes a mapping.
 void EffectsView::offerMapping(QGridLayout *grid, const Finding &finding, QToolButton *fold)
 {
-    if (&finding.type() != &finding::unmappedFailure)
+    if (!proposesMapping(finding))
         return;
     auto *accept = addButton("acceptMapping"_L1);
     accept->setText(tr("Accept mapping"));
@@ -90,10 +99,11 @@ void EffectsView::showReport(const PreflightReport &report)
     grid->setColumnStretch(1, 1);
     const qsizetype warnings = m_findings.warnings();
     for (qsizetype at = 0; at < warnings; ++at) {
-        addLine(grid, lines.at(at), true, nullptr);
         const Finding &warning = m_findings.begin()[at];
+        const bool canSkip = m_offersSkipping && report.isOfSome(warning);
+        addLine(grid, lines.at(at), true, canSkip || proposesMapping(warning), nullptr);
         offerMapping(grid, warning, nullptr);
-        if (!m_offersSkipping || !report.isOfSome(warning))
+        if (!canSkip)
             continue;
         auto *skip = addButton("skipMessages"_L1);
         skip->setText(tr("Leave out %Ln message(s)", nullptr, int(warning.rows().size())));
@@ -118,7 +128,7 @@ void EffectsView::showReport(const PreflightReport &report)
         grid->addWidget(fold, grid->rowCount(), 0, 1, 2, Qt::AlignLeading);
     }
     for (qsizetype at = warnings; at < lines.size(); ++at) {
-        addLine(grid, lines.at(at), false, fold);
+        addLine(grid, lines.at(at), false, at < m_findings.size() && proposesMapping(m_findings.begin()[at]), fold);
         if (at < m_findings.size())
             offerMapping(grid, m_findings.begin()[at], fold);
     }

@@ -29,7 +29,7 @@ Q_SIGNALS:
     void mappingAccepted(); //!< PreflightReport::proposal
 
 private:
-    void addLine(QGridLayout *grid, const QString &text, bool isWarning, QToolButton *fold);
+    void addLine(QGridLayout *grid, const QString &text, bool isWarning, bool hasButton, QToolButton *fold);
     void offerMapping(QGridLayout *grid, const Finding &finding, QToolButton *fold);
     [[nodiscard]] QToolButton *addButton(QLatin1StringView name);
 

@@ -216,15 +216,7 @@ void PreflightPanel::showReport()
     }
     const bool isBulk = m_plan->letters.size() > 1;
     m_effects->showReport(*found);
-    QString outcome;
-    if (!isBulk && !found->refusals.isEmpty())
-        outcome = sentences::ofRefusal(found->refusals.firstKey(), *found);
-    else if (!isBulk && found->counts.of(RowState::Gone) > 0)
-        outcome = found->settlement == Settlement::MarkHandled ? tr("This message is no longer open.")
-                                                               : tr("This message is no longer in the DLQ.");
-    m_outcome->setText(u"⚠ "_s + outcome);
-    m_outcome->setVisible(!outcome.isEmpty());
-
+    m_outcome->hide();
     m_skip->setVisible(m_skip->isChecked() || (isBulk && found->withSideEffects > 0));
     m_force->setVisible(m_force->isChecked() || found->forceable(m_plan->action) > 0);
     // An answer holds for what it was given to.

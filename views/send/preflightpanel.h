@@ -71,7 +71,7 @@ private:
     qsizetype m_irreversible = 0; //!< that m_accept asks about
     QStringList m_toConfirm; //!< that m_confirm asks about
     EffectsView *m_effects;
-    PlainLabel *m_outcome; //!< of a single letter that would not be done
+    PlainLabel *m_outcome; //!< why a mapping was not saved
     QCheckBox *m_skip;
     QCheckBox *m_force;
     QCheckBox *m_create;

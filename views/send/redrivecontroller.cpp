@@ -5,7 +5,8 @@
 
 #include "session/session.h"
 #include "views/text/sentences.h"
-#include "views/send/deletedialog.h"
+#include "views/send/causenotesview.h"
+#include "views/send/reviewdialog.h"
 #include "views/text/entrytexts.h"
 #include "views/send/questiondialog.h"
 
@@ -45,21 +46,18 @@ void RedriveController::askToSend(SendPlan plan, const DeadLetter &row)
     if (!m_session || isAsking())
         return;
     plan.row = row;
-    auto *dialog = new SendDialog(plan, m_session, m_settings, m_window); // deletes itself when closed
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { send(dialog->request()); });
-    connect(dialog, &ConfirmationDialog::switchRequested, this, &RedriveController::switchRequested);
-    connect(dialog, &SendDialog::exportRequested, this, &RedriveController::exportRequested);
+    const auto *review = new MessageReview(plan, m_session, m_settings, m_window);
+    ReviewDialog *dialog = review->dialog(); // deletes itself and the review when closed
+    dialog->causes().setNotes(m_notes);
+    connect(dialog, &ReviewDialog::confirmed, this, [this, review] { send(review->request()); });
+    connect(dialog, &ReviewDialog::switchRequested, this, &RedriveController::switchRequested);
+    connect(dialog, &ReviewDialog::exportRequested, this, &RedriveController::exportRequested);
     open(dialog);
 }
 
 void RedriveController::askToDelete(const DeadLetter &shown, const DeadLetter &row)
 {
-    if (!m_session || isAsking())
-        return;
-    auto *dialog = new DeleteDialog(shown, row, m_session, m_window); // deletes itself when closed
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { send(dialog->request()); });
-    connect(dialog, &DeleteDialog::exportRequested, this, &RedriveController::exportRequested);
-    open(dialog);
+    askToSend({.action = RedriveAction::Remove, .letter = shown}, row);
 }
 
 ConfirmationDialog *RedriveController::ask(const CarefulQuestion &question, QWidget *over)

@@ -5,9 +5,10 @@
 
 #include "journal/journal.h"
 #include "journal/verdict.h"
-#include "views/send/senddialog.h"
+#include "views/send/messagereview.h"
 
 #include <QCoroTask>
+#include <QDialog>
 #include <QHash>
 #include <QObject>
 #include <QPointer>
@@ -15,6 +16,8 @@
 namespace dlo {
 
 struct CarefulQuestion;
+class ConfirmationDialog;
+class GroupNotes;
 class Session;
 
 /*! From "do it" to the verdict: asks in a dialog (one at a time), lets the redriver work, hands the verdict back. The
@@ -29,6 +32,7 @@ public:
     void setSession(Session *session); //!< closes an open dialog
     //! Remembers how comparisons are shown; must outlive this. Without it nothing is remembered.
     void setSettings(QSettings *settings) { m_settings = settings; }
+    void setNotes(GroupNotes *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
 
     void askToSend(SendPlan plan, const DeadLetter &row);
     void askToDelete(const DeadLetter &shown, const DeadLetter &row);
@@ -64,6 +68,7 @@ private:
     QHash<LetterKey, RedriveRequest> m_underWay;
     QPointer<Session> m_session;
     QSettings *m_settings = nullptr;
+    GroupNotes *m_notes = nullptr;
     QPointer<QDialog> m_dialog;
 };
 

@@ -3,6 +3,8 @@
 
 #include "views/send/routeform.h"
 
+#include "views/text/visibletext.h"
+
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -50,6 +52,16 @@ void RouteForm::addTo(QFormLayout &form)
     auto *label = findChild<QLabel *>();
     layout()->removeWidget(label);
     form.addRow(label, this);
+}
+
+QStringList RouteForm::summary() const
+{
+    QStringList parts;
+    if (m_choice.exchange)
+        parts.append(tr("exchange %1").arg(visible(*m_choice.exchange)));
+    if (m_choice.routingKey)
+        parts.append(tr("routing key %1").arg(visible(*m_choice.routingKey)));
+    return parts;
 }
 
 void RouteForm::setChoice(const RouteChoice &choice)

@@ -22,6 +22,7 @@ public:
 
     [[nodiscard]] const RouteChoice &choice() const { return m_choice; }
     void setChoice(const RouteChoice &choice);
+    [[nodiscard]] QStringList summary() const; //!< a phrase for each field that is filled in
     void addTo(QFormLayout &form); //!< with its first label in the column of labels
 
 Q_SIGNALS:

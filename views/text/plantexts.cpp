@@ -4,9 +4,7 @@
 #include "views/text/plantexts.h"
 
 #include "core/displaytime.h"
-#include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/text/runtexts.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -40,6 +38,17 @@ QString places(const QHash<QString, qsizetype> &counts)
         parts.append(Tr::tr("and %Ln more queue(s)", nullptr, int(names.size() - most)));
     return parts.join(u", "_s);
 }
+
+QString namesOrCount(QStringList queues)
+{
+    queues.removeDuplicates();
+    if (queues.size() > 3)
+        return Tr::tr("%Ln queue(s)", nullptr, int(queues.size()));
+    queues.sort();
+    for (QString &name : queues)
+        name = visible(name);
+    return queues.isEmpty() ? u"…"_s : queues.join(u", "_s);
+}
 } // namespace
 
 QString number(qsizetype count)
@@ -47,15 +56,17 @@ QString number(qsizetype count)
     return QLocale().toString(count);
 }
 
-QString headline(RedriveAction action, qsizetype messages, const PlanTotals &totals, Settlement settlement)
+QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement)
 {
-    QStringList parts{runtexts::title(action, messages, settlement)};
-    if (!totals.queues.isEmpty()) {
-        parts.append(totals.queues.size() == 1 ? visible(*totals.queues.keyBegin()) : places(totals.queues));
-        parts.append(sentences::size(totals.bytes));
-    }
-    parts.removeAll(QString()); // imported payloads come from no queue
-    return parts.join(u" · "_s);
+    const QString count = Tr::tr("%Ln message(s)", nullptr, int(messages));
+    const QString names = namesOrCount(route.from);
+    const QString from = route.areDlqs || route.from.isEmpty() ? names : Tr::tr("DLQ of %1").arg(names);
+    if (action == RedriveAction::Remove)
+        return (settlement == Settlement::MarkHandled ? Tr::tr("%1: discard in %2") : Tr::tr("%1: delete from %2"))
+            .arg(count, from);
+    // Imported and restored messages leave no queue.
+    const QString start = action == RedriveAction::Push ? count : u"%1: %2"_s.arg(count, from);
+    return route.to && route.to->isEmpty() ? start : start + u" → "_s + namesOrCount(route.to.value_or(QStringList()));
 }
 
 QString period(const PlanTotals &totals)

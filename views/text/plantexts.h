@@ -8,13 +8,20 @@
 
 #include <QStringList>
 
+#include <optional>
+
 //! What is said of the letters of a plan. Plain text, translated; GUI thread.
 namespace dlo::plantexts {
 
 [[nodiscard]] QString number(qsizetype count);
-//! "Republish 67 messages · orders · 15.3 KiB"
-[[nodiscard]] QString headline(RedriveAction action, qsizetype messages, const PlanTotals &totals,
-                               Settlement settlement);
+struct Route
+{
+    QStringList from = {}; //!< the queues that hold the messages; empty: not known yet
+    bool areDlqs = true; //!< otherwise each of them has a DLQ without a name of its own
+    std::optional<QStringList> to = std::nullopt; //!< nothing: not known yet
+};
+//! "30 messages: orders.dlq → orders"
+[[nodiscard]] QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement);
 //! When the messages failed, and that the set is fixed.
 [[nodiscard]] QString period(const PlanTotals &totals);
 [[nodiscard]] QString partitions(const PlanTotals &totals);

@@ -8,8 +8,6 @@ dlo_add_library(NAME views_trash ROOT ${PROJECT_SOURCE_DIR}
         trashletterview.h
         trashmodel.cpp
         trashmodel.h
-        trashrepublishdialog.cpp
-        trashrepublishdialog.h
         trashruledialog.cpp
         trashruledialog.h
         trashwindow.cpp

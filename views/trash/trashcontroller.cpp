@@ -8,7 +8,8 @@
 #include "session/workspace.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/trash/trashrepublishdialog.h"
+#include "views/redrive/planreview.h"
+#include "views/send/reviewdialog.h"
 #include "views/trash/trashwindow.h"
 #include "views/send/historywindow.h"
 
@@ -53,12 +54,14 @@ void TrashController::openAt(qint64 entry)
 void TrashController::republish(const std::vector<LetterStore::Entry> &letters)
 {
     Session *session = m_many.session();
-    if (!session || letters.size() != 1 || TrashRepublishDialog::queueOf(letters.front().letter(), *session).isEmpty())
-        return m_many.ask(RedriveAction::Push, letters);
-    auto *dialog = new TrashRepublishDialog(letters.front().letter(), session, m_dialog); // deletes itself when closed
-    connect(dialog, &TrashRepublishDialog::optionsRequested, this,
-            [this, letters] { m_many.ask(RedriveAction::Push, letters); });
-    m_many.confirm(dialog, [dialog] { return dialog->confirmedPlan(); });
+    if (!session || letters.empty())
+        return;
+    auto *review = new PlanReview(RedriveAction::Push, PlannedLetters::of(letters), session, m_dialog);
+    QString notice = tr("Nothing returns to the DLQ.");
+    if (session->policy().marksHandled())
+        notice += u' ' + tr("The original stays handled. To undo that, reopen it in the list of handled messages.");
+    review->dialog()->setNotice(notice);
+    m_many.review(review, letters);
 }
 
 } // namespace dlo

@@ -6,6 +6,7 @@
 #include "core/displaytime.h"
 #include "journal/trash/journalarchive.h"
 #include "journal/trash/trashkeeper.h"
+#include "redrive/republishrules.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
@@ -19,7 +20,6 @@
 #include "views/text/visibletext.h"
 #include "views/trash/trashletterview.h"
 #include "views/trash/trashmodel.h"
-#include "views/trash/trashrepublishdialog.h"
 #include "views/trash/trashruledialog.h"
 
 #include <QComboBox>
@@ -336,7 +336,12 @@ QString TrashWindow::republishText(const std::vector<int> &rows) const
 {
     constexpr int longestName = 30;
     const Session *session = m_workspace.current();
-    const auto queueAt = [&](int row) { return TrashRepublishDialog::queueOf(m_model->at(row).letter, *session); };
+    const auto queueAt = [&](int row) {
+        const DeadLetter &letter = m_model->at(row).letter;
+        return session->policy().hasDlqs() && letter.sourceQueue.isEmpty()
+            ? RepublishRules::of(session->client()).defaultDestination(letter)
+            : letter.home().queue;
+    };
     const QString queue = session && !rows.empty() ? queueAt(rows.front()) : QString();
     if (queue.isEmpty() || std::ranges::any_of(rows, [&](int row) { return queueAt(row) != queue; }))
         return tr("&Republish to queue…");

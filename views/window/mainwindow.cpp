@@ -179,6 +179,8 @@ void MainWindow::addMessagePanes()
 {
     m_letter->setSettings(&m_settings);
     m_letter->setDecryptionKeys(m_keys);
+    m_letter->setNotes(m_notes);
+    m_many->setNotes(m_notes);
     m_letter->setSchemaStore(new SchemaStore(SchemaStore::folderBeside(m_workspace.journal().file()), this));
     m_layout->setPane(Pane::Messages, m_letters);
     m_layout->setPane(Pane::Message, m_letter);

@@ -97,6 +97,7 @@ void TestLetterConfirming::enterDoesNotSend()
     QApplication::sendEvent(send, &held);
     QVERIFY(dialog(u"sendDialog"_s));
     // In a field Enter goes on.
+    find<QPushButton>(u"sendAdvanced"_s)->click();
     auto *queue = find<QComboBox>(u"sendQueue"_s);
     queue->setFocus();
     QTest::keyClick(queue->lineEdit(), Qt::Key_Return);

@@ -158,7 +158,7 @@ void TestLetterHeaders::rulesThatChangeUnderTheDialog()
     info.capabilities.headers.duplicates = false;
     m_broker->setInfo(info);
     QTRY_VERIFY(!find<QPushButton>(u"sendConfirm"_s)->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"duplicate names"_s));
+    QVERIFY(find<QLabel>(u"sendWhyNot"_s)->text().contains(u"duplicate names"_s));
 }
 
 //! The keys to republish are pressed with an editor still open.
@@ -312,7 +312,7 @@ void TestLetterHeaders::sentAgainWithThem()
 {
     openLetter();
     republish();
-    find<QCheckBox>(u"sendKeepOriginal"_s)->setChecked(true);
+    find<QCheckBox>(u"sendKeep"_s)->setChecked(true);
     confirm();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"sendDialog"_s));
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());

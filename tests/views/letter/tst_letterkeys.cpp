@@ -296,7 +296,7 @@ void TestLetterKeys::anEnvelopePastedInIsNotSentByAccident()
     edit(QString::fromUtf8(hello));
     m_pane->actions()->republish()->trigger();
     QVERIFY(!find<QPushButton>(u"sendConfirm"_s)->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"looks like an encrypted envelope"_s));
+    QVERIFY(find<QLabel>(u"sendWhyNot"_s)->text().contains(u"looks like an encrypted envelope"_s));
     find<QCheckBox>(u"sendEnvelope"_s)->setChecked(true);
     QVERIFY(find<QPushButton>(u"sendConfirm"_s)->isEnabled());
     find<QPushButton>(u"sendCancel"_s)->click();

@@ -192,21 +192,18 @@ private Q_SLOTS:
         show(1);
         type(u"7"_s, Qt::Key_3);
         (deleting ? m_pane->actions()->remove() : m_pane->actions()->republish())->trigger();
-        auto *body = find<QScrollArea>(u"dialogBody"_s);
+        auto *body = find<QScrollArea>(deleting ? u"deleteBody"_s : u"sendBody"_s);
         const auto *window = body->window();
         QTRY_COMPARE(body->verticalScrollBar()->maximum(), 0);
         QCOMPARE_LE(window->height(), 728);
-        if (const auto *line = window->findChild<PlainLabel *>(u"fidelityLine"_s)) {
-            QCOMPARE(line->text(), line->fullText());
-            QCOMPARE_GE(line->height(), line->heightForWidth(line->width()));
-        }
-
         if (!deleting) { // the diff shrinks first
             const auto *diff = find<QWidget>(u"sendDiff"_s);
-            auto *filler = new QWidget;
-            filler->setFixedHeight(window->screen()->availableGeometry().height() - window->height());
-            body->widget()->layout()->addWidget(filler);
-            QTRY_VERIFY(diff->maximumHeight() < QWIDGETSIZE_MAX);
+            const int before = diff->height();
+            find<QPushButton>(u"sendAdvanced"_s)->click();
+            const auto *line = find<PlainLabel>(u"fidelityLine"_s);
+            QTRY_COMPARE_LT(diff->height(), before);
+            QTRY_COMPARE_GE(line->height(), line->heightForWidth(line->width()));
+            QVERIFY(diff->isVisible() && line->isVisible());
             QTRY_COMPARE(body->verticalScrollBar()->maximum(), 0);
         }
 

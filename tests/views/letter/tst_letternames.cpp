@@ -76,11 +76,13 @@ private Q_SLOTS:
         open();
         show(1);
         m_pane->actions()->remove()->trigger();
-        QVERIFY(find<QLabel>(u"deleteText"_s)->text().contains(turnedShown));
+        QVERIFY(find<QLabel>(u"deleteNotice"_s)->text().contains(turnedShown));
         look();
         find<QPushButton>(u"deleteCancel"_s)->click();
         QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"deleteDialog"_s));
         m_pane->actions()->replay()->trigger();
+        QVERIFY(find<QLabel>(u"sendSummary"_s)->text().contains(turnedShown));
+        find<QPushButton>(u"sendAdvanced"_s)->click();
         QVERIFY(find<QLabel>(u"sendFixedQueue"_s)->text().contains(turnedShown));
         look();
         find<QPushButton>(u"sendCancel"_s)->click();

@@ -223,7 +223,7 @@ void TestLetterOutcomes::anotherLetterCanBeGoneBackTo()
     show(1);
     m_broker->pushes.hold();
     m_pane->actions()->republish()->trigger();
-    find<QCheckBox>(u"sendKeepOriginal"_s)->setChecked(true);
+    find<QCheckBox>(u"sendKeep"_s)->setChecked(true);
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_COMPARE(m_broker->pushes.count(), 1);
     show(2);
@@ -241,7 +241,7 @@ void TestLetterOutcomes::aSecondCopyIsSentKnowingly()
     open();
     show(1);
     m_pane->actions()->republish()->trigger();
-    find<QCheckBox>(u"sendKeepOriginal"_s)->setChecked(true);
+    find<QCheckBox>(u"sendKeep"_s)->setChecked(true);
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_COMPARE(m_broker->stored().size(), size_t(1));
     QTRY_VERIFY(bannerShown());

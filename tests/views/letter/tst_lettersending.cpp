@@ -7,7 +7,7 @@
 #include "views/text/sentences.h"
 #include "views/payload/diffview.h"
 #include "views/send/effectsview.h"
-#include "views/send/senddialog.h"
+#include "views/send/messagereview.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -130,7 +130,7 @@ void TestLetterSending::anEditFitsIntoASmallWindow()
     send->resize(900, 600);
     QVERIFY(QTest::qWaitForWindowExposed(send));
     QCOMPARE(send->size(), QSize(900, 600));
-    for (const char *name : {"sendConfirm", "sendCancel", "diffNext", "diffAfter", "diffStored", "sendQueue"}) {
+    for (const char *name : {"sendConfirm", "sendCancel", "diffNext", "diffAfter", "diffStored", "sendAdvanced"}) {
         const auto *widget = find<QWidget>(QLatin1StringView(name));
         const QRect place(widget->mapTo(send, QPoint()), widget->size());
         QVERIFY2(send->rect().contains(place), name);
@@ -157,7 +157,7 @@ void TestLetterSending::longNamesAreRefusedNotCut()
         for (const auto &tooLong : {most + u'q', most + u"qqqqqqqqq"_s}) {
             combo->setEditText(tooLong);
             QVERIFY2(!confirm->isEnabled(), name);
-            QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"exceeds the 32,767-character limit"_s));
+            QVERIFY(find<QLabel>(u"sendWhyNot"_s)->text().contains(u"exceeds the 32,767-character limit"_s));
         }
         QApplication::clipboard()->setText(most + most);
         combo->lineEdit()->selectAll();
@@ -178,8 +178,9 @@ void TestLetterSending::longNamesAreRefusedNotCut()
 
     // Replaying in place sends no name, and is not taken for another place.
     m_pane->actions()->replay()->trigger();
+    find<QPushButton>(u"sendAdvanced"_s)->click();
     QVERIFY(find<QLabel>(u"sendFixedQueue"_s)->text().endsWith(u'…'));
-    QVERIFY(!qobject_cast<SendDialog *>(dialog(u"sendDialog"_s))->changedDestination());
+    QVERIFY(!m_pane->findChild<MessageReview *>()->request().to);
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_COMPARE(m_broker->replays.count(), 1);
     QCOMPARE(std::get<0>(m_broker->replays.calls()[0]).address.queue, m_letters[1].address.queue);
@@ -207,7 +208,7 @@ void TestLetterSending::aLiveMessageIsNotRemovedByDefault()
     m_broker->setInfo(info);
     show(1);
     m_pane->actions()->republish()->trigger();
-    QVERIFY(find<QCheckBox>(u"sendKeepOriginal"_s)->isChecked());
+    QVERIFY(find<QCheckBox>(u"sendKeep"_s)->isChecked());
     QVERIFY(find<QLabel>(u"sendLiveMessage"_s)->text().contains(u"also deletes the stored message"_s));
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_VERIFY(bannerShown());
@@ -229,7 +230,7 @@ void TestLetterSending::anEnvelopeIsNotSentByAccident()
     m_pane->actions()->republish()->trigger();
     auto *confirm = find<QPushButton>(u"sendConfirm"_s);
     QVERIFY(!confirm->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"envelope"_s));
+    QVERIFY(find<QLabel>(u"sendWhyNot"_s)->text().contains(u"envelope"_s));
     find<QCheckBox>(u"sendEnvelope"_s)->setChecked(true);
     QVERIFY(confirm->isEnabled());
 }
@@ -247,7 +248,7 @@ void TestLetterSending::deletingNeedsAReason()
     QVERIFY(!confirm->isEnabled());
     find<QLineEdit>(u"deleteReason"_s)->setText(u"test data"_s);
     QVERIFY(confirm->isEnabled());
-    QVERIFY(find<QLabel>(u"deleteText"_s)->text().contains(m_pane->letter()->transactionId));
+    QVERIFY(find<QLabel>(u"deleteNotice"_s)->text().contains(m_pane->letter()->transactionId));
     confirm->window()->activateWindow();
     QTRY_VERIFY(find<QLineEdit>(u"deleteReason"_s)->hasFocus());
     confirm->setFocus();
@@ -284,7 +285,7 @@ void TestLetterSending::otherGroupsAreNotHidden()
     find<QPushButton>(u"deleteCancel"_s)->click();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"deleteDialog"_s));
     m_pane->actions()->republish()->trigger();
-    find<QCheckBox>(u"sendKeepOriginal"_s)->setChecked(false);
+    find<QCheckBox>(u"sendKeep"_s)->setChecked(false);
     const auto sending = find<EffectsView>(u"sendEffects"_s)->lines().join(u'\n');
     QVERIFY2(sending.contains(u"of the same messages: audit (1)"_s), qPrintable(sending));
 }
@@ -336,7 +337,7 @@ void TestLetterSending::namesAreSentAsTyped()
     QVERIFY(confirm->isEnabled());
     queue->setEditText(u"emails "_s);
     QVERIFY(!confirm->isEnabled());
-    QVERIFY(find<QLabel>(u"sendReason"_s)->text().contains(u"a space"_s));
+    QVERIFY(find<QLabel>(u"sendWhyNot"_s)->text().contains(u"a space"_s));
     queue->setEditText(u"emails"_s);
     partition->setEditText(u" 1"_s);
     QVERIFY(!confirm->isEnabled());
@@ -350,6 +351,7 @@ void TestLetterSending::typingDoesNotScanTheList()
     open();
     show(1);
     m_pane->actions()->republish()->trigger();
+    find<QPushButton>(u"sendAdvanced"_s)->click();
     auto *queue = find<QComboBox>(u"sendQueue"_s);
     const int pages = m_broker->pages.count();
     queue->lineEdit()->selectAll();
@@ -368,7 +370,8 @@ void TestLetterSending::replayGoesWhereItWasSent()
     m_pane->actions()->replay()->trigger();
     QVERIFY(dialog(u"sendDialog"_s));
     QVERIFY(find<QLabel>(u"sendUnchanged"_s)->text().contains(u"without your edits"_s));
-    QVERIFY(!find<QComboBox>(u"sendQueue"_s)->isVisible());
+    find<QPushButton>(u"sendAdvanced"_s)->click();
+    QVERIFY(!m_pane->findChild<QComboBox *>(u"sendQueue"_s));
     QCOMPARE(find<QLabel>(u"sendFixedQueue"_s)->text(), u"orders"_s);
     QVERIFY(find<QLabel>(u"sendFixedPartition"_s)->isVisible());
     find<QPushButton>(u"sendCancel"_s)->click();

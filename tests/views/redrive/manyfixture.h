@@ -8,8 +8,9 @@
 #include "session/session.h"
 #include "support/fakebroker.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/plandialog.h"
+#include "views/redrive/planreview.h"
 #include "views/redrive/runpane.h"
+#include "views/send/reviewdialog.h"
 #include "support/preflightwait.h"
 
 #include <QLabel>
@@ -72,7 +73,8 @@ protected:
         dlo::test::waitForPreflights(m_window.get());
         return m_window->findChild<T *>(QLatin1StringView(name));
     }
-    PlanDialog *question() { return find<PlanDialog>("planDialog"); }
+    ReviewDialog *question() { return find<ReviewDialog>("planDialog"); }
+    PlanReview *review() { return question()->findChild<PlanReview *>(); }
     RunPane *shownRun() { return find<RunPane>("runPane"); }
     QString text(const char *name) { return find<QLabel>(name)->text(); }
     void confirm()

@@ -84,7 +84,7 @@ private Q_SLOTS:
     {
         begin(5);
         m_flow->review(
-            new PlanDialog(RedriveAction::Replay, {m_letters[0], m_letters[3]}, m_session.get(), m_window.get()));
+            new PlanReview(RedriveAction::Replay, {m_letters[0], m_letters[3]}, m_session.get(), m_window.get()));
         confirm();
         QTRY_VERIFY(shownRun());
         finish();
@@ -124,7 +124,7 @@ private Q_SLOTS:
         begin(6);
         m_flow->ask(RedriveAction::Replay, entries());
         QTest::keyClick(find<QCheckBox>("startLater"), Qt::Key_Space);
-        const auto at = *question()->startsAt();
+        const auto at = *review()->startsAt();
         confirm();
         QTRY_VERIFY(shownRun());
         QCOMPARE(run()->state(), RedriveRunner::State::Ready);
@@ -285,7 +285,7 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(!question());
         QVERIFY(shownRun()->isVisible());
-        m_flow->review(new PlanDialog(RedriveAction::Replay, m_letters, m_session.get(), m_window.get()));
+        m_flow->review(new PlanReview(RedriveAction::Replay, m_letters, m_session.get(), m_window.get()));
         QVERIFY(!question() || !question()->isVisible());
         QTRY_VERIFY(!question());
         m_broker->openAll();

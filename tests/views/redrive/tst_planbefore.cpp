@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY2(text("planSentBefore").contains(u"that 2 messages were or may have been sent"_s),
                  qPrintable(text("planSentBefore")));
         QVERIFY(text("planSentBefore").contains(u"is skipped"_s));
-        QVERIFY(!question()->plan().head.knowsSentBefore);
+        QVERIFY(!review()->plan().head.knowsSentBefore);
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Done), 3);
@@ -66,7 +66,7 @@ private Q_SLOTS:
                  qPrintable(text("planSentBefore")));
         anyway->click();
         QVERIFY(!text("planSentBefore").contains(u"is skipped"_s));
-        QVERIFY(question()->plan().head.knowsSentBefore);
+        QVERIFY(review()->plan().head.knowsSentBefore);
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Done), 5);
@@ -121,17 +121,17 @@ private Q_SLOTS:
             }
             return std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
         };
-        PlanDialog dialog(plan, m_session.get(), m_window.get());
-        dialog.show();
-        auto *diff = dialog.findChild<DiffView *>("planSampleDiff"_L1);
+        const std::unique_ptr<QDialog> dialog((new PlanReview(plan, m_session.get(), m_window.get()))->dialog());
+        dialog->show();
+        auto *diff = dialog->findChild<DiffView *>("planSampleDiff"_L1);
         QTRY_VERIFY(diff->isVisible());
         QVERIFY(read > 0);
         plan.whole = [](const DeadLetter &) -> std::expected<DeadLetter, LetterRefusal> {
             return std::unexpected(LetterRefusal{VerdictCode::PlanFileChanged});
         };
-        PlanDialog changed(plan, m_session.get(), m_window.get());
-        changed.show();
-        auto *words = changed.findChild<QLabel *>("planSampleWords"_L1);
+        const std::unique_ptr<QDialog> changed((new PlanReview(plan, m_session.get(), m_window.get()))->dialog());
+        changed->show();
+        auto *words = changed->findChild<QLabel *>("planSampleWords"_L1);
         QTRY_VERIFY(words->text().contains(u"in the plan file"_s));
     }
 

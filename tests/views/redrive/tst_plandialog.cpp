@@ -13,7 +13,7 @@
 #include "letters/manyletters.h"
 #include "core/displaytime.h"
 #include "session/savedfixes.h"
-#include "views/redrive/leftoutmodel.h"
+#include "views/send/leftoutmodel.h"
 #include "models/redrive/queenworld.h"
 
 #include <QAbstractItemModelTester>
@@ -91,7 +91,7 @@ private Q_SLOTS:
         begin(30);
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(question());
-        QVERIFY2(text("planSummary").startsWith(u"Replay 30 messages · orders · "_s), qPrintable(text("planSummary")));
+        QCOMPARE(text("planSummary"), u"30 messages: DLQ of orders → orders"_s);
         QVERIFY(text("planDetails").endsWith(u"Consumer groups: 1."_s));
         QVERIFY2(text("planDetails").startsWith(u"Failed between "_s), qPrintable(text("planDetails")));
         QCOMPARE(text("dryRunResult"), u"Dry run passed: 30 ready."_s);
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 30 messages"_s);
         QVERIFY(find<QCheckBox>("planKeep")->isHidden());
         QVERIFY(!find<QLineEdit>("planReason")->isVisible());
-        const auto plan = question()->plan().redrivePlan();
+        const auto plan = review()->plan().redrivePlan();
         QCOMPARE(plan.letters.size(), size_t(30));
         QVERIFY(!plan.to);
         QVERIFY(plan.pace.failureLimit);
@@ -122,7 +122,7 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Remove, entries());
         QVERIFY2(text("planRefusals").contains(u"1 × "_s), qPrintable(text("planRefusals")));
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 4 messages"_s);
-        QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(5));
+        QCOMPARE(review()->plan().redrivePlan().letters.size(), size_t(5));
     }
 
     void dryRunListsWhatIsLeftOut()
@@ -170,7 +170,7 @@ private Q_SLOTS:
         m_broker->pages.hold();
         m_flow->ask(RedriveAction::Republish, entries());
         QTRY_COMPARE(m_broker->pages.waiting(), 1);
-        const QPointer sheet(m_window->findChild<PlanDialog *>());
+        const QPointer sheet(m_window->findChild<ReviewDialog *>());
         QCOMPARE(sheet->findChild<QLabel *>(u"dryRunResult"_s)->text(), u"Dry run: 0 of 3 checked…"_s);
         QVERIFY(!sheet->findChild<QPushButton *>(u"planConfirm"_s)->isEnabled());
         QTest::keyClick(sheet, Qt::Key_Escape);
@@ -233,8 +233,9 @@ private Q_SLOTS:
         QFETCH(const bool, isFix);
         begin(3);
         SavedFixes store(m_dir->filePath(u"fixes.json"_s));
-        const auto sheet = isFix ? std::make_unique<PlanDialog>(SavedFix(), m_letters, store, m_session.get(), nullptr)
-                                 : std::make_unique<PlanDialog>(action, m_letters, m_session.get(), nullptr);
+        const auto *made = isFix ? new PlanReview(SavedFix(), m_letters, store, m_session.get(), nullptr)
+                                 : new PlanReview(action, m_letters, m_session.get(), nullptr);
+        const std::unique_ptr<QDialog> sheet(made->dialog());
         QStringList texts;
         for (const auto *button : sheet->findChildren<QAbstractButton *>())
             texts.append(button->text());
@@ -264,7 +265,7 @@ private Q_SLOTS:
             if (next->isVisible() && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
                 names.append(next->objectName());
         }
-        QCOMPARE(names.first(4), (QStringList{u"planKeep"_s, u"planAdvanced"_s, u"planSamples"_s, u"planSave"_s}));
+        QCOMPARE(names.first(4), (QStringList{u"planSamples"_s, u"planAdvanced"_s, u"planKeep"_s, u"planSave"_s}));
         QCOMPARE(names.mid(6, 2).join(u' '), u"switchMethod routineEffects"_s);
     }
 
@@ -274,9 +275,9 @@ private Q_SLOTS:
         const auto restore = qScopeGuard([] { DisplayTime::setZone(DisplayTime::Zone::Local); });
         m_flow->ask(RedriveAction::Replay, entries());
         find<QCheckBox>("startLater")->click();
-        const auto at = question()->startsAt();
+        const auto at = review()->startsAt();
         DisplayTime::setZone(DisplayTime::Zone::Utc);
-        QCOMPARE(question()->startsAt(), at);
+        QCOMPARE(review()->startsAt(), at);
         QCOMPARE(find<QDateTimeEdit>("startAt")->text(), DisplayTime::dateAndMinute(at.value()));
         QCOMPARE(text("planAdvancedSummary"), u"starts %1 UTC"_s.arg(DisplayTime::dateAndMinute(at.value())));
     }
@@ -294,11 +295,11 @@ private Q_SLOTS:
         auto *at = find<QDateTimeEdit>("startAt");
         auto *confirm = find<QPushButton>("planConfirm");
         QVERIFY(!at->isEnabled());
-        QVERIFY(!question()->startsAt());
+        QVERIFY(!review()->startsAt());
         later->setFocus();
         QTest::keyClick(later, Qt::Key_Space);
         QVERIFY(at->isEnabled());
-        QCOMPARE(question()->startsAt(), std::optional(now + 27LL * 60'000)); // the next half hour
+        QCOMPARE(review()->startsAt(), std::optional(now + 27LL * 60'000)); // the next half hour
         QCOMPARE(text("startAway"), u"in 27 min"_s);
         at->setDateTime(QDateTime::fromMSecsSinceEpoch(now + 130LL * 60'000));
         QCOMPARE(text("startAway"), u"in 2 h 10 min"_s);
@@ -315,7 +316,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!confirm->isEnabled());
         QTest::keyClick(later, Qt::Key_Space);
         QVERIFY(confirm->isEnabled());
-        QVERIFY(!question()->startsAt());
+        QVERIFY(!review()->startsAt());
     }
 
     void aReasonIsAskedFor()
@@ -327,7 +328,7 @@ private Q_SLOTS:
         QCOMPARE(text("planWhyNot"), u"Enter a reason."_s);
         QTest::keyClicks(find<QLineEdit>("planReason"), u" test data "_s);
         QVERIFY(confirm->isEnabled());
-        QCOMPARE(question()->plan().redrivePlan().reason, u"test data"_s);
+        QCOMPARE(review()->plan().redrivePlan().reason, u"test data"_s);
         expand();
         QVERIFY(!find<QCheckBox>("paceFirst")->isVisible());
     }
@@ -344,7 +345,7 @@ private Q_SLOTS:
         QCOMPARE(text("planWhyNot"), u"Enter a queue name."_s);
         QTest::keyClicks(find<QLineEdit>("planQueue"), u"emails"_s);
         QVERIFY(find<QPushButton>("planConfirm")->isEnabled());
-        const auto plan = question()->plan().redrivePlan();
+        const auto plan = review()->plan().redrivePlan();
         QVERIFY(plan.to);
         QCOMPARE(plan.to->queue, u"emails"_s);
         // Each keeps its partition when none is named.
@@ -352,7 +353,7 @@ private Q_SLOTS:
                  (Destination{u"emails"_s, m_letters[0].address.partition.value_or(QString())}));
         QVERIFY(plan.removeOriginal && !find<QCheckBox>("planKeep")->isChecked());
         find<QCheckBox>("planKeep")->click();
-        QVERIFY(!question()->plan().redrivePlan().removeOriginal);
+        QVERIFY(!review()->plan().redrivePlan().removeOriginal);
     }
 
     void theFieldsAreThePace()
@@ -372,7 +373,7 @@ private Q_SLOTS:
         find<QCheckBox>("paceFirst")->click();
         find<QSpinBox>("paceFirstLetters")->setValue(2);
         find<QSpinBox>("paceFirstSeconds")->setValue(9);
-        const auto pace = question()->plan().redrivePlan().pace;
+        const auto pace = review()->plan().redrivePlan().pace;
         QCOMPARE(pace.concurrency, 3);
         QCOMPARE(pace.perSecond.value(), 7.0);
         QVERIFY(pace.keepOrder && pace.stopPartition);
@@ -383,7 +384,7 @@ private Q_SLOTS:
             text("planAdvancedSummary"),
             u"concurrency 3 · at most 7 msg/s · pause above 50% errors · a failure stops its partition · canary of 2"_s);
         find<QCheckBox>("paceOrder")->click();
-        QVERIFY(!question()->plan().redrivePlan().pace.stopPartition);
+        QVERIFY(!review()->plan().redrivePlan().pace.stopPartition);
     }
 
     void aChangeIsTried()
@@ -411,7 +412,7 @@ private Q_SLOTS:
         QTRY_VERIFY(confirm->isEnabled());
         QCOMPARE(confirm->text(), u"&Republish 4 messages"_s);
         QVERIFY2(text("planRefusals").contains(u"2 × The path was not found."_s), qPrintable(text("planRefusals")));
-        const auto plan = question()->plan().redrivePlan();
+        const auto plan = review()->plan().redrivePlan();
         QCOMPARE(plan.payloadOf(m_letters[0]).value(), QByteArray("{\"currency\":\"USD\",\"total\":1.10}"));
         QCOMPARE(codeName(plan.payloadOf(m_letters[5]).error()), u"does-not-apply"_s);
     }
@@ -535,20 +536,20 @@ private Q_SLOTS:
         QVERIFY(onlyFirst->isVisible());
         QVERIFY2(text("planSameMessage").contains(u"1 dead letter belongs"_s), qPrintable(text("planSameMessage")));
         QVERIFY(onlyFirst->isChecked());
-        QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(3));
+        QCOMPARE(review()->plan().redrivePlan().letters.size(), size_t(3));
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 3 messages"_s);
         onlyFirst->click();
-        QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(4));
+        QCOMPARE(review()->plan().redrivePlan().letters.size(), size_t(4));
         QCOMPARE(find<QTreeWidget>("planSamples")->topLevelItemCount(), 4);
         question()->reject();
         QTRY_VERIFY(!question());
         // Republished and removed, the first takes the other along.
         m_flow->ask(RedriveAction::Republish, letters);
         QVERIFY(find<QLabel>("planSameMessage")->isHidden());
-        QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(4));
+        QCOMPARE(review()->plan().redrivePlan().letters.size(), size_t(4));
         find<QCheckBox>("planKeep")->click();
         QVERIFY(find<QCheckBox>("planOnlyFirst")->isVisible());
-        QCOMPARE(question()->plan().redrivePlan().letters.size(), size_t(3));
+        QCOMPARE(review()->plan().redrivePlan().letters.size(), size_t(3));
     }
 
     void theDifferencesAreATable()
@@ -635,7 +636,7 @@ private Q_SLOTS:
         for (const char *button : {"planConfirm", "planSave"})
             QVERIFY(!find<QPushButton>(button)->isEnabled());
         QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
-        QCOMPARE(question()->plan().letters.size(), size_t(many));
+        QCOMPARE(review()->plan().letters.size(), size_t(many));
     }
 };
 

@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTRY_VERIFY(question());
         QVERIFY2(text("planNotice").startsWith(u"Saved plan: “mine” · created by "_s), qPrintable(text("planNotice")));
         QTRY_VERIFY(!find<FileWorkDialog>("fileWorkDialog"));
-        const auto plan = question()->plan().redrivePlan();
+        const auto plan = review()->plan().redrivePlan();
         QCOMPARE(plan.action, RedriveAction::Republish);
         QCOMPARE(plan.letters.size(), size_t(5));
         QCOMPARE(plan.to->queue, u"fixed"_s);
@@ -76,15 +76,15 @@ private Q_SLOTS:
         write(head);
         m_plans->openPlanFile(path());
         QTRY_VERIFY(question());
-        const auto plan = question()->plan().redrivePlan();
+        const auto plan = review()->plan().redrivePlan();
         QCOMPARE(plan.payloadOf(plan.letters[0]).value(), QByteArray("{\"all\":\"alike\"}"));
         QCOMPARE(plan.pace.perSecond, 0.25);
         QCOMPARE(plan.pace.attempts, 7);
         QCOMPARE(plan.pace.failureLimit, head.pace.failureLimit);
         QCOMPARE(plan.pace.canary->wait, head.pace.canary->wait);
         find<QSpinBox>("pacePerSecond")->setValue(3);
-        QCOMPARE(question()->plan().head.pace.perSecond, 3.0);
-        QCOMPARE(question()->plan().head.change, head.change);
+        QCOMPARE(review()->plan().head.pace.perSecond, 3.0);
+        QCOMPARE(review()->plan().head.change, head.change);
     }
 
     void planOfAnotherBroker()
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QTRY_VERIFY(question());
         QVERIFY2(text("planNotice").contains(u"This plan was created for a different broker."_s),
                  qPrintable(text("planNotice")));
-        QCOMPARE(question()->plan().head.action, RedriveAction::Push);
+        QCOMPARE(review()->plan().head.action, RedriveAction::Push);
         question()->reject();
         QTRY_VERIFY(!question());
         head.action = RedriveAction::Remove;
@@ -147,7 +147,7 @@ private Q_SLOTS:
         const auto notice = text("planNotice");
         QVERIFY2(notice.contains(u"staging (https://staging)"_s) && notice.contains(u"different broker"_s),
                  qPrintable(notice));
-        QCOMPARE(question()->plan().head.action, RedriveAction::Push);
+        QCOMPARE(review()->plan().head.action, RedriveAction::Push);
         find<QPushButton>("planAdvanced")->click();
         QVERIFY(find<QCheckBox>("planElsewhere")->isVisible());
         confirm();
@@ -170,7 +170,7 @@ private Q_SLOTS:
                  qPrintable(listed));
         find<QCheckBox>("importAcceptChanges")->click();
         reviewImport();
-        QCOMPARE(question()->plan().letters.back().payload.bytes(), ' ' + m_letters[1].payload.bytes());
+        QCOMPARE(review()->plan().letters.back().payload.bytes(), ' ' + m_letters[1].payload.bytes());
     }
 
     void importOfPayloadsNeedsADestination()

@@ -169,7 +169,7 @@ private Q_SLOTS:
         const QPalette band = find<QLabel>("dryRunResult")->palette();
         QCOMPARE(band.color(QPalette::Window),
                  colours::state(colours::State::Success, question()->palette()).background);
-        QCOMPARE(question()->plan().head.pace.concurrency, 3);
+        QCOMPARE(review()->plan().head.pace.concurrency, 3);
         runToEnd();
         QCOMPARE(m_broker->stored().size(), 1U);
         QVERIFY(!m_broker->isThere(m_letters[0].key()));

@@ -8,7 +8,6 @@
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
-#include "views/send/questiondialog.h"
 #include "repeats/redrivesummary.h"
 #include "support/journalsteps.h"
 
@@ -52,12 +51,7 @@ class RunCardTest : public QObject, protected WatchFixture
         m_window.reset();
         close();
     }
-    void start(const PlanHead &head)
-    {
-        auto *question = new QuestionDialog({.name = u"start"_s}, m_session, m_window.get());
-        m_flow->confirm(question, [this, head] { return SavedPlan{.head = head, .letters = m_planned}; });
-        question->findChild<QPushButton *>(u"startConfirm"_s)->click();
-    }
+    void start(const PlanHead &head) { m_flow->begin({.head = head, .letters = m_planned}); }
     [[nodiscard]] QString text() const { return m_card->findChild<PlainLabel *>(u"runCardText"_s)->fullText(); }
     [[nodiscard]] QToolButton *button(const char *name) const
     {

@@ -7,9 +7,9 @@
 #include "support/preflightwait.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/plandialog.h"
+#include "views/send/reviewdialog.h"
 #include "views/redrive/runpane.h"
-#include "views/redrive/sentbeforeform.h"
+#include "views/send/sentbeforeform.h"
 #include "views/trash/retentionform.h"
 #include "views/trash/trashcontroller.h"
 #include "views/trash/trashmodel.h"
@@ -140,11 +140,11 @@ void TrashWindowTest::putsBackTheExactBytes()
     openFromADelete();
     QCOMPARE(find<QPushButton>("trashPutBack")->text(), u"&Republish to orders…"_s);
     QTest::keyClick(find<QPushButton>("trashPutBack"), Qt::Key_Space);
-    QTRY_VERIFY(find<QDialog>("trashRepublishDialog"));
-    QVERIFY(!find<PlanDialog>("planDialog"));
-    QVERIFY(text("trashRepublishText").contains("to orders"_L1));
-    QTRY_VERIFY(find<QPushButton>("trashRepublishConfirm")->isEnabled());
-    find<QPushButton>("trashRepublishConfirm")->click();
+    QTRY_VERIFY(find<QDialog>("planDialog"));
+    QTRY_COMPARE(text("planSummary"), u"1 message → orders"_s);
+    QVERIFY(!find<QWidget>("planSamples")->isVisible());
+    QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
+    find<QPushButton>("planConfirm")->click();
     QTRY_COMPARE(m_broker->stored().size(), size_t(1));
     QCOMPARE(m_broker->stored().front().payload, payload);
     QCOMPARE(m_broker->stored().front().to.queue, u"orders"_s);
@@ -153,16 +153,16 @@ void TrashWindowTest::putsBackTheExactBytes()
     QTRY_COMPARE(result->text(), u"1 message republished."_s);
 
     // A second copy needs to be asked for.
-    QTRY_VERIFY(!find<QDialog>("trashRepublishDialog"));
+    QTRY_VERIFY(!find<QDialog>("planDialog"));
     QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
     find<QPushButton>("trashPutBack")->click();
-    QTRY_VERIFY(find<QDialog>("trashRepublishDialog"));
+    QTRY_VERIFY(find<QDialog>("planDialog"));
     test::waitForPreflights(m_window.get());
-    QVERIFY(!find<QPushButton>("trashRepublishConfirm")->isEnabled());
+    QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
     auto *anyway = m_window->findChild<SentBeforeForm *>()->findChild<QCheckBox *>();
     QTRY_VERIFY(anyway->isVisible());
     anyway->click();
-    QTRY_VERIFY(find<QPushButton>("trashRepublishConfirm")->isEnabled());
+    QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
 }
 
 void TrashWindowTest::oneMessageOffersTheFullForm()
@@ -170,9 +170,8 @@ void TrashWindowTest::oneMessageOffersTheFullForm()
     QVERIFY(removed(sampleLetter(1)) > 0);
     openFromADelete();
     find<QPushButton>("trashPutBack")->click();
-    QTRY_VERIFY(find<QPushButton>("trashRepublishOptions"));
-    find<QPushButton>("trashRepublishOptions")->click();
-    QVERIFY(find<PlanDialog>("planDialog"));
+    QTRY_VERIFY(find<ReviewDialog>("planDialog"));
+    QVERIFY(find<QWidget>("changeKind")->isVisible() && find<QWidget>("planAdvanced")->isVisible());
     QVERIFY(m_broker->stored().empty());
 }
 
@@ -186,8 +185,8 @@ void TrashWindowTest::severalMessagesGetTheFullForm()
     table()->selectAll();
     QCOMPARE(republish->text(), u"&Republish to queue…"_s);
     republish->click();
-    QTRY_VERIFY(find<PlanDialog>("planDialog"));
-    QVERIFY(!find<QDialog>("trashRepublishDialog"));
+    QTRY_VERIFY(find<ReviewDialog>("planDialog"));
+    QVERIFY(find<QWidget>("planSamples")->isVisible());
 }
 
 void TrashWindowTest::retentionChangesOnlyWhenApplied()

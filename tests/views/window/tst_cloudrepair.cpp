@@ -68,7 +68,7 @@ private Q_SLOTS:
         QVERIFY(label("details_partition")->isHidden() && label("details_group")->isHidden());
         QCOMPARE(label("details_retries")->accessibleDescription(), u"Receives"_s);
         QCOMPARE(m_fixture->find<QAbstractButton>("failureToggle")->text(), u"Messages by send time"_s);
-        QCOMPARE(label("sendReason")->text(), QString());
+        QCOMPARE(label("sendWhyNot")->text(), QString());
         confirm()->click();
         QTRY_VERIFY(sqs.stub.queue(u"orders-dlq"_s).messages.empty());
         QCOMPARE(sqs.stub.queue(u"orders"_s).messages.size(), 1U);

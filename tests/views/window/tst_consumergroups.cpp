@@ -4,7 +4,7 @@
 #include "session/consumergroupmodel.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectiontreepane.h"
-#include "views/redrive/plandialog.h"
+#include "views/send/reviewdialog.h"
 #include "views/redrive/purgedialog.h"
 #include "views/consumers/consumergroupscontroller.h"
 #include "windowfixture.h"
@@ -131,10 +131,10 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->broker->pages.waiting() > 0);
         m_fixture->broker->pages.release();
         QVERIFY(label("consumerGroupsNote").contains(u"orders › audit"_s));
-        QVERIFY(!window().findChild<PlanDialog *>());
+        QVERIFY(!window().findChild<ReviewDialog *>());
         m_fixture->broker->openAll();
-        QTRY_VERIFY(window().findChild<PlanDialog *>());
-        const QString title = window().findChild<PlanDialog *>()->windowTitle();
+        QTRY_VERIFY(window().findChild<ReviewDialog *>());
+        const QString title = window().findChild<ReviewDialog *>()->windowTitle();
         QVERIFY2(title.contains(u" 3 "_s), qPrintable(title));
     }
 
@@ -166,7 +166,7 @@ private Q_SLOTS:
         action("consumerGroupRedrive")->trigger();
         const auto *notice = m_fixture->find<QWidget>("windowNotice");
         QTRY_COMPARE(notice->findChild<QLabel *>(u"bannerText"_s)->text(), u"The action was not started."_s);
-        QVERIFY(!window().findChild<PlanDialog *>());
+        QVERIFY(!window().findChild<ReviewDialog *>());
     }
 
     void cancellingOrMovingOnDropsTheRequest()
@@ -182,7 +182,7 @@ private Q_SLOTS:
                 QVERIFY(tree().selectPlace(m_id, u"orders"_s, {}));
             m_fixture->broker->openAll();
             QTRY_VERIFY(m_session->loader().tellsAll());
-            QVERIFY(!window().findChild<PlanDialog *>());
+            QVERIFY(!window().findChild<ReviewDialog *>());
         }
     }
 

@@ -11,7 +11,7 @@
 #include "views/letter/letterpane.h"
 #include "views/payload/payloadeditor.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/plandialog.h"
+#include "views/send/reviewdialog.h"
 #include "views/redrive/runpane.h"
 #include "views/send/effectsview.h"
 #include "views/send/readingtime.h"
@@ -155,7 +155,7 @@ class TestFixFlow : public QObject
         return button->isVisible() ? button->text() : QString();
     }
     QString note() const { return find<QLabel>("fixOfferNote")->isVisible() ? text("fixOfferNote") : QString(); }
-    PlanDialog *sheet() const { return find<PlanDialog>("planDialog"); }
+    ReviewDialog *sheet() const { return find<ReviewDialog>("planDialog"); }
     QList<QByteArray> published(const QString &queue)
     {
         QList<QByteArray> payloads;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/groupnotesfile.h"
+#include "session/groupnotes.h"
+#include "views/common/plainlabel.h"
 #include "views/causes/failurebars.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
@@ -78,6 +80,29 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(m_fixture->window.get()));
     }
     void cleanup() { m_fixture.reset(); }
+
+    void theReviewShowsTheNoteOfTheCause()
+    {
+        openWith(8);
+        m_fixture->window->findChild<GroupNotes *>()->set(
+            {.connection = m_session->profile().id, .by = GroupBy().id(), .key = GroupValue::ofText(u"time-out"_s).key},
+            {.owner = u"Ana"_s}, false);
+        click(1);
+        QTRY_COMPARE(letters()->model()->rowCount(), 2);
+        for (const int count : {1, 2}) {
+            if (count > 1)
+                letters()->selectAll();
+            QTRY_COMPARE(letters()->selectedCount(), count);
+            QTRY_COMPARE(m_fixture->find<QWidget>("letterTabs")->isVisible(), count == 1);
+            QTRY_VERIFY(m_fixture->find<QAction>("actionDelete")->isEnabled());
+            m_fixture->find<QAction>("actionDelete")->trigger();
+            const auto line = [this] { return m_fixture->window->findChild<PlainLabel *>(u"causeNote"_s); };
+            QTRY_VERIFY(line());
+            QCOMPARE(line()->fullText(), u"time-out (%1): Owner: Ana"_s.arg(count));
+            line()->window()->close();
+            QTRY_VERIFY(!line());
+        }
+    }
 
     void isAPaneOfItsOwn()
     {

@@ -202,8 +202,7 @@ private Q_SLOTS:
         m_window->trigger("actionDelete");
         m_broker->mark(m_session->letters().entry(0).key(), m_byAda);
         click("preflightRead");
-        QTRY_COMPARE(m_window->find<PlainLabel>("preflightOutcome")->fullText(),
-                     u"⚠ This message is no longer open."_s);
+        QTRY_COMPARE(m_window->find<PlainLabel>("dryRunResult")->fullText(), u"Dry run: 1 no longer open"_s);
     }
 
     void aDiscardLeavesOpenAndChangesStateInAll()
@@ -350,10 +349,11 @@ private Q_SLOTS:
         QTRY_VERIFY(m_window->find<QAction>("actionRepublish")->isEnabled());
         m_window->trigger("actionRepublish");
         auto *partition = m_window->find<QComboBox>("sendPartition");
+        click("sendAdvanced");
         QVERIFY(partition->isVisible());
         QCOMPARE(partition->currentText(), u"2"_s);
         partition->setEditText(u"two"_s);
-        QVERIFY(m_window->find<PlainLabel>("sendReason")->text().contains(u"partition number"));
+        QVERIFY(m_window->find<PlainLabel>("sendWhyNot")->text().contains(u"partition number"));
         QVERIFY(!m_window->find<QWidget>("sendConfirm")->isEnabled());
         m_window->find<QComboBox>("sendQueue")->setEditText(u"other"_s);
         QCOMPARE(partition->currentText(), QString());

@@ -130,7 +130,7 @@ class TestLegibility : public QObject
             }
             kind->setCurrentIndex(0);
         }
-        if (auto *advanced = dialog.findChild<QAbstractButton *>(u"planAdvanced"_s)) {
+        for (auto *advanced : dialog.findChildren<QAbstractButton *>(QRegularExpression(u"^(plan|send)Advanced$"_s))) {
             advanced->click();
             check(state + u", Advanced"_s, dialog);
         }

@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/leftoutmodel.h"
+#include "views/send/leftoutmodel.h"
 
 #include "views/common/plainlabel.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/runtexts.h"
-#include "views/redrive/samplesview.h"
 
 #include <algorithm>
 
@@ -52,7 +51,7 @@ QVariant LeftOutModel::data(const QModelIndex &index, int role) const
 QString LeftOutModel::text(std::size_t row, int column) const
 {
     if (const std::size_t rest = m_rows.size() + m_leftAlone.size() - row; row + 1 == mostLeftOutRows && rest > 1)
-        return column == Message ? SamplesView::tr("and %Ln more message(s)", nullptr, int(rest)) : QString();
+        return column == Message ? tr("and %Ln more message(s)", nullptr, int(rest)) : QString();
     if (row >= m_rows.size()) {
         if (column == Message)
             return m_leftAlone[row - m_rows.size()].name();

@@ -1,12 +1,13 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/dryrunview.h"
+#include "views/send/dryrunview.h"
 
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
+#include "views/common/style.h"
 #include "views/common/visibledelegate.h"
-#include "views/redrive/leftoutmodel.h"
+#include "views/send/leftoutmodel.h"
 #include "views/text/plantexts.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/runtexts.h"
@@ -64,7 +65,7 @@ QStringList dryRunReasons(const PreflightReport &report)
         reasons[sentences::ofRefusal(refusal, report)] += count;
     QStringList lines;
     for (const auto &[reason, count] : reasons.asKeyValueRange())
-        lines.append(u"%1 × %2"_s.arg(plantexts::number(count), reason));
+        lines.append(report.counts.matched() == 1 ? reason : u"%1 × %2"_s.arg(plantexts::number(count), reason));
     return lines;
 }
 
@@ -80,10 +81,10 @@ DryRunView::DryRunView(QWidget *parent)
 {
     m_result->setToolTip(tr("Nothing was sent. The broker may still reject messages in the real run."));
     m_result->setAutoFillBackground(true);
-    m_result->setMargin(6);
+    m_result->setMargin(style::gap);
     setFontWeight(m_result, QFont::Bold);
     m_destinations->setAutoFillBackground(true);
-    m_destinations->setMargin(6);
+    m_destinations->setMargin(style::gap);
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
     m_table->setObjectName("dryRunTable"_L1);
     m_table->setAccessibleName(tr("Messages that are left out"));
@@ -104,10 +105,10 @@ DryRunView::DryRunView(QWidget *parent)
     column->addWidget(m_table);
     m_progress.setInterval(100);
     connect(&m_progress, &QTimer::timeout, this, &DryRunView::showResult);
-    showDryRun(nullptr, {});
+    showDryRun(nullptr);
 }
 
-void DryRunView::showDryRun(const Preflight *dryRun, const PlannedLetters &leftAlone)
+void DryRunView::showDryRun(const Preflight *dryRun)
 {
     m_dryRun = dryRun;
     if (dryRun && dryRun->state() == Preflight::State::Running)
@@ -119,13 +120,14 @@ void DryRunView::showDryRun(const Preflight *dryRun, const PlannedLetters &leftA
     const Preflight *finished = dryRun && dryRun->state() == Preflight::State::Finished ? dryRun : nullptr;
     m_destinations->setText(finished ? sentences::destinations(finished->report()) : QString());
     QStringList reasons = finished ? dryRunReasons(finished->report()) : QStringList();
-    if (!leftAlone.empty())
+    if (!m_leftAlone.empty())
         reasons.append(
-            tr("%Ln similar message(s) left alone: the fix does not match.", nullptr, int(leftAlone.size())));
+            tr("%Ln similar message(s) left alone: the fix does not match.", nullptr, int(m_leftAlone.size())));
     showLine(m_reasons, reasons.join(u'\n'));
 
-    m_leftOut->setMessages(finished, leftAlone);
-    const int rows = std::min(m_leftOut->rowCount(), 3);
+    m_leftOut->setMessages(finished, m_leftAlone);
+    const bool isOnlyOne = finished && finished->counts().matched() == 1 && m_leftAlone.empty();
+    const int rows = isOnlyOne ? 0 : std::min(m_leftOut->rowCount(), 3);
     m_table->setVisible(rows > 0);
     if (rows == 0)
         return;

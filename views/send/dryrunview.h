@@ -16,7 +16,7 @@ namespace dlo {
 class LeftOutModel;
 class PlainLabel;
 
-/*! The result of the review sheet's dry run: how many messages are ready, where they go, and which are left out and
+/*! The result of the review's dry run: how many messages are ready, where they go, and which are left out and
    why. Object names: dryRunResult, planDestinations, planRefusals, dryRunTable. */
 class DryRunView final : public QWidget
 {
@@ -24,8 +24,8 @@ class DryRunView final : public QWidget
 public:
     explicit DryRunView(QWidget *parent);
 
-    //! Call whenever the state of \a dryRun changes; null: none is running. \a leftAlone: not matched by the fix.
-    void showDryRun(const Preflight *dryRun, const PlannedLetters &leftAlone);
+    void showDryRun(const Preflight *dryRun); //!< whenever its state changes; null: none is running
+    void setLeftAlone(const PlannedLetters &messages) { m_leftAlone = messages; } //!< that a fix does not match
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -34,6 +34,7 @@ private:
     void showResult();
 
     QPointer<const Preflight> m_dryRun;
+    PlannedLetters m_leftAlone;
     LeftOutModel *m_leftOut;
     PlainLabel *m_result;
     PlainLabel *m_destinations;

@@ -31,7 +31,6 @@ public:
 
 Q_SIGNALS:
     void wantedChanged();
-    void shown(); //!< it has become larger
 
 private:
     void reflect();

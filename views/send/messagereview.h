@@ -6,30 +6,29 @@
 #include "brokers/values.h"
 #include "redrive/redriverequest.h"
 #include "payload/editabletext.h"
-#include "views/send/confirmationdialog.h"
 
+#include <QObject>
 #include <QPointer>
 
 class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QSettings;
-class QVBoxLayout;
+class QWidget;
 
 namespace dlo {
 
-class DialogBody;
 class DiffView;
-class FidelityView;
 class PlainLabel;
-class PreflightPanel;
+class ReviewDialog;
 class RouteForm;
+class SentBeforeForm;
 class Session;
 
-//! What is about to be sent. A value.
+//! What is about to be done with one message. A value.
 struct SendPlan
 {
-    RedriveAction action = RedriveAction::Replay; //!< Replay or Republish
+    RedriveAction action = RedriveAction::Replay; //!< Replay, Republish or Remove
     bool choosesDestination = false;
     DeadLetter letter = {}; //!< as shown
     QByteArray payload = {}; //!< for Republish
@@ -42,59 +41,56 @@ struct SendPlan
     QByteArray wrapper = {}; //!< for Republish: the failure record, if \c letter is its original message
 };
 
-//! Before a replay or a republish: where to, under which id, what changes, and who else is affected.
-class SendDialog : public ConfirmationDialog
+//! Reviews one message, with its edits, in a ReviewDialog named "send" or "delete". The dialog owns it.
+class MessageReview final : public QObject
 {
     Q_OBJECT
 public:
-    //! \a settings remembers how the comparison is shown; null: nothing does.
-    SendDialog(const SendPlan &plan, Session *session, QSettings *settings, QWidget *parent);
+    //! \a settings remembers how the diff is shown, unless it is null. \a window: the dialog's parent.
+    MessageReview(const SendPlan &plan, Session *session, QSettings *settings, QWidget *window);
 
-    [[nodiscard]] const SendPlan &plan() const { return m_plan; }
-    [[nodiscard]] Destination destination() const;
-    //! None when the broker is to put it back where it came from.
-    [[nodiscard]] std::optional<Destination> changedDestination() const;
-    [[nodiscard]] bool removesOriginal() const;
-
+    [[nodiscard]] ReviewDialog *dialog() const { return m_dialog; }
     [[nodiscard]] RedriveRequest request() const; //!< as the fields are now
 
 private:
+    void describeDelete();
+    void addChoices();
+    void addPayload(QSettings *settings);
+    void addHeaders();
+    void addOptions();
     void addDestination(QFormLayout *form);
-    void addFixedPlace(QFormLayout *form);
     void offerPlaces();
-    void addFacts(QFormLayout *form);
-    void addChoices(QVBoxLayout *column, QSettings *settings);
-    void addWhatIsSent(QVBoxLayout *column, QSettings *settings);
-    void addHeaders(QVBoxLayout *column);
+    void showSubject(std::optional<qsizetype> bytes);
     void showPrepared();
     void showReset(const QByteArray &before, const QByteArray &after);
-    [[nodiscard]] std::vector<Header> sentHeaders() const;
-    [[nodiscard]] Destination origin() const;
-    [[nodiscard]] std::optional<bool> isStoredOtherwise() const;
-    [[nodiscard]] QString whyNot() const;
-    [[nodiscard]] QString whyNotHeaders() const;
-    [[nodiscard]] QString whyNotThere(const Destination &to) const;
-    void reflectHidden();
-    void update();
+    void showDestination();
+    void updateConfirmation();
     void recheck();
 
+    [[nodiscard]] const DeadLetter &row() const { return m_plan.row ? *m_plan.row : m_plan.letter; }
+    [[nodiscard]] Destination origin() const { return m_plan.letter.home(); }
+    [[nodiscard]] Destination destination() const;
+    [[nodiscard]] std::vector<Header> sentHeaders() const;
+    [[nodiscard]] std::optional<bool> isStoredOtherwise() const;
+    [[nodiscard]] QString confirmation() const;
+    [[nodiscard]] QString whyNot() const;
+    [[nodiscard]] QString whyNotHeaders() const;
+    [[nodiscard]] QString whyNotThere() const;
+
+    ReviewDialog *m_dialog;
     SendPlan m_plan;
     QPointer<Session> m_session;
-    DialogBody *m_body;
-    QComboBox *m_queue;
-    QComboBox *m_partition;
-    RouteForm *m_route;
-    PlainLabel *m_hidden; //!< what cannot be seen of the names
-    PreflightPanel *m_preflight;
-    FidelityView *m_fidelity;
-    QCheckBox *m_keep;
-    QCheckBox *m_envelope;
-    PlainLabel *m_reason;
-    QPushButton *m_confirm;
+    // A delete has none of these.
+    PlainLabel *m_hidden = nullptr; //!< the invisible characters in the destination
+    QCheckBox *m_envelope = nullptr;
+    SentBeforeForm *m_sentBefore = nullptr;
+    QComboBox *m_queue = nullptr;
+    QComboBox *m_partition = nullptr;
+    RouteForm *m_route = nullptr;
     PlainLabel *m_id = nullptr;
-    PlainLabel *m_size = nullptr;
     QWidget *m_content = nullptr; //!< the diff of the edit, or the line that says that there is none
     DiffView *m_resetDiff = nullptr; //!< replaces it while a retry count in the payload is reset
+    bool m_hasFidelity = false;
 };
 
 } // namespace dlo

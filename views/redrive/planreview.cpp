@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/plandialog.h"
+#include "views/redrive/planreview.h"
 
 #include "brokers/queueroles.h"
 #include "core/displaytime.h"
@@ -11,34 +11,28 @@
 #include "plan/runlauncher.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
-#include "views/common/fieldlimit.h"
 #include "views/common/masknotice.h"
-#include "views/common/theme.h"
 #include "views/redrive/advancedform.h"
 #include "views/redrive/changeform.h"
-#include "views/redrive/dryrunview.h"
+#include "views/send/dryrunview.h"
 #include "views/redrive/fixform.h"
 #include "views/redrive/lookupform.h"
 #include "views/redrive/movedialog.h"
 #include "views/redrive/samplesview.h"
-#include "views/redrive/sentbeforeform.h"
+#include "views/send/sentbeforeform.h"
 #include "views/send/effectsview.h"
-#include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
+#include "views/send/causenotesview.h"
+#include "views/send/reviewdialog.h"
 #include "views/send/routeform.h"
 #include "views/text/changesentences.h"
-#include "views/text/fidelitysentences.h"
 #include "views/text/plantexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 
-#include <QDialogButtonBox>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QScreen>
-#include <QScrollArea>
 #include <QVBoxLayout>
 #include <QMenu>
 #include <QCheckBox>
@@ -50,63 +44,34 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-constexpr int mostReason = 500;
-
-//! A line of the sheet that is hidden while it has nothing to say.
-PlainLabel *addSheetLine(QVBoxLayout *column, QLatin1StringView name)
-{
-    auto *label = wrappedLabel(name, column->parentWidget());
-    label->hide();
-    column->addWidget(label);
-    return label;
-}
-
-int preferredHeight(const QLayoutItem &item, int width)
-{
-    return item.hasHeightForWidth() ? item.heightForWidth(width) : item.sizeHint().height();
-}
-
-/*! The samples scroll by themselves, so they give up their height before the fields do: down to their minimum, or with
-    \a mayHide all of it. Takes and returns the height that the sheet wants. */
-int fitSamples(QWidget &samples, int width, int wanted, int highest, bool mayHide)
-{
-    const QLayout *column = samples.parentWidget()->layout();
-    const int gap = column->spacing();
-    if (!samples.isHidden())
-        wanted -= preferredHeight(*column->itemAt(column->indexOf(&samples)), width) + gap;
-    const int room = highest - wanted - gap;
-    const int preferred = preferredHeight(*samples.layout(), width);
-    const int least = std::max(samples.minimumSizeHint().height(), samples.layout()->minimumHeightForWidth(width));
-    samples.setHidden(mayHide && room < least && wanted <= highest);
-    samples.setMaximumHeight(room < preferred ? std::max(room, least) : QWIDGETSIZE_MAX);
-    return wanted + gap + preferred;
-}
-
-} // namespace
-
-PlanDialog::PlanDialog(RedriveAction action, PlannedLetters letters, Session *session, QWidget *parent)
-    : ConfirmationDialog(parent)
+PlanReview::PlanReview(SavedPlan given, bool isFromFile, Session *session, QWidget *window)
+    : QObject(new ReviewDialog(u"plan"_s, given.head.action, session, window))
+    , m_dialog(static_cast<ReviewDialog *>(parent()))
+    , m_preflight(&m_dialog->preflight())
+    , m_keep(&m_dialog->keep())
     , m_session(session)
-    , m_given{.head = {.account = session->info().account, .action = action}, .letters = std::move(letters)}
+    , m_given(std::move(given))
+    , m_isFromFile(isFromFile)
+    , m_letters(m_given.letters)
+{ }
+
+PlanReview::PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window)
+    : PlanReview({.head = {.account = session->info().account, .action = action}, .letters = std::move(letters)}, false,
+                 session, window)
 {
-    buildLayout(nullptr);
+    buildFields(nullptr);
     connectFields();
     takeChange();
     findScope();
 }
 
-PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
-    : ConfirmationDialog(parent)
-    , m_session(session)
-    , m_given(plan)
-    , m_isFromFile(true)
+PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
+    : PlanReview(plan, true, session, window)
 {
     const PlanHead &head = plan.head;
     if (head.broker != session->broker() || head.account.isEmpty())
         m_given.head.account = session->info().account;
-    buildLayout(nullptr);
+    buildFields(nullptr);
     m_preflight->setPolicy(head.sideEffects);
     m_preflight->setChoices(head.copy);
     m_advanced->route().setChoice(head.copy.route);
@@ -115,7 +80,7 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     m_samples->setIdScheme(head.ids);
     m_samples->setShowsExcerpt(head.action == RedriveAction::Push);
     m_keep->setChecked(!head.removeOriginal);
-    m_reason->setText(head.reason);
+    m_dialog->reason().setText(head.reason);
     if (head.action != RedriveAction::Remove)
         m_advanced->setDestination(head.to);
     m_advanced->setPace(head.pace);
@@ -126,156 +91,84 @@ PlanDialog::PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent)
     findScope();
 }
 
-PlanDialog::PlanDialog(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
-                       QWidget *parent)
-    : ConfirmationDialog(parent)
-    , m_session(session)
-    , m_given{.head = {.name = fix.name, .account = session->info().account, .action = RedriveAction::Republish},
-              .letters = std::move(similar)}
+PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
+                       QWidget *window)
+    : PlanReview({.head = {.name = fix.name, .account = session->info().account, .action = RedriveAction::Republish},
+                  .letters = std::move(similar)},
+                 false, session, window)
 {
-    buildLayout(new FixForm(fix, store, this));
+    buildFields(new FixForm(fix, store, m_dialog));
     m_form->setChange(fix.change);
     connectFields();
     takeChange(); // and with it the scope
 }
 
-void PlanDialog::buildLayout(FixForm *fix)
-{
-    setObjectName("planDialog"_L1);
-    m_fix = fix;
-    m_letters = m_given.letters;
-    auto *connection = connectionLabel("planConnection"_L1, m_session->profile(), this);
-    m_headline = wrappedLabel("planSummary"_L1, this);
-    auto bold = connection->font();
-    bold.setPointSizeF(bold.pointSizeF() * 1.2);
-    m_headline->setFont(bold);
-
-    auto *rows = new QVBoxLayout(this);
-    rows->setContentsMargins(16, 12, 16, 12);
-    rows->setSpacing(6);
-    rows->addWidget(connection);
-    rows->addWidget(m_headline);
-    if (const auto action = m_given.head.action;
-        !m_fix && !m_isFromFile && (action == RedriveAction::Replay || action == RedriveAction::Republish))
-        rows->addWidget(methodRow(*m_session, action, false));
-    // Outside the body, so that the result and the warnings never scroll out of sight.
-    m_dryRun = new DryRunView(this);
-    rows->addWidget(m_dryRun);
-    m_lost = addSheetLine(rows, "planLost"_L1);
-    m_preflight = new PreflightPanel(m_session, u"planEffects"_s, this);
-    rows->addWidget(m_preflight);
-    m_markPassed = plainButton("planMarkPassed"_L1, tr("Discard records that a group has processed"), this);
-    m_markPassed->setMenu(new QMenu(m_markPassed));
-    m_markPassed->hide();
-    rows->addWidget(m_markPassed, 0, Qt::AlignLeading);
-    m_body = new QScrollArea(this);
-    m_body->setObjectName("planBody"_L1);
-    m_body->setWidgetResizable(true);
-    m_body->setFrameShape(QFrame::NoFrame);
-    m_body->setFocusPolicy(Qt::NoFocus);
-    auto *inside = new QWidget(m_body);
-    buildBody(innerColumn(inside, 6));
-    m_body->setWidget(inside);
-
-    rows->addWidget(m_body, 1);
-    m_why = addSheetLine(rows, "planWhyNot"_L1);
-    rows->addWidget(buildButtons());
-
-    showScope();
-    if (m_given.head.action == RedriveAction::Remove)
-        m_reason->setFocus();
-    else
-        m_samples->setFocus();
-    // With room for warnings and Advanced, so that the sheet need not grow or move.
-    resize(QSize(900, 700).boundedTo(screen()->availableSize() - QSize(0, 48)));
-}
-
-//! The fields, created in tab order. They scroll if the screen is too small.
-void PlanDialog::buildBody(QVBoxLayout *column)
+//! In tab order.
+void PlanReview::buildFields(FixForm *fix)
 {
     const RedriveAction action = m_given.head.action;
-    auto *inside = column->parentWidget();
-    m_notice = addSheetLine(column, "planNotice"_L1);
-    column->addWidget(buildMoveOffer(), 0, Qt::AlignLeading);
+    QVBoxLayout &fields = m_dialog->fields();
+    m_fix = fix;
+    m_dialog->showMethod(m_fix || m_given.head.change.specification().kind != ChangeSpecification::Kind::None,
+                         !m_fix && !m_isFromFile);
     if (m_fix)
-        column->addWidget(m_fix);
-    m_form = new ChangeForm(inside);
+        fields.addWidget(m_fix);
+    fields.addWidget(m_form = new ChangeForm(m_dialog));
+    fields.addWidget(m_formMasked = new MaskNotice(tr("The patch may contain masked values."), m_dialog));
     m_isFormWanted = pushes() && !m_fix;
-    column->addWidget(m_form);
-    m_formMasked = new MaskNotice(tr("The patch may contain masked values."), inside);
-    column->addWidget(m_formMasked);
     updateForm();
-    m_decrypted = addSheetLine(column, "planDecrypted"_L1);
-
-    auto *reasonLabel = new QLabel(tr("R&eason (required):"), inside);
-    m_reason = new QLineEdit(inside);
-    m_reason->setObjectName("planReason"_L1);
-    m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
-    m_reason->setToolTip(tr("Saved in the journal"));
-    fieldlimit::guard(m_reason, mostReason);
-    reasonLabel->setBuddy(m_reason);
-    auto *reason = new QHBoxLayout;
-    for (auto *widget : std::initializer_list<QWidget *>{reasonLabel, m_reason}) {
-        widget->setVisible(action == RedriveAction::Remove);
-        reason->addWidget(widget);
-    }
-    column->addLayout(reason);
-
-    m_same = addSheetLine(column, "planSameMessage"_L1);
+    m_decrypted = m_dialog->addLine("planDecrypted"_L1);
+    m_same = m_dialog->addLine("planSameMessage"_L1);
     m_onlyFirst
-        = checkBox("planOnlyFirst"_L1, tr("Send one cop&y per message and skip the other dead letters"), inside);
+        = checkBox("planOnlyFirst"_L1, tr("Send one cop&y per message and skip the other dead letters"), m_dialog);
     m_onlyFirst->setChecked(true); // the safe choice
     m_onlyFirst->hide();
-    column->addWidget(m_onlyFirst);
-    m_sentBefore = new SentBeforeForm(m_session->journal(), inside);
-    column->addWidget(m_sentBefore);
-    const bool marks = m_session->policy().marksHandled(m_given.letters.anyKey());
-    m_keep = checkBox("planKeep"_L1, marks ? tr("Leave &originals open") : tr("Keep &originals"), inside);
-    m_keep->setVisible(action == RedriveAction::Republish);
-    column->addWidget(m_keep);
+    fields.addWidget(m_onlyFirst);
+    fields.addWidget(m_sentBefore = new SentBeforeForm(m_session->journal(), m_dialog));
+    addOffers();
+
+    m_samples = new SamplesView(
+        pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session, m_dialog);
+    m_dialog->content().addWidget(m_samples);
+    if (m_fix || m_letters.size() > 1)
+        m_dialog->enlarge();
     const bool choosesDestination = action == RedriveAction::Replay
         ? bool(m_session->info().capabilities.can(Ability::ReplayElsewhere))
         : action != RedriveAction::Remove;
-    m_advanced = new AdvancedForm(action, m_session->policy(), choosesDestination, inside);
-    column->addWidget(m_advanced);
-    // Last, so that no control moves when they give up their height.
-    m_samples = new SamplesView(
-        pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session, inside);
-    column->addWidget(m_samples, 1);
-    column->addStretch();
+    m_dialog->setOptions(m_advanced = new AdvancedForm(action, m_session->policy(), choosesDestination, m_dialog));
+    m_keep->setText(m_session->policy().marksHandled(m_given.letters.anyKey()) ? tr("Leave &originals open")
+                                                                               : tr("Keep &originals"));
+    m_dialog->addButton(m_save = plainButton("planSave"_L1, tr("&Save plan…"), m_dialog));
+    m_save->setToolTip(tr("Save the messages and the action to a file"));
+    connect(m_save, &QPushButton::clicked, this, &PlanReview::saveRequested);
+    showScope();
+    if (action != RedriveAction::Remove && m_letters.size() > 1)
+        m_samples->setFocus();
 }
 
-QWidget *PlanDialog::buildMoveOffer()
+//! Other actions that may suit these messages better.
+void PlanReview::addOffers()
 {
-    auto *offer = plainButton("planMove"_L1, tr("Use server-side redrive instead…"), this);
+    m_markPassed = plainButton("planMarkPassed"_L1, tr("Discard records that a group has processed"), m_dialog);
+    m_markPassed->setMenu(new QMenu(m_markPassed));
+    m_markPassed->hide();
+    auto *offer = plainButton("planMove"_L1, tr("Use server-side redrive instead…"), m_dialog);
+    for (auto *button : {m_markPassed, offer})
+        m_dialog->fields().addWidget(button, 0, Qt::AlignLeading);
     offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
     const QString queue = m_given.letters.anyKey().queue;
     offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix && m_session->policy().hasDlqs()
                       && m_session->loader().query().queue == queue && m_session->policy().mayMoveAll(queue)
                       && MoveDialog::whyNotMarked(*m_session, queue).isEmpty());
     connect(offer, &QPushButton::clicked, this, [this] {
-        reject();
+        m_dialog->reject();
         Q_EMIT moveRequested();
     });
-    return offer;
 }
 
-QWidget *PlanDialog::buildButtons()
+void PlanReview::connectFields()
 {
-    m_save = plainButton("planSave"_L1, tr("&Save plan…"), this);
-    m_save->setToolTip(tr("Save the messages and the action to a file"));
-    connect(m_save, &QPushButton::clicked, this, &PlanDialog::saveRequested);
-    m_confirm = new QPushButton(this);
-    m_confirm->setProperty(theme::primary, m_given.head.action != RedriveAction::Remove);
-    m_confirm->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
-    auto *buttons = buttonRow(u"plan"_s, m_confirm);
-    buttons->addButton(m_save, QDialogButtonBox::ResetRole);
-    return buttons;
-}
-
-void PlanDialog::connectFields()
-{
-    setUpDelay(m_typing, std::chrono::milliseconds(300), this, &PlanDialog::takeChange);
+    setUpDelay(m_typing, std::chrono::milliseconds(300), this, &PlanReview::takeChange);
     connect(&m_form->lookup(), &LookupForm::templateRequested, this, [this](const QString &file) {
         if (m_session)
             m_form->lookup().writeTemplate(file, m_given.redrivePlan(), RepublishRules::of(m_session->client()));
@@ -290,86 +183,34 @@ void PlanDialog::connectFields()
         m_typing.start();
     });
     if (m_fix) {
-        connect(m_fix, &FixForm::resized, this, &PlanDialog::grow, Qt::QueuedConnection);
-        connect(m_fix, &FixForm::resized, this, [this] {
-            if (m_fix->isAncestorOf(focusWidget()))
-                m_body->ensureVisible(0, 0);
-        });
         connect(m_fix, &FixForm::editRequested, this, [this] {
             m_isFormWanted = true;
             updateForm();
             m_form->setFocus();
-            m_body->ensureVisible(0, 0);
-            grow();
         });
     }
-    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &PlanDialog::updateForm);
-    connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::updateButtons);
-    connect(m_samples, &SamplesView::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
-    connect(m_sentBefore, &SentBeforeForm::shown, this, &PlanDialog::grow, Qt::QueuedConnection);
-    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanDialog::recheck);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &PlanReview::updateForm);
+    connect(&m_dialog->reason(), &QLineEdit::textChanged, this, &PlanReview::updateButtons);
+    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanReview::recheck);
     for (auto *box : {m_onlyFirst, m_keep})
         connect(box, &QCheckBox::toggled, this, [this] { chooseLetters(false); });
     connect(m_advanced, &AdvancedForm::effectsChanged, this, [this, last = m_advanced->destination()] mutable {
         if (const auto to = m_advanced->destination(); std::exchange(last, to) != to && to)
             keepOrderFor(to->queue);
     });
-    connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanDialog::recheck);
-    connect(m_advanced, &AdvancedForm::changed, this, &PlanDialog::updateButtons);
-    connect(m_advanced, &AdvancedForm::toggled, this, &PlanDialog::grow, Qt::QueuedConnection);
-    connect(m_preflight, &PreflightPanel::changed, this, &PlanDialog::showDryRun);
+    connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanReview::recheck);
+    connect(m_advanced, &AdvancedForm::changed, this, &PlanReview::updateButtons);
+    connect(m_preflight, &PreflightPanel::changed, this, &PlanReview::showDryRun);
     m_preflight->effects().offerSkipping();
-    connect(&m_preflight->effects(), &EffectsView::skipRequested, this, &PlanDialog::leaveOut);
-    connect(m_preflight, &PreflightPanel::exportRequested, this, &PlanDialog::leaveForExport);
+    connect(&m_preflight->effects(), &EffectsView::skipRequested, this, &PlanReview::leaveOut);
     connect(m_session, &Session::permissionsChanged, this, [this] {
         m_samples->showChosen();
         updateButtons();
     });
-    connect(m_session, &QObject::destroyed, this, &QDialog::reject);
-    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &PlanDialog::showScope);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &PlanReview::showScope);
 }
 
-//! Makes the sheet high enough for its content, as far as the screen allows. It never shrinks.
-void PlanDialog::grow()
-{
-    constexpr int frame = 48; // title bar and borders
-    const auto margins = layout()->contentsMargins();
-    const int inner = width() - margins.left() - margins.right();
-    int wanted = margins.top() + margins.bottom();
-    for (int i = 0; i < layout()->count(); ++i) {
-        auto *item = layout()->itemAt(i);
-        if (item->isEmpty())
-            continue;
-        if (item->widget() == m_body)
-            wanted += m_body->widget()->layout()->totalHeightForWidth(inner);
-        else
-            wanted += preferredHeight(*item, inner);
-        wanted += layout()->spacing();
-    }
-    const QRect available = screen()->availableGeometry();
-    const int highest = available.height() - frame;
-    wanted = std::min(fitSamples(*m_samples, inner, wanted, highest, m_advanced->isExpanded()), highest);
-    if (wanted <= height())
-        return;
-    const int below = frameGeometry().bottom() + wanted - height() - available.bottom();
-    resize(width(), wanted);
-    if (isVisible() && below > 0)
-        move(x(), std::max(available.top(), y() - below));
-}
-
-void PlanDialog::showEvent(QShowEvent *event)
-{
-    grow(); // now that every label knows its width
-    ConfirmationDialog::showEvent(event);
-}
-
-void PlanDialog::setNotice(const QString &text)
-{
-    showLine(m_notice, text);
-    grow();
-}
-
-void PlanDialog::takeChange()
+void PlanReview::takeChange()
 {
     const auto made = m_form->change();
     m_changeError = made.error_or(QString());
@@ -377,7 +218,6 @@ void PlanDialog::takeChange()
     markChange();
     m_samples->setChange(m_form->isNone() ? std::nullopt : m_change);
     if (m_fix) {
-
         if (m_change)
             findScope();
         else
@@ -388,7 +228,7 @@ void PlanDialog::takeChange()
 }
 
 //! What is typed for decrypted payloads may quote them.
-void PlanDialog::markChange()
+void PlanReview::markChange()
 {
     if (m_change && m_scope)
         m_change = m_change->marked(m_scope->decoders.mayDecrypt, m_scope->decoders.hasQueueDecoders,
@@ -403,7 +243,7 @@ void PlanDialog::markChange()
 }
 
 //! What the user types here stays visible. A patch from a fix or a plan file may hold values of messages.
-void PlanDialog::updateForm()
+void PlanReview::updateForm()
 {
     const bool isGiven
         = m_fix || (m_isFromFile && m_given.head.change.specification().kind != ChangeSpecification::Kind::None);
@@ -412,7 +252,7 @@ void PlanDialog::updateForm()
     m_formMasked->setVisible(m_isFormWanted && isMasked);
 }
 
-void PlanDialog::findScope()
+void PlanReview::findScope()
 {
     if (!m_session)
         return;
@@ -431,11 +271,12 @@ void PlanDialog::findScope()
     });
 }
 
-void PlanDialog::takeScope(const PlanScope &scope)
+void PlanReview::takeScope(const PlanScope &scope)
 {
     const bool isFirst = !m_scope;
     const bool changed = !m_scope || m_scope->leftAloneRows != scope.leftAloneRows;
     m_scope = scope;
+    m_dialog->dryRun().setLeftAlone(scope.leftAlone);
     if (isFirst) {
         markChange();
         m_advanced->setDefaults(scope.pace);
@@ -449,7 +290,7 @@ void PlanDialog::takeScope(const PlanScope &scope)
 }
 
 //! The settings that depend on the messages.
-void PlanDialog::takeDefaults()
+void PlanReview::takeDefaults()
 {
     auto pace = m_advanced->pace();
     pace.keepOrder = m_scope->pace.keepOrder;
@@ -478,7 +319,7 @@ void PlanDialog::takeDefaults()
 }
 
 //! Turns order on if \a destination is a FIFO queue.
-void PlanDialog::keepOrderFor(const QString &destination)
+void PlanReview::keepOrderFor(const QString &destination)
 {
     const auto isFifo = [&destination](const Queue &queue) { return queue.name == destination && queue.fifo == true; };
     if (!m_session || std::ranges::none_of(m_session->queues(), isFifo))
@@ -488,14 +329,17 @@ void PlanDialog::keepOrderFor(const QString &destination)
     m_advanced->setPace(pace);
 }
 
-void PlanDialog::showScope()
+void PlanReview::showScope()
 {
     const RedriveAction action = m_given.head.action;
     const auto count = std::ssize(m_scope ? m_scope->letters : m_given.letters);
     const Settlement settlement
         = m_session ? m_session->info().capabilities.settlementOf(m_given.letters.anyKey()) : Settlement::Delete;
-    setWindowTitle(runtexts::title(action, count, settlement));
-    m_headline->setText(plantexts::headline(action, count, m_scope ? m_scope->totals : PlanTotals(), settlement));
+    m_dialog->setWindowTitle(runtexts::title(action, count, settlement));
+    QString facts = m_scope ? sentences::size(m_scope->totals.bytes) : QString();
+    if (m_scope && count == 1)
+        facts.prepend(visible(m_scope->letters.front().name().left(100)) + u" · "_s);
+    m_dialog->setSubject(count, m_scope ? m_scope->totals.queues.keys() : QStringList(), settlement, facts);
     if (!m_scope || !m_session)
         return;
     const PlanTotals &totals = m_scope->totals;
@@ -509,7 +353,7 @@ void PlanDialog::showScope()
 }
 
 //! Where each dead letter makes a copy, those of one message would make several, so the user chooses.
-void PlanDialog::chooseLetters(bool scopeChanged)
+void PlanReview::chooseLetters(bool scopeChanged)
 {
     if (!m_scope || !m_session)
         return;
@@ -523,6 +367,7 @@ void PlanDialog::chooseLetters(bool scopeChanged)
     if (scopeChanged || letters.size() != m_letters.size()) {
         m_letters = letters;
         m_samples->setLetters(m_letters);
+        m_dialog->causes().setMessages(m_letters);
         if (action != RedriveAction::Remove)
             m_sentBefore->setLetters(m_session->broker(), m_letters);
         m_preflight->forgetReadings();
@@ -532,7 +377,7 @@ void PlanDialog::chooseLetters(bool scopeChanged)
     recheck();
 }
 
-void PlanDialog::recheck()
+void PlanReview::recheck()
 {
     if (!m_session)
         return;
@@ -543,7 +388,7 @@ void PlanDialog::recheck()
     showFidelity();
 }
 
-void PlanDialog::showFidelity()
+void PlanReview::showFidelity()
 {
     if (!m_scope || !m_session)
         return;
@@ -560,14 +405,11 @@ void PlanDialog::showFidelity()
             return !mayBeFifo && each.why == FateReason::DeduplicationId;
         });
     }
-    m_advanced->fidelity().showFidelity(fidelity);
-    std::erase_if(fidelity, [](const Difference &difference) { return difference.fate != Fate::Lost; });
-    showLine(m_lost, sentences::fidelityLine(fidelity));
+    m_dialog->showFidelity(std::move(fidelity));
 }
 
-void PlanDialog::showDryRun()
+void PlanReview::showDryRun()
 {
-    m_dryRun->showDryRun(m_preflight->preflight(), m_scope ? m_scope->leftAlone : PlannedLetters());
     if (m_preflight->report()) {
         m_samples->setRecovered(m_preflight->recovered());
         offerToMarkPassed();
@@ -576,10 +418,9 @@ void PlanDialog::showDryRun()
         showFidelity();
     }
     updateButtons();
-    QMetaObject::invokeMethod(this, &PlanDialog::grow, Qt::QueuedConnection);
 }
 
-void PlanDialog::offerToMarkPassed()
+void PlanReview::offerToMarkPassed()
 {
     QMenu *menu = m_markPassed->menu();
     menu->clear();
@@ -590,7 +431,7 @@ void PlanDialog::offerToMarkPassed()
     m_markPassed->setVisible(!menu->isEmpty());
 }
 
-void PlanDialog::markPassed(const ConsumerGroup &group)
+void PlanReview::markPassed(const ConsumerGroup &group)
 {
     onWorker([all = m_letters, group] {
         std::vector<quint32> rows;
@@ -600,7 +441,7 @@ void PlanDialog::markPassed(const ConsumerGroup &group)
         }
         return all.only(std::move(rows));
     }).then(this, [this, name = group.name](const PlannedLetters &passed) {
-        reject();
+        m_dialog->reject();
         Q_EMIT replacementRequested(
             {.head = {.action = RedriveAction::Remove, .reason = tr("Consumed by %1").arg(name)},
              .letters = passed,
@@ -609,7 +450,7 @@ void PlanDialog::markPassed(const ConsumerGroup &group)
 }
 
 //! The rest gets a review of its own, with the same settings.
-void PlanDialog::leaveOut(const QSet<quint32> &rows)
+void PlanReview::leaveOut(const QSet<quint32> &rows)
 {
     if (!m_preflight->report()) // they are rows of the plan that was checked
         return;
@@ -617,35 +458,35 @@ void PlanDialog::leaveOut(const QSet<quint32> &rows)
         SavedPlan rest = plan();
         rest.letters = letters;
         rest.head.statesPace = true;
-        reject();
+        m_dialog->reject();
         Q_EMIT replacementRequested(rest);
     });
 }
 
-void PlanDialog::setEdited(const LetterKey &letter)
+void PlanReview::setEdited(const LetterKey &letter)
 {
     m_samples->setEdited(letter);
 }
 
-void PlanDialog::updateButtons()
+void PlanReview::updateButtons()
 {
     if (!m_session)
         return;
     const PreflightReport *report = m_preflight->report();
     const auto processed
         = std::ssize(m_letters) - (report ? std::reduce(report->refusals.cbegin(), report->refusals.cend()) : 0);
-    m_confirm->setText(runtexts::confirm(m_given.head.action, processed, m_session->info().capabilities.settlement));
-    m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(m_confirm->text()) + 32);
-    const QString why = whyNot(processed);
-    showLine(m_why, why);
-    m_confirm->setEnabled(why.isEmpty());
-    setCanSwitch(!m_advanced->hasChanges() && m_form->isNone() && !m_keep->isChecked());
+    m_dialog->setConfirmation(
+        runtexts::confirm(m_given.head.action, processed, m_session->info().capabilities.settlement),
+        whyNot(processed));
+    m_dialog->setDestination(m_advanced->destination().value_or(Destination()).queue);
+    m_dialog->setOptionsSummary(m_advanced->summary());
+    m_dialog->setCanSwitch(!m_advanced->hasChanges() && m_form->isNone() && !m_keep->isChecked());
     m_save->setEnabled(isComplete()); // also while nothing may be sent
     if (!m_advanced->problem().isEmpty())
-        m_advanced->expand();
+        m_dialog->expandOptions();
 }
 
-QString PlanDialog::whyNot(qsizetype processed) const
+QString PlanReview::whyNot(qsizetype processed) const
 {
     const RedriveAction action = m_given.head.action;
     if (const auto reason = m_session->policy().may(action, nullptr).reason; reason != Reason::NothingSelected)
@@ -660,27 +501,25 @@ QString PlanDialog::whyNot(qsizetype processed) const
         = report && report->counts.of(RowState::Done) == 0 && report->counts.of(RowState::Gone) >= processed;
     if (processed == 0 || areAllGone)
         return tr("None of the messages can be processed.");
-    if (action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
-        return tr("Enter a reason.");
-    if (fieldlimit::exceeds(m_reason, mostReason))
-        return fieldlimit::sentence(mostReason);
+    if (const QString problem = m_dialog->reasonProblem(); !problem.isEmpty())
+        return problem;
     const QString problem = m_advanced->problem();
     return problem.isEmpty() ? m_preflight->whyNot() : problem;
 }
 
-bool PlanDialog::pushes() const
+bool PlanReview::pushes() const
 {
     return m_given.head.action == RedriveAction::Republish || m_given.head.action == RedriveAction::Push;
 }
 
-bool PlanDialog::isComplete() const
+bool PlanReview::isComplete() const
 {
     const auto to = m_advanced->destination();
     return !m_isScopeStale && m_change && !m_letters.empty() && !(to && to->queue.isEmpty());
 }
 
 //! Whatever is done to its payload.
-Reason PlanDialog::forbids(const DeadLetter &letter) const
+Reason PlanReview::forbids(const DeadLetter &letter) const
 {
     if (!m_session)
         return Reason::NotProbed;
@@ -691,17 +530,17 @@ Reason PlanDialog::forbids(const DeadLetter &letter) const
     return removes && reason == Reason::None ? m_session->policy().may(RedriveAction::Remove, &letter).reason : reason;
 }
 
-std::optional<EpochMs> PlanDialog::startsAt() const
+std::optional<EpochMs> PlanReview::startsAt() const
 {
     return m_advanced->startsAt();
 }
 
-SavedPlan PlanDialog::confirmedPlan() const
+SavedPlan PlanReview::confirmedPlan() const
 {
     return m_preflight->confirmed(plan());
 }
 
-SavedPlan PlanDialog::plan() const
+SavedPlan PlanReview::plan() const
 {
     SavedPlan plan{.letters = m_letters,
                    .whole = m_given.whole,
@@ -719,7 +558,7 @@ SavedPlan PlanDialog::plan() const
     head.to = m_advanced->destination();
     head.removeOriginal = !m_keep->isChecked();
     head.change = m_change.value_or(Change());
-    head.reason = m_reason->text().trimmed();
+    head.reason = m_dialog->reason().text().trimmed();
     head.knowsSentBefore = m_sentBefore->isWanted();
     head.pace = m_advanced->pace();
     head.copy = m_preflight->withChoices({.route = m_advanced->route().choice(), .mapping = m_given.head.copy.mapping});

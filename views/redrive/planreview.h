@@ -5,53 +5,51 @@
 
 #include "plan/savedplan.h"
 #include "views/redrive/planscope.h"
-#include "views/send/confirmationdialog.h"
 
+#include <QObject>
 #include <QPointer>
 #include <QTimer>
 
 #include <optional>
 
 class QCheckBox;
-class QLineEdit;
-class QScrollArea;
-class QVBoxLayout;
+class QPushButton;
+class QWidget;
 
 namespace dlo {
 
 class AdvancedForm;
 class ChangeForm;
-class DryRunView;
 class FixForm;
 class MaskNotice;
 class PlainLabel;
 class PreflightPanel;
+class ReviewDialog;
 class SamplesView;
 class SavedFixes;
 class SentBeforeForm;
 class Session;
 struct SavedFix;
 
-/*! The review sheet of every bulk action: the change, sample diffs, the result of an automatic dry run and the side
-   effects. Its messages are fixed when it opens. objectName "planDialog". */
-class PlanDialog : public ConfirmationDialog
+/*! Reviews a bulk action in a ReviewDialog named "plan", with its change, sample diffs and run settings. The messages
+   are fixed when it opens. The dialog owns it, and \a window is the dialog's parent. */
+class PlanReview final : public QObject
 {
     Q_OBJECT
 public:
     //! \a letters as the broker listed them; at least one.
-    PlanDialog(RedriveAction action, PlannedLetters letters, Session *session, QWidget *parent);
+    PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window);
     //! With the settings of \a plan, which has at least one message.
-    PlanDialog(const SavedPlan &plan, Session *session, QWidget *parent);
+    PlanReview(const SavedPlan &plan, Session *session, QWidget *window);
     //! Republishes those of \a similar that \a fix matches, and offers to save the fix in \a store.
-    PlanDialog(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *parent);
+    PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *window);
 
+    [[nodiscard]] ReviewDialog *dialog() const { return m_dialog; }
     //! As the fields are now.
     [[nodiscard]] SavedPlan plan() const;
     //! The same, to be run now: with no side effects but those that are shown.
     [[nodiscard]] SavedPlan confirmedPlan() const;
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
-    //! What the user must know about where the messages come from. Plain text.
-    void setNotice(const QString &text);
 
     //! The message that a fix was made on, whose diff is right in any case.
     void setEdited(const LetterKey &letter);
@@ -61,16 +59,11 @@ Q_SIGNALS:
     void moveRequested(); //!< a server-side redrive of the listed queue, instead of this plan
     void replacementRequested(const dlo::SavedPlan &plan); //!< to be reviewed instead of this plan
 
-protected:
-    void showEvent(QShowEvent *event) override;
-
 private:
-    void buildLayout(FixForm *fix);
-    void buildBody(QVBoxLayout *column);
-    QWidget *buildMoveOffer();
-    QWidget *buildButtons();
+    PlanReview(SavedPlan given, bool isFromFile, Session *session, QWidget *window);
+    void buildFields(FixForm *fix);
+    void addOffers();
     void connectFields();
-    void grow();
 
     void takeChange();
     void markChange();
@@ -94,9 +87,12 @@ private:
     [[nodiscard]] QString whyNot(qsizetype processed) const;
     [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
 
+    ReviewDialog *m_dialog;
+    PreflightPanel *m_preflight;
+    QCheckBox *m_keep;
     QPointer<Session> m_session;
     SavedPlan m_given; //!< all candidates, and what no field shows
-    bool m_isFromFile = false;
+    bool m_isFromFile;
     std::optional<PlanScope> m_scope;
     quint64 m_scopeRequest = 0; //!< number of the latest
     bool m_isScopeStale = true;
@@ -105,28 +101,18 @@ private:
     QString m_changeError;
     QTimer m_typing;
 
-    PlainLabel *m_headline = nullptr;
-    QScrollArea *m_body = nullptr;
-    PlainLabel *m_notice = nullptr;
     FixForm *m_fix = nullptr; //!< null unless a fix is reviewed
     ChangeForm *m_form = nullptr;
     MaskNotice *m_formMasked = nullptr;
     bool m_isFormWanted = false;
     PlainLabel *m_decrypted = nullptr;
-    QLineEdit *m_reason = nullptr;
     SamplesView *m_samples = nullptr;
     PlainLabel *m_same = nullptr;
     QCheckBox *m_onlyFirst = nullptr;
     SentBeforeForm *m_sentBefore = nullptr;
-    QCheckBox *m_keep = nullptr;
     AdvancedForm *m_advanced = nullptr;
-    DryRunView *m_dryRun = nullptr;
-    PlainLabel *m_lost = nullptr;
-    PreflightPanel *m_preflight = nullptr;
-    PlainLabel *m_why = nullptr;
     QPushButton *m_markPassed = nullptr;
     QPushButton *m_save = nullptr;
-    QPushButton *m_confirm = nullptr;
 };
 
 } // namespace dlo

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/sentbeforeform.h"
+#include "views/send/sentbeforeform.h"
 
 #include "journal/journal.h"
 #include "views/common/dialogparts.h"
@@ -37,7 +37,6 @@ QCoro::Task<void> SentBeforeForm::setLetters(QString broker, PlannedLetters lett
         co_return; // a run asks the journal once more of each
     m_sent = std::max(m_sent, *counted);
     reflect();
-    Q_EMIT shown();
 }
 
 bool SentBeforeForm::isWanted() const

@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/send/causenotesview.h"
+
+#include "brokers/failures/errorsignature.h"
+#include "core/workerresult.h"
+#include "letters/groups/groupby.h"
+#include "masking/displaymask.h"
+#include "session/groupnotes.h"
+#include "views/common/dialogparts.h"
+#include "views/common/style.h"
+#include "views/text/causetexts.h"
+#include "views/text/visibletext.h"
+
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+const ErrorSignatures &signaturesOfStored(const LetterEntry &entry)
+{
+    return entry.signatures();
+}
+
+ErrorSignatures signaturesOfStored(const DeadLetter &letter)
+{
+    return errorSignatures(letter.error);
+}
+
+std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &messages,
+                                                   const QHash<QByteArray, CauseNote> &notes)
+{
+    std::map<ErrorSignatures, qsizetype> counts;
+    for (size_t row = 0; row < messages.size(); ++row)
+        messages.visit(row, [&counts](const auto &stored) { ++counts[signaturesOfStored(stored)]; });
+    std::vector<CauseNotesView::Cause> causes;
+    for (const auto &[signatures, count] : counts) {
+        CauseNote note = notes.value(GroupValue::ofText(signatures.current).key);
+        if (note.isEmpty() && signatures.legacy)
+            note = notes.value(GroupValue::ofText(*signatures.legacy).key);
+        if (!causes.empty() && causes.back().signature == signatures.current)
+            causes.back().messages += count;
+        else if (!note.isEmpty())
+            causes.push_back({signatures.current, count, note});
+    }
+    std::ranges::stable_sort(causes, std::greater(), &CauseNotesView::Cause::messages);
+    return causes;
+}
+
+} // namespace
+
+CauseNotesView::CauseNotesView(QString connection, QWidget *parent)
+    : QWidget(parent)
+    , m_connection(std::move(connection))
+{
+    innerColumn(this, style::smallGap / 2)->setContentsMargins(style::barMargins);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    hide();
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &CauseNotesView::showCauses);
+}
+
+void CauseNotesView::setNotes(GroupNotes *notes)
+{
+    m_notes = notes;
+    if (notes)
+        connect(notes, &GroupNotes::changed, this, &CauseNotesView::findCauses);
+    findCauses();
+}
+
+void CauseNotesView::setMessages(const PlannedLetters &messages)
+{
+    m_messages = messages;
+    findCauses();
+}
+
+void CauseNotesView::findCauses()
+{
+    const auto search = ++m_search;
+    const auto notes = m_notes ? m_notes->notes(m_connection, GroupBy().id()) : QHash<QByteArray, CauseNote>();
+    const auto take = [this, search](std::vector<Cause> causes) {
+        if (search != m_search)
+            return;
+        m_causes = std::move(causes);
+        showCauses();
+    };
+    if (notes.isEmpty())
+        take({});
+    else
+        onWorker(causesWithNotes, m_messages, notes).then(this, take);
+}
+
+void CauseNotesView::showCauses()
+{
+    constexpr qsizetype mostLines = 3;
+    constexpr qsizetype longestCause = 48;
+    qDeleteAll(findChildren<PlainLabel *>());
+    const auto addLine = [this](const QString &text) { layout()->addWidget(elidedLabel("causeNote"_L1, this, text)); };
+    const auto count = std::ssize(m_causes);
+    const auto shown = count > mostLines ? mostLines - 1 : count;
+    for (const Cause &cause : m_causes | std::views::take(shown)) {
+        // A signature may repeat a masked value.
+        QString name = DisplayMask::active().isEmpty() ? cause.signature.simplified() : QString();
+        if (name.size() > longestCause)
+            name = name.left(longestCause) + u'…';
+        addLine(u"%1 (%2): %3"_s.arg(name.isEmpty() ? tr("Failure cause") : visible(name),
+                                     QLocale().toString(cause.messages), causetexts::line(cause.note)));
+    }
+    if (count > shown)
+        addLine(tr("%Ln more cause(s) with a note", nullptr, int(count - shown)));
+    setVisible(count > 0);
+}
+
+} // namespace dlo
