@@ -193,7 +193,9 @@ class MainJob(DesktopCase):
 
         app.click("Redrive…", "push button", app.find("Message", "frame"))
         review = app.dialog("Republish message")
-        app.find(re.compile(f"^1 message: .+ → {re.escape(self.source)}$"), within=review)
+        app.find(
+            re.compile(f"^1 message: .+ → {re.escape(self.source)}$"), within=review
+        )
         self.confirm(review, re.compile("^Republish and "))
         self.card("1 republished")
         self.expect_sent([letter])
