@@ -21,6 +21,8 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
         tour/tour.h
         practicehistory.cpp
         practicehistory.h
+        windowchannel.cpp
+        windowchannel.h
     LINK dlo_command dlo_practice dlo_views_window Qt6::Test)
 
 qt_add_executable(dead-letter-office main.cpp)

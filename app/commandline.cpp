@@ -6,9 +6,12 @@
 #include "core/nearestname.h"
 #include "command/runcommand.h"
 #include "practice/profiles.h"
+#include "sharing/deeplink.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
+#include <QFileInfo>
+#include <QUrl>
 
 #include <algorithm>
 
@@ -67,6 +70,9 @@ struct Options
     {
         parser.setApplicationDescription(text("Inspect, repair and redrive messages in dead-letter queues."));
         parser.addOptions(all());
+        parser.addPositionalArgument(
+            u"LINK|FILE"_s, text("Show a dlo:// link, an incident file or an export, in the running window if any."),
+            u"[LINK|FILE]"_s);
     }
 };
 
@@ -121,15 +127,23 @@ std::expected<practice::Options, QString> practiceOptions(const QCommandLinePars
     return result;
 }
 
+std::expected<QString, QString> linkOrFile(const QString &word)
+{
+    if (DeepLink::isIn(word))
+        return word;
+    const QFileInfo file(word.startsWith("file:"_L1) ? QUrl(word).toLocalFile() : word);
+    if (file.isFile() && !isCommand(word))
+        return file.absoluteFilePath();
+    return std::unexpected(file.suffix().isEmpty() ? unknownCommand(word) : text("There is no file \"%1\".").arg(word));
+}
+
 } // namespace
 
 std::expected<CommandLine, QString> parseCommandLine(const QStringList &arguments)
 {
     if (arguments == QStringList{u"help"_s})
         return parseCommandLine({u"--help"_s});
-    if (!arguments.isEmpty() && !arguments.constFirst().startsWith(u'-')) {
-        if (!isCommand(arguments.constFirst()))
-            return std::unexpected(unknownCommand(arguments.constFirst()));
+    if (isCommand(arguments.value(0))) {
         CommandLine command;
         command.mode = CommandLine::Mode::Command;
         command.command = arguments;
@@ -138,10 +152,17 @@ std::expected<CommandLine, QString> parseCommandLine(const QStringList &argument
     QCommandLineParser parser;
     const Options options;
     options.addTo(parser);
-    if (!parser.parse(QStringList{u"dead-letter-office"_s} + arguments) || !parser.positionalArguments().isEmpty())
+    const bool isParsed = parser.parse(QStringList{u"dead-letter-office"_s} + arguments);
+    const QStringList words = parser.positionalArguments();
+    const auto target = words.isEmpty() ? QString() : linkOrFile(words.constFirst());
+    if (!target && words.constFirst() == arguments.constFirst())
+        return std::unexpected(target.error());
+    if (!isParsed || !target || std::ranges::any_of(words, isCommand))
         return std::unexpected(mistakeOf(parser, options));
+    if (words.size() > 1)
+        return std::unexpected(text("Give only one link or file. Put a link in quotes."));
 
-    CommandLine result;
+    CommandLine result{.target = *target};
     if (parser.isSet(options.help))
         result.mode = CommandLine::Mode::Help;
     else if (parser.isSet(options.version))
@@ -164,6 +185,8 @@ std::expected<CommandLine, QString> parseCommandLine(const QStringList &argument
             return std::unexpected(text("--open cannot be combined with --practice, --serve-practice or --tour."));
         result.open = parser.value(options.open);
     }
+    if (!words.isEmpty() && (result.mode != CommandLine::Mode::Window || result.open || result.tray))
+        return std::unexpected(text("A link or file cannot be combined with that option."));
     result.dark = parser.isSet(options.dark);
     result.announce = parser.isSet(options.announce);
     const auto practice = practiceOptions(parser, options);

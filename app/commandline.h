@@ -32,6 +32,7 @@ struct CommandLine
     bool dark = false; //!< for Tour: in dark colours
     practice::Options practice = {}; //!< for Practice, ServePractice and Tour
     std::optional<QString> open = std::nullopt; //!< for Window: the name or id of a saved connection
+    QString target = {}; //!< for Window: a dlo:// link, or the absolute path of a file to open
     bool tray = false; //!< for Window: hidden, in the tray of the desktop
     bool announce = false; //!< print "painted" and "letters N" on standard output, for scripts and benchmarks
 };

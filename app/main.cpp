@@ -18,6 +18,7 @@
 #include "views/window/mainwindow.h"
 #include "views/window/preferences.h"
 #include "views/window/treelayoutguard.h"
+#include "windowchannel.h"
 
 #include <QApplication>
 #include <QFile>
@@ -110,6 +111,9 @@ void releaseHeldMessages(dlo::Workspace &workspace)
 
 int showWindow(QApplication &app, const CommandLine &wanted, const dlo::EnvironmentCredential &environment)
 {
+    const QString dataFolder = dlo::Application::userFolders().data;
+    if (!wanted.target.isEmpty() && dlo::WindowChannel::send(dataFolder, wanted.target))
+        return 0;
     dlo::StartGuard guard(settingsFile());
     // QSettings would wait for the writer of a pipe that the guard could not move.
     if (const auto settings = dlo::userfile::open(settingsFile(), dlo::userfile::Source::Any);
@@ -137,7 +141,12 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
         office.startInTray();
     else
         office.start();
+    auto channel = std::make_unique<dlo::WindowChannel>(dataFolder);
+    QObject::connect(channel.get(), &dlo::WindowChannel::received, &office.window(), &dlo::MainWindow::openLinkOrFile);
+    if (!wanted.target.isEmpty())
+        office.window().openLinkOrFile(wanted.target);
     const int code = app.exec();
+    channel.reset();
     releaseHeldMessages(office.workspace());
     return code;
 }

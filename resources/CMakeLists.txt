@@ -35,6 +35,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/keyboard.svg
     icons/layout.svg
     icons/letter.svg
+    icons/link.svg
     icons/lock.svg
     icons/masked.svg
     icons/new.svg

@@ -52,6 +52,7 @@ dlo_add_suite(models/drafts LINK dlo_drafts DEFINE DRAFT_HELPER="$<TARGET_FILE:d
 dlo_add_suite(models/depth LINK dlo_depth dlo_fakebroker)
 dlo_add_suite(models/alerts LINK dlo_alerts)
 dlo_add_suite(models/session LINK dlo_session dlo_practice dlo_sqsstub dlo_fakebroker)
+dlo_add_suite(models/sharing LINK dlo_sharing dlo_plan dlo_fakebroker)
 dlo_add_suite(models/watch LINK dlo_watch dlo_practice dlo_fakebroker)
 
 dlo_add_suite(views/common LINK dlo_views_common dlo_alerts)

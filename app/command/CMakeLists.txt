@@ -26,6 +26,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         letterstream.h
         lettertext.cpp
         lettertext.h
+        linkargument.cpp
+        linkargument.h
         listcommand.cpp
         origin.h
         outputpipe.cpp
@@ -109,4 +111,4 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         copyoptions.h
         valueoptions.cpp
         valueoptions.h
-    LINK dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)
+    LINK dlo_sharing dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)

@@ -5,6 +5,7 @@
 
 #include "command/command.h"
 #include "core/nearestname.h"
+#include "command/linkargument.h"
 #include "command/pluginoutput.h"
 #include "core/platform.h"
 #include "journal/journal.h"
@@ -94,7 +95,8 @@ QString commandsHelp()
     QString help = u"Commands (no display needed; see dead-letter-office help COMMAND):\n"_s;
     for (const CommandEntry &entry : commandList())
         help += u"  %1%2\n"_s.arg(entry.page.name.leftJustified(22), wrapped(entry.page.summary, 24));
-    help += u"\nCredentials come from the keychain or the environment (DLO_TOKEN, or DLO_USER\n"
+    help += u"\nA dlo:// link, in quotes, can take the place of QUEUE.\n"
+            "\nCredentials come from the keychain or the environment (DLO_TOKEN, or DLO_USER\n"
             "and DLO_PASSWORD), never from an argument.\n\n"
             "The manual is in the window's Help menu, and in share/doc/dead-letter-office in\n"
             "the installation folder.\n\n"
@@ -124,7 +126,8 @@ int runCommand(int argc, char **argv, const QStringList &words)
     QCoreApplication app(argc, argv);
     platform::Interruption interruption(platform::Interruption::Of::Command);
     const CommandEntry *entry = find(words.constFirst());
-    const auto read = entry->page.read(words.mid(1));
+    const auto read = expandLink(entry->page, words.mid(1), userFolders().config + u"/connections.json"_s)
+                          .and_then([entry](const QStringList &expanded) { return entry->page.read(expanded); });
     const bool json = read ? read->has(u"json"_s) : words.contains("--json"_L1);
     CommandOutput out(json ? CommandOutput::Form::Json : CommandOutput::Form::Text, read && read->has(u"quiet"_s),
                       read && read->has(u"verbose"_s));

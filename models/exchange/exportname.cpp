@@ -39,7 +39,8 @@ QString exportSuffix(ExportFormat format)
 QString proposedExportName(const std::optional<QString> &queue, QDate date, ExportFormat format)
 {
     const auto part = safePart(queue.value_or(QString()));
-    const auto name = u"dead-letters-%1.%2"_s.arg(date.toString(Qt::ISODate), exportSuffix(format));
+    const auto name = u"%1-%2.%3"_s.arg(format == ExportFormat::Incident ? u"incident"_s : u"dead-letters"_s,
+                                        date.toString(Qt::ISODate), exportSuffix(format));
     return part.isEmpty() ? name : part + u'-' + name;
 }
 

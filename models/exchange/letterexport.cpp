@@ -94,12 +94,15 @@ std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportO
     Error stopped{.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
     const bool isTable = what.format == ExportFormat::Csv;
     LettersWriter writer(file, what.longestLine);
-    auto done = isTable ? putCsv(file, lettercsv::header(what.columns.get()), outcome) : writer.begin(what.head);
+    auto done = isTable                         ? putCsv(file, lettercsv::header(what.columns.get()), outcome)
+        : what.format == ExportFormat::Incident ? writer.addLines(QByteArray(what.incidentHead + '\n'), 0)
+                                                : writer.begin(what.head);
     const LetterList letters = isTable ? what.letters : what.letters.inBrokerOrder();
     for (auto it = letters.begin(); done && it != letters.end(); ++it) {
         if (stop.stop_requested())
             return stopped;
-        done = isTable ? exportRow(file, it->letter(), what, outcome) : exportLine(writer, it->letter(), what, outcome);
+        const DeadLetter letter = what.convert(*it);
+        done = isTable ? exportRow(file, letter, what, outcome) : exportLine(writer, letter, what, outcome);
         if (counter)
             ++*counter;
     }

@@ -14,6 +14,7 @@
 #include <QStringList>
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <stop_token>
@@ -24,7 +25,8 @@ namespace dlo {
 enum class ExportFormat : std::uint8_t
 {
     Letters, //!< lettersfile.h
-    Csv //!< lettercsv.h
+    Csv, //!< lettercsv.h
+    Incident //!< see writeIncident()
 };
 
 //! What a list holds, for the question before an export.
@@ -51,6 +53,8 @@ struct LettersExport
     std::shared_ptr<const CsvColumns> columns = {}; //!< of format Csv, besides its own; null: none
     qsizetype longestLine = lettersfile::longestLine;
     PayloadDecoding decoding = {};
+    QByteArray incidentHead = {}; //!< the first line of format Incident
+    std::function<DeadLetter(const LetterEntry &)> convert = &LetterEntry::letter; //!< to what is written
 };
 
 //! What became of it.

@@ -30,6 +30,8 @@ namespace lettersfile {
 
 inline constexpr QByteArrayView format("dead-letter-office/letters");
 inline constexpr int version = 1;
+//! An incident file has the same lines under another head. Its payloads may be masked, so it is never imported.
+inline constexpr QByteArrayView incidentFormat("dead-letter-office/incident");
 //! Bytes of a line without its line feed. A longer one is neither written nor held in memory.
 inline constexpr qsizetype longestLine = qsizetype(256) * 1024 * 1024;
 inline constexpr qsizetype longestHead = qsizetype(1024) * 1024;

@@ -268,6 +268,13 @@ void LettersReader::readHead(const Record &record, const QString &format)
         m_head = m_head.value_or(*head);
     } else if (head.error() == letterline::HeadFault::Newer) {
         refuse(u"letters-newer"_s, {.detail = tr("The file was written by a newer version of Dead Letter Office.")});
+    } else if (format.toUtf8() == lettersfile::incidentFormat && m_acceptsIncident) {
+        m_ending.cut = true;
+        m_incidentHead = record.bytes;
+    } else if (format.toUtf8() == lettersfile::incidentFormat) {
+        refuse(u"letters-other"_s,
+               {.detail = tr("An incident file cannot be imported, because its messages may be masked. Open it in "
+                             "the window and apply its fix to the DLQ.")});
     } else if (format == "dead-letter-office/plan"_L1) {
         refuse(u"plan-file"_s, {.detail = tr("The file is a plan. Use “Open plan…” or the redrive command.")});
     } else {

@@ -49,11 +49,13 @@ public:
     explicit LettersReader(QIODevice &device, std::optional<ImportFormat> given = std::nullopt,
                            qsizetype longestRecord = lettersfile::longestLine);
 
+    void acceptIncident() { m_acceptsIncident = true; } //!< before next(); otherwise such a file is refused
     [[nodiscard]] std::optional<Item> next();
     [[nodiscard]] ImportFormat format() const { return m_format; }
     [[nodiscard]] qint64 bytesRead() const { return m_records.bytesRead(); }
     // Complete once next() has given nothing.
     [[nodiscard]] const std::optional<LettersHead> &head() const { return m_head; }
+    [[nodiscard]] const QByteArray &incidentHead() const { return m_incidentHead; } //!< empty for any other file
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
     [[nodiscard]] const Ending &ending() const { return m_ending; }
 
@@ -78,6 +80,8 @@ private:
     std::optional<Record> m_first; //!< read for detection
     std::deque<Item> m_items;
     std::optional<LettersHead> m_head;
+    QByteArray m_incidentHead;
+    bool m_acceptsIncident = false;
     Sha256 m_hash; //!< of an export's lines so far
     std::optional<FileFault> m_firstArray; //!< among payload lines
     bool m_isArraySuspect = false; //!< the last one is indented, or is the only one and holds objects

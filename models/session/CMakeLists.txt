@@ -11,6 +11,7 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         decryptionkeys.h
         causenote.cpp
         causenote.h
+        fileconnection.h
         groupcounts.cpp
         groupcounts.h
         groupnotes.cpp

@@ -172,6 +172,16 @@ void Workspace::open(const QString &profileId, const Credential &credential, boo
     });
 }
 
+void Workspace::open(const QString &profileId, std::unique_ptr<Broker> broker)
+{
+    const ConnectionProfile *profile = m_profiles.find(profileId);
+    const QPointer<Session> session(profile ? sessionFor(*profile) : nullptr);
+    if (session)
+        session->open(std::move(broker));
+    if (session)
+        setCurrent(session);
+}
+
 void Workspace::openSession(const QString &profileId, Credential credential)
 {
     const ConnectionProfile *profile = m_profiles.find(profileId);

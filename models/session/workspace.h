@@ -43,6 +43,8 @@ public:
     //! Opens with this credential; \a remember writes it into the keychain (reported by keychainFailed() when that
     //! fails).
     void open(const QString &profileId, const Credential &credential, bool remember);
+    //! Opens with a broker that was made elsewhere, and makes it the current connection.
+    void open(const QString &profileId, std::unique_ptr<Broker> broker);
     enum class Closing : std::uint8_t
     {
         WhenIdle,

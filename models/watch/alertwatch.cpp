@@ -4,6 +4,7 @@
 #include "watch/alertwatch.h"
 
 #include "session/brokerkey.h"
+#include "session/fileconnection.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 
@@ -116,7 +117,7 @@ void AlertWatch::checkConnections()
     for (const auto &profile : m_workspace.profiles().profiles()) {
         Session *session = m_workspace.session(profile.id);
         const auto unopened = m_connections.unopened().constFind(profile.id);
-        if ((!session && unopened == m_connections.unopened().cend())
+        if ((!session && unopened == m_connections.unopened().cend()) || isFileConnection(profile)
             || OutageTracker::rulesFor(m_rules.rules(), profile.id).empty())
             continue;
         const auto failure = session ? WatchStart::failureOf(*session) : *unopened;
@@ -138,6 +139,8 @@ void AlertWatch::checkConnections()
 
 void AlertWatch::follow(Session *session)
 {
+    if (isFileConnection(session->profile()))
+        return;
     auto reader = std::make_unique<AlertReader>(*session, [this] { return m_clock(); }, this);
     connect(
         reader.get(), &AlertReader::read, this,

@@ -78,7 +78,7 @@ class Layouts(LayoutCase):
         panes.show("Activity")
         panes.resize("Message", "left", -60)
         working = panes.settled()
-        app.choose("View", "Start page")
+        app.choose("View", "Go to", "Start page")
         app.wait_equal(panes.shown, {"Connections"})
         app.restart()
         app.wait_equal(panes.shown, {"Connections"})

@@ -4,6 +4,7 @@
 #include "views/connections/connectionband.h"
 
 #include "core/displaytime.h"
+#include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
@@ -152,6 +153,8 @@ QString ConnectionBand::text() const
 {
     if (!m_session)
         return tr("Not connected");
+    if (isFileConnection(m_session->profile()))
+        return tr("FILE · %1 · read-only").arg(visible(m_session->profile().name));
     QStringList parts;
     if (!m_session->isUnreachable())
         parts << sentences::environment(m_session->profile().environment).toUpper();
@@ -219,7 +222,8 @@ void ConnectionBand::reflectColours()
     const bool offline = m_session && m_session->isUnreachable();
     const colours::Pair usual
         = m_session && m_session->state() != Session::State::Closed && m_session->state() != Session::State::Failed
-        ? colours::environment(m_session->profile().environment, base)
+        ? isFileConnection(m_session->profile()) ? colours::state(colours::State::Info, base)
+                                                 : colours::environment(m_session->profile().environment, base)
         : colours::Pair{.background = base.color(QPalette::Window), .text = base.color(QPalette::WindowText)};
     const colours::Pair notice = colours::state(offline ? colours::State::Warning : colours::State::Success, base);
     paintIn(this, offline ? notice : usual);
@@ -233,7 +237,7 @@ void ConnectionBand::reflectReading()
 {
     const EpochMs at = m_session ? qMax(m_session->catalogue().readAt(), m_session->loader().readAt()) : 0;
     const bool reading = m_session && m_session->loader().state() == LetterLoader::State::Loading;
-    m_readAt->setVisible(m_session);
+    m_readAt->setVisible(m_session && !isFileConnection(m_session->profile()));
     if (reading)
         m_readAt->setText(tr("loading…"));
     else if (at == 0)

@@ -4,6 +4,7 @@
 #include "views/depth/overviewmodel.h"
 
 #include "brokers/queueroles.h"
+#include "session/fileconnection.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/dialogparts.h"
@@ -11,6 +12,8 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <functional>
+#include <ranges>
 #include <tuple>
 
 using namespace std::chrono_literals;
@@ -209,7 +212,8 @@ void OverviewModel::update()
     if (!m_active)
         return;
     m_connections.clear();
-    for (const ConnectionProfile &profile : m_workspace.profiles().profiles())
+    for (const ConnectionProfile &profile :
+         m_workspace.profiles().profiles() | std::views::filter(std::not_fn(isFileConnection)))
         m_connections.push_back(connectionOf(profile));
     std::ranges::stable_sort(m_connections, comesFirst);
     Q_EMIT changed();

@@ -5,6 +5,7 @@
 
 #include "exchange/letterline.h"
 #include "exchange/handledcolumns.h"
+#include "sharing/filebroker.h"
 #include "views/export/exportdialog.h"
 #include "views/list/lettercolumns.h"
 #include "views/export/lettercsvcolumns.h"
@@ -78,18 +79,21 @@ void ExportController::open(const LetterList &selected, const LetterList &all, c
         offer.head.filter.clear();
     m_dialog = new ExportDialog(std::move(offer), m_settings, m_window);
     connect(m_dialog, &ExportDialog::ended, this, &ExportController::ended);
+    Q_EMIT opening(m_dialog);
     m_dialog->show();
 }
 
 LettersHead ExportController::headOf(Session &session)
 {
     const BrokerInfo &info = session.info();
+    const FileBroker *file = FileBroker::of(&session);
     return {.program = QCoreApplication::applicationVersion(),
-            .source = {.connection = session.profile().name,
-                       .address = addressWithoutSecrets(session.profile().url),
-                       .product = info.product,
-                       .generation = info.generation,
-                       .version = info.version},
+            .source = file ? file->summary().incident.head.source
+                           : LettersSource{.connection = session.profile().name,
+                                           .address = addressWithoutSecrets(session.profile().url),
+                                           .product = info.product,
+                                           .generation = info.generation,
+                                           .version = info.version},
             .query = session.loader().query(),
             .filter = session.letters().filter()};
 }

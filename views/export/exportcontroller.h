@@ -38,6 +38,7 @@ public:
     [[nodiscard]] static std::shared_ptr<const CsvColumns> columnsOf(LettersPane &pane, const Session &session);
 
 Q_SIGNALS:
+    void opening(dlo::ExportDialog *dialog); //!< before it is shown
     void ended(bool written); //!< see ExportDialog::ended()
 
 private:

@@ -6,6 +6,7 @@
 #include "exchange/exportname.h"
 #include "masking/displaymask.h"
 #include "core/workerresult.h"
+#include "session/fileconnection.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
@@ -80,6 +81,9 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_note(wrappedLabel("exportNote", this))
     , m_asLetters(new QRadioButton(tr("Complete messages (&JSONL)"), this))
     , m_asCsv(new QRadioButton(tr("&Table (CSV)"), this))
+    , m_asIncident(new QRadioButton(tr("I&ncident file, for a colleague"), this))
+    , m_masked(checkBox("exportMasked", tr("&Mask personal data"), this))
+    , m_ofMasking(wrappedLabel("exportUnmasked", this))
     , m_ofFormat(wrappedLabel("exportOfFormat", this))
     , m_ofPayloads(wrappedLabel("exportOfPayloads", this))
     , m_decrypted(checkBox("exportDecrypted", tr("&Include decrypted payloads"), this))
@@ -103,7 +107,10 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     connect(&m_progressTimer, &QTimer::timeout, this, &ExportDialog::showProgress);
     for (auto *button : {m_takeSelected, m_takeShown})
         connect(button, &QRadioButton::toggled, this, &ExportDialog::reflect);
-    connect(m_asLetters, &QRadioButton::toggled, this, &ExportDialog::chooseFormat);
+    for (auto *button : {m_asLetters, m_asCsv, m_asIncident})
+        connect(button, &QRadioButton::toggled, this, &ExportDialog::chooseFormat);
+    m_masked->setChecked(true);
+    connect(m_masked, &QCheckBox::toggled, this, &ExportDialog::reflect);
     connect(m_file, &QLineEdit::textChanged, this, [this] {
         m_replace->hide(); // it was asked for another name
         m_replace->setChecked(false);
@@ -115,8 +122,7 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     const bool several = m_offer.selected.size() > 1;
     (several ? m_takeSelected : m_takeShown)->setChecked(true);
     m_asLetters->setChecked(true);
-    m_file->setText(QDir(defaultFolder(settings))
-                        .filePath(proposedExportName(m_offer.head.query.queue, QDate::currentDate(), format())));
+    m_file->setText(QDir(defaultFolder(settings)).filePath(m_proposedName));
     surveyAll();
     reflect();
     (several ? m_takeSelected : m_takeShown)->setFocus();
@@ -129,16 +135,26 @@ ExportDialog::~ExportDialog()
         m_running->stop.request_stop();
 }
 
+void ExportDialog::setIncidentSources(IncidentSources sources)
+{
+    m_incident = std::move(sources);
+    // An export can be imported, which would send the masked text.
+    m_asLetters->setEnabled(!m_incident->base.isMasked);
+    if (m_incident->base.isMasked && m_asLetters->isChecked())
+        chooseIncident();
+    reflect();
+}
+
+void ExportDialog::chooseIncident()
+{
+    m_asIncident->setChecked(true);
+}
+
 void ExportDialog::build()
 {
     auto *connection = connectionLabel("exportConnection", m_offer.connection, this);
     auto *column = dialogColumn(this);
     column->addWidget(connection);
-    if (!DisplayMask::instance().rules(m_offer.connection.id).isEmpty()) {
-        auto *unmasked = wrappedLabel("exportUnmasked", this,
-                                      tr("Masking rules do not apply: the file will contain the real values."));
-        column->addWidget(unmasked);
-    }
     // A small screen at 200 % has less height than the form wants.
     m_scroll->setObjectName(u"exportScroll"_s);
     m_scroll->setWidgetResizable(true);
@@ -180,6 +196,7 @@ void ExportDialog::addChoices(QVBoxLayout *column)
                              : tr("&All dead letters of %1 (%2)").arg(actionText(m_offer.place), countText(shown)));
     m_asLetters->setObjectName(u"exportAsLetters"_s);
     m_asCsv->setObjectName(u"exportAsCsv"_s);
+    m_asIncident->setObjectName(u"exportAsIncident"_s);
     m_decrypted->setAccessibleDescription(
         tr("These payloads are stored encrypted and would be exported as plain text"));
 
@@ -189,8 +206,8 @@ void ExportDialog::addChoices(QVBoxLayout *column)
         inWhich->addWidget(widget);
     auto *as = new QGroupBox(tr("Format"), m_form);
     auto *inAs = new QVBoxLayout(as);
-    for (QWidget *widget :
-         std::initializer_list<QWidget *>{m_asLetters, m_asCsv, m_ofFormat, m_ofPayloads, m_ofDecrypted, m_decrypted})
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_asLetters, m_asCsv, m_asIncident, m_ofFormat, m_masked,
+                                                            m_ofMasking, m_ofPayloads, m_ofDecrypted, m_decrypted})
         inAs->addWidget(widget);
     column->addWidget(which);
     column->addWidget(as);
@@ -267,6 +284,8 @@ void ExportDialog::surveyAll()
 
 ExportFormat ExportDialog::format() const
 {
+    if (m_asIncident->isChecked())
+        return ExportFormat::Incident;
     return m_asCsv->isChecked() ? ExportFormat::Csv : ExportFormat::Letters;
 }
 
@@ -286,14 +305,33 @@ QString ExportDialog::file() const
     return text.isEmpty() ? QString() : QDir(defaultFolder(m_settings)).absoluteFilePath(text);
 }
 
-//! The name gets the suffix of the format, if it had the other one's.
+//! The proposed name follows the format. A typed one gets its suffix, if it had another format's.
 void ExportDialog::chooseFormat()
 {
+    const QString before
+        = std::exchange(m_proposedName, proposedExportName(m_offer.head.query.queue, QDate::currentDate(), format()));
     const auto other = format() == ExportFormat::Csv ? ExportFormat::Letters : ExportFormat::Csv;
-    const auto suffix = u'.' + exportSuffix(other);
-    if (const auto text = m_file->text(); text.endsWith(suffix))
+    const QString suffix = u'.' + exportSuffix(other);
+    const QString text = m_file->text();
+    if (!before.isEmpty() && text.endsWith(before))
+        m_file->setText(text.chopped(before.size()) + m_proposedName);
+    else if (text.endsWith(suffix))
         m_file->setText(text.chopped(suffix.size()) + u'.' + exportSuffix(format()));
     reflect();
+}
+
+QString ExportDialog::maskingNote() const
+{
+    const bool hasRules = !DisplayMask::instance().rules(m_offer.connection.id).isEmpty();
+    const bool isIncident = format() == ExportFormat::Incident;
+    if (hasRules)
+        return isIncident && m_masked->isChecked()
+            ? QString()
+            : tr("Masking rules do not apply: the file will contain the real values.");
+    return isIncident && !isFileConnection(m_offer.connection)
+        ? tr("This connection has no masking rules, so the file will contain the real values. To hide personal data, "
+             "first choose Message → Masking → Masking rules.")
+        : QString();
 }
 
 QString ExportDialog::note() const
@@ -318,7 +356,10 @@ QString ExportDialog::whyNot() const
 
 void ExportDialog::reflect()
 {
-    const qint64 decrypted = survey() && format() == ExportFormat::Letters ? survey()->decrypted : 0;
+    const qint64 decrypted = survey() && format() != ExportFormat::Csv ? survey()->decrypted : 0;
+    const bool isIncident = format() == ExportFormat::Incident;
+    m_masked->setVisible(isIncident && !DisplayMask::instance().rules(m_offer.connection.id).isEmpty());
+    showLine(m_ofMasking, maskingNote());
     showLine(m_note, note());
     showLine(m_ofFormat, exporttexts::ofFormat(format(), m_offer.columns != nullptr));
     const bool emptyCells = format() == ExportFormat::Csv && m_offer.columns && survey() && survey()->decrypted > 0;
@@ -327,9 +368,9 @@ void ExportDialog::reflect()
                  : survey() ? exporttexts::ofPayloads(*survey(), format())
                             : QString());
     showLine(m_ofDecrypted, decrypted > 0 ? u"⚠ "_s + exporttexts::ofDecrypted(decrypted) : QString());
-    m_decrypted->setVisible(decrypted > 0 || (format() == ExportFormat::Letters && m_offer.decoding.hasDecrypted()));
+    m_decrypted->setVisible(decrypted > 0 || (format() != ExportFormat::Csv && m_offer.decoding.hasDecrypted()));
     showLine(m_whyNot, whyNot());
-    m_export->setEnabled(!m_running && survey() && whyNot().isEmpty());
+    m_export->setEnabled(!m_running && survey() && whyNot().isEmpty() && (!isIncident || m_incident));
     m_export->setDefault(true);
     m_banner->dismiss(); // it was about what stood here before
     m_growTimer.start();
@@ -349,7 +390,7 @@ void ExportDialog::browse()
 
 void ExportDialog::start()
 {
-    if (m_running || !survey() || !whyNot().isEmpty())
+    if (!m_export->isEnabled())
         return;
     LettersExport what{.file = file(),
                        .format = format(),
@@ -368,9 +409,14 @@ void ExportDialog::start()
     m_progressTimer.start();
     reflectRunning();
     what.letters = letters();
-    onWorker([what = std::move(what), writing = m_running]() mutable {
-        return exportLetters(what, writing->stop.get_token(), &writing->done);
-    }).then(this, [this](const ExportOutcome &outcome) { finish(outcome); });
+    IncidentSources sources = m_incident.value_or(IncidentSources());
+    if (m_masked->isChecked())
+        sources.rules = DisplayMask::instance().rules(m_offer.connection.id); // also while revealed
+    onWorker([what = std::move(what), sources = std::move(sources), writing = m_running] {
+        const auto stop = writing->stop.get_token();
+        return what.format == ExportFormat::Incident ? writeIncident(what, sources, stop, &writing->done)
+                                                     : IncidentOutcome{exportLetters(what, stop, &writing->done)};
+    }).then(this, [this](const IncidentOutcome &outcome) { finish(outcome); });
 }
 
 void ExportDialog::showProgress()
@@ -402,8 +448,10 @@ void ExportDialog::reflectRunning()
     reflect();
 }
 
-void ExportDialog::finish(const ExportOutcome &outcome)
+void ExportDialog::finish(const IncidentOutcome &written)
 {
+    const ExportOutcome &outcome = written.file;
+    const bool isIncident = format() == ExportFormat::Incident && !outcome.error;
     const auto target = m_running->target;
     m_running.reset();
     m_progressTimer.stop();
@@ -411,10 +459,14 @@ void ExportDialog::finish(const ExportOutcome &outcome)
     const bool exists = outcome.error && outcome.error->code == ErrorCode::FileExists;
     m_replace->setVisible(exists);
     m_replace->setChecked(false);
-    auto kind = exporttexts::isIncomplete(outcome) ? Banner::Kind::Warning : Banner::Kind::Success;
+    auto kind = exporttexts::isIncomplete(outcome) || written.fixesLeftOut > 0 ? Banner::Kind::Warning
+                                                                               : Banner::Kind::Success;
     if (outcome.error)
         kind = outcome.error->kind == ErrorKind::Cancelled ? Banner::Kind::Info : Banner::Kind::Error;
-    m_banner->show(kind, exporttexts::ofOutcome(outcome, target));
+    sentences::Message message = exporttexts::ofOutcome(outcome, target);
+    if (isIncident)
+        message.next = QString(exporttexts::ofIncident(written) + u'\n' + message.next).trimmed();
+    m_banner->show(kind, message);
     m_growTimer.start();
     if (exists) {
         m_replace->setFocus();
@@ -424,6 +476,8 @@ void ExportDialog::finish(const ExportOutcome &outcome)
         m_settings.setValue(folderKey, QFileInfo(target.file).absolutePath());
         m_cancel->setDefault(true); // until something is chosen anew
     }
+    if (isIncident)
+        Q_EMIT incidentWritten(written.incident);
     Q_EMIT ended(!outcome.error && !exporttexts::isIncomplete(outcome));
 }
 

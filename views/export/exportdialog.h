@@ -5,6 +5,7 @@
 
 #include "exchange/letterexport.h"
 #include "session/connectionprofile.h"
+#include "sharing/incidentwriter.h"
 
 #include <QDialog>
 #include <QElapsedTimer>
@@ -53,12 +54,15 @@ public:
     ExportDialog(Offer offer, QSettings &settings, QWidget *parent);
     ~ExportDialog() override;
 
+    void setIncidentSources(IncidentSources sources); //!< an incident file cannot be written before
+    void chooseIncident();
     [[nodiscard]] bool isExporting() const { return m_running != nullptr; }
     [[nodiscard]] int percent() const; //!< of what is being written
     void reject() override;
 
 Q_SIGNALS:
     void ended(bool written); //!< what was being written; false: stopped, or not all of it is in the file
+    void incidentWritten(const dlo::Incident &incident);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -79,8 +83,9 @@ private:
     void browse();
     void start();
     void showProgress();
-    void finish(const ExportOutcome &outcome);
+    void finish(const IncidentOutcome &written);
     [[nodiscard]] QString note() const;
+    [[nodiscard]] QString maskingNote() const;
     [[nodiscard]] QString whyNot() const;
     [[nodiscard]] QString file() const;
     [[nodiscard]] ExportFormat format() const;
@@ -91,6 +96,8 @@ private:
     QSettings &m_settings;
     std::optional<ExportSurvey> m_surveySelected;
     std::optional<ExportSurvey> m_surveyShown;
+    std::optional<IncidentSources> m_incident;
+    QString m_proposedName; //!< for the chosen format
     QScrollArea *m_scroll;
     QWidget *m_form;
     QRadioButton *m_takeSelected;
@@ -98,6 +105,9 @@ private:
     PlainLabel *m_note;
     QRadioButton *m_asLetters;
     QRadioButton *m_asCsv;
+    QRadioButton *m_asIncident;
+    QCheckBox *m_masked;
+    PlainLabel *m_ofMasking;
     PlainLabel *m_ofFormat;
     PlainLabel *m_ofPayloads;
     QCheckBox *m_decrypted;

@@ -3,6 +3,7 @@
 
 #include "views/export/exporttexts.h"
 
+#include "sharing/incidentwriter.h"
 #include "views/text/visibletext.h"
 #include "core/errorcode.h"
 
@@ -106,6 +107,9 @@ QString amount(const ExportSurvey &survey)
 
 QString ofFormat(ExportFormat format, bool more)
 {
+    if (format == ExportFormat::Incident)
+        return Tr::tr(
+            "The messages with the notes, fixes and runs of their failure causes. It opens without a broker.");
     if (format == ExportFormat::Letters)
         return Tr::tr(
             "All message data, with payloads byte for byte. One JSON object per line. The file can be imported again.");
@@ -139,6 +143,23 @@ QString ofDecrypted(qint64 payloads)
 QString ofColumns(qint64 decrypted)
 {
     return Tr::tr("Payload columns stay empty for %Ln message(s) with a decrypted payload.", nullptr, int(decrypted));
+}
+
+QString ofIncident(const IncidentOutcome &outcome)
+{
+    qint64 notes = 0;
+    qint64 fixes = 0;
+    qint64 runs = 0;
+    for (const IncidentCause &cause : outcome.incident.causes) {
+        notes += cause.note.isEmpty() ? 0 : 1;
+        fixes += std::ssize(cause.fixes);
+        runs += std::ssize(cause.runs);
+    }
+    QStringList parts{Tr::tr("Notes: %1 · Fixes: %2 · Runs: %3").arg(number(notes), number(fixes), number(runs))};
+    if (outcome.fixesLeftOut > 0)
+        parts << Tr::tr("Omitted %Ln fix(es) that may contain masked or decrypted values.", nullptr,
+                        int(outcome.fixesLeftOut));
+    return parts.join(u'\n');
 }
 
 sentences::Message ofOutcome(const ExportOutcome &outcome, const Target &target)

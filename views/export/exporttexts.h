@@ -12,6 +12,8 @@
 
 namespace dlo {
 
+struct IncidentOutcome;
+
 /*! Sentences about exporting letters, translated plain text. Pure functions, GUI thread. */
 namespace exporttexts {
 
@@ -33,6 +35,8 @@ struct Target
     qint64 letters = 0;
     bool replace = false;
 };
+//! What an incident file holds besides its messages.
+[[nodiscard]] QString ofIncident(const IncidentOutcome &outcome);
 //! What was written where, and what was not and why.
 [[nodiscard]] sentences::Message ofOutcome(const ExportOutcome &outcome, const Target &target);
 //! Something of the person's letters is not in the file.

@@ -4,8 +4,12 @@
 #include "views/export/ticketcontroller.h"
 
 #include "brokers/failures/errorsignature.h"
+#include "core/workerresult.h"
+#include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
+#include "session/groupnotes.h"
 #include "session/workspace.h"
+#include "sharing/filebroker.h"
 #include "views/common/icons.h"
 #include "views/letter/letterpane.h"
 #include "views/list/letterspane.h"
@@ -26,14 +30,20 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 TicketController::TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter,
-                                   QWidget *window)
+                                   const GroupNotes &notes, QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_letters(letters)
     , m_letter(letter)
+    , m_notes(notes)
     , m_window(window)
     , m_action(new QAction(lineIcon(u"copy"_s), tr("Copy for t&icket"), this))
+    , m_causeLink(new QAction(lineIcon(u"link"_s), tr("Copy link to &failure cause"), this))
 {
+    m_causeLink->setObjectName("actionCopyCauseLink"_L1);
+    m_causeLink->setShortcut(QKeySequence(u"Ctrl+Alt+Shift+L"_s));
+    WindowActions::describe(m_causeLink, tr("Copy a link that shows a colleague the messages with this failure cause"));
+    connect(m_causeLink, &QAction::triggered, this, &TicketController::copyCauseLink);
     m_action->setObjectName("actionCopyForTicket"_L1);
     m_action->setShortcut(QKeySequence(u"Ctrl+Alt+K"_s));
     WindowActions::describe(m_action,
@@ -51,7 +61,11 @@ TicketController::TicketController(Workspace &workspace, LettersPane &letters, c
 
 void TicketController::updateAction()
 {
-    WindowActions::permit(m_action, m_sample ? QString() : tr("Select a failure cause or a message first."));
+    const QString reason = m_sample ? QString() : tr("Select a failure cause or a message first.");
+    WindowActions::permit(m_action, reason);
+    Session *session = m_workspace.current();
+    const bool hasBroker = !session || !linkToList(*session).kind.isEmpty();
+    WindowActions::permit(m_causeLink, hasBroker ? reason : tr("This file names no broker."));
 }
 
 void TicketController::rememberSample()
@@ -74,17 +88,38 @@ void TicketController::start()
     Session *session = m_workspace.current();
     if (!session || !m_sample)
         return;
-    const Ticket ticket{.connection = session->profile().name,
-                        .at = QDateTime::currentMSecsSinceEpoch(),
-                        .sample = *m_sample,
-                        .rules = DisplayMask::instance().rules(session->profile().id), // also while revealed
-                        .loaded = session->letters().store().snapshot(),
-                        .isListComplete = session->loader().state() == LetterLoader::State::Complete
-                            && session->loader().query().range.isDefault()};
+    const Ticket ticket{
+        .connection = session->profile().name,
+        .at = QDateTime::currentMSecsSinceEpoch(),
+        .sample = *m_sample,
+        .rules = DisplayMask::instance().rules(session->profile().id), // also while revealed
+        .loaded = session->letters().store().snapshot(),
+        .isListComplete
+        = session->loader().state() == LetterLoader::State::Complete && session->loader().query().range.isDefault(),
+        .link = linkToList(*session),
+        .note
+        = m_notes.notes(session->profile().id, GroupBy().id()).value(causeNoteKey(errorSignature(m_sample->error)))};
     if (ticket.hasDecryptedSample())
         askAboutDecrypted(ticket);
     else
         copy(ticket);
+}
+
+void TicketController::copyCauseLink()
+{
+    rememberSample();
+    Session *session = m_workspace.current();
+    if (!session || !m_sample)
+        return;
+    onWorker(linkToCause, linkToList(*session), *m_sample, DisplayMask::instance().rules(session->profile().id))
+        .then(this, [this, generation = ++m_generation](const DeepLink &link) {
+            if (generation != m_generation)
+                return;
+            QGuiApplication::clipboard()->setText(link.toString());
+            Q_EMIT told(link.cause.isEmpty()
+                            ? tr("Copied a link to one message, because the failure cause contains masked data.")
+                            : tr("Link to the failure cause copied."));
+        });
 }
 
 void TicketController::askAboutDecrypted(const Ticket &ticket)

@@ -11,6 +11,7 @@ class QAction;
 
 namespace dlo {
 
+class GroupNotes;
 class LetterPane;
 class LettersPane;
 class Workspace;
@@ -21,9 +22,11 @@ class TicketController final : public QObject
 {
     Q_OBJECT
 public:
-    TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter, QWidget *window);
+    TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter, const GroupNotes &notes,
+                     QWidget *window);
 
     [[nodiscard]] QAction *action() const { return m_action; }
+    [[nodiscard]] QAction *causeLinkAction() const { return m_causeLink; } //!< copies only the link
 
 Q_SIGNALS:
     void told(const QString &sentence); //!< the outcome, as plain text
@@ -32,14 +35,17 @@ private:
     void updateAction();
     void rememberSample();
     void start();
+    void copyCauseLink();
     void askAboutDecrypted(const Ticket &ticket);
     QCoro::Task<void> copy(Ticket ticket);
 
     Workspace &m_workspace;
     LettersPane &m_letters;
     const LetterPane &m_letter;
+    const GroupNotes &m_notes;
     QWidget *m_window;
     QAction *m_action;
+    QAction *m_causeLink;
     std::optional<DeadLetter> m_sample;
     quint64 m_generation = 0; //!< a later copy or another connection supersedes the one in progress
 };

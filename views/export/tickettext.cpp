@@ -7,6 +7,7 @@
 #include "letters/groups/groupreader.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/markdown.h"
+#include "views/text/causetexts.h"
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
@@ -104,15 +105,6 @@ QStringList ticketSample(const Ticket &ticket, const MaskedMessage &masked)
     return blocks << TicketTr::tr("Payload:") << ticketBlock(masked.payload.text(longestTicketBlock));
 }
 
-QString ticketActionName(const CauseAction &row)
-{
-    const QString name = row.isSideEffect     ? TicketTr::tr("Deleted as a side effect")
-        : row.action == RedriveAction::Replay ? TicketTr::tr("Replay")
-        : row.action == RedriveAction::Remove ? TicketTr::tr("Delete")
-                                              : TicketTr::tr("Republish");
-    return row.run == 0 ? name : TicketTr::tr("%1 (run %2)").arg(name, QString::number(row.run));
-}
-
 QStringList ticketActions(const std::optional<CauseActions> &found)
 {
     QStringList blocks{"### "_L1 + TicketTr::tr("Actions taken")};
@@ -123,7 +115,7 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
                              TicketTr::tr("Failed again (at least)")}};
     for (const CauseAction &row : found->actions)
         rows.append(
-            {ticketTime(row.at), ticketActionName(row), visible(row.who), QString::number(row.done),
+            {ticketTime(row.at), causeActionName(row), visible(row.who), QString::number(row.done),
              QString::number(row.notDone), QString::number(row.open),
              row.action == RedriveAction::Remove || row.isSideEffect ? u"–"_s : QString::number(row.failedAgain)});
     blocks.append(found->actions.empty() ? TicketTr::tr("None in this computer's journal.") : markdown::table(rows));
@@ -136,6 +128,26 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
 
 } // namespace
 
+QString causeActionName(const CauseAction &row)
+{
+    const QString name = row.isSideEffect     ? TicketTr::tr("Deleted as a side effect")
+        : row.action == RedriveAction::Replay ? TicketTr::tr("Replay")
+        : row.action == RedriveAction::Remove ? TicketTr::tr("Delete")
+                                              : TicketTr::tr("Republish");
+    return row.run == 0 ? name : TicketTr::tr("%1 (run %2)").arg(name, QString::number(row.run));
+}
+
+DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules)
+{
+    list.queue = sample.address.queue;
+    const QString cause = errorSignature(sample.error);
+    if (rules.isEmpty() || maskedCause(sample.error, maskMessage(rules, sample).error) == cause)
+        list.cause = cause;
+    else
+        list.message = sample.rowId;
+    return list;
+}
+
 bool Ticket::hasDecryptedSample() const
 {
     return isDecrypted(sample.protection);
@@ -145,10 +157,15 @@ QString ticketText(const Ticket &ticket)
 {
     const MaskedMessage masked = maskMessage(ticket.rules, ticket.sample);
     const QString queue = markdown::escaped(visible(ticket.sample.address.queue));
-    const QStringList blocks{
+    QStringList blocks{
         "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
         TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
         ticketBlock(maskedCause(ticket.sample.error, masked.error))};
+    if (!ticket.note.isEmpty())
+        blocks.append(markdown::escaped(causetexts::line(ticket.note)));
+    if (!ticket.link.kind.isEmpty())
+        blocks.append(TicketTr::tr("Open in Dead Letter Office: %1")
+                          .arg(u'<' + linkToCause(ticket.link, ticket.sample, ticket.rules).toString() + u'>'));
     return (blocks + ticketCounts(ticket) + ticketSample(ticket, masked) + ticketActions(ticket.actions))
                .join("\n\n"_L1)
         + u'\n';

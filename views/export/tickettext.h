@@ -6,6 +6,8 @@
 #include "journal/entries/causeactions.h"
 #include "letters/entrylist.h"
 #include "masking/maskrules.h"
+#include "session/causenote.h"
+#include "sharing/deeplink.h"
 
 namespace dlo {
 
@@ -20,6 +22,8 @@ struct Ticket
     std::shared_ptr<const EntryList> loaded = std::make_shared<const EntryList>();
     bool isListComplete = true;
     std::optional<CauseActions> actions = std::nullopt; //!< nothing: the journal could not be read
+    DeepLink link = {}; //!< to the list; none if its kind is empty
+    CauseNote note = {};
 
     [[nodiscard]] bool hasDecryptedSample() const;
 };
@@ -27,5 +31,9 @@ struct Ticket
 //! Markdown with the failure cause, counts, a masked sample and the actions taken. Times are in UTC, because the reader
 //! may be anywhere. Reads every loaded message, so call it on a worker.
 [[nodiscard]] QString ticketText(const Ticket &ticket);
+//! \a list narrowed to the failure cause of \a sample, or to that message if the cause has a masked value.
+[[nodiscard]] DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules);
+//! "Republish (run 3)"
+[[nodiscard]] QString causeActionName(const CauseAction &row);
 
 } // namespace dlo

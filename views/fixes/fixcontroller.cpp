@@ -3,6 +3,7 @@
 
 #include "views/fixes/fixcontroller.h"
 
+#include "session/fileconnection.h"
 #include "session/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
@@ -16,6 +17,7 @@
 #include "views/text/sentences.h"
 
 #include <QAction>
+#include <QCoroFuture>
 
 #include <algorithm>
 #include <utility>
@@ -217,10 +219,23 @@ void FixController::search()
         take);
 }
 
+QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
+{
+    const auto shown = m_pane ? m_pane->edit() : std::nullopt;
+    const auto edit = shown ? marked(*shown) : m_sent;
+    if (!edit)
+        co_return std::nullopt;
+    auto deriving = QtConcurrent::run(fixOfEdit, *edit);
+    const auto fix = co_await deriving;
+    co_return fix ? std::optional(*fix) : std::nullopt;
+}
+
 QString FixController::whyNot() const
 {
     if (!m_session || !m_offer || m_offer->matching == 0)
         return tr("Edit a message that has the same failure cause as others.");
+    if (isFileConnection(m_session->profile()))
+        return {};
     const Reason reason = m_session->policy().may(RedriveAction::Republish, nullptr).reason;
     return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
 }
@@ -230,7 +245,7 @@ void FixController::showOffer()
     const QString why = whyNot();
     WindowActions::permit(m_apply, why);
     if (m_bar && m_offer && m_session)
-        m_bar->showOffer(*m_offer, isListComplete(m_session->loader()), why);
+        m_bar->showOffer(*m_offer, isListComplete(m_session->loader()), why, isFileConnection(m_session->profile()));
     else if (m_bar)
         m_bar->hide();
 }
@@ -254,6 +269,10 @@ void FixController::review()
 {
     if (!m_offer || !whyNot().isEmpty())
         return;
+    if (isFileConnection(m_session->profile())) {
+        Q_EMIT chosenForFile(m_offer->fix);
+        return;
+    }
     auto *sheet = new PlanReview(m_offer->fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
     sheet->dialog()->setNotice(notice(*m_offer));
     if (m_offerSources.shown)

@@ -34,6 +34,12 @@ public:
 
     [[nodiscard]] QAction *applyAction() const { return m_apply; }
     [[nodiscard]] QAction *savedFixesAction() const { return m_manage; }
+    [[nodiscard]] SavedFixes &saved() { return m_saved; }
+    //! The fix that the edit in the pane gives, or else the edit that was sent last. It has no name.
+    QCoro::Task<std::optional<SavedFix>> currentFix();
+
+Q_SIGNALS:
+    void chosenForFile(const dlo::SavedFix &fix); //!< in an opened file, instead of a review
 
 private:
     void sessionChanged() override;

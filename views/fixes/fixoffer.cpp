@@ -54,14 +54,12 @@ Change generalised(const Change &fix)
 std::optional<FixOffer> offerOfEdit(FixOffer::Source source, const MessageEdit &edit, const EntryList &all,
                                     const RepublishRules &rules, const std::atomic_bool &cancelled)
 {
-    FixOffer offer{.source = source,
-                   .fix = {.queue = edit.letter.address.queue, .cause = errorSignature(edit.letter.error)},
-                   .headersEdited = edit.headersEdited,
-                   .candidates = similarLetters(all, edit.letter)};
+    FixOffer offer{
+        .source = source, .headersEdited = edit.headersEdited, .candidates = similarLetters(all, edit.letter)};
     if (offer.candidates.empty() || cancelled)
         return std::nullopt;
-    if (const auto fix = deriveFix(edit.payload)) {
-        offer.fix.change = generalised(*fix);
+    if (const auto fix = fixOfEdit(edit)) {
+        offer.fix = *fix;
         offer.matching = countFixMatches(offer.fix.change, offer.candidates, rules, cancelled);
     } else {
         offer.noFix = fix.error();
@@ -90,6 +88,14 @@ std::optional<FixOffer> offerOfSaved(const std::vector<SavedFix> &saved, const L
 }
 
 } // namespace
+
+std::expected<SavedFix, NoFix> fixOfEdit(const MessageEdit &edit)
+{
+    return deriveFix(edit.payload).transform([&edit](const Change &fix) {
+        return SavedFix{
+            .queue = edit.letter.address.queue, .cause = errorSignature(edit.letter.error), .change = generalised(fix)};
+    });
+}
 
 std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList &all, const std::atomic_bool &cancelled)
 {

@@ -42,6 +42,8 @@ struct FixSources
     RepublishRules rules = {};
 };
 
+//! For the messages with the same failure cause; it has no name. For a worker.
+[[nodiscard]] std::expected<SavedFix, NoFix> fixOfEdit(const MessageEdit &edit);
 //! The offer to make for the messages in \a all, if any. For a worker.
 [[nodiscard]] std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList &all,
                                                    const std::atomic_bool &cancelled);

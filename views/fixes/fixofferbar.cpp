@@ -45,7 +45,7 @@ FixOfferBar::FixOfferBar(QWidget *parent)
     hide();
 }
 
-void FixOfferBar::showOffer(const FixOffer &offer, bool isListComplete, const QString &whyNot)
+void FixOfferBar::showOffer(const FixOffer &offer, bool isListComplete, const QString &whyNot, bool isInFile)
 {
     const int count = int(offer.matching);
     QStringList notes;
@@ -70,7 +70,10 @@ void FixOfferBar::showOffer(const FixOffer &offer, bool isListComplete, const QS
     const ChangeSpecification &change = offer.fix.change.specification();
     const QString field = actionText(
         fontMetrics().elidedText(change.convert.place, Qt::ElideLeft, 20 * fontMetrics().averageCharWidth()));
-    if (offer.source == FixOffer::Source::Saved)
+    if (isInFile)
+        m_apply->setText(
+            tr("Save fix for %Ln message(s)…", nullptr, count + (offer.source == FixOffer::Source::Edit ? 1 : 0)));
+    else if (offer.source == FixOffer::Source::Saved)
         m_apply->setText(tr("Apply saved fix “%1” to %Ln message(s)…", nullptr, count).arg(actionText(name)));
     else if (change.kind != ChangeSpecification::Kind::Convert)
         m_apply->setText(tr("Apply to %Ln similar message(s)…", nullptr, count));

@@ -21,7 +21,7 @@ public:
     explicit FixOfferBar(QWidget *parent);
 
     //! \a whyNot: why nothing may be republished now; empty if it may.
-    void showOffer(const FixOffer &offer, bool isListComplete, const QString &whyNot);
+    void showOffer(const FixOffer &offer, bool isListComplete, const QString &whyNot, bool isInFile);
 
 Q_SIGNALS:
     void accepted();

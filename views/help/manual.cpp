@@ -148,6 +148,8 @@ QStringList pages()
         u"docs/reference/searching.md"_s,
         u"docs/reference/failure-reasons.md"_s,
         u"docs/reference/masking.md"_s,
+        u"docs/reference/links.md"_s,
+        u"docs/reference/incident-files.md"_s,
         u"docs/reference/monitoring.md"_s,
         u"docs/reference/payloads.md"_s,
         u"docs/reference/decoders.md"_s,

@@ -6,6 +6,7 @@
 #include "masking/displaymask.h"
 #include "session/session.h"
 #include "views/text/masktexts.h"
+#include "views/text/runtexts.h"
 #include "views/text/sentences.h"
 #include "views/text/entrytexts.h"
 #include "views/common/icons.h"
@@ -172,7 +173,7 @@ void LetterActions::update()
         // What cannot be done to each of several, the question says.
         return m_several && m_session && reason == Reason::NothingSelected ? Reason::None : reason;
     };
-    const auto say = [](Reason reason) { return sentences::whyNot(reason); };
+    const auto say = [this](Reason reason) { return runtexts::whyNot(m_session, reason); };
     const auto noBody = letter && letter->bodyNotKept
         ? tr("The broker did not keep this message's payload and cannot replay it.")
         : QString();

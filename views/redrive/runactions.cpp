@@ -3,6 +3,8 @@
 
 #include "views/redrive/runactions.h"
 
+#include "session/fileconnection.h"
+#include "session/session.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/plancontroller.h"
 #include "views/redrive/runscontroller.h"
@@ -37,7 +39,10 @@ void RunActions::reflect()
                               has ? QString() : tr("This connection has no run or server-side redrive."));
     m_plans->setSession(m_flow.session());
     for (auto *action : {m_actions.openPlan, m_actions.importLetters})
-        WindowActions::permit(action, m_flow.session() ? QString() : tr("No connection is open."));
+        WindowActions::permit(action,
+                              m_flow.session() && !isFileConnection(m_flow.session()->profile())
+                                  ? QString()
+                                  : tr("No connection is open."));
 }
 
 } // namespace dlo

@@ -5,6 +5,7 @@
 
 #include "views/text/runtexts.h"
 
+#include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/text/visibletext.h"
 #include "views/text/runcontext.h"
@@ -79,7 +80,14 @@ QString whyNotResume(const RunRecord &run, const Session *session)
 QString whyNotRun(const Session *session, RedriveAction action)
 {
     const auto reason = session ? session->policy().may(action, nullptr).reason : Reason::NotProbed;
-    return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
+    return reason == Reason::NothingSelected ? QString() : whyNot(session, reason);
+}
+
+QString whyNot(const Session *session, Reason reason)
+{
+    return reason != Reason::None && session && isFileConnection(session->profile())
+        ? Tr::tr("These messages are from a file. Open their DLQ to redrive or delete them.")
+        : sentences::whyNot(reason);
 }
 
 sentences::Message notBegun(const Error &error)

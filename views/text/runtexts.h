@@ -54,6 +54,8 @@ namespace dlo::runtexts {
 [[nodiscard]] QString whyNotResume(const RunRecord &run, const Session *session);
 //! Why \a session, which may be null, cannot run \a action now; empty when it can.
 [[nodiscard]] QString whyNotRun(const Session *session, RedriveAction action);
+//! sentences::whyNot(), unless \a session shows a file.
+[[nodiscard]] QString whyNot(const Session *session, Reason reason);
 //! Why what is left of a run could not be had, or it could not be given up.
 [[nodiscard]] sentences::Message runError(const Error &error);
 //! Why a run did not begin: what it is to do could not be written down.

@@ -38,7 +38,7 @@ bool CloseGuard::allowsClosing()
     if (m_runs.holdsBack())
         return false;
     const bool busy = m_workspace.isBusy() && !std::exchange(m_mayCutShort, false);
-    if (std::exchange(m_mayClose, false) || !(busy || m_letter.hasUnsavedEdits()))
+    if (std::exchange(m_mayClose, false) || (!busy && losses().isEmpty()))
         return true;
     if (busy)
         askWhileBusy();
@@ -52,8 +52,7 @@ void CloseGuard::askWhileBusy()
     if (m_busyQuestion && !m_busyQuestion->isWaiting())
         return m_busyQuestion->raise();
     delete m_busyQuestion;
-    const bool unsent = m_letter.hasUnsavedEdits();
-    m_busyQuestion = new BusyQuestion(m_workspace, {}, m_window, unsent ? QStringList{unsentEdits()} : QStringList{});
+    m_busyQuestion = new BusyQuestion(m_workspace, {}, m_window, losses());
     connect(m_busyQuestion, &BusyQuestion::waiting, this,
             [this] { m_window->statusBar()->showMessage(tr("The window closes once the current action succeeds.")); });
     connect(m_busyQuestion, &QObject::destroyed, m_window->statusBar(), &QStatusBar::clearMessage);
@@ -64,9 +63,14 @@ void CloseGuard::askWhileBusy()
     });
 }
 
-QString CloseGuard::unsentEdits()
+QStringList CloseGuard::losses() const
 {
-    return tr("A payload has unsent edits. They are lost if you close the window.");
+    QStringList sentences;
+    if (m_letter.hasUnsavedEdits())
+        sentences << tr("A payload has unsent edits. They are lost if you close the window.");
+    if (m_hasUnsavedIncident())
+        sentences << tr("An opened file has new notes or fixes. They are lost unless you save an incident file.");
+    return sentences;
 }
 
 void CloseGuard::askAboutEdits()
@@ -81,7 +85,7 @@ void CloseGuard::askAboutEdits()
     box->setObjectName(u"closeQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
-    box->setInformativeText(unsentEdits());
+    box->setInformativeText(losses().join(u'\n'));
     QPushButton *close = box->addButton(tr("C&lose anyway"), QMessageBox::DestructiveRole);
     close->setObjectName(u"closeAnyway"_s);
     box->setDefaultButton(QMessageBox::Cancel);

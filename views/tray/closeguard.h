@@ -6,6 +6,8 @@
 #include <QObject>
 #include <QPointer>
 
+#include <functional>
+
 class QMainWindow;
 
 namespace dlo {
@@ -24,16 +26,19 @@ public:
 
     //! False: the user is being asked, and the answer may close the window again.
     [[nodiscard]] bool allowsClosing();
+    //! \a check tells whether an opened file has notes or fixes that are not saved.
+    void setUnsavedIncidentCheck(std::function<bool()> check) { m_hasUnsavedIncident = std::move(check); }
 
 private:
     void askAboutEdits();
     void askWhileBusy();
-    [[nodiscard]] static QString unsentEdits();
+    [[nodiscard]] QStringList losses() const;
 
     Workspace &m_workspace;
     LetterPane &m_letter;
     ClosingController &m_runs;
     QMainWindow *m_window;
+    std::function<bool()> m_hasUnsavedIncident = [] { return false; };
     QPointer<QWidget> m_question;
     QPointer<BusyQuestion> m_busyQuestion;
     bool m_mayClose = false;

@@ -3,6 +3,7 @@
 
 #include "views/window/commandpalette.h"
 
+#include "sharing/deeplink.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
@@ -57,7 +58,7 @@ CommandPalette::CommandPalette(QMainWindow &window)
     setFrameShape(QFrame::StyledPanel);
     m_search->setObjectName(u"paletteSearch"_s);
     m_search->setAccessibleName(tr("Search commands"));
-    m_search->setPlaceholderText(tr("Search commands"));
+    m_search->setPlaceholderText(tr("Search commands, or paste a link"));
     m_search->installEventFilter(this);
     m_list->setObjectName(u"paletteList"_s);
     m_list->setAccessibleName(tr("Commands"));
@@ -155,7 +156,9 @@ QAction *CommandPalette::currentAction() const
 void CommandPalette::explain()
 {
     const QAction *action = currentAction();
-    if (!action)
+    if (DeepLink::isIn(m_search->text()))
+        m_detail->setText(tr("Press Enter to open this link."));
+    else if (!action)
         m_detail->setText(tr("No matching command."));
     else
         m_detail->setText(action->isEnabled() ? action->statusTip() : WindowActions::whyDisabled(*action));
@@ -165,6 +168,11 @@ void CommandPalette::explain()
 
 void CommandPalette::runCurrent()
 {
+    if (const QString text = m_search->text(); DeepLink::isIn(text)) {
+        close();
+        Q_EMIT linkEntered(text);
+        return;
+    }
     QAction *action = currentAction();
     if (!action || !action->isEnabled())
         return explain();

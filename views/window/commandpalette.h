@@ -26,6 +26,9 @@ public:
 
     void popup();
 
+Q_SIGNALS:
+    void linkEntered(const QString &text);
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 

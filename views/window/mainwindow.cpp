@@ -46,6 +46,9 @@
 #include "views/redrive/runcard.h"
 #include "views/redrive/runscontroller.h"
 #include "views/send/historywindow.h"
+#include "views/sharing/filecontroller.h"
+#include "views/sharing/incidentcontroller.h"
+#include "views/sharing/linkcontroller.h"
 #include "views/text/componentsentences.h"
 #include "views/text/visibletext.h"
 #include "views/trash/trashcontroller.h"
@@ -68,9 +71,12 @@
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
 
+#include <QApplication>
 #include <QCloseEvent>
+#include <QDialog>
 #include <QFileInfo>
 #include <QLayout>
+#include <QLineEdit>
 #include <QToolBar>
 #include <QToolButton>
 
@@ -117,6 +123,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     addMessagePanes();
     addCausesAndConsumerGroups();
     addStatusLine();
+    addSharing();
     addMenusAndBars();
     connectRuns();
     connectWindowActions();
@@ -200,7 +207,8 @@ void MainWindow::addMessagePanes()
         {m_actions->copyAsLetters, m_actions->copyAsTable, m_actions->exportLetters, table->columns().menuAction()});
     connect(m_letters, &LettersPane::letterChosen, m_letter, &LetterPane::showLetter);
     connect(m_letters, &LettersPane::severalChosen, m_letter, &LetterPane::showSeveral);
-    m_ticket = new TicketController(m_workspace, *m_letters, *m_letter, this); // hears of a selection after the pane
+    m_ticket = new TicketController(m_workspace, *m_letters, *m_letter, *m_notes,
+                                    this); // hears of a selection after the pane
     table->insertAction(m_actions->copyAsLetters, m_ticket->action());
     connect(m_letters, &LettersPane::retryRequested, m_controller, &ConnectionController::reconnect);
     connect(m_letters, &LettersPane::editRequested, m_letter->actions()->edit(), &QAction::trigger);
@@ -219,6 +227,7 @@ void MainWindow::addCausesAndConsumerGroups()
 {
     auto *causes = new CausesPane(m_settings, this);
     m_layout->setPane(Pane::Causes, causes);
+    causes->addCauseAction(m_ticket->causeLinkAction());
     causes->addCauseAction(m_ticket->action());
     const auto *causesFlow = new CausesController(m_workspace, *causes, *m_letters, *m_notes, this);
     connect(causesFlow, &CausesController::redriveRequested, m_many, &BulkRedriveController::ask);
@@ -258,15 +267,64 @@ void MainWindow::addStatusLine()
     });
 }
 
+void MainWindow::addSharing()
+{
+    m_fixes = new FixController(m_workspace, *m_letter, *m_many, dataFile(u"fixes.json"_s), this);
+    m_links = new LinkController(m_workspace, *m_tree, *m_letters, this);
+    m_files = new FileController(m_workspace, this);
+    m_incidents = new IncidentController(m_workspace,
+                                         {.notes = *m_notes,
+                                          .fixes = *m_fixes,
+                                          .links = *m_links,
+                                          .exports = *m_export,
+                                          .exportAction = *m_actions->exportLetters},
+                                         this);
+    m_links->acceptLinksIn(m_letters->findChild<QLineEdit *>(u"letterFilter"_s));
+    m_links->acceptLinksIn(m_tree->findChild<QLineEdit *>(u"findConnection"_s));
+    m_letters->table()->insertAction(m_ticket->action(), m_links->copyAction());
+    m_band->addIndicator(m_incidents->indicator());
+    m_closeGuard->setUnsavedIncidentCheck([this] { return m_incidents->hasUnsavedWork(); });
+    connect(m_links, &LinkController::connectRequested, m_controller, &ConnectionController::connectTo);
+    connect(m_links, &LinkController::listRequested, this, [this] {
+        m_layout->leaveStartPage();
+        m_layout->show(Pane::Messages);
+    });
+    connect(m_links, &LinkController::copied, this,
+            [this](const QString &sentence) { statusBar()->showMessage(sentence, 10'000); });
+    connect(m_files, &FileController::progressed, this,
+            [this](const QString &sentence) { statusBar()->showMessage(sentence); });
+    connect(m_files, &FileController::opened, m_incidents, &IncidentController::showNotesOf);
+    connect(m_files, &FileController::notified, m_notice, &WindowNotice::showOutcome);
+    for (const SessionController *flow : std::initializer_list<SessionController *>{m_links, m_incidents})
+        connect(flow, &SessionController::notified, m_notice, &WindowNotice::showOutcome);
+}
+
+void MainWindow::openLinkOrFile(const QString &target)
+{
+    setWindowState(windowState() & ~Qt::WindowMinimized);
+    show();
+    raise();
+    activateWindow();
+    if (auto *dialog = qobject_cast<QDialog *>(QApplication::activeModalWidget()))
+        connect(
+            dialog, &QDialog::finished, this, [this, target] { openLinkOrFile(target); },
+            Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection)); // NOLINT(*EnumCastOutOfRange): flags
+    else if (DeepLink::isIn(target))
+        m_links->openText(target);
+    else
+        m_files->open(target);
+}
+
 void MainWindow::addMenusAndBars()
 {
-    const auto *fixes = new FixController(m_workspace, *m_letter, *m_many, dataFile(u"fixes.json"_s), this);
     buildMenus(*this, *m_actions, *m_letter->actions(),
                {.edit = *m_edit,
                 .docks = m_layout->toggleActions(),
                 .goTo = m_navigator->actions(),
-                .fixes = {fixes->applyAction(), fixes->savedFixesAction()},
-                .ticket = m_ticket->action(),
+                .fixes = {m_fixes->applyAction(), m_fixes->savedFixesAction()},
+                .sharing = {m_links->copyAction(), m_ticket->causeLinkAction(), m_ticket->action()},
+                .openFile = m_files->action(),
+                .saveIncident = m_incidents->saveAction(),
                 .masking = {m_masking->rulesAction(), m_masking->revealAction()},
                 .range = m_letters->rangeAction()});
     m_actions->alertRules->setVisible(false); // until setAlerts()
@@ -342,7 +400,9 @@ void MainWindow::connectWindowActions()
     connect(m_actions->manual, &QAction::triggered, this, [this] { ManualWindow::open(this); });
     connect(m_actions->commandPalette, &QAction::triggered, this, [this] {
         m_edit->update();
-        (new CommandPalette(*this))->popup();
+        auto *commands = new CommandPalette(*this);
+        connect(commands, &CommandPalette::linkEntered, m_links, &LinkController::openText);
+        commands->popup();
     });
 }
 

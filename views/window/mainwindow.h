@@ -25,7 +25,11 @@ class RepeatFailureMonitor;
 class EditCommands;
 struct Error;
 class ExportController;
+class FileController;
+class FixController;
 class GroupNotes;
+class IncidentController;
+class LinkController;
 class LetterPane;
 class BulkRedriveController;
 class MaskingController;
@@ -60,6 +64,8 @@ public:
     ~MainWindow() override;
 
     void showStartPage();
+    //! Comes to the front and opens a dlo:// link or a file, once no dialog is waiting for an answer.
+    void openLinkOrFile(const QString &target);
     //! Alerts get a pane beside depth and activity, their actions, and the tray. At most once, before the window is
     //! shown; \a watch outlives the window.
     void setAlerts(AlertWatch &watch);
@@ -89,6 +95,7 @@ private:
     void addMessagePanes();
     void addCausesAndConsumerGroups();
     void addStatusLine();
+    void addSharing();
     void addMenusAndBars();
     void connectRuns();
     void showBrokerFeatures();
@@ -127,6 +134,10 @@ private:
     TrashController *m_trash;
     OverviewController *m_overview;
     DepthController *m_depthFlow;
+    FixController *m_fixes = nullptr;
+    LinkController *m_links = nullptr;
+    FileController *m_files = nullptr;
+    IncidentController *m_incidents = nullptr;
     AlertTray *m_alertTray = nullptr;
 };
 

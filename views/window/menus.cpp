@@ -56,11 +56,12 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
                          {actions.preferences}});
     QObject::connect(edit->menu(), &QMenu::aboutToShow, &parts.edit, &EditCommands::update);
     QAction *connection = sub(Menus::tr("Connec&tion"), u"menuConnection"_s,
-                              {{actions.connectNow, actions.disconnectNow},
+                              {{actions.connectNow, actions.disconnectNow, actions.lock},
                                {actions.editConnection, actions.removeConnection},
                                {actions.addQueue, actions.removeQueue}});
     QAction *copy = sub(Menus::tr("&Copy"), u"menuCopy"_s,
-                        {{letter.copyPayload(), letter.copyCurl(), letter.copyAddress(), parts.ticket},
+                        {{letter.copyPayload(), letter.copyCurl(), letter.copyAddress()},
+                         parts.sharing,
                          {actions.copyAsLetters, actions.copyAsTable}});
     QAction *method = sub(Menus::tr("&Redrive by"), u"menuMethod"_s,
                           {{letter.replay(), letter.replayElsewhere(), letter.republish(), actions.moveAll}});
@@ -72,24 +73,25 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     window.menuBar()->addActions({
         sub(Menus::tr("&File"), u"menuFile"_s,
             {{actions.newConnection, connection, actions.decryptionKeys},
-             {actions.openPlan, actions.importLetters},
+             {parts.openFile, actions.openPlan, actions.importLetters},
              {actions.practice},
              {actions.quit}}),
         edit,
         sub(Menus::tr("&Message"), u"menuLetter"_s,
             {{actions.refresh, actions.autoRefresh, parts.range},
              {letter.edit(), letter.revert(), actions.drafts},
-             {copy, actions.exportLetters, sub(Menus::tr("&Masking"), u"menuMasking"_s, {parts.masking})}}),
+             {copy, parts.saveIncident, actions.exportLetters,
+              sub(Menus::tr("&Masking"), u"menuMasking"_s, {parts.masking})}}),
         sub(Menus::tr("&Redrive"), u"menuRedrive"_s,
             {{letter.redrive(), method, letter.remove(), actions.reopen},
              parts.fixes,
              {history, queue},
-             {actions.unlock, actions.lock}}),
+             {actions.unlock}}),
         sub(Menus::tr("&View"), u"menuView"_s,
-            {{sub(Menus::tr("&Go to"), u"menuGoTo"_s, {parts.goTo}),
+            {{sub(Menus::tr("&Go to"), u"menuGoTo"_s, {parts.goTo, {actions.startPage}}),
               sub(Menus::tr("&Panes"), u"menuPanes"_s, {parts.docks, {actions.resetLayout}}),
               sub(Menus::tr("&Zoom"), u"menuZoom"_s, {{actions.zoomIn, actions.zoomOut, actions.zoomReset}})},
-             {actions.startPage, actions.overview},
+             {actions.overview},
              {actions.alertRules, actions.alertForQueue}}),
         sub(Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}}),
     });

@@ -22,7 +22,9 @@ struct MenuParts
     QList<QAction *> docks; //!< show or hide one
     QList<QAction *> goTo;
     QList<QAction *> fixes;
-    QAction *ticket;
+    QList<QAction *> sharing; //!< copy a link or a summary
+    QAction *openFile;
+    QAction *saveIncident;
     QList<QAction *> masking;
     QAction *range;
 };

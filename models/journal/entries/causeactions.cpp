@@ -22,16 +22,19 @@ namespace {
 struct CauseSearch
 {
     QString broker;
-    QString queue;
-    QString cause;
+    std::optional<QString> queue;
+    std::optional<QString> cause;
     qint64 below = std::numeric_limits<qint64>::max(); //!< entry ID
     qint64 read = 0;
     bool hasMore = true;
-    std::map<std::tuple<qint64, RedriveAction, QString, bool>, CauseAction> found = {};
+    std::map<std::tuple<qint64, RedriveAction, QString, bool, QString, QString>, CauseAction> found = {};
 
-    void add(const JournalEntry &entry)
+    void add(const JournalEntry &entry, const QString &signature)
     {
-        CauseAction &row = found[{entry.run, entry.action, entry.who, wasTakenAlong(entry)}];
+        CauseAction &row
+            = found[{entry.run, entry.action, entry.who, wasTakenAlong(entry), entry.letter.queue, signature}];
+        row.queue = entry.letter.queue;
+        row.cause = signature;
         row.at = entry.at;
         row.action = entry.action;
         row.run = entry.run;
@@ -50,11 +53,13 @@ struct CauseSearch
         for (; rows.next(); ++count) {
             const JournalEntry entry = journalrow::entryOf(rows.row());
             below = entry.id;
-            if (entry.broker != broker || entry.letter.queue != queue || isOfAll(entry.action))
+            if (entry.broker != broker || (queue && entry.letter.queue != queue) || isOfAll(entry.action))
                 continue;
             const auto letter = readLetterRecord(rows.value(u"letter"_s).toByteArray());
-            if (letter && errorSignature(letter->error) == cause)
-                add(entry);
+            if (!letter)
+                continue;
+            if (const QString signature = errorSignature(letter->error); !cause || signature == cause)
+                add(entry, signature);
         }
         read += count;
         hasMore = count == piece;
@@ -64,8 +69,8 @@ struct CauseSearch
 
 } // namespace
 
-QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker, QString queue,
-                                                   QString cause)
+QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker,
+                                                   std::optional<QString> queue, std::optional<QString> cause)
 {
     const auto search = std::make_shared<CauseSearch>(std::move(broker), std::move(queue), std::move(cause));
     while (search->hasMore && search->read < CauseActions::mostEntries) {

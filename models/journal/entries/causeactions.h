@@ -21,6 +21,8 @@ struct CauseAction
     qint64 notDone = 0; //!< refused, failed, already gone or a duplicate
     qint64 open = 0; //!< in progress, or the outcome is unknown
     qint64 failedAgain = 0; //!< as recorded so far
+    QString queue = {};
+    QString cause = {}; //!< errorSignature()
 };
 
 struct CauseActions
@@ -31,10 +33,10 @@ struct CauseActions
     bool isComplete = true; //!< false: there are older entries
 };
 
-/*! What the journal has on messages of \a queue at \a broker whose errorSignature() is \a cause. Messages erased from
-   the trash no longer have an error text and are not found. Reads in short pieces on the journal's worker. Errors are
-   those of Journal. GUI thread. */
-QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker, QString queue,
-                                                   QString cause);
+/*! What the journal has on messages of \a queue at \a broker whose errorSignature() is \a cause; without one, on all
+   queues or causes. Messages erased from the trash no longer have an error text and are not found. Reads in short
+   pieces on the journal's worker. Errors are those of Journal. GUI thread. */
+QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker,
+                                                   std::optional<QString> queue, std::optional<QString> cause);
 
 } // namespace dlo

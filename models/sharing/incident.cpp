@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "sharing/incident.h"
+
+#include "brokers/failures/errorsignature.h"
+#include "exchange/jsonmemberwrite.h"
+#include "exchange/jsonobject.h"
+#include "exchange/letterline.h"
+#include "letters/groups/groupby.h"
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+using namespace jsonmember;
+
+struct ActionName
+{
+    RedriveAction action;
+    QLatin1StringView name;
+};
+constexpr std::array incidentActions{
+    ActionName{RedriveAction::Replay, "replay"_L1}, ActionName{RedriveAction::Republish, "republish"_L1},
+    ActionName{RedriveAction::Remove, "delete"_L1}, ActionName{RedriveAction::Push, "push"_L1}};
+
+template <typename Item>
+void appendObjects(QByteArray &out, QByteArrayView name, const std::vector<Item> &items,
+                   void (*append)(QByteArray &, const Item &))
+{
+    appendName(out, name);
+    out += '[';
+    for (const Item &item : items) {
+        out += &item == &items.front() ? "{" : ",{";
+        append(out, item);
+        out += '}';
+    }
+    out += ']';
+}
+
+void appendFix(QByteArray &out, const IncidentFix &fix)
+{
+    appendText(out, "name", fix.name);
+    appendName(out, "change");
+    out += fix.change.toJson();
+}
+
+void appendRun(QByteArray &out, const CauseAction &run)
+{
+    const auto *const action = std::ranges::find(incidentActions, run.action, &ActionName::action);
+    appendNumber(out, "startedAtMs", run.at);
+    appendText(out, "action", QString(action == incidentActions.end() ? "delete"_L1 : action->name));
+    appendNumber(out, "run", run.run);
+    appendText(out, "user", run.who);
+    appendFlag(out, "sideEffect", run.isSideEffect);
+    appendNumber(out, "done", run.done);
+    appendNumber(out, "notDone", run.notDone);
+    appendNumber(out, "unfinished", run.open);
+    appendNumber(out, "failedAgain", run.failedAgain);
+}
+
+void appendCause(QByteArray &out, const IncidentCause &cause)
+{
+    appendText(out, "queue", cause.queue);
+    appendText(out, "cause", cause.cause);
+    appendText(out, "sourceCause", cause.sourceCause);
+    appendNumber(out, "messages", cause.messages);
+    appendText(out, "status", QString(storedName(cause.note.status)));
+    appendText(out, "owner", cause.note.owner);
+    appendText(out, "ticket", cause.note.ticket);
+    appendText(out, "note", cause.note.text);
+    appendObjects(out, "fixes", cause.fixes, appendFix);
+    appendObjects(out, "runs", cause.runs, appendRun);
+}
+
+//! A problem in an element becomes one of \a parent.
+template <typename Item>
+std::vector<Item> readObjects(JsonObject &parent, QByteArrayView name, Item (*read)(JsonObject &))
+{
+    constexpr size_t most = 1'000'000;
+    const auto elements = jsonvalue::elements(parent.given(name).value_or("[]"), most);
+    if (!elements) {
+        parent.note(LineProblem::Code::WrongMember, name);
+        return {};
+    }
+    std::vector<Item> items;
+    for (const QByteArrayView element : *elements) {
+        auto object = JsonObject::read(element);
+        if (object)
+            items.push_back(read(*object));
+        if (!object || object->problem()) {
+            parent.note(LineProblem::Code::WrongMember,
+                        object ? object->problem()->member.toUtf8() : name.toByteArray());
+            break;
+        }
+    }
+    return items;
+}
+
+IncidentFix readFix(JsonObject &object)
+{
+    const auto change = Change::fromJson(object.given("change").value_or("null"));
+    if (!change)
+        object.note(LineProblem::Code::WrongMember, "change");
+    return {.name = object.text("name"), .change = change.value_or(Change())};
+}
+
+CauseAction readRun(JsonObject &object)
+{
+    const auto *const action = std::ranges::find(incidentActions, object.text("action"), &ActionName::name);
+    if (action == incidentActions.end()) {
+        object.note(LineProblem::Code::WrongMember, "action");
+        return {};
+    }
+    const auto count = [&object](QByteArrayView name) { return object.integer(name, 0).value_or(0); };
+    return {.at = count("startedAtMs"),
+            .action = action->action,
+            .run = count("run"),
+            .who = object.text("user"),
+            .isSideEffect = object.flag("sideEffect").value_or(false),
+            .done = count("done"),
+            .notDone = count("notDone"),
+            .open = count("unfinished"),
+            .failedAgain = count("failedAgain")};
+}
+
+IncidentCause readCause(JsonObject &object)
+{
+    return {.queue = object.text("queue"),
+            .cause = object.text("cause"),
+            .sourceCause = object.optionalText("sourceCause").value_or(object.text("cause")),
+            .messages = object.integer("messages", 0).value_or(0),
+            .note = {.text = object.text("note").left(CauseNote::longestText),
+                     .status = causeStatusNamed(object.text("status")).value_or(CauseStatus::None),
+                     .owner = object.text("owner").left(CauseNote::longestOwner),
+                     .ticket = object.text("ticket").left(CauseNote::longestTicket)},
+            .fixes = readObjects(object, "fixes", readFix),
+            .runs = readObjects(object, "runs", readRun)};
+}
+
+} // namespace
+
+QByteArray Incident::toJson() const
+{
+    QByteArray out("{");
+    appendBytes(out, "format", lettersfile::incidentFormat);
+    appendNumber(out, "version", version);
+    appendText(out, "program", head.program);
+    appendNumber(out, "exportedAtMs", head.exportedAt);
+    letterline::appendSource(out, head.source);
+    appendText(out, "link", link.toString());
+    appendText(out, "author", author);
+    appendFlag(out, "masked", isMasked);
+    appendFlag(out, "allRuns", hasAllRuns);
+    appendObjects(out, "causes", causes, appendCause);
+    return out + '}';
+}
+
+std::expected<Incident, QString> Incident::fromJson(QByteArrayView json)
+{
+    auto object = JsonObject::read(json);
+    if (!object)
+        return std::unexpected(tr("The file is not an incident file."));
+    if (object->integer("version", 1).value_or(1) > version)
+        return std::unexpected(tr("The file was written by a newer version of Dead Letter Office."));
+    object->require("version");
+    const auto link = DeepLink::parse(object->text("link"));
+    Incident incident{.head
+                      = {.program = object->text("program"), .exportedAt = object->integer("exportedAtMs").value_or(0)},
+                      .link = link.value_or(DeepLink()),
+                      .author = object->text("author"),
+                      .isMasked = object->flag("masked").value_or(true),
+                      .hasAllRuns = object->flag("allRuns").value_or(false),
+                      .causes = readObjects(*object, "causes", readCause)};
+    if (auto broker = JsonObject::read(object->given("broker").value_or("{}")))
+        incident.head.source = letterline::readSource(*broker);
+    if (const auto &problem = object->problem())
+        return std::unexpected(
+            tr("The incident's field “%1” is invalid or from a newer version.").arg(problem->member));
+    return incident;
+}
+
+QByteArray causeNoteKey(const QString &cause)
+{
+    return GroupValue::ofText(cause == errorSignature({}) ? QString() : cause).key;
+}
+
+CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
+{
+    if (ours.text.contains(theirs.text))
+        theirs.text = ours.text;
+    else if (!theirs.text.contains(ours.text))
+        theirs.text = QString(ours.text + u" · "_s + theirs.text).left(CauseNote::longestText);
+    if (theirs.status == CauseStatus::None)
+        theirs.status = ours.status;
+    if (theirs.owner.isEmpty())
+        theirs.owner = ours.owner;
+    if (theirs.ticket.isEmpty())
+        theirs.ticket = ours.ticket;
+    return theirs;
+}
+
+} // namespace dlo

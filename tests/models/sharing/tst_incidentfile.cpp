@@ -1,0 +1,210 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "change/derivedfix.h"
+#include "plan/lettersimport.h"
+#include "sharing/filebroker.h"
+#include "sharing/incidentwriter.h"
+#include "support/await.h"
+#include "support/fakebroker.h"
+
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestIncidentFile : public QObject
+{
+    Q_OBJECT
+
+    QTemporaryDir m_dir;
+    const QString m_cause = u"no user <email>"_s;
+    const CauseNote m_note{u"Ask the shop"_s, CauseStatus::Investigating, u"Ana"_s, u"https://t.example/7"_s};
+
+    [[nodiscard]] QString path() const { return m_dir.filePath(u"incident.jsonl"_s); }
+    [[nodiscard]] QByteArray content() const
+    {
+        QFile file(path());
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    void overwrite(const QByteArray &bytes) const
+    {
+        QFile file(path());
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(bytes);
+    }
+    [[nodiscard]] std::expected<FileSummary, FileFault> summary() const { return FileSummary::read(path(), false); }
+    [[nodiscard]] std::vector<DeadLetter> messages() const
+    {
+        FileBroker broker(summary().value());
+        std::vector<DeadLetter> all;
+        for (const auto reader = broker.read({}, ReadAhead::None); !reader->atEnd();)
+            std::ranges::copy(test::await(reader->next()).value().letters, std::back_inserter(all));
+        return all;
+    }
+
+    static DeadLetter message(int number)
+    {
+        DeadLetter letter = test::sampleLetter(number, u"orders"_s, u"billing"_s);
+        letter.error = u"no user ana%1@example.org"_s.arg(number);
+        letter.payload = Slice::of(R"({"email":"ana)" + QByteArray::number(number) + R"(@example.org", "total":1.10})");
+        letter.traceId = u"trace-secret"_s;
+        letter.headers = {{u"traceparent"_s, u"text"_s, "trace-secret"_ba}};
+        return letter;
+    }
+    static LetterList messageList(int count)
+    {
+        std::vector<DeadLetter> letters;
+        for (int number = 1; number <= count; ++number)
+            letters.push_back(message(number));
+        return LetterEntry::ofAll(letters);
+    }
+    [[nodiscard]] SavedFix fix(const QString &name, const QByteArray &before, const QByteArray &after) const
+    {
+        return {name, u"orders"_s, m_cause, deriveFix({.original = before, .edited = after}).value()};
+    }
+    [[nodiscard]] IncidentSources sources(const MaskRules &rules = {}) const
+    {
+        return {.base = {.link = {.kind = u"queen"_s, .address = u"http://q:1"_s, .queue = u"orders"_s}},
+                .notes = {{causeNoteKey(m_cause), m_note}, {causeNoteKey(u"other"_s), {u"unrelated"_s}}},
+                .fixes = {fix(u"total"_s, R"({"total":1.10})", R"({"total":2.20})"),
+                          fix(u"email"_s, R"({"email":"ana1@example.org"})", R"({"email":"x"})")},
+                .runs
+                = {{.action = RedriveAction::Republish, .run = 3, .done = 2, .queue = u"orders"_s, .cause = m_cause},
+                   {.run = 4, .queue = u"payments"_s, .cause = m_cause}},
+                .rules = rules};
+    }
+    [[nodiscard]] IncidentOutcome write(const LetterList &letters, const IncidentSources &from) const
+    {
+        return writeIncident({.file = path(), .replace = true, .letters = letters}, from);
+    }
+
+private Q_SLOTS:
+    void carriesMessagesNotesFixesAndRuns()
+    {
+        QVERIFY(!write(messageList(4500), sources()).file.error);
+        const FileSummary read = summary().value();
+        QVERIFY(read.isIncident && read.ending.isWhole() && !read.incident.isMasked);
+        QCOMPARE(read.incident.link, sources().base.link);
+        QCOMPARE(read.incident.causes.size(), 1);
+        const IncidentCause &cause = read.incident.causes.front();
+        QCOMPARE(cause.messages, 4500);
+        QCOMPARE(cause.note, m_note);
+        QCOMPARE(cause.fixes.size(), 2);
+        QCOMPARE(cause.fixes.front().change, sources().fixes.front().change);
+        QCOMPARE(cause.runs.size(), 1);
+        QCOMPARE(std::tuple(cause.runs.front().action, cause.runs.front().run, cause.runs.front().done),
+                 std::tuple(RedriveAction::Republish, qint64(3), qint64(2)));
+        QVERIFY(!content().contains("unrelated"));
+        const auto listed = messages();
+        QCOMPARE(listed.size(), 4500);
+        QCOMPARE(listed.back().key(), message(4500).key());
+        QCOMPARE(listed.back().payload.bytes(), message(4500).payload.bytes());
+    }
+
+    void maskedValuesAreNowhereInTheFile()
+    {
+        const IncidentOutcome outcome = write(messageList(3), sources({{u"/email"_s}, {u"traceparent"_s}}));
+        QCOMPARE(outcome.fixesLeftOut, 1);
+        QVERIFY(!content().contains("example.org") && !content().contains("trace-secret"));
+        QCOMPARE(messages().front().payload.bytes(), R"({"email":"***MASKED***", "total":1.10})");
+        const IncidentCause cause = summary()->incident.causes.at(0);
+        QCOMPARE(cause.cause, u"no user ***MASKED***"_s);
+        QCOMPARE(cause.sourceCause, m_cause);
+        QCOMPARE(cause.fixes.size(), 1);
+    }
+
+    void aReplyKeepsWhatTheSenderWrote()
+    {
+        QVERIFY(!write(messageList(3), sources({{u"/email"_s}, {}})).file.error);
+        IncidentSources reply{.base = summary()->incident};
+        reply.fixes = {fix(u"new"_s, "{}", R"({"a":1})"), fix(u"blind"_s, R"({"email":"***MASKED***"})", "{}")};
+        for (SavedFix &each : reply.fixes)
+            each.cause = reply.base.causes.at(0).cause;
+        QCOMPARE(write(LetterEntry::ofAll(messages()), reply).fixesLeftOut, 1);
+        const Incident back = summary()->incident;
+        QVERIFY(back.isMasked);
+        QCOMPARE(back.causes.at(0).sourceCause, m_cause);
+        QCOMPARE(back.causes.at(0).fixes.size(), 2);
+        QCOMPARE(back.causes.at(0).runs.size(), 1);
+    }
+
+    void decryptedValuesAreWrittenOnlyOnRequest()
+    {
+        DeadLetter letter = message(1);
+        letter.protection = Protection::DecryptedHere;
+        IncidentSources from = sources();
+        for (SavedFix &each : from.fixes)
+            each.change = each.change.marked(true, false);
+        QCOMPARE(write({LetterEntry::of(letter)}, from).fixesLeftOut, 2);
+        QVERIFY(!content().contains("1.10"));
+        QVERIFY(!writeIncident(
+                     {.file = path(), .replace = true, .decrypted = true, .letters = {LetterEntry::of(letter)}}, from)
+                     .file.error);
+        QCOMPARE(messages().front().payload.bytes(), letter.payload.bytes());
+    }
+
+    void registryPayloadsAreDecodedAndThenMasked()
+    {
+        DeadLetter letter = message(1);
+        letter.payload = Slice::of(QByteArray(5, '\0') + "ana1@example.org");
+        const PayloadDecoding registry{
+            .decode = [](const DeadLetter &) { return std::optional(ReadablePayload{message(1).payload.bytes()}); },
+            .mayWait = true};
+        QVERIFY(!writeIncident(
+                     {.file = path(), .replace = true, .letters = {LetterEntry::of(letter)}, .decoding = registry},
+                     sources({{u"/email"_s}, {}}))
+                     .file.error);
+        QCOMPARE(messages().front().payload.bytes(), R"({"email":"***MASKED***", "total":1.10})");
+    }
+
+    void isNeverImported()
+    {
+        QVERIFY(!write(messageList(2), sources()).file.error);
+        const auto imported = importLetters({.file = path()});
+        QVERIFY(!imported && imported.error().where.detail.contains(u"incident file"_s));
+    }
+
+    void damageIsReported()
+    {
+        QVERIFY(!write(messageList(3), sources()).file.error);
+        const QByteArray whole = content();
+        overwrite(whole.left(whole.lastIndexOf("total")));
+        QVERIFY(summary()->ending.cut);
+        QCOMPARE(summary()->firstProblem.value_or(FileFault()).line, 4);
+        QCOMPARE(messages().size(), 2);
+        overwrite(QByteArray(whole).replace("Ask the shop", "Ask nobody"));
+        QVERIFY(summary()->ending.changed);
+        overwrite("\xEF\xBB\xBF" + QByteArray(whole).replace("\n", "\r\n"));
+        QVERIFY(summary()->ending.isWhole());
+        overwrite(QByteArray(whole).replace(R"(incident","version":1)", R"(incident","version":2)"));
+        QVERIFY(summary().error().detail.contains(u"newer version"_s));
+        overwrite(QByteArray(whole).replace(R"("kind":"jsonPatch")", R"("kind":"jsonPatch","command":"x")"));
+        QVERIFY(summary().error().detail.contains(u"“change”"_s));
+    }
+
+    void exportsAndBarePayloadsOpenToo()
+    {
+        const LettersHead head{.source = {.address = u"amqp://mq.example/shop"_s, .product = u"RabbitMQ"_s}};
+        QVERIFY(!exportLetters({.file = path(), .replace = true, .head = head, .letters = messageList(2)}).error);
+        QVERIFY(!summary()->isIncident);
+        QCOMPARE(summary()->incident.link.address, u"amqp://mq.example:5672/shop"_s);
+        QCOMPARE(FileBroker(*summary()).profile().kind, u"rabbitmq"_s);
+        overwrite("{\"a\":1}\n{\"a\":1}\n");
+        const auto listed = messages();
+        QCOMPARE(listed.size(), 2);
+        QVERIFY(listed.front().key() != listed.back().key());
+    }
+
+    void mergingNotesLosesNoText()
+    {
+        const CauseNote merged = mergeNotes(m_note, {u"Fixed"_s, CauseStatus::FixReady});
+        QCOMPARE(merged, CauseNote(u"Ask the shop · Fixed"_s, CauseStatus::FixReady, m_note.owner, m_note.ticket));
+        QCOMPARE(mergeNotes(merged, {u"Fixed"_s}), merged);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestIncidentFile)
+#include "tst_incidentfile.moc"

@@ -1,0 +1,258 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "fullwindow.h"
+#include "letters/groups/groupby.h"
+#include "masking/displaymask.h"
+#include "session/groupnotes.h"
+#include "sharing/filebroker.h"
+#include "views/common/banner.h"
+#include "views/fixes/fixcontroller.h"
+#include "views/list/letterspane.h"
+
+#include <QCheckBox>
+#include <QClipboard>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QToolButton>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+using namespace dlo::test;
+
+//! Links and incident files, between two windows with folders of their own.
+class TestHandOver : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<FullWindow> m_ours;
+    const QString m_cause = u"unknown payload version <n>"_s;
+
+    static std::vector<DeadLetter> letters()
+    {
+        auto all = sampleLetters(6);
+        for (DeadLetter &letter : all)
+            letter.payload = Slice::of(R"({"version":7,"email":"ana@example.org"})"_ba);
+        all.back().error = u"timeout"_s;
+        all.push_back(sampleLetter(9, u"payments"_s, u"ledger"_s));
+        return all;
+    }
+    [[nodiscard]] DeepLink link() const
+    {
+        DeepLink link = DeepLink::to(m_ours->session->profile());
+        link.queue = u"orders"_s;
+        return link;
+    }
+    static QString notice(const FullWindow &window)
+    {
+        QStringList texts;
+        const auto *banner = window.find<Banner>("windowNotice");
+        for (const QLabel *label : banner->findChildren<QLabel *>())
+            texts << label->text();
+        return banner->isVisible() ? texts.join(u' ') : QString();
+    }
+    static QString shownId(const FullWindow &window)
+    {
+        return window.window->letterPane()->letter().value_or(DeadLetter()).rowId;
+    }
+    static GroupNotes &notes(const FullWindow &window) { return *window.window->findChild<GroupNotes *>(); }
+    [[nodiscard]] GroupNoteId noteId(const Session &session) const
+    {
+        return {session.profile().id, GroupBy().id(), causeNoteKey(m_cause)};
+    }
+    static void finishSaving(const FullWindow &window, const QString &file)
+    {
+        QTRY_VERIFY(window.window->findChild<QDialog *>(u"exportDialog"_s));
+        window.find<QLineEdit>("exportFile")->setText(file);
+        QTRY_VERIFY(window.find<QPushButton>("exportStart")->isEnabled());
+        window.find<QPushButton>("exportStart")->click();
+        QTRY_VERIFY(window.find<Banner>("exportBanner")->isVisible());
+        QCOMPARE(window.find<Banner>("exportBanner")->kind(), Banner::Kind::Success);
+        delete window.find<QDialog>("exportDialog");
+    }
+    static void openFile(FullWindow &window, const QString &file, int count)
+    {
+        window.window->openLinkOrFile(file);
+        QTRY_VERIFY(FileBroker::of(window.workspace.current()));
+        QTRY_COMPARE(window.workspace.current()->letters().rowCount(), count);
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_ours = std::make_unique<FullWindow>();
+        m_ours->window->resize(1366, 740);
+        m_ours->show();
+        m_ours->session = m_ours->open(m_ours->addProfile(u"Shop"_s), letters());
+        QGuiApplication::clipboard()->clear();
+    }
+    void cleanup() { m_ours.reset(); }
+
+    void aCopiedLinkOpensItsMessage_data()
+    {
+        QTest::addColumn<QByteArray>("field");
+        QTest::addColumn<bool>("isPasted");
+        QTest::newRow("pasted into the filter") << "letterFilter"_ba << true;
+        QTest::newRow("typed into the filter") << "letterFilter"_ba << false;
+        QTest::newRow("pasted into the tree") << "findConnection"_ba << true;
+        QTest::newRow("palette") << "paletteSearch"_ba << false;
+    }
+    void aCopiedLinkOpensItsMessage()
+    {
+        QFETCH(QByteArray, field);
+        QFETCH(bool, isPasted);
+        auto *list = m_ours->window->findChild<LettersPane *>();
+        list->showLetter(letters().at(2).key());
+        m_ours->trigger("actionCopyLink");
+        m_ours->session->loader().load({.queue = u"payments"_s});
+        list->setFilterText(u"hides everything"_s);
+        if (field == "paletteSearch")
+            m_ours->trigger("actionCommandPalette");
+        auto *line = m_ours->find<QLineEdit>(field.constData());
+        line->clear();
+        if (isPasted) {
+            line->paste();
+        } else {
+            line->setText(QGuiApplication::clipboard()->text());
+            QTest::keyClick(line, Qt::Key_Return);
+        }
+        QTRY_COMPARE(m_ours->session->loader().query().queue, u"orders"_s);
+        QTRY_COMPARE(m_ours->table()->selectedCount(), 1);
+        QCOMPARE(m_ours->table()->selectedLetters().front().rowId(), u"row-4"_s);
+        QCOMPARE(list->filterText(), QString());
+    }
+
+    void theTicketLinksToTheCause()
+    {
+        notes(*m_ours).set(noteId(*m_ours->session), {.owner = u"Ana"_s}, true);
+        m_ours->window->findChild<LettersPane *>()->showLetter(letters().front().key());
+        m_ours->trigger("actionCopyForTicket");
+        QTRY_VERIFY(QGuiApplication::clipboard()->text().contains(u"Owner: Ana"_s));
+        m_ours->window->openLinkOrFile(QGuiApplication::clipboard()->text());
+        QTRY_COMPARE(m_ours->session->loader().query().queue, u"orders"_s);
+        QTRY_COMPARE(m_ours->session->letters().total(), 6);
+        QTRY_COMPARE(m_ours->session->letters().rowCount(), 5);
+        QTRY_COMPARE(m_ours->table()->selectedCount(), 1);
+    }
+
+    void aFilterIsLinkedUnlessItMayBePrivate()
+    {
+        auto *list = m_ours->window->findChild<LettersPane *>();
+        list->setFilterText(u"ana@example.org"_s);
+        m_ours->trigger("actionCopyLink");
+        QCOMPARE(DeepLink::parse(QGuiApplication::clipboard()->text())->filter, u"ana@example.org"_s);
+        DisplayMask::instance().setRules({{m_ours->session->profile().id, MaskRules({u"/email"_s}, {})}});
+        m_ours->trigger("actionCopyLink");
+        QCOMPARE(DeepLink::parse(QGuiApplication::clipboard()->text())->filter, QString());
+    }
+
+    void aTimeRangeIsLinked()
+    {
+        const EpochMs at = letters().at(2).failedAt.value_or(0);
+        m_ours->window->findChild<LettersPane *>()->showFailedBetween(at - 1000, at);
+        m_ours->table()->clearSelection();
+        m_ours->trigger("actionCopyLink");
+        m_ours->window->openLinkOrFile(QGuiApplication::clipboard()->text());
+        QTRY_VERIFY(!m_ours->session->letters().failedBetween());
+        QTRY_COMPARE(m_ours->session->letters().rowCount(), 2);
+    }
+
+    void aMessageNewerThanTheListIsFoundAndAMissingOneIsReported()
+    {
+        DeepLink wanted = link();
+        wanted.message = u"row-77"_s;
+        m_ours->window->openLinkOrFile(wanted.toString());
+        QTRY_VERIFY(notice(*m_ours).contains(u"was not found in orders"_s));
+        auto more = letters();
+        more.push_back(sampleLetter(77, u"orders"_s, u"billing"_s));
+        m_ours->broker->setLetters(more);
+        m_ours->window->openLinkOrFile(wanted.toString());
+        QTRY_COMPARE(shownId(*m_ours), u"row-77"_s);
+    }
+
+    void aLinkNeverAddsAConnection()
+    {
+        m_ours->window->openLinkOrFile(u"dlo://kafka?broker=kafka://127.0.0.1:1&queue=q"_s);
+        QVERIFY(notice(*m_ours).contains(u"You have no connection to"_s));
+        DeepLink elsewhere = link();
+        elsewhere.address = u"http://127.0.0.1:2"_s;
+        m_ours->window->openLinkOrFile(elsewhere.toString());
+        QCOMPARE(m_ours->session->loader().query().queue, std::nullopt);
+        m_ours->find<QDialog>("linkConnection")->accept();
+        QTRY_COMPARE(m_ours->session->loader().query().queue, u"orders"_s);
+        QCOMPARE(m_ours->profiles.profiles().size(), 1);
+        QCOMPARE(m_ours->workspace.sessions().size(), 1);
+    }
+
+    void aLinkWaitsForAnOpenDialog()
+    {
+        QDialog question(m_ours->window.get());
+        question.open();
+        m_ours->window->openLinkOrFile(u"dlo://queen?"_s);
+        QCOMPARE(notice(*m_ours), QString());
+        question.reject();
+        QTRY_VERIFY(notice(*m_ours).contains(u"incomplete"_s));
+    }
+
+    void aDeveloperFixesAMaskedIncidentAndSendsItBack()
+    {
+        const QString sent = m_ours->dir.filePath(u"sent.jsonl"_s);
+        const QString reply = m_ours->dir.filePath(u"reply.jsonl"_s);
+        DisplayMask::instance().setRules({{m_ours->session->profile().id, MaskRules({u"/email"_s}, {})}});
+        notes(*m_ours).set(noteId(*m_ours->session), {u"Since the deploy"_s, CauseStatus::Investigating}, true);
+        m_ours->window->openLinkOrFile(link().toString());
+        QTRY_COMPARE(m_ours->session->letters().total(), 6);
+        QTRY_VERIFY(m_ours->find<QAction>("actionSaveIncident")->isEnabled());
+        m_ours->trigger("actionSaveIncident");
+        QVERIFY(m_ours->find<QCheckBox>("exportMasked")->isChecked());
+        finishSaving(*m_ours, sent);
+        {
+            FullWindow theirs;
+            theirs.show();
+            openFile(theirs, sent, 6);
+            const GroupNoteId id = noteId(*theirs.workspace.current());
+            QCOMPARE(notes(theirs).notes(id.connection, id.by).value(id.key).text, u"Since the deploy"_s);
+            theirs.table()->selectRow(0);
+            QTRY_VERIFY(theirs.editor()->toPlainText().contains(u"***MASKED***"_s) && !theirs.editor()->isReadOnly());
+            for (const char *action : {"actionRedrive", "actionDelete", "actionImportLetters", "actionOpenPlan"})
+                QVERIFY2(!theirs.find<QAction>(action)->isEnabled(), action);
+
+            notes(theirs).set(id, {u"Send version 3"_s, CauseStatus::FixReady, u"Ben"_s}, false);
+            QVERIFY(!theirs.window->close());
+            delete theirs.find<QMessageBox>("closeQuestion");
+            QTextCursor seven = theirs.editor()->document()->find(u"7"_s);
+            seven.insertText(u"3"_s);
+            QTRY_VERIFY(theirs.find<QPushButton>("fixOfferApply")->text().startsWith(u"Save fix for 5 message"_s));
+            theirs.find<QPushButton>("fixOfferApply")->click();
+            finishSaving(theirs, reply);
+            QVERIFY(!QFile::exists(theirs.dir.filePath(u"connections.json"_s)));
+            QVERIFY(!QFile::exists(theirs.dir.filePath(u"decoders"_s)));
+            QVERIFY(theirs.workspace.close(id.connection));
+            QTRY_VERIFY(theirs.profiles.profiles().empty());
+        }
+        openFile(*m_ours, reply, 6);
+        m_ours->find<QToolButton>("bandIncident")->click();
+        QTRY_VERIFY(m_ours->find<QPlainTextEdit>("incidentCauses")->toPlainText().contains(u"/version: 7 → 3"_s));
+        QVERIFY(m_ours->window->findChild<FixController *>()->saved().fixes().empty());
+        m_ours->find<QPushButton>("incidentContinue")->click();
+        QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
+        const GroupNoteId id = noteId(*m_ours->session);
+        QCOMPARE(notes(*m_ours).notes(id.connection, id.by).value(id.key),
+                 CauseNote(u"Since the deploy · Send version 3"_s, CauseStatus::FixReady, u"Ben"_s));
+        const auto *offer = m_ours->find<QPushButton>("fixOfferApply");
+        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 5 messages…"_s));
+    }
+
+    void aFileThatCannotBeReadOpensNothing()
+    {
+        m_ours->window->openLinkOrFile(m_ours->dir.filePath(u"missing.jsonl"_s));
+        QTRY_VERIFY(notice(*m_ours).contains(u"missing.jsonl"_s));
+        QCOMPARE(m_ours->profiles.profiles().size(), 1);
+    }
+};
+
+QTEST_MAIN(TestHandOver)
+#include "tst_handover.moc"

@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/sharing/incidentcontroller.h"
+
+#include "core/platform.h"
+#include "letters/groups/groupby.h"
+#include "session/groupnotes.h"
+#include "session/profilestore.h"
+#include "session/workspace.h"
+#include "sharing/filebroker.h"
+#include "views/common/icons.h"
+#include "views/common/windowactions.h"
+#include "views/export/exportcontroller.h"
+#include "views/export/exportdialog.h"
+#include "views/fixes/fixcontroller.h"
+#include "views/sharing/incidentdialog.h"
+#include "views/sharing/linkcontroller.h"
+#include "views/text/changesentences.h"
+
+#include <QAction>
+#include <QScopedValueRollback>
+#include <QToolButton>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+IncidentController::IncidentController(Workspace &workspace, const Parts &parts, QWidget *window)
+    : SessionController(window)
+    , m_workspace(workspace)
+    , m_parts(parts)
+    , m_window(window)
+    , m_save(new QAction(lineIcon(u"export"_s), tr("Save i&ncident file…"), this))
+    , m_indicator(new QToolButton(window))
+{
+    m_save->setObjectName("actionSaveIncident"_L1);
+    m_save->setShortcut(QKeySequence::Save);
+    WindowActions::describe(m_save, tr("Save masked messages with their notes, fixes and runs for a colleague"));
+    m_indicator->setObjectName("bandIncident"_L1);
+    m_indicator->setText(tr("Notes, fixes and runs…"));
+    m_indicator->setAccessibleName(m_indicator->text());
+    connect(m_save, &QAction::triggered, this, &IncidentController::save);
+    connect(m_indicator, &QToolButton::clicked, this, &IncidentController::showIncident);
+    connect(&parts.exportAction, &QAction::changed, this, &IncidentController::updateUi);
+    connect(&parts.exports, &ExportController::opening, this, [this](ExportDialog *dialog) { supply(dialog); });
+    connect(&parts.fixes, &FixController::chosenForFile, this, &IncidentController::addFix);
+    connect(&workspace, &Workspace::sessionClosing, this,
+            [this](const Session *session) { m_work.remove(session->profile().id); });
+    follow(workspace);
+}
+
+QWidget *IncidentController::indicator() const
+{
+    return m_indicator;
+}
+
+void IncidentController::updateUi()
+{
+    WindowActions::permit(m_save, m_parts.exportAction.isEnabled() ? QString() : tr("The message list is empty."));
+    const FileBroker *file = FileBroker::of(m_session);
+    m_indicator->setVisible(file && file->summary().isIncident);
+}
+
+QHash<QByteArray, CauseNote> IncidentController::notesOf(const QString &profileId) const
+{
+    return m_parts.notes.notes(profileId, GroupBy().id());
+}
+
+void IncidentController::showNotesOf(Session *file)
+{
+    const FileBroker *broker = FileBroker::of(file);
+    if (!broker)
+        return;
+    const QString id = file->profile().id;
+    QHash<QByteArray, CauseNote> notes;
+    for (const IncidentCause &cause : broker->summary().incident.causes) {
+        if (!cause.note.isEmpty()) {
+            CauseNote &note = notes[causeNoteKey(cause.cause)];
+            note = mergeNotes(note, cause.note);
+        }
+    }
+    for (const auto &[key, note] : std::as_const(notes).asKeyValueRange())
+        m_parts.notes.set({.connection = id, .by = GroupBy().id(), .key = key}, note, false);
+    m_work.insert(id, {.savedNotes = notes});
+}
+
+bool IncidentController::hasUnsavedWork() const
+{
+    return std::ranges::any_of(m_work.asKeyValueRange(), [this](const auto &each) {
+        return each.second.hasUnsavedFix || each.second.savedNotes != notesOf(each.first);
+    });
+}
+
+void IncidentController::save()
+{
+    const QScopedValueRollback saving(m_isSaving, true);
+    m_parts.exportAction.trigger();
+}
+
+void IncidentController::addFix(const SavedFix &fix)
+{
+    if (!m_session)
+        return;
+    Work &work = m_work[m_session->profile().id];
+    work.fixes.push_back(fix);
+    work.hasUnsavedFix = true;
+    save();
+}
+
+QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
+{
+    if (!m_session)
+        co_return;
+    const FileBroker *file = FileBroker::of(m_session);
+    if (m_isSaving || (file && file->summary().isIncident))
+        dialog->chooseIncident();
+    const QString id = m_session->profile().id;
+    IncidentSources sources{.base = file ? file->summary().incident : Incident(),
+                            .notes = notesOf(id),
+                            .fixes = m_parts.fixes.saved().fixes()};
+    sources.base.head.source = ExportController::headOf(*m_session).source;
+    sources.base.link = linkToList(*m_session);
+    sources.base.author = platform::userName();
+    std::ranges::copy(m_work.value(id).fixes, std::back_inserter(sources.fixes));
+    connect(dialog, &ExportDialog::incidentWritten, this, [this, id, notes = sources.notes] {
+        if (const auto work = m_work.find(id); work != m_work.end()) {
+            work->hasUnsavedFix = false;
+            work->savedNotes = notes;
+        }
+    });
+    auto editing = m_parts.fixes.currentFix();
+    if (!file) {
+        const auto runs = co_await readCauseActions(&m_workspace.journal(), m_session->broker(),
+                                                    m_session->loader().query().queue, std::nullopt);
+        sources.base.hasAllRuns = runs && runs->isComplete;
+        sources.runs = runs ? runs->actions : std::vector<CauseAction>();
+    }
+    if (const auto fix = co_await editing)
+        sources.fixes.push_back(*fix);
+    for (SavedFix &fix : sources.fixes) {
+        if (fix.name.isEmpty())
+            fix.name = tr("Fix by %1").arg(sources.base.author);
+    }
+    if (dialog)
+        dialog->setIncidentSources(std::move(sources));
+}
+
+void IncidentController::showIncident()
+{
+    const FileBroker *file = FileBroker::of(m_session);
+    if (!file)
+        return;
+    auto *dialog = new IncidentDialog(file->summary().incident, m_window);
+    connect(dialog, &QDialog::accepted, this, [this, incident = file->summary().incident] {
+        m_parts.links.chooseConnection(incident.link,
+                                       [this, incident](const QString &id) { continueOn(id, incident); });
+    });
+    dialog->open();
+}
+
+QCoro::Task<void> IncidentController::continueOn(QString profileId, Incident incident)
+{
+    const QPointer self(this);
+    const ConnectionProfile *profile = m_workspace.profiles().find(profileId);
+    const bool isStored = profile && !profile->temporary;
+    DeepLink link = incident.link;
+    for (const IncidentCause &cause : incident.causes) {
+        const QByteArray key = causeNoteKey(cause.sourceCause);
+        if (!cause.note.isEmpty())
+            m_parts.notes.set({.connection = profileId, .by = GroupBy().id(), .key = key},
+                              mergeNotes(notesOf(profileId).value(key), cause.note), isStored);
+        for (const IncidentFix &fix : cause.fixes) {
+            const auto kept = co_await keepFix({fix.name, cause.queue, cause.sourceCause, fix.change});
+            if (!self)
+                co_return;
+            if (!kept) {
+                Q_EMIT notified(Banner::Kind::Error, {changesentences::ofSavedFixesError(kept.error()), {}});
+                co_return;
+            }
+        }
+        if (link.cause.isEmpty() && !cause.fixes.empty()) {
+            link.queue = cause.queue;
+            link.cause = cause.sourceCause;
+        }
+    }
+    m_parts.links.open(link, profileId);
+}
+
+//! Never replaces a saved fix.
+QCoro::Task<Result<void>> IncidentController::keepFix(SavedFix fix)
+{
+    SavedFixes &saved = m_parts.fixes.saved();
+    if (std::ranges::any_of(saved.fixes(), [&fix](const SavedFix &own) {
+            return own.queue == fix.queue && own.cause == fix.cause && own.change == fix.change;
+        }))
+        co_return Result<void>();
+    const QString name = fix.name.trimmed().left(SavedFix::longestName - 10);
+    fix.name = name;
+    for (int number = 2; fix.name.isEmpty() || std::ranges::contains(saved.fixes(), fix.name, &SavedFix::name);
+         ++number)
+        fix.name = u"%1 (%2)"_s.arg(name, QString::number(number)).trimmed();
+    co_return co_await saved.save(fix, {.decrypted = true}); // its values are already on disk, in the file
+}
+
+} // namespace dlo

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "sharing/incidentwriter.h"
+#include "views/common/sessioncontroller.h"
+
+#include <QCoroTask>
+
+class QAction;
+class QToolButton;
+
+namespace dlo {
+
+class ExportController;
+class ExportDialog;
+class FixController;
+class GroupNotes;
+class LinkController;
+class Workspace;
+
+/*! Carries notes, fixes and runs between connections and incident files: collects them for the export dialog, shows
+   those of an opened file, and adds them to the connection that the file came from. */
+class IncidentController final : public SessionController
+{
+    Q_OBJECT
+public:
+    struct Parts
+    {
+        GroupNotes &notes;
+        FixController &fixes;
+        LinkController &links;
+        ExportController &exports;
+        QAction &exportAction;
+    };
+    IncidentController(Workspace &workspace, const Parts &parts, QWidget *window);
+
+    [[nodiscard]] QAction *saveAction() const { return m_save; }
+    [[nodiscard]] QWidget *indicator() const; //!< for the connection band
+    void showNotesOf(Session *file); //!< that has just been opened
+    //! Notes or fixes that were made in an open file are in no incident file yet.
+    [[nodiscard]] bool hasUnsavedWork() const;
+
+private:
+    //! What the user has done in an open file.
+    struct Work
+    {
+        std::vector<SavedFix> fixes = {};
+        bool hasUnsavedFix = false;
+        QHash<QByteArray, CauseNote> savedNotes = {};
+    };
+
+    void updateUi() override;
+    void save();
+    void addFix(const SavedFix &fix);
+    QCoro::Task<void> supply(QPointer<ExportDialog> dialog);
+    void showIncident();
+    QCoro::Task<void> continueOn(QString profileId, Incident incident);
+    QCoro::Task<Result<void>> keepFix(SavedFix fix);
+    [[nodiscard]] QHash<QByteArray, CauseNote> notesOf(const QString &profileId) const;
+
+    Workspace &m_workspace;
+    Parts m_parts;
+    QWidget *m_window;
+    QAction *m_save;
+    QToolButton *m_indicator;
+    QHash<QString, Work> m_work; //!< by profile ID
+    bool m_isSaving = false; //!< the dialog that is opening is for an incident file
+};
+
+} // namespace dlo

@@ -1,0 +1,305 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/sharing/linkcontroller.h"
+
+#include "brokers/descriptor.h"
+#include "masking/displaymask.h"
+#include "session/fileconnection.h"
+#include "session/profilestore.h"
+#include "session/workspace.h"
+#include "sharing/filebroker.h"
+#include "views/common/dialogparts.h"
+#include "views/common/icons.h"
+#include "views/common/windowactions.h"
+#include "views/connections/connectiontreepane.h"
+#include "views/list/letterspane.h"
+#include "views/list/lettertableview.h"
+#include "views/text/visibletext.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QClipboard>
+#include <QDateTime>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace dlo {
+
+namespace {
+
+//! The row ID decides. Without a match, a link that was written by hand may name another ID.
+std::optional<LetterKey> findLinkedMessage(const EntryList &all, const QString &id, const std::atomic_bool &cancelled)
+{
+    std::optional<LetterKey> byOtherId;
+    for (const LetterEntry &entry : all) {
+        if (cancelled)
+            break;
+        if (entry.rowId() == id)
+            return entry.key();
+        if (!byOtherId && (entry.transactionId() == id || entry.messageId() == id))
+            byOtherId = entry.key();
+    }
+    return byOtherId;
+}
+
+QString linkedBroker(const DeepLink &link)
+{
+    constexpr qsizetype longest = 200;
+    return LinkController::tr("“%1” (%2 at %3)")
+        .arg(visible(link.name.left(longest)), descriptorFor(link.kind).name(), visible(link.address.left(longest)));
+}
+
+} // namespace
+
+LinkController::LinkController(Workspace &workspace, ConnectionTreePane &tree, LettersPane &letters, QWidget *window)
+    : SessionController(window)
+    , m_workspace(workspace)
+    , m_tree(tree)
+    , m_letters(letters)
+    , m_window(window)
+    , m_copy(new QAction(lineIcon(u"link"_s), tr("Copy &link"), this))
+{
+    m_copy->setObjectName("actionCopyLink"_L1);
+    m_copy->setShortcut(QKeySequence(u"Ctrl+Alt+B"_s));
+    WindowActions::describe(m_copy, tr("Copy a link to the selected message, or else to this list and its filter"));
+    connect(m_copy, &QAction::triggered, this, &LinkController::copy);
+    setUpDelay(m_soon, 0ms, this, &LinkController::proceed);
+    workspace.forEachSession(this, &LinkController::watch);
+    connect(&workspace, &Workspace::sessionClosing, this, [this](const Session *session) {
+        if (m_pending && m_pending->profileId == session->profile().id)
+            m_pending.reset();
+    });
+    follow(workspace);
+}
+
+void LinkController::updateUi()
+{
+    QString reason;
+    if (!m_session)
+        reason = tr("No connection is open.");
+    else if (linkToList(*m_session).kind.isEmpty())
+        reason = tr("This file names no broker.");
+    WindowActions::permit(m_copy, reason);
+}
+
+void LinkController::copy()
+{
+    if (!m_session)
+        return;
+    DeepLink link = linkToList(*m_session);
+    QString sentence = tr("Link to the list copied.");
+    const LetterTableModel &list = m_session->letters();
+    if (m_letters.table()->selectedCount() == 1) {
+        const LetterEntry entry = m_letters.table()->selectedLetters().front();
+        link.queue = entry.queue();
+        link.message = entry.rowId();
+        sentence = tr("Link to the message copied.");
+    } else if (const QString filter = list.filter().trimmed(); !filter.isEmpty() || list.failedBetween()) {
+        const bool mayBePrivate
+            = list.decoding().hasDecrypted() || !DisplayMask::instance().rules(m_session->profile().id).isEmpty();
+        QStringList terms;
+        if (!filter.isEmpty() && !mayBePrivate)
+            terms << (list.failedBetween() ? u"(%1)"_s.arg(filter) : filter);
+        if (const auto &range = list.failedBetween())
+            terms << u"%1:%2..%3"_s.arg(list.rangeUsesSendTime() ? u"enqueued"_s : u"failed"_s)
+                         .arg(range->first)
+                         .arg(range->second);
+        link.filter = terms.join(u' ');
+        sentence = !filter.isEmpty() && mayBePrivate
+            ? tr("Link to the list copied without the filter, which may contain masked or decrypted data.")
+            : tr("Link to the filtered list copied.");
+    }
+    QGuiApplication::clipboard()->setText(link.toString());
+    Q_EMIT copied(sentence);
+}
+
+void LinkController::acceptLinksIn(QLineEdit *field)
+{
+    field->installEventFilter(this);
+    connect(
+        field, &QLineEdit::textEdited, this,
+        [this, field](const QString &text) {
+            if (const QString pasted = QGuiApplication::clipboard()->text();
+                DeepLink::isIn(text) && DeepLink::isIn(pasted) && text.contains(pasted.trimmed())) {
+                field->clear();
+                openText(pasted);
+            }
+        },
+        Qt::QueuedConnection); // after textChanged(), which still reports the pasted text
+}
+
+bool LinkController::eventFilter(QObject *watched, QEvent *event)
+{
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event)->key() : 0;
+    auto *field = qobject_cast<QLineEdit *>(watched);
+    if ((key != Qt::Key_Return && key != Qt::Key_Enter) || !field || !DeepLink::isIn(field->text()))
+        return false;
+    const QString text = field->text();
+    field->clear();
+    openText(text);
+    return true;
+}
+
+void LinkController::openText(const QString &text)
+{
+    m_pending.reset();
+    if (const auto link = DeepLink::parse(text))
+        chooseConnection(*link, [this, link](const QString &profileId) { open(*link, profileId); });
+    else
+        Q_EMIT notified(Banner::Kind::Error, {visible(link.error()), {}});
+}
+
+void LinkController::chooseConnection(const DeepLink &link, const std::function<void(const QString &)> &chosen)
+{
+    const auto &saved = m_workspace.profiles().profiles();
+    auto candidates = link.connections(saved);
+    if (candidates.size() == 1)
+        return chosen(candidates.front().id);
+    if (candidates.empty())
+        std::ranges::copy_if(saved, std::back_inserter(candidates), [&link](const ConnectionProfile &profile) {
+            return profile.kind == link.kind && !isFileConnection(profile);
+        });
+    if (candidates.empty())
+        return giveUp({tr("You have no connection to %1.").arg(linkedBroker(link)),
+                       tr("If you trust that address, add a connection to it and try again.")});
+
+    auto *dialog = new QDialog(m_window);
+    dialog->setObjectName("linkConnection"_L1);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Choose a connection"));
+    auto *list = new QListWidget(dialog);
+    list->setAccessibleName(tr("Connections"));
+    for (const ConnectionProfile &profile : candidates)
+        list->addItem(QStringList{visible(profile.name), sentences::environment(profile.environment),
+                                  descriptorFor(profile.kind).addressText(profile.url)}
+                          .join(u" · "_s));
+    list->setCurrentRow(0);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Open | QDialogButtonBox::Cancel, dialog);
+    auto *column = dialogColumn(dialog);
+    column->addWidget(
+        wrappedLabel("linkBroker"_L1, dialog, tr("Which of your connections leads to %1?").arg(linkedBroker(link))));
+    column->addWidget(list);
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(list, &QListWidget::doubleClicked, dialog, &QDialog::accept);
+    connect(dialog, &QDialog::accepted, this,
+            [list, candidates, chosen] { chosen(candidates.at(size_t(list->currentRow())).id); });
+    dialog->resize(36 * dialog->fontMetrics().height(), dialog->sizeHint().height());
+    dialog->open();
+}
+
+void LinkController::open(const DeepLink &link, const QString &profileId)
+{
+    m_search.cancel();
+    m_pending = {.link = link, .profileId = profileId, .openedAt = QDateTime::currentMSecsSinceEpoch()};
+    Q_EMIT connectRequested(profileId);
+    m_soon.start();
+}
+
+void LinkController::watch(Session *session)
+{
+    const auto proceedSoon = [this] {
+        if (m_pending)
+            m_soon.start();
+    };
+    connect(session, &Session::stateChanged, &m_soon, proceedSoon);
+    connect(session, &Session::dataChanged, &m_soon, proceedSoon);
+    connect(&session->loader(), &LetterLoader::changed, &m_soon, proceedSoon);
+    connect(&session->letters(), &LetterTableModel::busyChanged, &m_soon, proceedSoon);
+}
+
+void LinkController::proceed()
+{
+    Session *session = m_pending ? m_workspace.session(m_pending->profileId) : nullptr;
+    if (!m_pending || !session || !session->isReady() || (!m_pending->list && !selectList(*session)))
+        return;
+    const LetterLoader &loader = session->loader();
+    const LetterTableModel &list = session->letters();
+    const DeepLink &link = m_pending->link;
+    if (session != m_workspace.current() || loader.query() != m_pending->list || list.filter() != link.filterLine())
+        return m_pending.reset(); // the user has moved on
+    if (list.isBusy())
+        return;
+    if (const auto key = m_pending->message) {
+        m_pending.reset();
+        m_letters.showLetter(*key);
+        m_letters.focusList();
+    } else if (!link.message.isEmpty()) {
+        findMessage(*session);
+    } else if (link.filterLine().isEmpty() || list.rowCount() > 0 || loader.state() == LetterLoader::State::Complete) {
+        if (!link.cause.isEmpty())
+            m_letters.selectFirst();
+        m_pending.reset();
+    }
+}
+
+bool LinkController::selectList(Session &session)
+{
+    if (!m_pending)
+        return false;
+    const DeepLink link = m_pending->link;
+    const QueueCatalogue &catalogue = session.catalogue();
+    if (!m_tree.selectPlace(session.profile().id, link.queue, link.group)) {
+        if (session.can(Ability::ListQueues) && !catalogue.error()
+            && (catalogue.readAt() == 0 || catalogue.isReadingGroups()))
+            return false;
+        // It may be newer than the tree, or this user may not list queues. Reading it tells.
+        m_tree.selectPlace(session.profile().id, {}, {});
+        session.loader().load(
+            {.queue = link.queue, .group = link.group.isEmpty() ? std::nullopt : std::optional(link.group)});
+    } else if (const LetterLoader &loader = session.loader();
+               loader.state() == LetterLoader::State::Complete && link.message.isEmpty()) {
+        session.loader().refresh();
+    }
+    if (!session.loader().query().range.isDefault())
+        session.loader().setRange({});
+    if (!m_pending)
+        return false;
+    m_pending->list = session.loader().query();
+    m_letters.clearFilter();
+    m_letters.setFilterText(link.filterLine());
+    Q_EMIT listRequested();
+    return true;
+}
+
+void LinkController::findMessage(Session &session)
+{
+    if (!m_pending || m_search.isRunning())
+        return;
+    const LetterLoader &loader = session.loader();
+    const auto search
+        = [all = session.letters().store().snapshot(), id = m_pending->link.message](
+              const std::atomic_bool &cancelled) { return std::make_optional(findLinkedMessage(*all, id, cancelled)); };
+    const auto take = [this, state = loader.state(), read = loader.read(),
+                       owner = QPointer(&session)](const std::optional<LetterKey> &key) {
+        if (!m_pending || !owner)
+            return;
+        m_pending->message = key;
+        LetterLoader &now = owner->loader();
+        if (key || now.state() != state || now.read() != read)
+            m_soon.start();
+        else if (state == LetterLoader::State::Complete && now.startedAt() < m_pending->openedAt)
+            now.refresh(); // the message may be newer than the list
+        else if (state == LetterLoader::State::Complete)
+            giveUp({tr("The linked message was not found in %1.").arg(visible(m_pending->link.queue)),
+                    tr("It may have been redriven or deleted.")});
+    };
+    m_search.start(*QThreadPool::globalInstance(), this, search, take);
+}
+
+void LinkController::giveUp(const sentences::Message &message)
+{
+    m_pending.reset();
+    Q_EMIT notified(Banner::Kind::Info, message);
+}
+
+} // namespace dlo
