@@ -46,10 +46,11 @@ void CurvePainter::layOut(const DepthDrawing &drawing, const DepthPlot &plot, co
         const auto &from = drawing.lines[i];
         Line line{.pen = seriesPen(from.slot, palette)};
         QColor fill = line.pen.color();
-        fill.setAlphaF(0.4F);
+        fill.setAlphaF(drawing.stacked ? 0.4F : 0.14F / std::sqrt(float(drawing.lines.size()))); // fills add up
         line.band = line.pen.color();
         line.band.setAlphaF(0.45F);
-        line.fill = drawing.stacked ? QBrush(fill) : QBrush(Qt::NoBrush);
+        line.fill = fill;
+        line.zero = plot.curves().height();
         for (size_t run = 0; run < from.curve.runs.size(); ++run) {
             const auto *beneath = i > 0 ? &drawing.lines[i - 1].curve.runs[run] : nullptr;
             line.runs.push_back(drawing.stacked ? laidOutStacked(from.curve.runs[run], beneath, plot, drawing.origin)
@@ -173,6 +174,14 @@ void CurvePainter::paintRun(QPainter *painter, const Line &line, const Run &run,
     painter->setRenderHint(QPainter::Antialiasing, false);
     for (const QRectF &band : touched(run.bands, from, to, [](const QRectF &rect) { return rect; }))
         painter->fillRect(band, line.band);
+    const bool isRestless = run.way.back() > restless * (run.points.last().x() - run.points.first().x());
+    if (run.below.empty() && !isRestless) {
+        QPolygonF area(run.points.mid(index, count));
+        area << QPointF(area.last().x(), line.zero) << QPointF(first->x(), line.zero);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(line.fill);
+        painter->drawPolygon(area);
+    }
     painter->setRenderHint(QPainter::Antialiasing);
     if (!run.below.empty()) {
         QPolygonF area(run.points.mid(index, count));
@@ -183,7 +192,7 @@ void CurvePainter::paintRun(QPainter *painter, const Line &line, const Run &run,
         painter->drawPolygon(area);
     }
     QPen pen = line.pen;
-    if (run.way.back() > restless * (run.points.last().x() - run.points.first().x()))
+    if (isRestless)
         pen.setStyle(Qt::SolidLine);
     else if (pen.style() != Qt::SolidLine)
         pen.setDashOffset(run.way[size_t(index)] / pen.widthF());

@@ -37,7 +37,8 @@ private:
     struct Line
     {
         QPen pen = {};
-        QBrush fill = {}; //!< when stacked
+        QBrush fill = {};
+        double zero = 0; //!< where the fill ends, unless stacked
         QColor band = {};
         std::vector<Run> runs = {};
     };

@@ -55,10 +55,11 @@ void DepthChartView::show(const Scale &scale)
     m_scale = scale;
     const QSizeF size = viewport()->size();
     DepthPlot plot{.span = scale.span};
-    const double height = size.height() * (scale.bars ? 0.7 : 0.9);
+    const double lane = std::min(m_layer->laneHeight(), std::floor(size.height() / 3));
+    const double height = (size.height() - lane) * (scale.bars ? 0.7 : 0.9);
     plot.axis
         = DepthAxis::of(scale.largest, scale.logarithmic, std::min(9, m_frame->mostDepths({size.width(), height})));
-    plot.area = m_frame->area(size, plot.axis, m_layer->labelsWidth());
+    plot.area = m_frame->area(size - QSizeF(0, lane), plot.axis, m_layer->labelsWidth()).translated(0, lane);
     plot.barsHeight = scale.bars ? std::round(plot.area.height() * 0.25) : 0;
     const bool differs = plot != m_layer->plot();
     m_frame->show(plot);

@@ -20,6 +20,11 @@ int slotByName(const DepthKey &key)
 
 } // namespace
 
+int DepthChoice::slotOf(const DepthKey &key) const
+{
+    return m_colours.value(key, slotByName(key));
+}
+
 QStringList DepthChoice::substitutes() const
 {
     QStringList fields;

@@ -33,6 +33,7 @@ public:
     //! By the depths in \a span; \a bucket: see depthsums::stacked(). In the order of their keys, the others last.
     [[nodiscard]] std::vector<DepthSeriesShown> choose(std::vector<DepthCurve> curves, const DepthSpan &span,
                                                        EpochMs bucket);
+    [[nodiscard]] int slotOf(const DepthKey &key) const; //!< that it has, or would have if it were drawn alone
     void forget() { m_slots.clear(); }
     //! The colours that were substituted after a collision, for the settings: queue, group and slot of each.
     [[nodiscard]] QStringList substitutes() const;

@@ -134,20 +134,33 @@ bool DepthContent::hasGap(const DepthSpan &span) const
                                [&span](const DepthSpan &gap) { return gap.to > span.from && gap.from < span.to; });
 }
 
+std::vector<const DepthSeriesShown *> DepthContent::legendSeries() const
+{
+    std::vector<const DepthSeriesShown *> sorted;
+    sorted.reserve(m_loader.loaded().series.size());
+    for (const auto &series : m_loader.loaded().series)
+        sorted.push_back(&series);
+    std::ranges::stable_sort(sorted, std::ranges::greater(), [](const DepthSeriesShown *series) {
+        const auto &runs = series->curve.runs;
+        return std::pair(series->others == 0, runs.empty() || runs.back().empty() ? -1 : runs.back().back().last);
+    });
+    return sorted;
+}
+
 QList<DepthLegend::Row> DepthContent::legendRows() const
 {
     QList<DepthLegend::Row> rows;
-    for (const auto &series : m_loader.loaded().series)
-        rows.append({series.slot, depthtexts::name(series), !isHidden(series)});
+    for (const DepthSeriesShown *series : legendSeries())
+        rows.append({series->slot, depthtexts::name(*series), !isHidden(*series)});
     return rows;
 }
 
 QStringList DepthContent::legendValues(std::optional<EpochMs> at, EpochMs now) const
 {
     QStringList values;
-    for (const auto &series : m_loader.loaded().series) {
+    for (const DepthSeriesShown *series : legendSeries()) {
         const DepthPoint *point
-            = at ? depthsums::pointAt(series.curve, *at) : depthsums::pointAt(series.curve, now, holdNow);
+            = at ? depthsums::pointAt(series->curve, *at) : depthsums::pointAt(series->curve, now, holdNow);
         values.append(!at && point ? QLocale().toString(point->last) : depthtexts::shortDepth(point));
     }
     return values;

@@ -42,6 +42,8 @@ public:
     //! The highest value that the depth axis must show for \a span.
     [[nodiscard]] qint64 largest(const DepthSpan &span) const;
     [[nodiscard]] bool hasGap(const DepthSpan &span) const;
+    //! The latest depth first, and the sum of the others last. Valid until the loader changes.
+    [[nodiscard]] std::vector<const DepthSeriesShown *> legendSeries() const;
     [[nodiscard]] QList<DepthLegend::Row> legendRows() const;
     //! One for each legend row, at the time \a at or else now.
     [[nodiscard]] QStringList legendValues(std::optional<EpochMs> at, EpochMs now) const;

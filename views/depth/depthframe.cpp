@@ -65,7 +65,7 @@ void DepthFrame::setLook(const QPalette &palette, const QFont &font)
 {
     const QColor text = palette.color(QPalette::Text);
     QColor grid = text;
-    grid.setAlphaF(0.18F);
+    grid.setAlphaF(0.12F);
     for (QCategoryAxis *axis : {m_time, m_depth}) {
         axis->setLabelsColor(text);
         axis->setLabelsFont(font);

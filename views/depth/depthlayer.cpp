@@ -22,6 +22,7 @@ namespace {
 constexpr double reach = 6; //!< of a mark, in pixels to each side
 constexpr double markSize = 5;
 constexpr double labelPadding = 6;
+constexpr qsizetype mostLaneRows = 2;
 
 QString thresholdText(qint64 depth, bool aboveAxis)
 {
@@ -106,6 +107,13 @@ QList<DepthThreshold> DepthLayer::thresholds() const
     return sorted;
 }
 
+double DepthLayer::laneHeight() const
+{
+    return m_drawing
+        ? double(std::min(m_drawing->marks.size(), mostLaneRows)) * std::ceil(QFontMetricsF(m_font).height())
+        : 0;
+}
+
 double DepthLayer::labelsWidth() const
 {
     const auto all = thresholds();
@@ -150,7 +158,7 @@ QString DepthLayer::toolTipAt(const QPointF &point) const
 QRectF DepthLayer::boundingRect() const
 {
     const double overhang = std::max(2 * markSize, QFontMetricsF(m_font).height() / 2);
-    return m_plot.area.adjusted(0, -overhang, std::max(markSize, labelsWidth()), overhang);
+    return m_plot.area.adjusted(0, -overhang - laneHeight(), std::max(markSize, labelsWidth()), overhang);
 }
 
 void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/, QWidget * /*widget*/)
@@ -196,12 +204,10 @@ void DepthLayer::paintMarks(QPainter *painter) const
         painter->setBrush(tone);
         painter->drawPolygon(markHead(mark.kind).translated(x, y));
     }
-    QColor backing = m_palette.color(QPalette::Base);
-    backing.setAlphaF(0.8F); // a line behind a label stays visible
     for (const MarkLabel &label : markLabels()) {
-        painter->fillRect(label.rect, backing);
         painter->setPen(colourOf(label.kind, m_palette));
-        painter->drawText(label.rect, Qt::TextDontClip, label.text);
+        painter->drawLine(QPointF(label.x, label.rect.top() + 2), QPointF(label.x, label.rect.bottom()));
+        painter->drawText(label.rect, Qt::AlignCenter | Qt::TextDontClip, label.text);
     }
 }
 
@@ -216,13 +222,14 @@ QList<DepthLayer::MarkLabel> DepthLayer::markLabels() const
     for (const DepthMark &mark : std::as_const(marks)) {
         const QString text = metrics.elidedText(visible(mark.text), Qt::ElideRight, area.width() * 0.4);
         const double x = m_plot.x(mark.at);
-        QRectF rect(x + labelPadding, area.top() + 1, metrics.horizontalAdvance(text), metrics.height());
-        if (x - labelPadding - rect.width() >= area.left())
-            rect.moveRight(x - labelPadding);
+        const double row = std::ceil(metrics.height());
+        QRectF rect(x, area.top() - markSize - row, metrics.horizontalAdvance(text) + 2 * labelPadding, row);
+        if (x - rect.width() >= area.left())
+            rect.moveRight(x);
         while (std::ranges::any_of(labels, [&rect](const MarkLabel &other) { return other.rect.intersects(rect); }))
-            rect.translate(0, metrics.height() + 1);
-        if (rect.top() < std::min(area.center().y(), area.top() + 3 * metrics.height()))
-            labels.append({rect, text, mark.kind});
+            rect.translate(0, -row);
+        if (rect.top() >= area.top() - markSize - laneHeight())
+            labels.append({rect, text, mark.kind, x});
     }
     return labels;
 }

@@ -37,9 +37,12 @@ public:
         QRectF rect;
         QString text;
         DepthMark::Kind kind;
+        double x; //!< of the mark
     };
-    //! Beside their marks, in up to three rows. Where they do not all fit, the newest are kept.
+    //! In a lane above the plot, each beside its mark. Where they do not all fit, the newest are kept.
     [[nodiscard]] QList<MarkLabel> markLabels() const;
+    //! That markLabels() need. It does not depend on the visible time, so the plot keeps its height while it moves.
+    [[nodiscard]] double laneHeight() const;
     [[nodiscard]] double labelsWidth() const; //!< that thresholdLabels() need
     [[nodiscard]] QString toolTipAt(const QPointF &point) const; //!< plain text; empty: none
     [[nodiscard]] static QColor colourOf(DepthMark::Kind kind, const QPalette &palette);

@@ -4,12 +4,14 @@
 #include "views/depth/depthlegend.h"
 
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/depth/seriesstyle.h"
 
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QPainter>
 #include <QScopedValueRollback>
+#include <QStyledItemDelegate>
 
 namespace dlo {
 
@@ -24,6 +26,18 @@ enum Column
     LegendColumnCount
 };
 
+//! Lower than other rows, so that all nine fit beside the chart.
+class CompactLegendRows final : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        return {QStyledItemDelegate::sizeHint(option, index).width(), option.fontMetrics.height() + style::smallGap};
+    }
+};
+
 } // namespace
 
 DepthLegend::DepthLegend(QWidget *parent)
@@ -33,6 +47,7 @@ DepthLegend::DepthLegend(QWidget *parent)
     setAccessibleName(tr("Chart legend"));
     setAccessibleDescription(tr("Press Space to show or hide a series"));
     setColumnCount(LegendColumnCount);
+    setItemDelegate(new CompactLegendRows(this));
     setHeaderHidden(true);
     setRootIsDecorated(false);
     setUniformRowHeights(true);

@@ -50,6 +50,7 @@ public:
     [[nodiscard]] const QList<DepthKey> &keys() const { return m_keys; }
     //! \a pixels wide; one point for each is enough.
     void read(const DepthSpan &span, int pixels);
+    [[nodiscard]] int colourSlot(const DepthKey &key) const { return m_choice.slotOf(key); }
     [[nodiscard]] bool isReading() const { return m_reading; }
     [[nodiscard]] const Loaded &loaded() const { return m_loaded; }
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; } //!< of the last reading

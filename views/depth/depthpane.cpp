@@ -159,10 +159,10 @@ void DepthPane::connectParts()
             Q_EMIT rangeChosen(brush->from, brush->to);
     });
     connect(m_legend, &DepthLegend::toggled, this, [this](int row, bool isOn) {
-        const auto &series = m_loader->loaded().series;
+        const auto series = m_content->legendSeries();
         if (row >= int(series.size()))
             return;
-        m_content->setHidden(series[size_t(row)].curve.key, !isOn);
+        m_content->setHidden(series[size_t(row)]->curve.key, !isOn);
         compose();
     });
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
@@ -274,6 +274,11 @@ void DepthPane::setKeys(const QList<DepthKey> &keys)
     m_largest = 0;
     read();
     Q_EMIT scopeChanged();
+}
+
+int DepthPane::colourSlot(const DepthKey &key) const
+{
+    return m_loader->colourSlot(key);
 }
 
 const QList<DepthKey> &DepthPane::keys() const

@@ -61,6 +61,7 @@ public:
 
     [[nodiscard]] QPointer<Session> session() const { return m_session; }
     [[nodiscard]] const QList<DepthKey> &keys() const;
+    [[nodiscard]] int colourSlot(const DepthKey &key) const; //!< see seriesPen()
     //! Another source of the session's curves; null without a session.
     [[nodiscard]] std::unique_ptr<DepthSource> makeSource() const;
     [[nodiscard]] DepthChartView *view() { return m_view; }

@@ -5,6 +5,8 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
+#include "views/depth/seriesstyle.h"
 
 #include <QKeyEvent>
 #include <QLocale>
@@ -16,10 +18,6 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-namespace {
-constexpr int stripSpacing = 8;
-} // namespace
 
 DepthStrip::DepthStrip(QWidget *parent)
     : QAbstractButton(parent)
@@ -68,17 +66,15 @@ QString DepthStrip::value() const
 
 QFont DepthStrip::valueFont() const
 {
-    QFont bold = font();
-    bold.setBold(true);
-    return bold;
+    return style::font(style::Text::PaneTitle, font());
 }
 
 DepthStrip::Parts DepthStrip::parts() const
 {
-    int left = stripSpacing / 2;
+    int left = style::smallGap;
     const auto next = [&](int width) {
         const QRect rect(left, 0, std::max(0, width), height());
-        left += rect.width() + stripSpacing;
+        left += rect.width() + style::gap;
         return rect;
     };
     Parts result;
@@ -86,7 +82,7 @@ DepthStrip::Parts DepthStrip::parts() const
     result.title = next(fontMetrics().horizontalAdvance(text()));
     result.sparkline = next(sparklineWidth).adjusted(0, 4, 0, -4);
     result.value = next(QFontMetrics(valueFont()).horizontalAdvance(value()));
-    result.trend = next(width() - left - stripSpacing / 2);
+    result.trend = next(width() - left - style::smallGap);
     return result;
 }
 
@@ -114,7 +110,7 @@ QSize DepthStrip::sizeHint() const
 QSize DepthStrip::minimumSizeHint() const
 {
     return {parts().value.left() + QFontMetrics(valueFont()).horizontalAdvance(u"00,000,000"_s),
-            std::max(26, fontMetrics().height() + 6)};
+            style::rowHeight(font())};
 }
 
 //! The state follows the chart, through setExpanded().
@@ -156,29 +152,9 @@ void DepthStrip::paintEvent(QPaintEvent * /*event*/)
         focus.rect = rect().adjusted(1, 1, -1, -1);
         painter.drawPrimitive(QStyle::PE_FrameFocusRect, focus);
     }
-    paintSparkline(painter);
-}
-
-void DepthStrip::paintSparkline(QPainter &painter) const
-{
-    const QRect area = parts().sparkline;
-    QColor faint = palette().color(QPalette::WindowText);
-    faint.setAlphaF(0.2F);
-    painter.fillRect(area.left(), area.bottom() + 1, area.width(), 1, faint);
-    const QColor colour = colours::muted(palette());
-    QColor fill = colour;
-    fill.setAlphaF(0.2F);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const Sparkline drawn = sparkline();
-    for (const QPolygonF &line : drawn.lines) {
-        QPolygonF below = line;
-        below << QPointF(line.last().x(), drawn.bottom) << QPointF(line.first().x(), drawn.bottom);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(fill);
-        painter.drawPolygon(below);
-        painter.setPen(QPen(colour, 1.5));
-        painter.drawPolyline(line);
-    }
+    painter.fillRect(at.sparkline.left(), at.sparkline.bottom() + 1, at.sparkline.width(), 1,
+                     colours::divider(palette()));
+    paintSparkline(painter, sparkline(), seriesColour(m_summary.colourSlot, palette()));
 }
 
 } // namespace dlo

@@ -28,6 +28,7 @@ public:
         QStringList trend = {}; //!< wordings, longest first
         QList<QList<QPointF>> runs = {}; //!< time and depth
         EpochMs now = 0;
+        std::optional<int> colourSlot = std::nullopt; //!< see seriesColour()
     };
 
     explicit DepthStrip(QWidget *parent = nullptr);
@@ -64,7 +65,6 @@ private:
     [[nodiscard]] Parts parts() const;
     [[nodiscard]] QString value() const;
     [[nodiscard]] QFont valueFont() const;
-    void paintSparkline(QPainter &painter) const;
     void describe();
 
     Summary m_summary;

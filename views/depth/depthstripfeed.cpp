@@ -177,6 +177,8 @@ void DepthStripFeed::publish()
         return m_strip.setSummary({});
     const DepthSampler &sampler = m_session->depth();
     DepthStrip::Summary summary{.scope = scope(), .depth = depth(), .runs = m_history, .now = sampler.now()};
+    if (const auto keys = countedKeys(); keys.size() == 1 && m_pane)
+        summary.colourSlot = m_pane->colourSlot(keys.first());
     if (summary.depth) {
         summary.trend = trend(*summary.depth, summary.now);
         const QPointF latest(double(sampler.sampledAt()), double(*summary.depth));

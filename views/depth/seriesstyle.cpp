@@ -4,6 +4,10 @@
 #include "views/depth/seriesstyle.h"
 
 #include "views/common/colours.h"
+#include "views/depth/sparkline.h"
+
+#include <QLinearGradient>
+#include <QPainter>
 
 #include <array>
 
@@ -17,6 +21,39 @@ QPen seriesPen(int index, const QPalette &palette)
                                                 0xf2f2f2, 0xa6e1fa, 0x9d7be8, 0x949494};
     const QColor colour((colours::isDark(palette) ? onDark : onLight)[size_t(index) % onLight.size()]);
     return {colour, 2, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin};
+}
+
+QColor seriesColour(std::optional<int> index, const QPalette &palette)
+{
+    return index ? seriesPen(*index, palette).color() : colours::accent(colours::State::Info, palette);
+}
+
+void paintSparkline(QPainter &painter, const Sparkline &sparkline, const QColor &colour)
+{
+    if (sparkline.lines.isEmpty())
+        return;
+    QLinearGradient fade(0, 0, 0, 1);
+    fade.setCoordinateMode(QGradient::ObjectMode);
+    QColor tint = colour;
+    tint.setAlphaF(0.25F);
+    fade.setColorAt(0, tint);
+    tint.setAlphaF(0);
+    fade.setColorAt(1, tint);
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    for (const QPolygonF &line : sparkline.lines) {
+        QPolygonF below = line;
+        below << QPointF(line.last().x(), sparkline.bottom) << QPointF(line.first().x(), sparkline.bottom);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(fade);
+        painter.drawPolygon(below);
+        painter.setPen(QPen(colour, 1.5));
+        painter.drawPolyline(line);
+    }
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colour);
+    painter.drawEllipse(sparkline.lines.last().last(), 2.25, 2.25);
+    painter.restore();
 }
 
 } // namespace dlo

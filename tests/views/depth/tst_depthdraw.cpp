@@ -39,12 +39,13 @@ bool hasInk(const QImage &image, const QRect &where)
     return false;
 }
 
+//! Beyond the rounding of translucent colours.
 int differences(const QImage &a, const QImage &b)
 {
     int count = 0;
     for (int y = 0; y < a.height(); ++y) {
         for (int x = 0; x < a.width(); ++x)
-            count += a.pixel(x, y) != b.pixel(x, y) ? 1 : 0;
+            count += std::abs(qGray(a.pixel(x, y)) - qGray(b.pixel(x, y))) > 1 ? 1 : 0;
     }
     return count;
 }
@@ -138,7 +139,9 @@ private Q_SLOTS:
         m_drawing->bars = {{0, 300, 10, 0}, {600, 900, 5, 10}};
         m_drawing->largestBar = 10;
         DepthPlot plot = plotOf({0, 900}, 100);
-        QVERIFY(!hasInk(drawn(plot), {0, 100, 900, 100})); // not asked for
+        const QImage withoutBars = drawn(plot); // not asked for: only the fill below the line
+        QCOMPARE(withoutBars.copy(0, 100, 400, 100), withoutBars.copy(400, 100, 400, 100));
+        QVERIFY(hasInk(withoutBars, {400, 150, 1, 1}));
         plot.barsHeight = 50;
         const QImage image = drawn(plot);
         QVERIFY(hasInk(image, {10, 156, 130, 40})); // arrived

@@ -132,7 +132,8 @@ private Q_SLOTS:
         QCOMPARE(legend()->topLevelItemCount(), 9);
         QCOMPARE(legendText(8), u"4 others"_s);
         QCOMPARE(legendText(8, 1), u"6"_s); // 0 + 1 + 2 + 3
-        QCOMPARE(legendText(7, 1), u"11"_s); // the present
+        QCOMPARE(legendText(0, 1), u"11"_s); // the present, and the deepest first
+        QCOMPARE(legendText(7), u"queue-04"_s);
         QCOMPARE(view()->plot().axis.largest, 12);
         m_pane->setKeys({{u"queue-03"_s, QString()}});
         QTRY_COMPARE(m_pane->shownKeys().size(), 1);
@@ -237,7 +238,7 @@ private Q_SLOTS:
         QVERIFY2(readout().contains(u"<b>00</b>: 3 to 40"_s), qPrintable(readout()));
         QVERIFY2(readout().contains(u"<b>01</b>: 1"_s), qPrintable(readout()));
         QVERIFY2(readout().contains(u"7 arrived, 2 redriven"_s), qPrintable(readout()));
-        QCOMPARE(legendText(0, 1), u"3–40"_s);
+        QCOMPARE(legendText(1, 1), u"3–40"_s);
         m_pane->setMarks({{m_now - 448 * second, u"Run <i>x</i>"_s}});
         point(m_now - 448 * second);
         QTRY_VERIFY2(readout().contains(u"Run <i>x</i>"_s), qPrintable(readout()));
@@ -276,20 +277,20 @@ private Q_SLOTS:
         make(3);
         give();
         legend()->setFocus();
-        legend()->setCurrentItem(legend()->topLevelItem(2));
+        legend()->setCurrentItem(legend()->topLevelItem(0));
         QTest::keyClick(legend(), Qt::Key_Space);
-        QCOMPARE(legend()->topLevelItem(2)->checkState(0), Qt::Unchecked);
+        QCOMPARE(legend()->topLevelItem(0)->checkState(0), Qt::Unchecked);
         find<QAction>("depthStacked")->trigger();
         point(m_now - 5 * minute);
         QTRY_VERIFY2(readout().contains(u"Total: 1"_s) && !readout().contains(u"queue-02"_s), qPrintable(readout()));
         // Also when it is read anew.
         find<QAction>("depthWindow60")->trigger();
         QTRY_COMPARE(m_made->asked.back().from, m_now - 2 * hour);
-        QCOMPARE(legend()->topLevelItem(2)->checkState(0), Qt::Unchecked);
+        QCOMPARE(legend()->topLevelItem(0)->checkState(0), Qt::Unchecked);
         for (int row = 0; row < 3; ++row)
             legend()->topLevelItem(row)->setCheckState(0, Qt::Unchecked);
         QVERIFY(!m_pane->grab().isNull()); // nothing is left to draw
-        legend()->topLevelItem(2)->setCheckState(0, Qt::Checked);
+        legend()->topLevelItem(0)->setCheckState(0, Qt::Checked);
         QTRY_COMPARE(view()->plot().axis.largest, 4);
     }
 
@@ -340,6 +341,8 @@ private Q_SLOTS:
         const auto labels = view()->layer().markLabels();
         QCOMPARE(labels[0].text, u"second"_s);
         QVERIFY(!labels[0].rect.intersects(labels[1].rect));
+        for (const auto &label : labels)
+            QVERIFY(label.rect.top() >= 0 && label.rect.bottom() < view()->plot().area.top());
     }
 
     void thresholdLabelsStandClearOfTheCurves()
