@@ -5,6 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 
 #include <QAccessible>
 #include <QAction>
@@ -46,6 +47,7 @@ Banner::Banner(QWidget *parent)
     , m_close(new QToolButton(this))
 {
     m_text->setObjectName("bannerText"_L1);
+    style::setFont(m_text, style::Text::PaneTitle);
     m_next->setObjectName("bannerNext"_L1);
     m_action->setObjectName("bannerAction"_L1);
     m_other->setObjectName("bannerOther"_L1);
@@ -59,14 +61,14 @@ Banner::Banner(QWidget *parent)
     connect(m_close, &QToolButton::clicked, this, &Banner::dismiss);
 
     auto *words = new QVBoxLayout;
-    words->setSpacing(4);
+    words->setSpacing(style::smallGap);
     words->addWidget(m_text);
     words->addWidget(m_next);
     words->addWidget(m_action, 0, Qt::AlignLeft); // below one another: panes are narrow
     words->addWidget(m_other, 0, Qt::AlignLeft);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(stripe + 12, 8, 8, 8);
-    row->setSpacing(8);
+    row->setContentsMargins(style::largeGap, style::gap, style::gap, style::gap);
+    row->setSpacing(style::gap);
     row->addLayout(words, 1);
     row->addWidget(m_close, 0, Qt::AlignTop);
     setAutoFillBackground(true);
@@ -140,11 +142,6 @@ void Banner::applyColours()
     own.setColor(QPalette::ButtonText, pair.text);
     own.setColor(QPalette::Button, pair.background);
     setPalette(own);
-    auto bold = font();
-    bold.setBold(false);
-    m_next->setFont(bold);
-    bold.setWeight(QFont::DemiBold);
-    m_text->setFont(bold);
 }
 
 } // namespace dlo

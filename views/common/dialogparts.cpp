@@ -3,6 +3,7 @@
 
 #include "views/common/dialogparts.h"
 
+#include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/common/banner.h"
 
@@ -86,8 +87,8 @@ QVBoxLayout *innerColumn(QWidget *part, int spacing)
 QVBoxLayout *dialogColumn(QDialog *dialog)
 {
     auto *column = new QVBoxLayout(dialog);
-    column->setContentsMargins(16, 16, 16, 16);
-    column->setSpacing(8);
+    column->setContentsMargins(style::dialogMargins);
+    column->setSpacing(style::gap);
     return column;
 }
 

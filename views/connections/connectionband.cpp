@@ -7,6 +7,7 @@
 #include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/common/dialogparts.h"
@@ -82,16 +83,14 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
     m_alerts->setToolTip(tr("Show the alerts that are firing"));
     setFiringAlerts(0);
     connect(m_alerts, &QToolButton::clicked, this, &ConnectionBand::alertsRequested);
-    QFont bold;
-    bold.setBold(true);
     for (QWidget *widget : std::initializer_list<QWidget *>{m_environment, m_text, m_status, m_alerts})
-        widget->setFont(bold);
+        style::setFont(widget, style::Text::PaneTitle);
     m_tick.setInterval(250); // often enough that the countdown skips no second
     connect(&m_tick, &QTimer::timeout, this, &ConnectionBand::reflectStatus);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &ConnectionBand::reflect);
 
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 3, 6, 3);
+    row->setContentsMargins(style::barMargins);
     row->addStrut(m_alerts->sizeHint().height()); // so that the panes stay in place when a button appears
     row->addWidget(m_environment);
     row->addWidget(m_text, 1);
@@ -99,7 +98,7 @@ ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
     row->addWidget(m_alerts);
     row->addWidget(m_unlock);
     row->addWidget(m_lock);
-    row->addSpacing(8);
+    row->addSpacing(style::gap);
     row->addWidget(m_readAt);
     reflect();
 }
@@ -122,7 +121,7 @@ void ConnectionBand::addIndicator(QWidget *indicator)
 {
     auto *row = qobject_cast<QBoxLayout *>(layout());
     row->insertWidget(row->indexOf(m_alerts), indicator);
-    indicator->setFont(m_alerts->font());
+    style::setFont(indicator, style::Text::PaneTitle);
     setTabOrder(m_text, indicator);
 }
 

@@ -8,6 +8,7 @@
 #include "session/workspace.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/connections/connectionform.h"
 #include "views/connections/proxyform.h"
@@ -69,7 +70,7 @@ QString abilityName(Ability ability)
     return {};
 }
 
-//! Scrolls up and down only, as long as the screen is as wide as what is in it.
+//! Makes its dialog as tall as the form, and scrolls only if the screen is too small for that.
 class FormScroll final : public QScrollArea
 {
 public:
@@ -86,11 +87,26 @@ public:
         return hint;
     }
 
+    //! Never shrinks the dialog, so that its buttons do not move back and forth.
+    void growDialog()
+    {
+        QWidget *dialog = window();
+        dialog->layout()->activate();
+        const int form
+            = widget()->hasHeightForWidth() ? widget()->heightForWidth(width()) : widget()->sizeHint().height();
+        constexpr int frame = 48; // title bar and borders
+        const int wanted = qMin(dialog->height() - height() + form, screen()->availableSize().height() - frame);
+        if (wanted > dialog->height())
+            dialog->resize(dialog->width(), wanted);
+    }
+
 protected:
     bool eventFilter(QObject *object, QEvent *event) override
     {
-        if (event->type() == QEvent::LayoutRequest)
-            updateGeometry(); // a row more or less
+        if (event->type() == QEvent::LayoutRequest && object == widget()) { // a row more or less
+            updateGeometry();
+            growDialog();
+        }
         return QScrollArea::eventFilter(object, event); // which filters the widget's events anyway
     }
 };
@@ -110,29 +126,43 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     setWindowTitle(profile.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
     m_result->setAccessibleDescription(tr("Test result"));
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may contain a command
+    m_result->setContentsMargins(style::paneMargins);
+    m_result->setAutoFillBackground(true);
     m_result->hide();
-    build();
     m_form->setProfile(profile);
     connect(m_form, &ConnectionForm::changed, this, [this] {
         m_banner->dismiss(); // what was wrong was the attempt to save what stood there before
+        if (m_outcome == colours::State::Success) // these settings have not been tested
+            showOutcome(colours::State::Info, m_result->fullText());
         reflect();
     });
     connect(m_form, &ConnectionForm::imported, this, &ConnectionDialog::showImport);
-    reflect();
+    build();
 }
 
 void ConnectionDialog::showImport(const std::expected<QStringList, QString> &notes)
 {
     if (!notes)
         return m_banner->show(Banner::Kind::Error, {tr("Nothing was imported."), notes.error()});
-    m_result->setText((QStringList(tr("The settings were imported.")) + *notes).join(u'\n'));
+    showOutcome(colours::State::Info, (QStringList(tr("The settings were imported.")) + *notes).join(u'\n'));
+}
+
+void ConnectionDialog::showOutcome(colours::State state, const QString &text)
+{
+    m_outcome = state;
+    const colours::Pair pair = colours::state(state, palette());
+    QPalette coloured = palette();
+    coloured.setColor(QPalette::Window, pair.background);
+    coloured.setColor(QPalette::WindowText, pair.text);
+    m_result->setPalette(coloured);
+    m_result->setText(text);
     m_result->show();
 }
 
 void ConnectionDialog::build()
 {
     auto *content = new QWidget(this);
-    auto *inside = new QVBoxLayout(content);
+    auto *inside = innerColumn(content, style::gap);
     inside->addWidget(m_form, 1);
     inside->addWidget(m_result);
     // A small screen at 200 % has less height than the form wants.
@@ -158,15 +188,16 @@ void ConnectionDialog::build()
     connect(m_save, &QPushButton::clicked, this, &ConnectionDialog::save);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
 
-    auto *column = new QVBoxLayout(this);
+    auto *column = dialogColumn(this);
     column->addWidget(m_banner);
     column->addWidget(scroll, 1);
     column->addWidget(m_problem);
     column->addWidget(buttons);
     const int wanted = content->minimumSizeHint().width() + style()->pixelMetric(QStyle::PM_ScrollBarExtent);
     const QMargins margins = column->contentsMargins();
-    constexpr int frame = 48; // title bar and borders
-    resize(qMax(580, wanted + margins.left() + margins.right()), qMin(700, screen()->availableSize().height() - frame));
+    reflect();
+    resize(qMax(580, wanted + margins.left() + margins.right()), minimumSizeHint().height());
+    scroll->growDialog();
     m_form->setFocus();
 }
 
@@ -185,8 +216,7 @@ void ConnectionDialog::reflect()
 void ConnectionDialog::test()
 {
     m_testing = true;
-    m_result->setText(tr("Connecting…"));
-    m_result->show();
+    showOutcome(colours::State::Info, tr("Connecting…"));
     m_save->setFocus(); // disabling Test would pass the focus, and with it Enter, to Cancel
     reflect();
     const ConnectionProfile profile = m_form->profile();
@@ -202,10 +232,10 @@ void ConnectionDialog::showResult(const Result<BrokerInfo> &result)
 {
     m_testing = false;
     if (result) {
-        m_result->setText(findings(*result));
+        showOutcome(result->outage() ? colours::State::Warning : colours::State::Success, findings(*result));
     } else {
         const sentences::Message message = sentences::ofError(result.error());
-        m_result->setText(message.next.isEmpty() ? message.what : message.what + u'\n' + message.next);
+        showOutcome(colours::State::Error, message.next.isEmpty() ? message.what : message.what + u'\n' + message.next);
     }
     reflect();
 }

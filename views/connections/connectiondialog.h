@@ -7,6 +7,7 @@
 #include "core/result.h"
 #include "session/connectionprofile.h"
 #include "brokers/capabilities.h"
+#include "views/common/colours.h"
 
 #include <QDialog>
 
@@ -41,6 +42,7 @@ private:
     void test();
     void showResult(const Result<BrokerInfo> &result);
     void showImport(const std::expected<QStringList, QString> &notes);
+    void showOutcome(colours::State state, const QString &text);
     void save();
     void saveProxyPassword(const QString &profileId, bool hadLogin);
 
@@ -51,6 +53,7 @@ private:
     PlainLabel *m_problem;
     QPushButton *m_test = nullptr;
     QPushButton *m_save = nullptr;
+    colours::State m_outcome = colours::State::Info;
     bool m_testing = false;
 };
 

@@ -7,6 +7,7 @@
 #include "views/common/badge.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
 #include "views/letter/sentbefore.h"
@@ -16,11 +17,11 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
+#include <QTextLayout>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 #include <chrono>
-#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -36,6 +37,19 @@ QString firstWords(const QString &error)
     return visible(line.size() > foldedLength ? line.left(foldedLength).trimmed() + u'…' : line);
 }
 
+//! \a text, elided so that it wraps to at most two lines in \a label.
+QString inTwoLines(const QString &text, const QLabel &label)
+{
+    const int width = label.contentsRect().width();
+    QTextLayout layout(text, label.font());
+    layout.beginLayout();
+    QTextLine first = layout.createLine();
+    first.setLineWidth(width);
+    layout.endLayout();
+    const qsizetype kept = first.naturalTextWidth() <= width ? first.textLength() : 0; // a label cannot break a word
+    return text.left(kept) + label.fontMetrics().elidedText(text.mid(kept), Qt::ElideRight, width);
+}
+
 //! A name cut to \a longest characters (the Details tab has all of it), and isolated so that a right-to-left script
 //! cannot reorder its neighbours.
 QString shortName(const QString &name, qsizetype longest = 40)
@@ -46,6 +60,7 @@ QString shortName(const QString &name, qsizetype longest = 40)
 
 LetterHeading::LetterHeading(QWidget *parent)
     : QWidget(parent)
+    , m_top(new QWidget(this))
     , m_error(wrappedLabel("letterError", this))
     , m_whole(new QPlainTextEdit(this))
     , m_more(new QToolButton(this))
@@ -54,6 +69,12 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_sentBefore(new SentBefore(this))
 {
     m_error->setAccessibleDescription(tr("Error message"));
+    style::setFont(m_error, style::Text::Headline);
+    m_facts->setWordWrap(false);
+    for (PlainLabel *label : {m_error, m_facts}) {
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        label->installEventFilter(this);
+    }
     m_whole->setObjectName("letterErrorWhole"_L1);
     m_whole->setAccessibleName(tr("Full error text"));
     m_whole->setReadOnly(true);
@@ -67,17 +88,20 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_siblings->setContentsMargins(6, 0, 6, 0);
 
     auto *top = new QHBoxLayout;
-    top->setSpacing(8);
+    top->setSpacing(style::gap);
     top->addWidget(m_error, 1);
     top->addWidget(m_more, 0, Qt::AlignTop);
     auto *facts = new QHBoxLayout;
-    facts->setSpacing(4);
+    facts->setSpacing(style::smallGap);
     facts->addWidget(m_facts, 1);
     facts->addWidget(m_siblings, 0, Qt::AlignTop);
-    auto *column = innerColumn(this, 2);
-    column->addLayout(top);
+    auto *lines = innerColumn(m_top, 0);
+    lines->addLayout(top);
+    lines->addLayout(facts);
+    lines->addStretch(1);
+    auto *column = innerColumn(this, 0);
+    column->addWidget(m_top);
     column->addWidget(m_whole);
-    column->addLayout(facts);
     column->addWidget(m_sentBefore);
 
     connect(m_more, &QToolButton::toggled, this, [this](bool open) { fold(!open); });
@@ -96,9 +120,7 @@ void LetterHeading::showLetter(const DeadLetter &letter)
     m_errorText = error;
     m_failedAt = letter.failureTime();
     m_retries = letter.retries;
-    m_error->setText(error.isEmpty() ? tr("No error reported") : firstWords(error));
-    static const QRegularExpression longWord(uR"(\S{36})"_s); // a label cannot wrap it
-    m_more->setVisible(firstWords(error) != error || error.contains(longWord));
+    updateTitle();
     if (!same) {
         m_whole->setPlainText(visibleLines(error.left(PlainLabel::maxShown)));
         m_more->setChecked(false);
@@ -138,6 +160,17 @@ void LetterHeading::fold(bool folded)
     m_more->setToolTip(folded ? tr("Show the full error text") : tr("Collapse the error text"));
 }
 
+void LetterHeading::updateTitle()
+{
+    const QString title = m_errorText.isEmpty() ? tr("No error reported") : firstWords(m_errorText);
+    const QString shown = isVisible() ? inTwoLines(title, *m_error) : title;
+    m_error->setText(shown);
+    m_error->setAccessibleName(shown == title ? QString() : title);
+    const bool wraps = m_error->fontMetrics().horizontalAdvance(shown) > m_error->contentsRect().width();
+    m_error->setFixedHeight((wraps ? 2 : 1) * m_error->fontMetrics().lineSpacing() + style::smallGap);
+    m_more->setVisible(!m_errorText.isEmpty() && (shown != m_errorText || m_more->isChecked()));
+}
+
 void LetterHeading::updateFacts()
 {
     QStringList facts{m_failedAt ? sentences::ago(*m_failedAt, QDateTime::currentMSecsSinceEpoch())
@@ -147,17 +180,36 @@ void LetterHeading::updateFacts()
     else if (m_retries)
         facts << (*m_retries == 0 ? tr("no retries") : tr("%Ln retry(s)", nullptr, *m_retries));
     facts << m_address;
-    m_facts->setText(facts.join(u" · "_s));
-    m_facts->setToolTip(m_failedAt ? tr("Failed at %1").arg(sentences::localTime(*m_failedAt)) : QString());
+    const QString all = facts.join(u" · "_s);
+    const QString shown
+        = isVisible() ? m_facts->fontMetrics().elidedText(all, Qt::ElideRight, m_facts->contentsRect().width()) : all;
+    const QString time = m_failedAt ? tr("Failed at %1").arg(sentences::localTime(*m_failedAt)) : QString();
+    m_facts->setText(shown);
+    m_facts->setAccessibleName(shown == all ? QString() : all);
+    m_facts->setToolTip(shown == all ? time : PlainLabel::literalToolTip(QString(all + u'\n' + time).trimmed()));
 }
 
 void LetterHeading::applyStyle()
 {
-    auto big = font();
-    big.setPointSizeF(big.pointSizeF() * 1.15);
-    big.setWeight(QFont::DemiBold);
-    m_error->setFont(big);
+    const QFontMetrics title(style::font(style::Text::Headline, font()));
+    m_top->setFixedHeight(2 * title.lineSpacing() + style::smallGap + fontMetrics().lineSpacing());
     setTextColour(m_facts, colours::muted(palette()));
+}
+
+bool LetterHeading::eventFilter(QObject *watched, QEvent *event)
+{
+    // Later, because the text decides about the layout that is being applied.
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+        QMetaObject::invokeMethod(this, watched == m_error ? &LetterHeading::updateTitle : &LetterHeading::updateFacts,
+                                  Qt::QueuedConnection);
+    return QWidget::eventFilter(watched, event);
+}
+
+void LetterHeading::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    updateTitle(); // the widths are known only now
+    updateFacts();
 }
 
 void LetterHeading::changeEvent(QEvent *event)

@@ -17,7 +17,8 @@ class Badge;
 class PlainLabel;
 class SentBefore;
 
-//! The top of the message pane: the error, then one line that says when and where the message failed.
+//! The top of the message pane: the error, then one line that says when and where the message failed. Together
+//! they have the same height for every message, so that the tabs below stay in place.
 class LetterHeading : public QWidget
 {
     Q_OBJECT
@@ -30,9 +31,12 @@ public:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void fold(bool folded);
+    void updateTitle();
     void updateFacts();
     void applyStyle();
 
@@ -41,6 +45,7 @@ private:
     std::optional<EpochMs> m_failedAt;
     std::optional<int> m_retries;
     bool m_countsReceives = false;
+    QWidget *m_top;
     PlainLabel *m_error;
     QPlainTextEdit *m_whole;
     QToolButton *m_more;

@@ -10,6 +10,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         depthcontroller.h
         editcommands.cpp
         editcommands.h
+        flatscrollbar.cpp
+        flatscrollbar.h
         journalnotice.cpp
         journalnotice.h
         keepasidedialog.cpp
@@ -20,6 +22,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         mainwindow.h
         menus.cpp
         menus.h
+        noticeoverlay.cpp
+        noticeoverlay.h
         panenavigator.cpp
         panenavigator.h
         preferences.cpp

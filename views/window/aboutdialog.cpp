@@ -4,6 +4,7 @@
 #include "views/window/aboutdialog.h"
 
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 
 #include <QCoreApplication>
 #include <QDialog>
@@ -37,10 +38,7 @@ void openAboutDialog(QWidget *window)
                            .pixmap(QSize(64, 64), dialog->devicePixelRatio()));
     const QString version = QCoreApplication::applicationVersion();
     auto *title = new PlainLabel(u"Dead Letter Office "_s + version, PlainLabel::Fit::Wrap, dialog);
-    QFont font = title->font();
-    font.setPointSizeF(font.pointSizeF() * 1.4);
-    font.setBold(true);
-    title->setFont(font);
+    style::setFont(title, style::Text::Headline);
     auto *words = new PlainLabel(
         AboutDialog::tr(
             "Inspect, repair and redrive messages in dead-letter queues.\n\nCopyright: the Dead Letter Office authors. "

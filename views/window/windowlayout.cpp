@@ -6,6 +6,7 @@
 #include "views/common/icons.h"
 #include "views/common/widgetstate.h"
 #include "views/common/windowactions.h"
+#include "views/window/noticeoverlay.h"
 
 #include <QDockWidget>
 #include <QEvent>
@@ -51,7 +52,6 @@ WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
     : QObject(&window)
     , m_window(window)
     , m_settings(settings)
-    , m_column(new QVBoxLayout(new QWidget(&window)))
     , m_centre(new QStackedWidget(&window))
     , m_tabs(new QTabWidget(&window))
 {
@@ -59,10 +59,13 @@ WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setAccessibleName(tr("Messages and consumer groups"));
     m_centre->addWidget(m_tabs);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(0);
-    m_column->addWidget(m_centre, 1);
-    window.setCentralWidget(m_column->parentWidget());
+    auto *column = new QVBoxLayout(new QWidget(&window));
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_centre, 1);
+    m_notices = new NoticeOverlay(*column, *m_centre);
+    connect(this, &WindowLayout::changed, m_notices, &NoticeOverlay::placeSoon);
+    window.setCentralWidget(column->parentWidget());
     // A compositor may disconnect a program whose maximised window is larger than the screen, as its panes can make it.
     if (QGuiApplication::platformName().startsWith("wayland"_L1))
         window.setMinimumSize(minimumWaylandSize);
@@ -141,7 +144,7 @@ void WindowLayout::setStartPage(QWidget *page)
 
 void WindowLayout::addNotice(QWidget *notice)
 {
-    m_column->insertWidget(m_column->indexOf(m_centre), notice);
+    m_notices->add(notice);
 }
 
 void WindowLayout::setAlertCount(int firing)
@@ -270,7 +273,7 @@ void WindowLayout::sizeDocks()
                          {std::min(width * 22 / 100, 400), std::min(width * 22 / 100, 400), width * 365 / 1000},
                          Qt::Horizontal);
     m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Depth]},
-                         {height * 40 / 100, height * 45 / 100, height * 34 / 100}, Qt::Vertical);
+                         {height * 45 / 100, height * 40 / 100, height * 34 / 100}, Qt::Vertical);
 }
 
 void WindowLayout::restore()

@@ -16,9 +16,10 @@ class QMainWindow;
 class QSettings;
 class QStackedWidget;
 class QTabWidget;
-class QVBoxLayout;
 
 namespace dlo {
+
+class NoticeOverlay;
 
 //! In the order of their shortcuts, from 1. Messages and ConsumerGroups are tabs in the centre; the others are docks.
 enum class Pane : std::uint8_t
@@ -44,7 +45,7 @@ public:
 
     void setPane(Pane pane, QWidget *content);
     void setStartPage(QWidget *page);
-    void addNotice(QWidget *notice); //!< above the centre, below those added earlier
+    void addNotice(QWidget *notice); //!< see NoticeOverlay
     [[nodiscard]] QWidget *content(Pane pane) const { return m_contents.value(pane); } //!< null: not set
     [[nodiscard]] static QString title(Pane pane);
     [[nodiscard]] static QIcon icon(Pane pane);
@@ -85,9 +86,9 @@ private:
 
     QMainWindow &m_window;
     QSettings &m_settings;
-    QVBoxLayout *m_column;
     QStackedWidget *m_centre;
     QTabWidget *m_tabs;
+    NoticeOverlay *m_notices = nullptr;
     QMap<Pane, QDockWidget *> m_docks;
     QMap<Pane, QWidget *> m_contents;
     //! The arrangement of the docks while the start page hides it or the window cannot take it yet. Empty: the default.

@@ -13,7 +13,7 @@ struct Error;
 class RunsController;
 class Session;
 
-/*! The banner above the panes: what did not work of connecting, and once for each connection what an earlier time left
+/*! A notice of the window: what did not work of connecting, and once for each connection what an earlier time left
    unfinished: actions of unknown outcome, runs that were interrupted. objectName "windowNotice". */
 class WindowNotice final : public Banner
 {

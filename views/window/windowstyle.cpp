@@ -7,6 +7,7 @@
 #include "views/common/icons.h"
 #include "views/common/style.h"
 #include "views/common/theme.h"
+#include "views/window/flatscrollbar.h"
 
 #include <QAbstractButton>
 #include <QDialogButtonBox>
@@ -38,6 +39,16 @@ bool isPrimary(const QWidget &button)
 bool isDockButton(const QWidget *widget)
 {
     return qobject_cast<const QAbstractButton *>(widget) && qobject_cast<QDockWidget *>(widget->parentWidget());
+}
+
+//! That of the content which \a scrollBar scrolls.
+QBrush backgroundBehind(const QWidget *scrollBar, const QPalette &palette)
+{
+    for (const QWidget *at = scrollBar; at; at = at->parentWidget()) {
+        if (const auto *area = qobject_cast<const QAbstractScrollArea *>(at))
+            return palette.brush(area->viewport()->backgroundRole());
+    }
+    return palette.window();
 }
 
 void paintPrimaryButton(const QStyleOptionButton &button, QPainter &painter)
@@ -78,6 +89,15 @@ void paintFlatTab(const QStyleOptionTab &tab, QPainter &painter)
         paintUnderline(painter, tab.rect, 3, tab.palette.color(QPalette::Active, QPalette::Highlight));
     else
         paintUnderline(painter, tab.rect, tab.state & QStyle::State_MouseOver ? 3 : 1, colours::divider(tab.palette));
+}
+
+void paintSeparator(const QStyleOption &option, QPainter &painter)
+{
+    const QRect &rect = option.rect;
+    painter.fillRect(rect.width() > rect.height() ? QRect(rect.left(), rect.center().y(), rect.width(), 1)
+                                                  : QRect(rect.center().x(), rect.top(), 1, rect.height()),
+                     option.state & QStyle::State_MouseOver ? option.palette.color(QPalette::Highlight)
+                                                            : colours::divider(option.palette));
 }
 
 void paintDockTitle(const QStyleOptionDockWidget &dock, QRect rect, QPainter &painter)
@@ -153,8 +173,9 @@ int WindowStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, con
     case PM_MenuHMargin:
         return 1; // keeps the highlight off the border
     case PM_LayoutHorizontalSpacing:
-    case PM_LayoutVerticalSpacing:
         return style::gap;
+    case PM_ScrollBarExtent:
+        return flatscrollbar::extent;
     case PM_TabBarTabShiftVertical:
         return 0;
     default:
@@ -173,6 +194,46 @@ QSize WindowStyle::sizeFromContents(ContentsType type, const QStyleOption *optio
     return result;
 }
 
+QRect WindowStyle::subElementRect(SubElement element, const QStyleOption *option, const QWidget *widget) const
+{
+    const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option);
+    if (!header || (element != SE_HeaderArrow && element != SE_HeaderLabel))
+        return QProxyStyle::subElementRect(element, option, widget);
+    const QRect &section = option->rect;
+    const int padding = pixelMetric(PM_HeaderMargin, option, widget);
+    const QRect arrow(section.right() - style::gap - style::smallGap, section.center().y() - style::smallGap,
+                      style::gap, style::gap);
+    QRect label = section.adjusted(padding, 0, -padding, 0);
+    if (header->sortIndicator != QStyleOptionHeader::None)
+        label.setRight(arrow.left() - 2);
+    return visualRect(option->direction, section, element == SE_HeaderArrow ? arrow : label);
+}
+
+//! The base style would place the label and the arrow without asking subElementRect().
+void WindowStyle::drawHeader(const QStyleOptionHeaderV2 &header, QPainter *painter, const QWidget *widget) const
+{
+    paintFlatHeader(header, *painter);
+    QStyleOptionHeaderV2 part = header;
+    part.palette.setColor(QPalette::ButtonText, colours::muted(header.palette));
+    painter->save();
+    painter->setClipRect(header.rect, Qt::IntersectClip);
+    part.rect = subElementRect(SE_HeaderLabel, &header, widget);
+    QProxyStyle::drawControl(CE_HeaderLabel, &part, painter, widget);
+    if (header.sortIndicator != QStyleOptionHeader::None) {
+        part.rect = subElementRect(SE_HeaderArrow, &header, widget);
+        QProxyStyle::drawPrimitive(PE_IndicatorHeaderArrow, &part, painter, widget);
+    }
+    painter->restore();
+}
+
+QRect WindowStyle::subControlRect(ComplexControl control, const QStyleOptionComplex *option, SubControl part,
+                                  const QWidget *widget) const
+{
+    if (const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option); bar && control == CC_ScrollBar)
+        return flatscrollbar::partRect(*bar, part);
+    return QProxyStyle::subControlRect(control, option, part, widget);
+}
+
 void WindowStyle::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
                               const QWidget *widget) const
 {
@@ -182,15 +243,11 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
             button && widget && widget->isEnabled() && isPrimary(*widget))
             return paintPrimaryButton(*button, *painter);
         break;
-    case CE_HeaderSection:
     case CE_HeaderEmptyArea:
         return paintFlatHeader(*option, *painter);
-    case CE_HeaderLabel:
-        if (const auto *header = qstyleoption_cast<const QStyleOptionHeaderV2 *>(option)) {
-            QStyleOptionHeaderV2 muted = *header;
-            muted.palette.setColor(QPalette::ButtonText, colours::muted(option->palette));
-            return QProxyStyle::drawControl(element, &muted, painter, widget);
-        }
+    case CE_Header:
+        if (const auto *header = qstyleoption_cast<const QStyleOptionHeaderV2 *>(option))
+            return drawHeader(*header, painter, widget);
         break;
     case CE_TabBarTabShape:
         if (const auto *tab = qstyleoption_cast<const QStyleOptionTab *>(option);
@@ -239,6 +296,14 @@ void WindowStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *op
             base && base->shape == QTabBar::RoundedNorth)
             return paintUnderline(*painter, option->rect, 1, colours::divider(option->palette));
         break;
+    case PE_FrameTabWidget: // the line under the tabs
+        if (const auto *tabs = qstyleoption_cast<const QStyleOptionTabWidgetFrame *>(option);
+            tabs && tabs->shape == QTabBar::RoundedNorth)
+            return paintUnderline(*painter, QRect(option->rect.topLeft(), QSize(option->rect.width(), 2)), 1,
+                                  colours::divider(option->palette));
+        break;
+    case PE_IndicatorDockWidgetResizeHandle:
+        return paintSeparator(*option, *painter);
     case PE_PanelMenu:
         if (!colours::isDark(option->palette))
             break;
@@ -253,6 +318,8 @@ void WindowStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *op
 void WindowStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex *option, QPainter *painter,
                                      const QWidget *widget) const
 {
+    if (const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option); bar && control == CC_ScrollBar)
+        return flatscrollbar::paint(*bar, backgroundBehind(widget, bar->palette), *painter);
     if (control == CC_ToolButton && isDockButton(widget)) {
         const auto *dock = static_cast<const QDockWidget *>(widget->parentWidget());
         if (widget->hasFocus()) {

@@ -5,6 +5,8 @@
 
 #include <QProxyStyle>
 
+class QStyleOptionHeaderV2;
+
 namespace dlo {
 
 /*! The platform's style with the rows, padding and titles of style.h, flat headers and tabs, and edges that show in a
@@ -27,11 +29,17 @@ public:
     int pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override;
     QSize sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size,
                            const QWidget *widget) const override;
+    QRect subElementRect(SubElement element, const QStyleOption *option, const QWidget *widget) const override;
+    QRect subControlRect(ComplexControl control, const QStyleOptionComplex *option, SubControl part,
+                         const QWidget *widget) const override;
     using QProxyStyle::polish;
     void polish(QWidget *widget) override;
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void drawHeader(const QStyleOptionHeaderV2 &header, QPainter *painter, const QWidget *widget) const;
 };
 
 } // namespace dlo

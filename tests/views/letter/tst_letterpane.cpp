@@ -79,7 +79,7 @@ void TestLetterPane::emptyStatesSaySo()
 
 void TestLetterPane::aLongWordCanBeReadInFull()
 {
-    m_letters[1].error = QString(64, u'f');
+    m_letters[1].error = QString(64, u'm');
     open();
     show(2);
     QVERIFY(!find<QWidget>(u"letterErrorMore"_s)->isHidden());

@@ -20,6 +20,8 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QSpinBox>
 
@@ -59,6 +61,7 @@ class TestConnectionDialog : public QObject
     {
         return test::await(m_fixture->workspace.secrets().read(ProxyPasswords::keychainEntry(id)));
     }
+    QColor resultColour() { return part<QLabel>("connectionTestResult")->palette().color(QPalette::Window); }
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
@@ -184,6 +187,9 @@ private Q_SLOTS:
         part<QPushButton>("connectionTest")->click();
         QTRY_VERIFY2(label("connectionTestResult").contains(u"Connected to"_s),
                      qPrintable(label("connectionTestResult")));
+        QCOMPARE(resultColour(), colours::state(colours::State::Success, {}).background);
+        part<QLineEdit>("connectionName")->setText(u"changed since the test"_s);
+        QCOMPARE(resultColour(), colours::state(colours::State::Info, {}).background);
         const int tested = proxy.passed;
         QCOMPARE_GT(tested, 0);
 
@@ -295,6 +301,19 @@ private Q_SLOTS:
         QTRY_VERIFY(part<QPushButton>("connectionTest")->isEnabled());
         QVERIFY(!label("connectionTestResult").isEmpty());
         QVERIFY(!label("connectionTestResult").contains(u"Connected to"_s));
+        QCOMPARE(resultColour(), colours::state(colours::State::Error, {}).background);
+    }
+
+    void fitsTheFormOfEachBroker()
+    {
+        auto *kind = part<QComboBox>("connectionKind");
+        const auto *scroll = kind->window()->findChild<QScrollArea *>();
+        QCOMPARE_LT(kind->window()->height(), 600);
+        for (int row = 0; row < kind->count(); ++row) {
+            kind->setCurrentIndex(row);
+            QCoreApplication::sendPostedEvents();
+            QTRY_COMPARE(scroll->verticalScrollBar()->maximum(), 0);
+        }
     }
 
     void enterAfterATestSaves()
