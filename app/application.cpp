@@ -14,6 +14,7 @@
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
+#include "views/connections/lastplace.h"
 #include "views/tray/alerttray.h"
 #include "views/window/mainwindow.h"
 #include "watch/alertwatch.h"
@@ -167,6 +168,7 @@ void Application::openPractice()
     if (auto *session = m_workspace->session(practiceId)) {
         session->depth().setInterval(practicePace);
         m_workspace->setCurrent(session);
+        m_window->suggestFirstStep(practiceId);
     }
 }
 
@@ -203,8 +205,14 @@ void Application::startInTray()
     m_window->alertTray()->startHidden();
 }
 
-void Application::start()
+void Application::start(Opening opening)
 {
+    if (opening == Opening::LastPlace) {
+        LastPlace &place = m_window->lastPlace();
+        place.take();
+        // After the watched connections, because the window shows the one that was opened last.
+        connect(&m_alerts->connections(), &WatchStart::opened, &place, &LastPlace::reopen, Qt::SingleShotConnection);
+    }
     m_window->show();
     m_alerts->connections().begin();
 }

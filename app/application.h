@@ -61,8 +61,13 @@ public:
     [[nodiscard]] std::expected<void, QString> openSaved(const QString &name, const EnvironmentCredential &environment);
     //! Instead of showing the window: in the tray, where there is one; see AlertTray::startHidden().
     void startInTray();
+    enum class Opening : std::uint8_t
+    {
+        LastPlace, //!< the connection and queue of the last time
+        AsRequested //!< the command line has named what to show
+    };
     //! Shows the window, and opens the connections that alert rules watch.
-    void start();
+    void start(Opening opening);
     //! Prints "painted" when the window was painted first and "letters N" when a list of dead letters is complete.
     void announce();
 

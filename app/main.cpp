@@ -137,10 +137,11 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
     }
     if (wanted.mode == CommandLine::Mode::Practice)
         office.openPractice();
+    const bool isRequested = wanted.open || !wanted.target.isEmpty() || wanted.mode == CommandLine::Mode::Practice;
     if (wanted.tray)
         office.startInTray();
     else
-        office.start();
+        office.start(isRequested ? dlo::Application::Opening::AsRequested : dlo::Application::Opening::LastPlace);
     auto channel = std::make_unique<dlo::WindowChannel>(dataFolder);
     QObject::connect(channel.get(), &dlo::WindowChannel::received, &office.window(), &dlo::MainWindow::openLinkOrFile);
     if (!wanted.target.isEmpty())

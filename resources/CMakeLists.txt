@@ -10,6 +10,11 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/activity.svg
     icons/address.svg
     icons/alert.svg
+    icons/broker-ezgh.svg
+    icons/broker-kafka.svg
+    icons/broker-queen.svg
+    icons/broker-rabbitmq.svg
+    icons/broker-sqs.svg
     icons/clear.svg
     icons/columns.svg
     icons/connect.svg

@@ -18,6 +18,16 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+//! A queue is directly below its connection, or below "Other queues", whose key is empty.
+enum class TreeLevel : std::uint8_t
+{
+    Root,
+    Connection,
+    OtherQueues,
+    Queue,
+    Group
+};
+
 //! What a row shows.
 struct QueueTreeModel::Wanted
 {
@@ -31,6 +41,10 @@ struct QueueTreeModel::Wanted
     bool offline = false; //!< of a connection
     std::optional<QString> mark = std::nullopt; //!< of a marked queue: its default destination
     QueueNotes notes = {};
+    TreeLevel level = TreeLevel::Root;
+    QString broker = {}; //!< of a connection
+    bool isOther = false; //!< a queue that belongs below "Other queues"
+    int queues = 0; //!< below "Other queues"
 
     bool operator==(const Wanted &) const = default;
 };
@@ -39,20 +53,33 @@ struct QueueTreeModel::Node
 {
     Node *parent = nullptr;
     int row = 0;
-    int level = 0; //!< 0: the root, 1: connection, 2: queue, 3: group
     Wanted shown = {};
     std::vector<std::unique_ptr<Node>> children = {};
 
-    [[nodiscard]] const Node &at(int wantedLevel) const
+    [[nodiscard]] const Node &at(TreeLevel level) const
     {
         const Node *node = this;
-        while (node->level > wantedLevel)
+        while (node->shown.level > level)
             node = node->parent;
         return *node;
     }
 };
 
 namespace {
+
+QueueTreeModel::Kind kindAt(TreeLevel level)
+{
+    switch (level) {
+    case TreeLevel::OtherQueues:
+        return QueueTreeModel::Kind::OtherQueues;
+    case TreeLevel::Queue:
+        return QueueTreeModel::Kind::Queue;
+    case TreeLevel::Group:
+        return QueueTreeModel::Kind::Group;
+    default:
+        return QueueTreeModel::Kind::Connection;
+    }
+}
 
 QVariant number(const std::optional<qint64> &value)
 {
@@ -95,7 +122,11 @@ void QueueTreeModel::updateConnections()
 {
     std::vector<Wanted> wanted;
     for (const ConnectionProfile &profile : m_workspace.profiles().profiles()) {
-        Wanted row{.key = profile.id, .name = profile.name, .environment = int(profile.environment)};
+        Wanted row{.key = profile.id,
+                   .name = profile.name,
+                   .environment = int(profile.environment),
+                   .level = TreeLevel::Connection,
+                   .broker = profile.kind};
         const Session *session = m_open.contains(profile.id) ? m_workspace.session(profile.id) : nullptr;
         const Node *node = child(m_root.get(), profile.id);
         if (session != nullptr) {
@@ -145,15 +176,66 @@ void QueueTreeModel::updateSession(const QString &profileId)
         if (const Queue *queue = listed.value(row.key)) {
             row.mark = queue->marked ? std::optional(queue->defaultDestination) : std::nullopt;
             row.notes = QueueNotes(*queue, session->catalogue().groups());
+            row.isOther = !row.depth && row.notes.badge() != QueueNotes::Badge::Warning
+                && session->info().capabilities.deadLetterQueues && !queue->isDeadLetterQueue()
+                && !queue->isRoleUncertain;
         }
     }
-    sync(connection, queueRows);
+    syncQueues(connection, std::move(queueRows));
     for (const auto &queue : connection->children) {
+        if (queue->shown.level != TreeLevel::Queue)
+            continue;
         auto &names = groups[queue->shown.key];
         names.erase(QString());
         sync(queue.get(), countedRows(*session, names, *queue));
     }
     updateConnections();
+}
+
+void QueueTreeModel::syncQueues(Node *connection, std::vector<Wanted> rows)
+{
+    std::vector<Wanted> others;
+    if (!std::ranges::all_of(rows, &Wanted::isOther)) {
+        std::ranges::copy_if(rows, std::back_inserter(others), &Wanted::isOther);
+        std::erase_if(rows, [](const Wanted &row) { return row.isOther; });
+    }
+    if (!others.empty()) {
+        rows.push_back({.name = tr("Other queues"), .level = TreeLevel::OtherQueues, .queues = int(others.size())});
+        insertNew(connection, {rows.back()});
+    }
+    if (Node *folder = child(connection, {})) {
+        reparentRows(connection, folder, others);
+        reparentRows(folder, connection, rows);
+        sync(folder, others);
+    }
+    sync(connection, rows);
+}
+
+//! A queue that becomes a DLQ, or stops being one, keeps its indexes and so its selection.
+void QueueTreeModel::reparentRows(Node *from, Node *to, const std::vector<Wanted> &wanted)
+{
+    QSet<QString> keys;
+    for (const Wanted &row : wanted)
+        keys.insert(row.key);
+    auto &children = from->children;
+    for (int last = int(children.size()) - 1; last >= 0; --last) {
+        if (!keys.contains(children[size_t(last)]->shown.key))
+            continue;
+        int first = last;
+        while (first > 0 && keys.contains(children[size_t(first - 1)]->shown.key))
+            --first;
+        beginMoveRows(indexOf(from), first, last, indexOf(to), int(to->children.size()));
+        std::move(children.begin() + first, children.begin() + last + 1, std::back_inserter(to->children));
+        children.erase(children.begin() + first, children.begin() + last + 1);
+        for (Node *parent : {from, to}) {
+            for (int row = 0; const auto &node : parent->children) {
+                node->parent = parent;
+                node->row = row++;
+            }
+        }
+        endMoveRows();
+        last = first;
+    }
 }
 
 //! The rows \a names below \a parent, with their counts and in order.
@@ -166,10 +248,12 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
             shown.insert(node->shown.key, *node->shown.depth);
     }
     const DeadLetterCounts &counts = session.counts();
+    const bool areQueues = parent.shown.level == TreeLevel::Connection;
     std::vector<Wanted> rows;
     for (const QString &name : names) {
-        const auto [queue, group] = parent.level == 1 ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
+        const auto [queue, group] = areQueues ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
         Wanted row{name, name, counts.of(queue, group), counts.growth(queue, group)};
+        row.level = areQueues ? TreeLevel::Queue : TreeLevel::Group;
         // After a failed poll, the count comes from the queue list, which may be older than the row.
         const bool hasPollFailed = session.depth().error() && session.depth().series(queue, group) != nullptr;
         if ((!row.depth || hasPollFailed) && shown.contains(name)
@@ -235,7 +319,7 @@ void QueueTreeModel::insertNew(Node *parent, const std::vector<Wanted> &wanted)
     std::vector<std::unique_ptr<Node>> added;
     for (const Wanted &row : wanted) {
         if (!keys.contains(row.key))
-            added.push_back(std::make_unique<Node>(parent, first + int(added.size()), parent->level + 1, row));
+            added.push_back(std::make_unique<Node>(parent, first + int(added.size()), row));
     }
     if (added.empty())
         return;
@@ -282,7 +366,7 @@ QueueTreeModel::Node *QueueTreeModel::child(const Node *parent, const QString &n
 
 QModelIndex QueueTreeModel::indexOf(const Node *node) const
 {
-    return node->level == 0 ? QModelIndex() : createIndex(node->row, 0, node);
+    return node->shown.level == TreeLevel::Root ? QModelIndex() : createIndex(node->row, 0, node);
 }
 
 QueueTreeModel::Node *QueueTreeModel::nodeAt(const QModelIndex &index) const
@@ -293,10 +377,14 @@ QueueTreeModel::Node *QueueTreeModel::nodeAt(const QModelIndex &index) const
 QModelIndex QueueTreeModel::find(const QString &profileId, const QString &queue, const QString &group) const
 {
     const Node *node = child(m_root.get(), profileId);
-    for (const QString &name : {queue, group}) {
-        if (node != nullptr && !name.isEmpty())
-            node = child(node, name);
+    if (node != nullptr && !queue.isEmpty()) {
+        const Node *folder = child(node, {});
+        node = child(node, queue);
+        if (node == nullptr && folder != nullptr)
+            node = child(folder, queue);
     }
+    if (node != nullptr && !group.isEmpty())
+        node = child(node, group);
     return node != nullptr ? indexOf(node) : QModelIndex();
 }
 
@@ -327,8 +415,10 @@ QVariant QueueTreeModel::text(const Node &node, int column) const
     const Wanted &row = node.shown;
     if (column == Name)
         return row.name;
-    if (column == DeadLetters && !row.depth && row.notes.backlog())
-        return u"(%1)"_s.arg(QLocale().toString(*row.notes.backlog()));
+    if (row.level == TreeLevel::OtherQueues)
+        return column == DeadLetters ? QLocale().toString(row.queues) : tr("queue(s)", "follows a number", row.queues);
+    if (!row.depth && row.notes.backlog())
+        return column == DeadLetters ? QLocale().toString(*row.notes.backlog()) : tr("waiting", "follows a number");
     if (column == DeadLetters)
         return row.depth ? QLocale().toString(*row.depth) : u"–"_s;
     return row.growth ? (row.growth > 0 ? u"+"_s : QString()) + QLocale().toString(*row.growth) : QString();
@@ -339,6 +429,8 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const Node &node = *nodeAt(index);
+    const TreeLevel level = node.shown.level;
+    const Wanted &connection = node.at(TreeLevel::Connection).shown;
     switch (role) {
     case Qt::DisplayRole:
         return text(node, index.column());
@@ -346,31 +438,35 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
         return QVariant::fromValue<Qt::Alignment>((index.column() == Name ? Qt::AlignLeft : Qt::AlignRight)
                                                   | Qt::AlignVCenter);
     case KindRole:
-        return QVariant::fromValue(Kind(node.level - 1));
+        return QVariant::fromValue(kindAt(level));
     case ProfileIdRole:
-        return node.at(1).shown.key;
+        return connection.key;
     case QueueRole:
-        return node.level >= 2 ? node.at(2).shown.key : QVariant();
+        return level >= TreeLevel::Queue ? node.at(TreeLevel::Queue).shown.key : QVariant();
     case GroupRole:
-        return node.level >= 3 ? node.shown.key : QVariant();
+        return level == TreeLevel::Group ? node.shown.key : QVariant();
     case DepthRole:
         return number(node.shown.depth);
     case GrowthRole:
         return number(node.shown.growth);
     case EnvironmentRole:
-        return node.level == 1 ? QVariant(node.shown.environment) : QVariant();
+        return level == TreeLevel::Connection ? QVariant(node.shown.environment) : QVariant();
     case StateRole:
-        return node.level == 1 ? QVariant(node.shown.state) : QVariant();
+        return level == TreeLevel::Connection ? QVariant(node.shown.state) : QVariant();
     case OfflineRole:
-        return node.at(1).shown.offline;
+        return connection.offline;
     case StaleRole:
-        return node.shown.stale || (!node.shown.depth && node.shown.notes.backlog()) || node.at(1).shown.offline;
+        return node.shown.stale || (!node.shown.depth && node.shown.notes.backlog()) || connection.offline;
     case MarkRole:
         if (const auto &mark = node.shown.mark)
             return mark->isEmpty() ? tr("Marked as DLQ") : tr("Marked as DLQ, default destination: %1").arg(*mark);
         return {};
     case NotesRole:
         return node.shown.notes.text();
+    case BrokerRole:
+        return node.shown.broker;
+    case BacklogRole:
+        return node.shown.depth ? QVariant() : number(node.shown.notes.backlog());
     case BadgeRole:
         return int(node.shown.notes.badge());
     default:

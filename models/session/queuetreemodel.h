@@ -19,7 +19,8 @@ class Workspace;
 
 /*! Connections → queues → consumer groups. Updates in place: expanded nodes, selection and scroll position survive a
    refresh. Queues are sorted by dead letters (most first), then name; groups likewise. A row whose count becomes
-   unknown keeps its last count, and thereby its place. */
+   unknown keeps its last count, and thereby its place. Where a connection has DLQs, the queues that are not one are
+   below a last row, "Other queues", unless they have a warning. */
 class QueueTreeModel : public QAbstractItemModel
 {
     Q_OBJECT
@@ -46,12 +47,15 @@ public:
         MarkRole, //!< a sentence for a queue that the user marked as a DLQ, otherwise empty
         NotesRole, //!< QueueNotes::text()
         BadgeRole, //!< int(QueueNotes::Badge)
+        BrokerRole, //!< ConnectionProfile::kind, for connections
+        BacklogRole, //!< qint64 of a queue that is not a DLQ and shows its waiting messages instead, or invalid
     };
     enum class Kind : std::uint8_t
     {
         Connection,
         Queue,
-        Group
+        Group,
+        OtherQueues
     };
 
     explicit QueueTreeModel(Workspace &workspace, QObject *parent = nullptr);
@@ -75,6 +79,8 @@ private:
     [[nodiscard]] static std::vector<Wanted> countedRows(Session &session, const std::set<QString> &names,
                                                          const Node &parent);
     void watch(Session *session);
+    void syncQueues(Node *connection, std::vector<Wanted> rows);
+    void reparentRows(Node *from, Node *to, const std::vector<Wanted> &wanted);
     void sync(Node *parent, const std::vector<Wanted> &wanted);
     void removeVanished(Node *parent, const std::vector<Wanted> &wanted);
     void insertNew(Node *parent, const std::vector<Wanted> &wanted);

@@ -83,7 +83,7 @@ class MainJob(DesktopCase):
         raise NotImplementedError
 
     def sign_in(self):
-        """Answers what the window asks when it reconnects."""
+        """Connects after a restart, if the window cannot do that by itself."""
 
     def allow_reading(self):
         """Answers what the window asks before its first read."""
@@ -295,8 +295,8 @@ class MainJob(DesktopCase):
         self.assertNotRegex(app.texts(trash), self.never_said)
 
     def reconnect(self):
-        self.app.click(f"Connect to {CONNECTION}", "push button")
         self.sign_in()
+        self.app.find(self.dlq, "label")  # the window returns to the last queue
         self.open_dlq()
         self.card(f"{self.run_size} republished · ")
 

@@ -6,7 +6,7 @@ import re
 import unittest
 
 from encrypted_job import EncryptedJob
-from main_job import FREQUENT_POLLS, RARE_POLLS, Letter, order
+from main_job import CONNECTION, FREQUENT_POLLS, RARE_POLLS, Letter, order
 from rabbit_vhost import Vhost, message
 from waiting import wait_for
 
@@ -148,6 +148,7 @@ class RabbitTest(EncryptedJob):
         self.enter(re.compile("^Password"), self.rabbit.password, dialog, secret=True)
 
     def sign_in(self):
+        self.app.click(f"Connect to {CONNECTION}", "push button")
         dialog = self.app.dialog("Sign in")  # the desktop has no keychain
         self.enter_password(dialog)
         self.app.click("Connect", "push button", dialog)

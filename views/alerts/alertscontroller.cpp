@@ -36,7 +36,6 @@ AlertsController::AlertsController(AlertWatch &watch, WindowActions &actions, Co
                 showLetters(connection, queue, group);
                 Q_EMIT chartRequested();
             });
-    connect(&watch.workspace(), &Workspace::sessionOpened, this, &AlertsController::follow);
     connect(&watch, &AlertWatch::changed, this, &AlertsController::reflectFiring);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &AlertsController::reflectFiring);
     QMetaObject::invokeMethod(this, &AlertsController::reflectFiring, Qt::QueuedConnection);
@@ -81,21 +80,9 @@ void AlertsController::openRuleForSelection()
 
 void AlertsController::showLetters(const QString &connection, const QString &queue, const QString &group)
 {
-    m_pending = {connection, queue, group};
+    m_tree.selectWhenListed(connection, queue, group);
     if (!m_watch.workspace().session(connection))
         Q_EMIT connectRequested(connection);
-    selectPending();
-}
-
-void AlertsController::follow(Session *session)
-{
-    connect(session, &Session::dataChanged, this, &AlertsController::selectPending);
-}
-
-void AlertsController::selectPending()
-{
-    if (!m_pending.connection.isEmpty() && m_tree.selectPlace(m_pending.connection, m_pending.queue, m_pending.group))
-        m_pending = {};
 }
 
 } // namespace dlo

@@ -15,7 +15,6 @@ class AlertRulesDialog;
 class AlertsPane;
 class AlertWatch;
 class ConnectionTreePane;
-class Session;
 class WindowActions;
 
 /*! The ways between alerts and the rest of the window: the dialog of rules, "New alert for this queue…", and from an
@@ -39,16 +38,8 @@ Q_SIGNALS:
     void chartRequested(); //!< of what is selected now
 
 private:
-    struct Place
-    {
-        QString connection = {};
-        QString queue = {};
-        QString group = {};
-    };
     void reflect();
     void reflectFiring();
-    void follow(Session *session);
-    void selectPending();
 
     AlertWatch &m_watch;
     WindowActions &m_actions;
@@ -56,7 +47,6 @@ private:
     QMainWindow *m_window;
     QPointer<AlertRulesDialog> m_dialog;
     int m_firing = 0;
-    Place m_pending; //!< to be shown when its connection has listed its queues
 };
 
 } // namespace dlo

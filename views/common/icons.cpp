@@ -99,4 +99,10 @@ QIcon lineIcon(const QString &name)
     return QIcon(new LineIconEngine(name));
 }
 
+QIcon brokerIcon(const QString &kind)
+{
+    const QIcon own = lineIcon(u"broker-"_s + kind);
+    return own.isNull() ? lineIcon(u"connect"_s) : own;
+}
+
 } // namespace dlo

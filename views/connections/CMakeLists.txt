@@ -20,6 +20,10 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         credentialdialog.h
         failureoptionsform.cpp
         failureoptionsform.h
+        firststepnotice.cpp
+        firststepnotice.h
+        lastplace.cpp
+        lastplace.h
         proxyform.cpp
         proxyform.h
         queuedialog.cpp

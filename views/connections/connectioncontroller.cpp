@@ -70,6 +70,7 @@ ConnectionController::ConnectionController(Workspace &workspace, WindowActions &
             [this](const Session *session) { forgetSecretNeeded(session->profile().id); });
     connect(&workspace, &Workspace::sessionClosing, this, &ConnectionController::reflect, Qt::QueuedConnection);
     connect(&workspace.profiles(), &ProfileStore::changed, this, &ConnectionController::reflect);
+    connect(this, &ConnectionController::attempted, this, [this] { m_unasked.clear(); });
     workspace.forEachSession(this, &ConnectionController::watch);
     reflect();
 }
@@ -87,6 +88,8 @@ void ConnectionController::watch(Session *session)
     connect(session, &Session::stateChanged, this, [this, session] {
         if (session->state() == Session::State::Connecting && !session->error())
             forgetSecretNeeded(session->profile().id); // opened anew, perhaps with another credential
+        if (session->isReady() && session->profile().id == m_unasked)
+            m_unasked.clear();
     });
     reflect();
 }
@@ -130,8 +133,15 @@ void ConnectionController::connectTo(const QString &profileId)
     m_workspace.open(profileId);
 }
 
+void ConnectionController::connectWithoutAsking(const QString &profileId)
+{
+    m_unasked = profileId;
+    m_workspace.open(profileId);
+}
+
 void ConnectionController::reconnect()
 {
+    m_unasked.clear();
     Session *session = m_workspace.current();
     if (!session)
         return;
@@ -249,6 +259,10 @@ void ConnectionController::askRemoval(const ConnectionProfile &profile, const Re
 
 void ConnectionController::noteSecretNeeded(const QString &profileId, const std::optional<Error> &reason)
 {
+    if (profileId == m_unasked) {
+        Q_EMIT secretNotAsked();
+        return;
+    }
     if (m_credentialDialog && m_credentialDialog->profileId() == profileId)
         return askNextSecret();
     const auto known = std::ranges::find(m_needed, profileId, &Needed::profileId);

@@ -37,6 +37,8 @@ public:
 
     void setSelected(const QString &profileId); //!< of the tree; empty: none
     void connectTo(const QString &profileId);
+    //! For a connection that the user has not asked for: a missing or refused secret opens no dialog.
+    void connectWithoutAsking(const QString &profileId);
     void reconnect(); //!< the current session, after an error
 
 Q_SIGNALS:
@@ -44,6 +46,7 @@ Q_SIGNALS:
     void failed(const dlo::Error &error);
     //! Something is tried anew: what was said of an earlier attempt is over.
     void attempted();
+    void secretNotAsked(); //!< after connectWithoutAsking()
 
 private:
     void openDialog(const QString &profileId);
@@ -65,6 +68,7 @@ private:
     WindowActions &m_actions;
     QWidget *m_window;
     QString m_selected;
+    QString m_unasked; //!< of connectWithoutAsking(), until it is ready or the user connects
     //! A secret still to be asked for, and why.
     struct Needed
     {

@@ -6,6 +6,7 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/style.h"
 #include "views/connections/treerowdelegate.h"
 #include "views/common/dialogparts.h"
 
@@ -36,6 +37,7 @@ qint64 largestCount(const QueueTreeModel &model, const QModelIndex &parent)
     for (int row = 0; row < model.rowCount(parent); ++row) {
         const QModelIndex index = model.index(row, QueueTreeModel::Name, parent);
         largest = qMax(largest, qMax(index.data(QueueTreeModel::DepthRole).toLongLong(), largestCount(model, index)));
+        largest = qMax(largest, index.data(QueueTreeModel::BacklogRole).toLongLong());
     }
     return largest;
 }
@@ -49,7 +51,7 @@ QModelIndex bestMatch(const QAbstractItemModel &model, const QString &words, con
         const QModelIndex parent = parents.takeFirst();
         for (int row = 0; row < model.rowCount(parent); ++row) {
             const QModelIndex index = model.index(row, QueueTreeModel::Name, parent);
-            const QString name = index.data().toString();
+            const QString name = ConnectionTreeProxy::isOtherQueues(index) ? QString() : index.data().toString();
             if (name.compare(words, Qt::CaseInsensitive) == 0)
                 return index;
             if (!partial.isValid() && name.contains(words, Qt::CaseInsensitive))
@@ -83,7 +85,8 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     buildTree();
 
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(4, 4, 4, 4);
+    column->setContentsMargins(style::gap, 0, style::smallGap, 0);
+    column->setSpacing(style::smallGap);
     column->addWidget(m_find);
     column->addLayout(m_stack, 1);
     m_stack->addWidget(m_tree);
@@ -119,6 +122,8 @@ void ConnectionTreePane::buildTree()
                         return select(m_proxy.mapFromSource(parent));
                 }
             });
+    connect(&m_model, &QAbstractItemModel::layoutAboutToBeChanged, this, &ConnectionTreePane::keepCurrentInView);
+    connect(&m_model, &QAbstractItemModel::rowsAboutToBeMoved, this, &ConnectionTreePane::keepCurrentInView);
     m_proxy.setSourceModel(&m_model);
     m_tree->setObjectName(u"connectionTree"_s);
     m_tree->setAccessibleName(tr("Connections, queues and consumer groups"));
@@ -140,6 +145,8 @@ void ConnectionTreePane::buildTree()
     m_tree->setHeaderHidden(true);
     connect(m_tree, &QWidget::customContextMenuRequested, this, &ConnectionTreePane::showMenu);
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
+        if (m_awaited && (m_awaited->profileId != currentProfileId() || !currentQueue().isEmpty()))
+            m_awaited.reset();
         showCurrent();
         showSelectedDepths(); // again, now that the chart shows this row's connection
         Q_EMIT currentProfileChanged();
@@ -154,11 +161,19 @@ void ConnectionTreePane::buildTree()
     });
 }
 
+//! Before rows change places. If the user has scrolled away from the current row, the view stays where it is.
+void ConnectionTreePane::keepCurrentInView()
+{
+    if (m_tree->viewport()->rect().intersects(m_tree->visualRect(m_tree->currentIndex().siblingAtColumn(0))))
+        QMetaObject::invokeMethod(
+            this, [this] { m_tree->scrollTo(m_tree->currentIndex().siblingAtColumn(0)); }, Qt::QueuedConnection);
+}
+
 // By the figures that stand there, not by the titles of the columns, which are not shown: names give way, counts never.
 void ConnectionTreePane::sizeColumns()
 {
     m_tree->setColumnWidth(QueueTreeModel::DeadLetters,
-                           TreeRowDelegate::countWidth(m_tree, qMax<qint64>(9999, largestCount(m_model, {}))));
+                           TreeRowDelegate::countWidth(m_tree, qMax<qint64>(999, largestCount(m_model, {}))));
     const int growth = TreeRowDelegate::growthWidth(m_tree->fontMetrics());
     m_tree->setColumnWidth(QueueTreeModel::Growth, growth);
     // Where there is no room for names, the growth goes first.
@@ -285,6 +300,8 @@ void ConnectionTreePane::watch(Session *session)
     });
     connect(session, &Session::stateChanged, this, &ConnectionTreePane::reflectUnlisted);
     connect(session, &Session::dataChanged, this, &ConnectionTreePane::expandReady);
+    for (const auto changed : {&Session::stateChanged, &Session::dataChanged})
+        connect(session, changed, this, &ConnectionTreePane::selectAwaited);
     connect(&session->depth(), &DepthSampler::sampled, this, &ConnectionTreePane::expandReady);
     connect(&session->depth(), &DepthSampler::sampled, m_tree->viewport(), qOverload<>(&QWidget::update));
 }
@@ -390,6 +407,36 @@ void ConnectionTreePane::selectNearest(const QString &profileId, const QString &
 {
     if (!selectPlace(profileId, queue, group) && !selectPlace(profileId, queue, {}))
         selectPlace(profileId, {}, {});
+}
+
+void ConnectionTreePane::selectWhenListed(const QString &profileId, const QString &queue, const QString &group,
+                                          std::function<void(bool found)> done)
+{
+    m_awaited.reset();
+    selectConnection(profileId);
+    m_awaited = {profileId, queue, group, std::move(done)};
+    selectAwaited();
+}
+
+void ConnectionTreePane::selectAwaited()
+{
+    const Session *session = m_awaited ? m_workspace.session(m_awaited->profileId) : nullptr;
+    if (!session || (m_awaited->queue.isEmpty() && !session->isReady()))
+        return;
+    const bool found = m_model.find(m_awaited->profileId, m_awaited->queue, m_awaited->group).isValid();
+    const QueueCatalogue &catalogue = session->catalogue();
+    if (!found && (catalogue.readAt() == 0 || catalogue.isReadingGroups()))
+        return;
+    const Awaited awaited = *std::exchange(m_awaited, std::nullopt);
+    selectNearest(awaited.profileId, awaited.queue, awaited.group);
+    if (awaited.done)
+        awaited.done(found);
+}
+
+void ConnectionTreePane::selectDeepestQueue(const QString &profileId)
+{
+    const QModelIndex first = m_model.index(0, 0, m_model.find(profileId));
+    selectPlace(profileId, first.data(QueueTreeModel::QueueRole).toString(), {});
 }
 
 void ConnectionTreePane::focusFind()

@@ -12,6 +12,7 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <functional>
 #include <optional>
 
 class QAction;
@@ -48,6 +49,13 @@ public:
     bool selectPlace(const QString &profileId, const QString &queue, const QString &group);
     //! The same; what is above it when it is not there.
     void selectNearest(const QString &profileId, const QString &queue, const QString &group);
+    /*! Selects the connection now, and the queue or group once the connection has listed it; the caller opens the
+        connection. If the list lacks it, selects the nearest row. Then calls \a done, with whether it was found.
+        Selecting another row first, or calling this again, cancels it. */
+    void selectWhenListed(const QString &profileId, const QString &queue, const QString &group,
+                          std::function<void(bool found)> done = {});
+    void selectDeepestQueue(const QString &profileId);
+    void setColourSlots(TreeRowDepths::ColourSlots colourSlots) { m_depths.setColourSlots(std::move(colourSlots)); }
     void focusFind();
 
 Q_SIGNALS:
@@ -64,6 +72,15 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    struct Awaited
+    {
+        QString profileId;
+        QString queue;
+        QString group;
+        std::function<void(bool)> done;
+    };
+    void selectAwaited();
+    void keepCurrentInView();
     void buildTree();
     void sizeColumns();
     QWidget *buildEmptyState();
@@ -90,6 +107,7 @@ private:
     QStackedLayout *m_stack;
     QWidget *m_unlisted; //!< shown for a connection that cannot list its queues
     QTimer m_sizing;
+    std::optional<Awaited> m_awaited;
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
     QSet<QString> m_deepestOpened; //!< profile ids whose queue with the most dead letters was
     std::optional<QList<QPersistentModelIndex>> m_expandedBeforeFind; //!< of m_model; set while the tree is filtered

@@ -16,11 +16,16 @@ ConnectionTreeProxy::ConnectionTreeProxy(TreeRowDepths &depths, QObject *parent)
     setFilterCaseSensitivity(Qt::CaseInsensitive);
 }
 
+bool ConnectionTreeProxy::isOtherQueues(const QModelIndex &index)
+{
+    return index.data(QueueTreeModel::KindRole).value<QueueTreeModel::Kind>() == QueueTreeModel::Kind::OtherQueues;
+}
+
 bool ConnectionTreeProxy::filterAcceptsRow(int row, const QModelIndex &parent) const
 {
     const QModelIndex index = sourceModel()->index(row, 0, parent);
     for (QModelIndex at = index; at.isValid(); at = at.parent()) {
-        if (QSortFilterProxyModel::filterAcceptsRow(at.row(), at.parent()))
+        if (!isOtherQueues(at) && QSortFilterProxyModel::filterAcceptsRow(at.row(), at.parent()))
             return true;
     }
     return m_kept == index;
@@ -28,7 +33,7 @@ bool ConnectionTreeProxy::filterAcceptsRow(int row, const QModelIndex &parent) c
 
 QString ConnectionTreeProxy::alertsOf(const QModelIndex &index) const
 {
-    if (m_alerts.isEmpty())
+    if (m_alerts.isEmpty() || isOtherQueues(index))
         return {};
     const QString connection = index.data(QueueTreeModel::ProfileIdRole).toString();
     const QString queue = index.data(QueueTreeModel::QueueRole).toString();
@@ -54,10 +59,13 @@ QVariant ConnectionTreeProxy::data(const QModelIndex &index, int role) const
     }
     if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::OfflineRole).toBool())
         return tr("Offline: last known value");
+    if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::BacklogRole).isValid())
+        return tr("Messages that were waiting for a consumer at the last refresh. They are not dead letters.");
     if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::StaleRole).toBool())
         return tr("Last known value");
     // Asked for by screen readers only, of the row that they are at.
-    if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Growth) {
+    if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Growth
+        && !isOtherQueues(index)) {
         if (const QString words = m_depths.words(index); !words.isEmpty())
             return words;
     }

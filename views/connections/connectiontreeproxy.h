@@ -35,6 +35,8 @@ public:
     //! The next filter keeps this row. Hiding the current one would make the view open another queue.
     void keepVisible(const QModelIndex &index) { m_kept = mapToSource(index.siblingAtColumn(0)); }
 
+    [[nodiscard]] static bool isOtherQueues(const QModelIndex &index);
+
     QVariant data(const QModelIndex &index, int role) const override;
 
 protected:

@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "session/profilestore.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/common/icons.h"
@@ -38,16 +39,6 @@ QCommandLinkButton *beginning(QAction *action, const QString &name, const QStrin
     return button;
 }
 
-PlainLabel *heading(const QString &text, qreal scale, QWidget *parent)
-{
-    auto *label = new PlainLabel(text, PlainLabel::Fit::Wrap, parent);
-    QFont font = label->font();
-    font.setPointSizeF(font.pointSizeF() * scale);
-    font.setBold(true);
-    label->setFont(font);
-    return label;
-}
-
 } // namespace
 
 StartPage::StartPage(ProfileStore &profiles, QAction *newConnection, QAction *practice, QWidget *parent)
@@ -74,13 +65,14 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     picture->setPixmap(
         QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s).pixmap(QSize(72, 72), devicePixelRatio()));
     picture->setAccessibleName(tr("Dead Letter Office"));
-    auto *title = heading(tr("Dead Letter Office"), 1.7, this);
+    auto *title = new PlainLabel(tr("Dead Letter Office"), PlainLabel::Fit::Wrap, this);
+    style::setFont(title, style::Text::BigNumber);
     auto *words
         = new PlainLabel(tr("See which queues and consumer groups are failing, find the cause, then repair and redrive "
                             "their messages. A redrive deletes nothing until its replacement is accepted."),
                          PlainLabel::Fit::Wrap, this);
     auto *head = new QHBoxLayout;
-    head->setSpacing(18);
+    head->setSpacing(style::largeGap);
     head->addWidget(picture, 0, Qt::AlignTop);
     auto *headText = new QVBoxLayout;
     headText->addWidget(title);
@@ -91,10 +83,10 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     for (const BrokerDescriptor *broker : brokerDescriptors())
         brokers.append(broker->name());
     auto *column = new QVBoxLayout;
-    column->setSpacing(6);
+    column->setSpacing(style::gap);
     column->addStretch(2);
     column->addLayout(head);
-    column->addSpacing(14);
+    column->addSpacing(style::largeGap);
     column->addWidget(m_connections);
     column->addWidget(beginning(newConnection, u"startNewConnection"_s, tr("New connection…"),
                                 tr("Connect to %1.").arg(sentences::anyOf(brokers)), this));
@@ -103,7 +95,7 @@ void StartPage::build(QAction *newConnection, QAction *practice)
         tr("Try every feature on a simulated broker with sample dead letters. Nothing leaves this computer."), this));
     column->addStretch(3);
     m_list->setContentsMargins(0, 0, 0, 0);
-    m_list->setSpacing(2);
+    m_list->setSpacing(style::smallGap);
 
     auto *middle = new QWidget(this);
     middle->setMaximumWidth(columnWidth);
@@ -130,7 +122,7 @@ void StartPage::listConnections()
         auto *button = new QCommandLinkButton(name, m_connections);
         button->setDescription(sentences::environment(profile.environment) + u" · "_s + profile.url.toDisplayString());
         button->setObjectName(u"startConnection"_s);
-        button->setIcon(lineIcon(u"connect"_s));
+        button->setIcon(brokerIcon(profile.kind));
         button->setAutoDefault(true);
         button->setAccessibleName(tr("Connect to %1").arg(visible(profile.name)));
         button->setAccessibleDescription(button->description());

@@ -8,6 +8,8 @@
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
+#include "views/depth/seriesstyle.h"
 #include "views/text/sentences.h"
 #include "views/common/icons.h"
 #include "views/connections/connectiontreeproxy.h"
@@ -69,10 +71,17 @@ QIcon alertMark(const QStyleOptionViewItem &option)
     return icon;
 }
 
+//! Not a current count of dead letters, or none of them.
+bool isDimmed(const QModelIndex &index)
+{
+    return index.data(QueueTreeModel::StaleRole).toBool() || index.data(QueueTreeModel::DepthRole).toLongLong() == 0;
+}
+
 QColor figureColour(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    return index.data(QueueTreeModel::StaleRole).toBool() ? colours::muted(option.palette)
-                                                          : option.palette.color(groupOf(option), QPalette::Text);
+    if (option.state & QStyle::State_Selected)
+        return option.palette.color(groupOf(option), QPalette::HighlightedText);
+    return isDimmed(index) ? colours::muted(option.palette) : option.palette.color(groupOf(option), QPalette::Text);
 }
 
 } // namespace
@@ -80,13 +89,12 @@ QColor figureColour(const QStyleOptionViewItem &option, const QModelIndex &index
 TreeRowDelegate::TreeRowDelegate(TreeRowDepths &depths, QObject *parent)
     : PlainTextDelegate(parent)
     , m_depths(depths)
-    , m_open(lineIcon(u"connect"_s))
-    , m_closed(lineIcon(u"disconnect"_s))
     , m_queue(lineIcon(u"queue"_s))
     , m_marked(lineIcon(u"letter"_s))
     , m_retry(lineIcon(u"history"_s))
     , m_warning(lineIcon(u"warning"_s))
     , m_group(lineIcon(u"group"_s))
+    , m_others(lineIcon(u"tree"_s))
 { }
 
 QIcon TreeRowDelegate::queueIcon(const QModelIndex &index) const
@@ -104,7 +112,6 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
     PlainTextDelegate::initStyleOption(option, index);
     if (index.column() != QueueTreeModel::Name) {
         option->textElideMode = Qt::ElideNone; // a cut figure is another figure
-        option->palette.setColor(QPalette::Text, figureColour(*option, index));
         return;
     }
     if (!QUuid::fromString(option->text).isNull())
@@ -113,8 +120,14 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
     switch (index.data(QueueTreeModel::KindRole).value<QueueTreeModel::Kind>()) {
     case QueueTreeModel::Kind::Connection: {
         const auto state = Session::State(index.data(QueueTreeModel::StateRole).toInt());
-        option->font.setBold(true);
-        option->icon = state == Session::State::Ready ? m_open : m_closed;
+        const QString kind = index.data(QueueTreeModel::BrokerRole).toString();
+        if (!m_brokers.contains(kind))
+            m_brokers.insert(kind, brokerIcon(kind));
+        option->icon = m_brokers.value(kind);
+        if (state == Session::State::Closed)
+            option->palette.setColor(QPalette::Text, colours::muted(option->palette));
+        else
+            option->font = style::font(style::Text::PaneTitle, option->font);
         if (state == Session::State::Connecting)
             option->text = tr("%1 – connecting…").arg(option->text);
         else if (state == Session::State::Failed)
@@ -125,6 +138,10 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
     }
     case QueueTreeModel::Kind::Queue:
         option->icon = queueIcon(index);
+        break;
+    case QueueTreeModel::Kind::OtherQueues:
+        option->icon = m_others;
+        option->palette.setColor(QPalette::Text, colours::muted(option->palette));
         break;
     case QueueTreeModel::Kind::Group:
         option->icon = m_group;
@@ -137,7 +154,7 @@ void TreeRowDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
 
 void TreeRowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    if (index.column() != QueueTreeModel::Growth) {
+    if (index.column() == QueueTreeModel::Name) {
         PlainTextDelegate::paint(painter, option, index);
         return;
     }
@@ -148,40 +165,58 @@ void TreeRowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     if (style)
         style->drawControl(QStyle::CE_ItemViewItem, &background, painter, option.widget);
     painter->save();
-    paintGrowth(painter, option, index);
+    painter->setFont(option.font);
+    painter->setPen(figureColour(option, index));
+    if (index.column() == QueueTreeModel::DeadLetters)
+        paintCount(painter, option, index);
+    else
+        paintGrowth(painter, option, index);
     painter->restore();
+}
+
+void TreeRowDelegate::paintCount(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+{
+    const QString count = index.data().toString();
+    const QRect rect = QStyle::alignedRect(option.direction, Qt::AlignRight | Qt::AlignVCenter,
+                                           style::chipSize(count, option.font), option.rect);
+    if (isDimmed(index))
+        return painter->drawText(rect, Qt::AlignCenter, count);
+    const bool isAlerting = !index.data(ConnectionTreeProxy::AlertsRole).toString().isEmpty();
+    style::paintChip(*painter, rect, count,
+                     isAlerting ? colours::state(colours::State::Error, option.palette)
+                                : colours::neutral(option.palette));
 }
 
 void TreeRowDelegate::paintGrowth(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    const bool selected = option.state & QStyle::State_Selected;
-    const QColor color
-        = selected ? option.palette.color(groupOf(option), QPalette::HighlightedText) : figureColour(option, index);
-    const QRect inner = option.rect.adjusted(4, 3, -4, -3);
+    if (ConnectionTreeProxy::isOtherQueues(index) || index.data(QueueTreeModel::BacklogRole).isValid()) {
+        painter->setFont(style::font(style::Text::Caption, option.font)); // the unit of the number before it
+        return painter->drawText(
+            option.rect, Qt::AlignLeading | Qt::AlignVCenter,
+            painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideRight, option.rect.width()));
+    }
+    const int spare = (option.rect.height() - option.fontMetrics.height()) / 2;
+    const QRect inner = option.rect.adjusted(style::smallGap, spare, -style::smallGap, -spare);
     const int arrowWidth = option.fontMetrics.horizontalAdvance(u'↗') + 4;
     const QRect arrowLogical(inner.right() - arrowWidth, inner.top(), arrowWidth, inner.height());
-    painter->setPen(color);
     if (const QVariant growth = index.data(QueueTreeModel::GrowthRole); growth.isValid()) {
         painter->drawText(QStyle::visualRect(option.direction, inner, arrowLogical), Qt::AlignCenter,
                           arrowOf(growth.toLongLong()));
     }
     // Time runs from left to right in every language, as in the chart; only the place of the line is mirrored.
     const int width = sparklineWidth(option.fontMetrics);
-    const QRect logical(inner.right() - arrowWidth - width, inner.top() + 1, width, inner.height() - 2);
+    const QRect logical(inner.right() - arrowWidth - width, inner.top() + 1, width - 2, inner.height() - 2);
     const Sparkline &sparkline = m_depths.sparkline(index, QSizeF(logical.size()));
-    painter->setRenderHint(QPainter::Antialiasing);
     painter->translate(QStyle::visualRect(option.direction, inner, logical).topLeft());
-    QColor faint = color;
-    faint.setAlphaF(0.75F);
-    painter->setPen(QPen(faint, qMax(1.2, option.fontMetrics.height() / 14.0)));
-    for (const QPolygonF &line : sparkline.lines)
-        painter->drawPolyline(line);
+    const bool isPlain = option.state & QStyle::State_Selected || index.data(QueueTreeModel::StaleRole).toBool();
+    paintSparkline(*painter, sparkline,
+                   isPlain ? painter->pen().color() : seriesColour(m_depths.colourSlot(index), option.palette));
 }
 
 QSize TreeRowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     QSize size = PlainTextDelegate::sizeHint(option, index);
-    size.setHeight(qMax(size.height(), option.fontMetrics.height() + 6));
+    size.setHeight(qMax(size.height(), style::rowHeight(option.font)));
     if (index.column() == QueueTreeModel::Growth)
         size.setWidth(growthWidth(option.fontMetrics));
     return size;
@@ -194,16 +229,16 @@ int TreeRowDelegate::growthWidth(const QFontMetrics &metrics)
 
 int TreeRowDelegate::countWidth(const QWidget *view, qint64 largest)
 {
-    // As the style lays a cell out, with a little room between it and the name.
-    const int margin = view->style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, view) + 1;
-    return view->fontMetrics().horizontalAdvance(QLocale().toString(largest)) + 2 * margin + 4;
+    return style::chipSize(QLocale().toString(largest), view->font()).width();
 }
 
 bool TreeRowDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,
                                 const QModelIndex &index)
 {
     QString words;
-    if (index.column() != QueueTreeModel::Name)
+    if (ConnectionTreeProxy::isOtherQueues(index))
+        words = tr("Queues that are not dead-letter queues");
+    else if (index.column() != QueueTreeModel::Name)
         words = index.data(QueueTreeModel::StaleRole).toBool() ? index.data(Qt::AccessibleDescriptionRole).toString()
                                                                : m_depths.words(index);
     else if (index.data(QueueTreeModel::MarkRole).isValid()

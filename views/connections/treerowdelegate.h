@@ -5,6 +5,7 @@
 
 #include "views/common/plaintextdelegate.h"
 
+#include <QHash>
 #include <QIcon>
 
 namespace dlo {
@@ -12,8 +13,9 @@ namespace dlo {
 class TreeRowDepths;
 
 /*! A row of the connection tree: an icon for what it is, the state of a connection in words, and names of groups as
-   people say them. The growth column shows a sparkline of the last 15 minutes and an arrow. Both are said in words by
-   the tooltip, and to screen readers by the cell's accessible text (ConnectionTreeProxy). */
+   people say them. A current count of dead letters is on a badge, any other number is dimmed. The growth column shows a
+   sparkline of the last 15 minutes and an arrow. Both are said in words by the tooltip, and to screen readers by the
+   cell's accessible text (ConnectionTreeProxy). */
 class TreeRowDelegate final : public PlainTextDelegate
 {
     Q_OBJECT
@@ -34,16 +36,17 @@ protected:
 
 private:
     [[nodiscard]] QIcon queueIcon(const QModelIndex &index) const;
+    void paintCount(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const;
     void paintGrowth(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const;
 
     TreeRowDepths &m_depths;
-    QIcon m_open;
-    QIcon m_closed;
+    mutable QHash<QString, QIcon> m_brokers; //!< by kind
     QIcon m_queue;
     QIcon m_marked;
     QIcon m_retry;
     QIcon m_warning;
     QIcon m_group;
+    QIcon m_others;
 };
 
 } // namespace dlo

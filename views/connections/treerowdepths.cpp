@@ -74,6 +74,12 @@ const Sparkline &TreeRowDepths::sparkline(const QModelIndex &index, QSizeF size)
     return line.sparkline;
 }
 
+std::optional<int> TreeRowDepths::colourSlot(const QModelIndex &index) const
+{
+    const DepthKey key = keyOf(index);
+    return m_colourSlots && !key.first.isEmpty() ? std::optional(m_colourSlots(key)) : std::nullopt;
+}
+
 Forecast TreeRowDepths::forecast(const QModelIndex &index)
 {
     Session *session = sessionOf(index);

@@ -10,6 +10,9 @@
 #include <QObject>
 #include <QSizeF>
 
+#include <functional>
+#include <optional>
+
 class QModelIndex;
 
 namespace dlo {
@@ -33,6 +36,10 @@ public:
     [[nodiscard]] QString words(const QModelIndex &index);
     //! Its first half.
     [[nodiscard]] static QString growthInWords(const QModelIndex &index);
+    using ColourSlots = std::function<int(const DepthKey &)>;
+    void setColourSlots(ColourSlots colourSlots) { m_colourSlots = std::move(colourSlots); }
+    //! Of the row's line in the chart, see seriesColour(). None for a connection.
+    [[nodiscard]] std::optional<int> colourSlot(const QModelIndex &index) const;
     //! How many lines were made so far.
     [[nodiscard]] int made() const { return m_made; }
 
@@ -52,6 +59,7 @@ private:
 
     Workspace &m_workspace;
     QHash<QString, Kept> m_kept; //!< by profile
+    ColourSlots m_colourSlots;
     int m_made = 0;
 };
 

@@ -17,6 +17,8 @@
 #include "views/connections/connectionband.h"
 #include "views/connections/connectioncontroller.h"
 #include "views/connections/connectiontreepane.h"
+#include "views/connections/firststepnotice.h"
+#include "views/connections/lastplace.h"
 #include "views/connections/queuemarkcontroller.h"
 #include "views/connections/startpage.h"
 #include "views/consumers/consumergroupscontroller.h"
@@ -170,6 +172,13 @@ void MainWindow::addConnectionPanes()
     const auto *marks = new QueueMarkController(m_workspace, *m_actions, *m_tree, this);
     m_letters->readNotice()->setMarkAction(marks->markListedAction());
     connect(marks, &QueueMarkController::failed, m_notice, &WindowNotice::showError);
+    m_lastPlace = new LastPlace(m_workspace, m_settings, *m_tree, *m_controller, this);
+    connect(m_lastPlace, &LastPlace::expected, m_layout, &WindowLayout::leaveStartPage);
+    connect(m_lastPlace, &LastPlace::abandoned, m_layout, &WindowLayout::showStartPage);
+    m_firstStep = new FirstStepNotice(*m_tree, this);
+    m_layout->addNotice(m_firstStep);
+    connect(&m_workspace, &Workspace::sessionClosing, m_firstStep, &Banner::dismiss);
+    m_tree->setColourSlots([this](const DepthKey &key) { return m_depth->colourSlot(key); });
     connect(m_tree, &ConnectionTreePane::depthOf, m_depth, &DepthPane::setKeys);
     connect(m_tree, &ConnectionTreePane::listFocusRequested, this, [this] {
         m_layout->show(Pane::Messages);
@@ -466,6 +475,11 @@ void MainWindow::showWarning(const sentences::Message &message)
     banner->show(Banner::Kind::Warning, message);
 }
 
+void MainWindow::suggestFirstStep(const QString &practiceId)
+{
+    m_firstStep->suggest(practiceId);
+}
+
 void MainWindow::showStartPage()
 {
     m_layout->showStartPage();
@@ -515,8 +529,11 @@ void MainWindow::showBrokerFeatures()
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     event->setAccepted(m_closeGuard->allowsClosing());
-    if (event->isAccepted())
-        m_layout->save();
+    if (!event->isAccepted())
+        return;
+    m_layout->save();
+    if (windowHandle()) // it has not only been in the tray
+        m_lastPlace->save();
 }
 
 } // namespace dlo

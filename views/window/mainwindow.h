@@ -27,6 +27,8 @@ struct Error;
 class ExportController;
 class FileController;
 class FixController;
+class FirstStepNotice;
+class LastPlace;
 class GroupNotes;
 class IncidentController;
 class LinkController;
@@ -74,10 +76,12 @@ public:
     //! Tells the verification card whether redriven messages failed again.
     void setRepeatFailureMonitor(RepeatFailureMonitor &watch);
     [[nodiscard]] AlertTray *alertTray() const { return m_alertTray; } //!< null: no alerts were set
-    //! A trouble of the program itself, not of one connection, above the panes.
+    //! A trouble of the program itself, not of one connection.
     void showError(const Error &error);
     //! In a banner of its own, which stays until the user closes it.
     void showWarning(const sentences::Message &message);
+    void suggestFirstStep(const QString &practiceId);
+    [[nodiscard]] LastPlace &lastPlace() { return *m_lastPlace; }
     [[nodiscard]] DecryptionKeys &decryptionKeys() { return *m_keys; }
     [[nodiscard]] LetterPane *letterPane() const { return m_letter; }
     [[nodiscard]] OverviewController *overview() const { return m_overview; }
@@ -123,6 +127,8 @@ private:
     RunCard *m_runCard;
     WindowNotice *m_notice;
     LimitationNotice *m_limitation = nullptr;
+    FirstStepNotice *m_firstStep = nullptr;
+    LastPlace *m_lastPlace = nullptr;
     ExportController *m_export;
     LetterCopy *m_copy;
     MaskingController *m_masking;

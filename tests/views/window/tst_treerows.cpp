@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/queuetreemodel.h"
+#include "brokers/descriptor.h"
+#include "views/common/icons.h"
+#include "views/connections/connectiontreepane.h"
 #include "views/connections/treerowdelegate.h"
 #include "views/connections/treerowdepths.h"
 #include "windowfixture.h"
@@ -10,6 +13,7 @@
 #include <QAccessible>
 #include <QDateTime>
 #include <QImage>
+#include <QLineEdit>
 #include <QPainter>
 #include <QSignalSpy>
 #include <QTreeView>
@@ -150,6 +154,64 @@ private Q_SLOTS:
             }
         }
         QVERIFY(found);
+    }
+
+    void otherQueuesAreFolded()
+    {
+        BrokerInfo info = m_fixture->broker->info();
+        info.capabilities.deadLetterQueues = true;
+        m_fixture->broker->setInfo(info);
+        std::vector<Queue> queues{{.name = u"dead"_s, .sources = {u"work"_s}},
+                                  {.name = u"lossy"_s, .deadLetterFault = DeadLetterFault::RouteMissing},
+                                  {.name = u"spare"_s},
+                                  {.name = u"work"_s, .pending = 4, .consumers = 1}};
+        const auto list = [&] {
+            m_fixture->broker->setQueues(queues);
+            m_session->catalogue().refresh();
+        };
+        auto *pane = m_fixture->window->findChild<ConnectionTreePane *>();
+        auto *tree = m_fixture->find<QTreeView>("connectionTree");
+        const QAbstractItemModel *shown = tree->model();
+        const QAbstractItemModelTester sourceTester(m_model.get());
+        const QAbstractItemModelTester tester(tree->model());
+        const auto names = [shown](const QModelIndex &parent) {
+            QStringList found;
+            for (int i = 0; i < shown->rowCount(parent); ++i)
+                found.append(shown->index(i, 0, parent).data().toString());
+            return found.join(u',');
+        };
+        const auto folder = [shown] { return shown->index(2, 0, shown->index(0, 0)); };
+        list();
+        QTRY_COMPARE(names(shown->index(0, 0)), u"dead,lossy,Other queues"_s);
+        QCOMPARE(names(folder()), u"spare,work"_s);
+        QVERIFY(!tree->isExpanded(folder()));
+        const QModelIndex waiting = shown->index(1, QueueTreeModel::DeadLetters, folder());
+        QCOMPARE(waiting.data().toString(), u"4"_s);
+        QCOMPARE(waiting.siblingAtColumn(QueueTreeModel::Growth).data().toString(), u"waiting"_s);
+        QVERIFY(waiting.data(Qt::AccessibleDescriptionRole).toString().contains(u"not dead letters"_s));
+
+        auto *find = m_fixture->find<QLineEdit>("findConnection");
+        find->setText(u"other"_s); // not the name of a queue
+        QCOMPARE(names(shown->index(0, 0)), QString());
+        find->setText(u"spare"_s);
+        QTest::keyClick(find, Qt::Key_Return);
+        QCOMPARE(pane->currentQueue(), u"spare"_s);
+
+        queues[2].marked = true;
+        list();
+        QTRY_COMPARE(names(shown->index(0, 0)), u"dead,lossy,spare,Other queues"_s);
+        QCOMPARE(pane->currentQueue(), u"spare"_s);
+        queues = {{.name = u"spare"_s}, {.name = u"work"_s}}; // without a DLQ, there is nothing else to show
+        list();
+        QTRY_COMPARE(names(shown->index(0, 0)), u"spare,work"_s);
+        QCOMPARE(pane->currentQueue(), u"spare"_s);
+    }
+
+    void everyBrokerHasAnIcon()
+    {
+        for (const BrokerDescriptor *broker : brokerDescriptors())
+            QVERIFY2(!lineIcon(u"broker-"_s + broker->id()).isNull(), qPrintable(broker->id()));
+        QVERIFY(!brokerIcon(u"unknown"_s).isNull());
     }
 
     void forgetsWithTheConnection()

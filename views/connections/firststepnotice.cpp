@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/connections/firststepnotice.h"
+
+#include "views/connections/connectiontreepane.h"
+
+#include <QAction>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+FirstStepNotice::FirstStepNotice(ConnectionTreePane &tree, QWidget *parent)
+    : Banner(parent)
+    , m_tree(tree)
+    , m_open(new QAction(tr("Open that queue"), this))
+{
+    setObjectName(u"firstStepNotice"_s);
+    m_open->setObjectName(u"firstStepOpen"_s);
+    m_open->setToolTip(tr("Select the queue with the most dead letters"));
+    connect(m_open, &QAction::triggered, this, [this] { m_tree.selectDeepestQueue(m_profileId); });
+    connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &Banner::dismiss);
+}
+
+void FirstStepNotice::suggest(const QString &profileId)
+{
+    m_profileId = profileId;
+    if (m_tree.currentQueue().isEmpty())
+        show(Kind::Info,
+             {tr("Start with the queue that has the most dead letters."),
+              tr("Pick a failure cause, fix one of its messages, then apply the fix to the rest.")},
+             m_open);
+}
+
+} // namespace dlo
