@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY(rules.put(rule));
 
         Application office({.config = dir.path(), .data = dir.path()}, std::make_unique<MemorySecretStore>(), {});
-        office.start();
+        office.start(Application::Opening::LastPlace);
         QTRY_VERIFY(office.workspace().session(u"watched"_s));
         QTRY_VERIFY(!office.workspace().session(u"watched"_s)->queues().empty());
         QVERIFY(!office.workspace().session(u"other"_s));
