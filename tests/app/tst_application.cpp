@@ -14,6 +14,7 @@
 #include <QFile>
 #include <QSet>
 #include <QStandardPaths>
+#include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -86,6 +87,16 @@ private Q_SLOTS:
         QTRY_VERIFY(office.workspace().session(u"watched"_s));
         QTRY_VERIFY(!office.workspace().session(u"watched"_s)->queues().empty());
         QVERIFY(!office.workspace().session(u"other"_s));
+
+        // The last place is shown rather than a watched connection, unless the command line names something.
+        for (const auto opening : {Application::Opening::AsRequested, Application::Opening::LastPlace}) {
+            QSettings(dir.filePath(u"window.ini"_s), QSettings::IniFormat).setValue("start/place", u"other"_s);
+            Application next({.config = dir.path(), .data = dir.path()}, std::make_unique<MemorySecretStore>(), {});
+            next.start(opening);
+            QTRY_VERIFY(next.workspace().current() && next.workspace().current()->isReady());
+            QCOMPARE(next.workspace().current()->profile().id,
+                     opening == Application::Opening::LastPlace ? u"other"_s : u"watched"_s);
+        }
     }
 
     void unusableJournalIsToldAtTheStart()
