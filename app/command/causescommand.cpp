@@ -10,6 +10,8 @@
 #include "command/readwarnings.h"
 #include "core/platform.h"
 #include "letters/groups/searchline.h"
+#include "session/groupnotesfile.h"
+#include "views/text/causetexts.h"
 #include "views/text/sentences.h"
 
 #include <QCoroFuture>
@@ -41,8 +43,31 @@ LetterGroups causesOf(const EntryList &failures)
         .value_or(LetterGroups());
 }
 
+using CauseNotes = QHash<QByteArray, CauseNote>;
+
+//! What the window has stored for the connection. Notes that cannot be read do not fail the command.
+CauseNotes notesOf(CommandContext &context, const ConnectionProfile &profile)
+{
+    const auto stored = GroupNotesFile(context.folders().data + u"/group-notes.json"_s).read();
+    if (!stored) {
+        context.out().warn(u"notes-unreadable"_s, u"Could not load the notes. %1"_s.arg(stored.error().serverText));
+        return {};
+    }
+    CauseNotes notes;
+    if (stored->isEmpty())
+        return notes;
+    for (const QString &connection : context.savedIdsOf(profile)) {
+        for (const auto &[id, note] : stored->asKeyValueRange()) {
+            if (id.connection == connection && id.by == GroupBy().id() && !notes.contains(id.key))
+                notes.insert(id.key, note);
+        }
+    }
+    return notes;
+}
+
 //! \a given: the filter that the causes were counted under.
-void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGroup &cause, const QString &given)
+void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGroup &cause, const QString &given,
+                const CauseNote &note)
 {
     const auto text = cause.value.kind == GroupValue::Kind::Unknown ? std::nullopt : std::optional(cause.value.text);
     const auto filter = searchline::ofGroup(causes, cause.value).transform([&given](const searchline::Clause &clause) {
@@ -55,6 +80,10 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
                        .number("firstFailedAtMs", cause.first)
                        .number("lastFailedAtMs", cause.last)
                        .text("filter", filter)
+                       .text("status", QString(storedName(note.status)))
+                       .textOrNull("owner", note.owner)
+                       .textOrNull("ticket", note.ticket)
+                       .textOrNull("note", note.text)
                        .take());
         return;
     }
@@ -63,14 +92,16 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
                                  text.value_or(u"(no error text)"_s)));
     if (filter)
         out.line(QString(10, u' ') + filterArgument(*filter));
+    if (!note.isEmpty())
+        out.line(QString(10, u' ') + causetexts::line(note));
 }
 
-ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given)
+ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given, const CauseNotes &notes)
 {
     if (!out.isJson() && !causes.groups.empty())
         out.line(u"MESSAGES  LAST FAILED               CAUSE"_s);
     for (const LetterGroup &cause : causes.groups) {
-        printCause(out, causes, cause, given);
+        printCause(out, causes, cause, given, notes.value(cause.value.key));
         if (!out.drain() || platform::Interruption::signal() != 0)
             return ExitCode::Output;
     }
@@ -95,7 +126,8 @@ CommandPage causesPage()
             = u"A failure cause is an error text with its variable parts, such as IDs and numbers, replaced by "
               "placeholders. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
               "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
-              "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter} per cause. cause is null for messages "
+              "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note} per cause. "
+              "The last four are entered in the window. cause is null for messages "
               "without an error text, and filter is null for a cause that is too long to search for.\n\n"
               "Exit code 6 means that some messages are missing from the counts."_s,
             .options = LetterFilter::options() + stateOptions() + queryOptions() + connectionOptions()};
@@ -124,7 +156,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     }
     auto grouping = QtConcurrent::run(causesOf, failures);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
-    const ExitCode printed = printCauses(context->out(), causes, filter.line());
+    const ExitCode printed = printCauses(context->out(), causes, filter.line(), notesOf(*context, (*opened)->profile));
     filter.report(stream);
     if (QDateTime::currentDateTime(filter.zone()).offsetFromUtc() != 0)
         context->out().warn(u"filter-reading"_s,

@@ -5,6 +5,7 @@
 
 #include "brokers/failures/errorsignature.h"
 #include "letters/search/searchmemory.h"
+#include "session/groupnotesfile.h"
 #include "session/savedfixesfile.h"
 
 #include <QFileInfo>
@@ -118,6 +119,19 @@ private Q_SLOTS:
             QVERIFY2(ended.error.contains(part), ended.error.constData());
     }
 
+    void causesHaveTheNotesOfTheWindow()
+    {
+        m_program->save({{.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}});
+        const GroupNotesFile notes(QFileInfo(m_program->journalFile()).path() + u"/group-notes.json"_s);
+        QVERIFY(notes.put({.connection = u"id"_s, .by = u"signature"_s, .key = "tunknown version <n>"},
+                          {.text = u"deploy"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}));
+        const QJsonObject cause = object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).lines().value(0));
+        QCOMPARE(cause["status"_L1].toString(), u"fix-ready"_s);
+        QCOMPARE(cause["owner"_L1].toString(), u"Ana"_s);
+        QCOMPARE(cause["note"_L1].toString(), u"deploy"_s);
+        QVERIFY(run({u"causes"_s, u"refunds"_s}).out.contains("Fix ready · Owner: Ana · deploy"));
+    }
+
     void aCausesFilterSelectsItsMessages()
     {
         const auto causes = run({u"causes"_s, u"refunds"_s, u"--filter=/n > 100"_s, u"--json"_s}).lines();
@@ -125,6 +139,8 @@ private Q_SLOTS:
         const QJsonObject first = object(causes.constFirst());
         QCOMPARE(first["cause"_L1].toString(), errorSignature(u"unknown version 7"_s));
         QCOMPARE(first["letters"_L1].toInt(), 2);
+        QCOMPARE(first["status"_L1].toString(), u"none"_s);
+        QVERIFY(first["owner"_L1].isNull() && first["ticket"_L1].isNull() && first["note"_L1].isNull());
         {
             QSettings settings(m_program->path(u"config/dead-letter-office/dead-letter-office/window.ini"_s),
                                QSettings::IniFormat);
