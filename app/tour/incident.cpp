@@ -139,8 +139,11 @@ QCoro::Task<bool> Incident::selectGroup()
 
 QCoro::Task<bool> Incident::selectCause()
 {
-    if (!co_await m_driver.until([this] { return m_driver.text("summaryCauses").contains(incidentCause); },
-                                 u"the queue summary names its top causes"_s))
+    const auto namesCause = [this] {
+        const QWidget *bar = m_driver.shown("summaryCause0");
+        return bar && bar->accessibleName().contains(incidentCause);
+    };
+    if (!co_await m_driver.until(namesCause, u"the queue summary names its top causes"_s))
         co_return false;
     co_await m_driver.screenshot(u"queue"_s);
     auto *causes = m_driver.shown<QTableView>("groupsTable");

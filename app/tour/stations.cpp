@@ -28,6 +28,7 @@
 #include <QTreeWidget>
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -75,7 +76,12 @@ QCoro::Task<bool> Stations::depthChart()
     if (!co_await m_driver.until(
             [this] {
                 return m_driver.shown<DepthPane>("depthPane")->shownKeys().size() > 1
-                    && m_driver.text("summaryCauses").contains("timeout"_L1);
+                    && std::ranges::any_of(std::array{"summaryCause0", "summaryCause1", "summaryCause2",
+                                                      "summaryCause3", "summaryCause4"},
+                                           [this](const char *name) {
+                                               const QWidget *bar = m_driver.shown(name);
+                                               return bar && bar->accessibleName().contains("timeout"_L1);
+                                           });
             },
             u"the connection's chart has all queues"_s))
         co_return false;

@@ -108,6 +108,12 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         headerfield.h
         payloaddecoding.cpp
         payloaddecoding.h
+        payloadpreview.cpp
+        payloadpreview.h
+        queuetail.cpp
+        queuetail.h
+        columnsurvey.cpp
+        columnsurvey.h
     OPTIMISE entrylist.cpp letterordering.cpp lettersorter.cpp letterstore.cpp serialindex.cpp textorder.cpp
         groups/groupreader.cpp groups/lettergroups.cpp search/jsontest.cpp search/lettersearch.cpp search/textpattern.cpp
     LINK dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -3,13 +3,13 @@
 
 #include "letters/lettercell.h"
 
+#include "brokers/headerrules.h"
 #include "core/displaytime.h"
 #include "letters/lettertablemodel.h"
 
 #include <QDateTime>
 #include <QLocale>
 #include <QTimeZone>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -158,18 +158,11 @@ bool isNumber(int column)
     return column == LetterTableModel::Retries || column == LetterTableModel::Size;
 }
 
-QString preview(const DeadLetter &letter)
+QString recordKey(const std::vector<Header> &headers)
 {
-    static const QRegularExpression token(uR"re((?|"((?:\\.|[^"\\])*)"?|([^\s{}\[\],:"]+))(\s*:)?)re"_s);
-    QString start = QString::fromUtf8(PayloadPath::preview(letter.payload.view())).left(longestCell);
-    if (!start.startsWith(u'{') && !start.startsWith(u'['))
-        return start;
-    QStringList values;
-    for (const auto &match : token.globalMatch(start)) {
-        if (!match.hasCaptured(2))
-            values.append(match.captured(1));
-    }
-    return values.join(u" · ");
+    const auto row = std::ranges::find(headers, recordKeyRow, &Header::name);
+    return row != headers.end() && row->value ? QString::fromUtf8(PayloadPath::preview(*row->value)).left(longestCell)
+                                              : QString();
 }
 
 } // namespace dlo::lettercell

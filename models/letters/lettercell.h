@@ -21,7 +21,7 @@ namespace dlo::lettercell {
 [[nodiscard]] bool isNumber(int column);
 [[nodiscard]] QString stateText(HandledState state);
 
-//! The start of the payload. Of JSON only the values, because its names are the same in every row.
-[[nodiscard]] QString preview(const DeadLetter &letter);
+//! The key of a log record on one line, in hexadecimal if it is not text; empty if it has none.
+[[nodiscard]] QString recordKey(const std::vector<Header> &headers);
 
 } // namespace dlo::lettercell

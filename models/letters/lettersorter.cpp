@@ -3,6 +3,7 @@
 
 #include "letters/lettersorter.h"
 
+#include "letters/lettercell.h"
 #include "letters/lettertablemodel.h"
 #include "letters/textorder.h"
 
@@ -70,6 +71,8 @@ QString textOf(const LetterEntry &letter, int column)
         return letter.messageId();
     case LetterTableModel::RowId:
         return letter.rowId();
+    case LetterTableModel::Key:
+        return lettercell::recordKey(letter.headers());
     default:
         return {};
     }
@@ -104,15 +107,20 @@ bool isValueBefore(const PayloadValue &a, const PayloadValue &b, Qt::SortOrder o
 
 } // namespace
 
-LetterSorter::LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column, bool usesSendTime)
+LetterSorter::LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column, bool usesSendTime,
+                           std::optional<QueueTail> tail)
     : m_search(std::move(search))
     , m_failedBetween(failedBetween)
     , m_column(std::move(column))
     , m_usesSendTime(usesSendTime)
+    , m_tail(std::move(tail))
 { }
 
 Observed LetterSorter::test(const LetterEntry &letter) const
 {
+    if (m_tail && !m_tail->contains(letter)) {
+        return Observed::No;
+    }
     if (m_failedBetween) {
         const auto at = m_usesSendTime ? letter.ageFrom() : letter.failureTime();
         if (!at || *at < m_failedBetween->first || *at > m_failedBetween->second) {

@@ -5,6 +5,7 @@
 
 #include "letters/letterstore.h"
 #include "letters/payloadpath.h"
+#include "letters/queuetail.h"
 #include "letters/search/lettersearch.h"
 
 #include <atomic>
@@ -31,9 +32,10 @@ public:
         Qt::SortOrder order = Qt::AscendingOrder;
     };
 
-    LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column, bool usesSendTime = false);
+    LetterSorter(LetterSearch search, const FailedBetween &failedBetween, Column column, bool usesSendTime = false,
+                 std::optional<QueueTail> tail = std::nullopt);
 
-    [[nodiscard]] bool hasFilter() const { return !m_search.isEmpty() || m_failedBetween; }
+    [[nodiscard]] bool hasFilter() const { return !m_search.isEmpty() || m_failedBetween || m_tail; }
     [[nodiscard]] bool sortsByPayload() const { return m_column.path.has_value(); }
     [[nodiscard]] bool readsPayloads() const { return !m_search.isEmpty() || sortsByPayload(); }
     [[nodiscard]] Observed test(const LetterEntry &letter) const;
@@ -56,6 +58,7 @@ private:
     FailedBetween m_failedBetween;
     Column m_column;
     bool m_usesSendTime;
+    std::optional<QueueTail> m_tail;
 };
 
 } // namespace dlo

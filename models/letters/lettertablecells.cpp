@@ -62,7 +62,11 @@ std::optional<QString> LetterTableModel::payloadCell(const QModelIndex &index) c
 {
     const auto row = m_order[size_t(index.row())];
     const auto cells = m_cells->of(m_store.serials()[row], m_store.entry(row));
-    return cells ? std::optional(cells->at(index.column() - ColumnCount)) : std::nullopt;
+    if (!cells)
+        return std::nullopt;
+    if (index.column() >= ColumnCount)
+        return cells->ofPaths.at(index.column() - ColumnCount);
+    return index.column() == Key ? cells->key : previewText(cells->preview);
 }
 
 QVariant LetterTableModel::payloadData(const QModelIndex &index, int role) const
@@ -85,10 +89,16 @@ QVariant LetterTableModel::payloadData(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
         return text->isEmpty() ? u"–"_s : *text;
     case Qt::ToolTipRole:
-        return text->isEmpty() ? otherwise : u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text->toHtmlEscaped());
-    case Qt::AccessibleTextRole:
-        return tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
-                                text->isEmpty() ? otherwise : *text);
+        if (text->isEmpty() && remarks(index).isEmpty())
+            return otherwise;
+        return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(
+            (remarks(index) << (text->isEmpty() ? otherwise : *text)).join(u'\n').toHtmlEscaped());
+    case Qt::AccessibleTextRole: {
+        const auto cell = tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
+                                           text->isEmpty() ? otherwise : *text);
+        const QStringList more = remarks(index);
+        return more.isEmpty() ? cell : cell + u". "_s + more.join(u' ');
+    }
     default:
         return text->isEmpty() ? QVariant() : QVariant(*text);
     }
@@ -102,8 +112,8 @@ void LetterTableModel::showPayloadCells(quint64 serial)
         return;
     }
     const int at = int(shown - m_order.begin());
-    Q_EMIT dataChanged(index(at, m_cells->isMasking() || m_decoding.decoders ? Error : ColumnCount),
-                       index(at, columnCount() - 1), {Qt::DisplayRole, PreviewRole});
+    Q_EMIT dataChanged(index(at, m_cells->isMasking() ? Error : Key), index(at, columnCount() - 1),
+                       {Qt::DisplayRole, PreviewRole});
 }
 
 } // namespace dlo

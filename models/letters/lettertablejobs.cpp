@@ -73,13 +73,16 @@ LetterTableModel::~LetterTableModel()
 
 LetterSorter LetterTableModel::sorter() const
 {
-    const int path = m_sortColumn - ColumnCount;
+    std::optional<PayloadPath> path;
+    if (m_sortColumn >= ColumnCount)
+        path = payloadPaths()[size_t(m_sortColumn - ColumnCount)];
+    else if (m_sortColumn == Preview)
+        path = PayloadPath::read(QStringLiteral("payload"));
     return {m_search,
             m_failedBetween,
-            {.column = m_sortColumn,
-             .path = path >= 0 ? std::optional(payloadPaths()[size_t(path)]) : std::nullopt,
-             .order = m_sortOrder},
-            m_countsOnlyReceives};
+            {.column = m_sortColumn, .path = path, .order = m_sortOrder},
+            m_countsOnlyReceives,
+            m_tail};
 }
 
 bool LetterTableModel::isSmall(qsizetype firstRow, bool readsPayloads) const

@@ -153,6 +153,7 @@ void LetterTableModel::clear()
     beginResetModel();
     m_order.clear();
     m_untested = 0;
+    m_tail.reset();
     m_store.clear();
     endResetModel();
     if (std::exchange(m_knowsExpiry, false)) {
@@ -190,17 +191,25 @@ void LetterTableModel::setDecoding(PayloadDecoding decoding)
     m_cells->setDecoding(m_decoding);
     if (rowCount() > 0)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
-    if (m_search.needsPayload() || m_sortColumn >= ColumnCount) {
+    if (m_search.needsPayload() || m_sortColumn >= Preview) {
         reorder();
     }
 }
 
 void LetterTableModel::setFailedBetween(const FailedBetween &range)
 {
-    if (m_failedBetween == range) {
+    if (m_failedBetween == range && !m_tail) {
         return;
     }
     m_failedBetween = range;
+    m_tail.reset();
+    reorder(true);
+}
+
+void LetterTableModel::setTail(const QueueTail &tail)
+{
+    m_failedBetween.reset();
+    m_tail = tail;
     reorder(true);
 }
 
@@ -229,14 +238,26 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid | CheckIndexOption::ParentIsInvalid)) {
         return {};
     }
-    if (index.column() >= ColumnCount) {
+    switch (role) {
+    case PreviewRole: {
+        const auto cells = m_cells->of(m_store.serials()[m_order[size_t(index.row())]], entry(index.row()));
+        return QVariant::fromValue(cells ? cells->preview : PayloadPreview());
+    }
+    case RedrivesRole:
+        return m_redrives(shown(index.row()));
+    case HasDraftRole:
+        return m_drafts.contains(shown(index.row()).key());
+    default:
+        break;
+    }
+    if (index.column() >= Key) {
         return payloadData(index, role);
     }
     std::optional<DeadLetter> masked;
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
     if (isText && index.column() == Error && m_cells->isMasking()) {
         const auto cells = m_cells->of(m_store.serials()[m_order[size_t(index.row())]], entry(index.row()));
-        masked = DeadLetter{.error = cells ? cells->last() : u"…"_s};
+        masked = DeadLetter{.error = cells ? cells->error : u"…"_s};
     }
     const auto &letter = masked ? *masked : shown(index.row());
     const auto known = [&](const QString &text, const QString &otherwise) { return text.isEmpty() ? otherwise : text; };
@@ -244,18 +265,17 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
         return known(lettercell::text(letter, index.column()), u"–"_s);
     case Qt::ToolTipRole: {
-        const auto tip = known(lettercell::toolTip(letter, index.column()), tr("Not reported"));
-        return showsDraft(index) ? u"<p>%1</p>%2"_s.arg(draftWords().toHtmlEscaped(), tip) : tip;
+        QString tip;
+        for (const QString &remark : remarks(index))
+            tip += u"<p>%1</p>"_s.arg(remark.toHtmlEscaped());
+        return QString(tip + known(lettercell::toolTip(letter, index.column()), tr("Not reported")));
     }
     case Qt::AccessibleTextRole: {
         const auto cell = tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
                                            known(lettercell::text(letter, index.column()), tr("not reported")));
-        return showsDraft(index) ? cell + u". "_s + draftWords() : cell;
+        const QStringList more = remarks(index);
+        return more.isEmpty() ? cell : cell + u". "_s + more.join(u' ');
     }
-    case PreviewRole:
-        return m_cells->preview(m_store.serials()[m_order[size_t(index.row())]], entry(index.row()));
-    case HasDraftRole:
-        return m_drafts.contains(letter.key());
     case Qt::TextAlignmentRole:
         return int(Qt::AlignVCenter | (lettercell::isNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft));
     case SortRole:
@@ -267,15 +287,31 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
     }
 }
 
-//! In one cell of the row.
-bool LetterTableModel::showsDraft(const QModelIndex &index) const
+//! The row's marks in words, for one of its cells.
+QStringList LetterTableModel::remarks(const QModelIndex &index) const
 {
-    return index.column() == Error && m_drafts.contains(shown(index.row()).key());
+    const bool hasError = !shown(index.row()).error.isEmpty();
+    if (index.column() != Error && (hasError || index.column() != Preview))
+        return {};
+    QStringList sentences;
+    if (const int redrives = index.data(RedrivesRole).toInt(); redrives > 0)
+        sentences.append(tr("Failed again after %Ln redrive(s).", nullptr, redrives));
+    if (index.data(HasDraftRole).toBool())
+        sentences.append(tr("This message has an unsent draft."));
+    return sentences;
 }
 
-QString LetterTableModel::draftWords()
+void LetterTableModel::setRedriveCounter(std::function<int(const DeadLetter &)> counter)
 {
-    return tr("This message has an unsent draft.");
+    m_redrives = std::move(counter);
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1), {RedrivesRole});
+}
+
+void LetterTableModel::setHasTopics(bool has)
+{
+    if (std::exchange(m_hasTopics, has) != has)
+        Q_EMIT headerDataChanged(Qt::Horizontal, Queue, Queue);
 }
 
 void LetterTableModel::setCountsOnlyReceives(bool counts)
@@ -306,9 +342,9 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case FailedAt:
         return tr("Failed (%1)", "a time zone").arg(DisplayTime::zoneName());
     case Error:
-        return m_countsOnlyReceives ? tr("Error and payload") : tr("Error");
+        return tr("Error");
     case Queue:
-        return tr("Queue");
+        return m_hasTopics ? tr("Topic") : tr("Queue");
     case Group:
         return tr("Consumer group");
     case Partition:
@@ -329,6 +365,10 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
         return tr("Expires (%1)", "a time zone").arg(DisplayTime::zoneName());
     case State:
         return tr("State");
+    case Key:
+        return tr("Key", "of a Kafka record");
+    case Preview:
+        return tr("Payload");
     case ColumnCount:
         break;
     }

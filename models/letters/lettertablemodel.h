@@ -5,6 +5,7 @@
 
 #include "letters/letterstore.h"
 #include "letters/payloadpath.h"
+#include "letters/queuetail.h"
 #include "letters/search/lettersearch.h"
 
 #include <QAbstractTableModel>
@@ -14,6 +15,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -52,13 +54,16 @@ public:
         RowId,
         ExpiresAt,
         State, //!< DeadLetter::handling
+        Key, //!< of a log record
+        Preview, //!< the start of the payload
         ColumnCount //!< without those of payloadPaths()
     };
     enum Role
     {
         SortRole = Qt::UserRole,
         KeyRole,
-        PreviewRole, //!< the start of the payload; empty while values are masked
+        PreviewRole, //!< PayloadPreview, masked
+        RedrivesRole, //!< int: after how many redrives the message has failed again
         HasDraftRole //!< bool: something was typed over its payload and is kept
     };
 
@@ -104,6 +109,9 @@ public:
     [[nodiscard]] bool rangeUsesSendTime() const { return m_countsOnlyReceives; }
     void setDecoding(PayloadDecoding decoding);
     void setPartitionTitle(const QString &title) { m_partitionTitle = title; }
+    void setHasTopics(bool has); //!< renames the Queue column
+    //! For RedrivesRole, which is DeadLetter::redrives without one. It is called for each row that is painted.
+    void setRedriveCounter(std::function<int(const DeadLetter &)> counter);
     [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
     //! Hidden because the filter could not be tested on them, see SearchGap.
     [[nodiscard]] qsizetype untested() const { return std::min(m_untested, m_store.size() - rowCount()); }
@@ -114,6 +122,10 @@ public:
     using FailedBetween = std::optional<std::pair<EpochMs, EpochMs>>;
     void setFailedBetween(const FailedBetween &range);
     [[nodiscard]] const FailedBetween &failedBetween() const { return m_failedBetween; }
+    //! Stands in for a time range where messages have no failure time. Each of the two replaces the other.
+    void setTail(const QueueTail &tail);
+    [[nodiscard]] const std::optional<QueueTail> &tail() const { return m_tail; }
+    [[nodiscard]] bool hasRange() const { return m_failedBetween || m_tail; }
     //! While a filter is carried out on the worker, what it found so far is shown, but for a moment at first. Off: not
     //! before it is all there. What is selected and not found yet would no longer be selected; one row is looked at
     //! first. On at first.
@@ -155,8 +167,7 @@ private:
     struct Job;
 
     [[nodiscard]] LetterSorter sorter() const;
-    [[nodiscard]] bool showsDraft(const QModelIndex &index) const;
-    [[nodiscard]] static QString draftWords();
+    [[nodiscard]] QStringList remarks(const QModelIndex &index) const;
     [[nodiscard]] QVariant payloadData(const QModelIndex &index, int role) const;
     [[nodiscard]] std::optional<QString> payloadCell(const QModelIndex &index) const;
     void removePayloadColumn(int at);
@@ -201,9 +212,12 @@ private:
     PayloadDecoding m_decoding;
     QString m_partitionTitle = tr("Partition");
     bool m_countsOnlyReceives = false;
+    bool m_hasTopics = false;
     qsizetype m_untested = 0;
     std::optional<SearchError> m_filterError;
     FailedBetween m_failedBetween;
+    std::optional<QueueTail> m_tail;
+    std::function<int(const DeadLetter &)> m_redrives = &DeadLetter::redrives;
     int m_sortColumn = FailedAt;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
     QThreadPool *m_pool;

@@ -16,14 +16,16 @@ namespace dlo {
 
 namespace {
 
-QStringList cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &paths, const MaskRules &masks)
+PayloadCells::Cells cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &paths, const MaskRules &masks)
 {
     QStringList cells;
-    const auto values = PayloadPath::allIn(letter.payload().value_or(QByteArrayView()), paths, letter.headers());
+    const auto payload = letter.payload().value_or(QByteArrayView());
+    const auto headers = letter.headers();
+    const auto values = PayloadPath::allIn(payload, paths, headers);
     for (const PayloadValue &value : values)
         cells.append(value.shown());
     if (masks.isEmpty())
-        return cells << lettercell::preview(letter.letter());
+        return {.ofPaths = cells, .key = lettercell::recordKey(headers), .preview = previewOf(payload)};
     const DeadLetter masked = maskedCopy(masks, letter.letter());
     const auto maskedValues = PayloadPath::allIn(masked.payload.view(), paths, masked.headers);
     for (size_t i = 0; i < values.size(); ++i) {
@@ -31,8 +33,10 @@ QStringList cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &p
             cells[qsizetype(i)] = maskedValues[i].kind == PayloadValue::Kind::Missing ? QString(maskmarker::text)
                                                                                       : maskedValues[i].shown();
     }
-    cells.append(masked.error);
-    return cells;
+    return {.ofPaths = cells,
+            .error = masked.error,
+            .key = lettercell::recordKey(masked.headers),
+            .preview = previewOf(masked.payload.view())};
 }
 
 } // namespace
@@ -56,7 +60,7 @@ void PayloadCells::setMasks(const MaskRules &masks)
     setPaths(m_paths);
 }
 
-std::optional<QStringList> PayloadCells::of(quint64 serial, const LetterStore::Entry &letter)
+std::optional<PayloadCells::Cells> PayloadCells::of(quint64 serial, const LetterStore::Entry &letter)
 {
     if (const Row *known = m_rows.object(serial); known && known->letter == letter)
         return known->cells;
@@ -65,7 +69,7 @@ std::optional<QStringList> PayloadCells::of(quint64 serial, const LetterStore::E
         ask(serial, letter);
         return std::nullopt;
     }
-    QStringList cells = cellsOf(letter, m_paths, m_masks);
+    Cells cells = cellsOf(letter, m_paths, m_masks);
     m_rows.insert(serial, new Row{letter, cells});
     return cells;
 }
@@ -78,7 +82,7 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     m_asked.insert(serial);
     onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks, decoding = m_decoding] {
         return cellsOf(decoding.decoded(letter), paths, masks);
-    }).then(this, [this, serial, letter, generation = m_generation](const QStringList &cells) {
+    }).then(this, [this, serial, letter, generation = m_generation](const Cells &cells) {
         if (generation != m_generation)
             return;
         m_asked.remove(serial);
@@ -91,12 +95,6 @@ void PayloadCells::setDecoding(const PayloadDecoding &decoding)
 {
     m_decoding = decoding;
     setPaths(m_paths);
-}
-
-QString PayloadCells::preview(quint64 serial, const LetterStore::Entry &letter)
-{
-    const auto cells = isMasking() ? std::nullopt : of(serial, letter);
-    return cells ? cells->last() : QString();
 }
 
 } // namespace dlo

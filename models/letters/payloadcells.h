@@ -7,6 +7,7 @@
 #include "letters/payloadpath.h"
 #include "masking/maskrules.h"
 #include "letters/payloaddecoding.h"
+#include "letters/payloadpreview.h"
 
 #include <QCache>
 #include <QObject>
@@ -37,12 +38,18 @@ public:
     [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
     void setMasks(const MaskRules &masks);
     void setDecoding(const PayloadDecoding &decoding);
-    //! Empty while isMasking(), or until found().
-    [[nodiscard]] QString preview(quint64 serial, const LetterStore::Entry &letter);
     [[nodiscard]] bool isMasking() const { return !m_masks.isEmpty(); }
-    //! Of all places, see PayloadValue::shown(), followed by the masked error text while isMasking(), otherwise by the
-    //! preview. Nothing: it will be known later, found() tells.
-    [[nodiscard]] std::optional<QStringList> of(quint64 serial, const LetterStore::Entry &letter);
+
+    //! All of it is masked.
+    struct Cells
+    {
+        QStringList ofPaths = {}; //!< see PayloadValue::shown()
+        QString error = {}; //!< only while isMasking()
+        QString key = {};
+        PayloadPreview preview = {};
+    };
+    //! Nothing: found() follows.
+    [[nodiscard]] std::optional<Cells> of(quint64 serial, const LetterStore::Entry &letter);
 
 Q_SIGNALS:
     void found(quint64 serial);
@@ -51,7 +58,7 @@ private:
     struct Row
     {
         LetterStore::Entry letter; //!< so that another one in its place is not taken for it
-        QStringList cells;
+        Cells cells;
     };
     void ask(quint64 serial, const LetterStore::Entry &letter);
 

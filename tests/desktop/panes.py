@@ -32,10 +32,16 @@ def is_main(window):
     return any(child.role == "menu bar" for child in window.children())
 
 
+def pane_name(widget):
+    """The Message pane has another title while it shows the summary."""
+    return "Message" if widget.name == "Queue summary" else widget.name
+
+
 def docks_in(window, parts=None):
     """The rectangles of the docks that can be seen. Qt moves a dock behind another tab out of the window."""
     area = window.rect()
-    docks = {c.name: c.rect() for c in parts or window.children() if c.role == "frame"}
+    frames = (c for c in parts or window.children() if c.role == "frame")
+    docks = {pane_name(frame): frame.rect() for frame in frames}
     return {name: rect for name, rect in docks.items() if rect.x >= area.x}
 
 
@@ -63,7 +69,8 @@ class Panes:
         return docks_in(self.window())
 
     def floating(self):
-        return {w.name: w.rect() for w in self.app.root.children() if w.name in DOCKS}
+        windows = ((pane_name(w), w) for w in self.app.root.children())
+        return {name: window.rect() for name, window in windows if name in DOCKS}
 
     def shown(self):
         return set(self.docked() | self.floating())
@@ -72,7 +79,7 @@ class Panes:
         window = self.window()
         parts = list(window.children())
         tabs = sorted(
-            [tab.name for tab in bar.children() if tab.role == "page tab"]
+            [pane_name(tab) for tab in bar.children() if tab.role == "page tab"]
             for bar in parts
             if bar.role == "page tab list" and bar.rect().x >= 0
         )

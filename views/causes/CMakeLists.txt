@@ -2,8 +2,12 @@ dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         barlayout.cpp
         barlayout.h
+        causenotedialog.cpp
+        causenotedialog.h
         causespane.cpp
         causespane.h
+        causetext.cpp
+        causetext.h
         commondialog.cpp
         commondialog.h
         commonrows.cpp

@@ -7,6 +7,7 @@
 #include "letters/groups/searchline.h"
 #include "masking/displaymask.h"
 #include "session/session.h"
+#include "views/causes/causenotedialog.h"
 #include "views/causes/commondialog.h"
 #include "views/causes/groupbychoice.h"
 #include "views/causes/grouprows.h"
@@ -14,9 +15,11 @@
 #include "views/causes/grouptexts.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
+#include "views/common/style.h"
 #include "views/text/visibletext.h"
 
 #include <QAction>
+#include <QDesktopServices>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QSettings>
@@ -54,7 +57,8 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
                    tr("Find the fields that set these messages apart from the rest")))
     , m_commonOfSelected(add("groupsCommonSelected", tr("Find common fields in se&lection…"),
                              tr("Find the fields that set the messages selected in the list apart from the rest")))
-    , m_note(add("groupsNote", tr("Edit &note"), tr("Add or edit the note for this row (F2)")))
+    , m_note(add("groupsNote", tr("Status and &note…"), tr("Edit the status, owner, ticket and note of this row (F2)")))
+    , m_ticket(add("groupsTicket", tr("O&pen ticket"), tr("Open the ticket of this row in the browser")))
     , m_onlyFiltered(add("groupsOf", tr("&Group only filtered messages"),
                          tr("Group all loaded messages, or only those that match the filter and time range")))
 {
@@ -73,6 +77,9 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     connect(m_table, &GroupsTable::rowRequested, this, [this](int row) { choose(row, Then::SelectFirst); });
     connect(m_table, &GroupsTable::rowEntered, this, [this](int row) { choose(row, Then::FocusList); });
     connect(m_table, &GroupsTable::clearRequested, this, &CausesPane::clearCause);
+    connect(m_table, &GroupsTable::noteRequested, m_note, &QAction::trigger);
+    connect(m_table, &GroupsTable::ticketRequested, this, &CausesPane::openTicket);
+    connect(m_rows, &GroupRows::notesChanged, this, &CausesPane::reflectActions);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] { delete m_dialog; });
     m_onlyFiltered->setChecked(m_settings.value(ofKey, false).toBool());
     m_choice->restore(m_settings.value(byKey).toString());
@@ -113,7 +120,7 @@ void CausesPane::buildMenu()
     addRedrive(RedriveAction::Republish, "groupsRedrive", tr("&Redrive…"), tr("Redrive all messages of this cause"));
     addRedrive(RedriveAction::Remove, "groupsDelete", tr("&Delete…"), tr("Delete all messages of this cause"));
     m_menu->addSeparator();
-    m_menu->addActions({m_filter, m_select, m_note});
+    m_menu->addActions({m_filter, m_select, m_note, m_ticket});
     m_menu->addSeparator();
     m_menu->addActions({m_common, m_commonOfSelected});
     m_menu->addSeparator();
@@ -129,7 +136,8 @@ void CausesPane::buildMenu()
     connect(m_select, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::SelectAll); });
     connect(m_common, &QAction::triggered, this, &CausesPane::askAboutGroup);
     connect(m_commonOfSelected, &QAction::triggered, this, &CausesPane::selectionAsked);
-    connect(m_note, &QAction::triggered, m_table, &GroupsTable::editNote);
+    connect(m_note, &QAction::triggered, this, &CausesPane::editNote);
+    connect(m_ticket, &QAction::triggered, this, [this] { openTicket(m_table->currentIndex().row()); });
     m_table->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(m_table, &QWidget::customContextMenuRequested, this,
             [this](const QPoint &at) { m_menu->popup(m_table->viewport()->mapToGlobal(at)); });
@@ -152,8 +160,8 @@ void CausesPane::build()
     actions->setFocusPolicy(Qt::StrongFocus);
     setTabOrder(actions, m_table);
     auto *above = new QHBoxLayout;
-    above->setContentsMargins(4, 2, 4, 4);
-    above->setSpacing(4);
+    above->setContentsMargins(style::barMargins);
+    above->setSpacing(style::smallGap);
     above->addWidget(m_choice, 1);
     above->addWidget(actions, 0, Qt::AlignTop);
     auto *column = innerColumn(this, 0);
@@ -167,6 +175,7 @@ void CausesPane::setLetters(LetterTableModel *letters)
 {
     if (m_letters)
         m_letters->disconnect(this);
+    delete m_noteDialog; // notes belong to a connection
     m_letters = letters;
     m_cause = {};
     m_rows->setLetters(letters);
@@ -214,7 +223,7 @@ void CausesPane::reflect()
     m_table->setAccessibleDescription(empty ? m_empty->fullText() : QString());
     m_table->setEnabled(readable);
     const QString amount = empty ? QString() : grouptexts::amount(m_rows->groups());
-    m_amount->setText((m_onlyFiltered->isChecked() || (m_letters && m_letters->failedBetween())) && !empty
+    m_amount->setText((m_onlyFiltered->isChecked() || (m_letters && m_letters->hasRange())) && !empty
                           ? tr("%1 (filtered)").arg(amount)
                           : amount);
     if (!m_table->currentIndex().isValid())
@@ -236,6 +245,8 @@ void CausesPane::reflectFilter()
         }
     }
     m_table->setHighlighted(m_cause.clause.isEmpty() ? -1 : m_rows->rowOf(m_cause.key));
+    if (const int row = m_table->highlighted(); row >= 0)
+        Q_EMIT causeRecognised(m_cause.clause, m_rows->index(row, GroupRows::Value).data().toString());
     reflectActions();
 }
 
@@ -254,8 +265,8 @@ void CausesPane::dropEmptiedCause()
 {
     if (m_cause.clause.isEmpty() || m_rows->isBusy() || m_rows->rowOf(m_cause.key) >= 0 || m_letters->filterError())
         return;
-    const bool mayBeFilteredOut = m_letters->failedBetween()
-        || (m_onlyFiltered->isChecked() && m_letters->filter().trimmed() != m_cause.clause);
+    const bool mayBeFilteredOut
+        = m_letters->hasRange() || (m_onlyFiltered->isChecked() && m_letters->filter().trimmed() != m_cause.clause);
     if (mayBeFilteredOut)
         return;
     clearCause();
@@ -267,8 +278,8 @@ void CausesPane::reflectActions()
     const bool has = m_choice->groupBy() && m_rows->group(m_table->currentIndex().row());
     for (QAction *action : {m_filter, m_select, m_common})
         action->setEnabled(has);
-    m_note->setEnabled(
-        has && m_table->currentIndex().siblingAtColumn(GroupRows::Note).flags().testFlag(Qt::ItemIsEditable));
+    m_note->setEnabled(has && m_rows->acceptsNotes());
+    m_ticket->setVisible(m_rows->noteAt(m_table->currentIndex().row()).ticketUrl().has_value());
     m_commonOfSelected->setEnabled(m_letters != nullptr);
     const QString noCause = has && m_table->highlighted() >= 0 ? QString() : tr("Select a failure cause first.");
     for (const Redrive &redrive : m_redrives) {
@@ -344,6 +355,25 @@ void CausesPane::clearCause()
         reflectFilter();
     else
         requestFilter({}, Then::Nothing);
+}
+
+void CausesPane::editNote()
+{
+    const QModelIndex cause = m_table->currentIndex().siblingAtColumn(GroupRows::Value);
+    if (!cause.isValid() || !m_rows->acceptsNotes())
+        return;
+    const QByteArray key = m_rows->group(cause.row())->value.key;
+    delete m_noteDialog;
+    m_noteDialog = new CauseNoteDialog(cause.data().toString(), m_rows->note(key), this);
+    connect(m_noteDialog, &QDialog::accepted, this, [this, key] { Q_EMIT noteEdited(key, m_noteDialog->note()); });
+    m_noteDialog->open();
+}
+
+void CausesPane::openTicket(int row)
+{
+    const auto url = m_rows->noteAt(row).ticketUrl();
+    if (url && !QDesktopServices::openUrl(*url))
+        m_banner->show(Banner::Kind::Warning, {tr("Could not open a browser."), tr("Press F2 to copy the address.")});
 }
 
 void CausesPane::askAboutGroup()

@@ -8,6 +8,7 @@
 #include "letters/letterlist.h"
 #include "letters/lettertablemodel.h"
 #include "journal/verdict.h"
+#include "session/causenote.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -26,6 +27,7 @@ namespace dlo {
 class Session;
 
 class Banner;
+class CauseNoteDialog;
 class CommonDialog;
 class GroupByChoice;
 class GroupRows;
@@ -75,6 +77,9 @@ Q_SIGNALS:
     void redriveRequested(dlo::RedriveAction action, const QByteArray &key);
     void selectionAsked(); //!< askAboutSelected() is to be called
     void groupByChanged(); //!< notes are wanted
+    //! The list's filter has \a clause, which stands for the row \a text. May be repeated.
+    void causeRecognised(const QString &clause, const QString &text);
+    void noteEdited(const QByteArray &key, const dlo::CauseNote &note);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -107,6 +112,8 @@ private:
     void choose(int row, Then then);
     void requestFilter(Cause cause, Then then);
     void clearCause();
+    void editNote();
+    void openTicket(int row);
     void askAboutGroup();
     void openCommon(CommonQuestion question, const QString &title);
 
@@ -124,12 +131,14 @@ private:
     QAction *m_common;
     QAction *m_commonOfSelected;
     QAction *m_note;
+    QAction *m_ticket;
     QAction *m_onlyFiltered;
     std::vector<Redrive> m_redrives;
     Cause m_cause; //!< in the list's filter; its row may be gone
     Cause m_requested; //!< while filterRequested() is being emitted
     QTimer m_clock; //!< "3 min ago" grows older
     QPointer<CommonDialog> m_dialog;
+    QPointer<CauseNoteDialog> m_noteDialog;
 };
 
 } // namespace dlo

@@ -3,41 +3,46 @@
 
 #pragma once
 
-#include <QIcon>
 #include <QList>
 #include <QPolygonF>
 #include <QRectF>
 #include <QStyledItemDelegate>
 
-class QTableView;
-
 namespace dlo {
 
-/*! Draws the cells of GroupRows: a bar behind the share, a sparkline, and texts as plain texts. Colours are the
-   palette's. */
+class GroupRows;
+struct CauseNote;
+
+/*! Draws the cells of GroupRows. The cell of a cause has its text, a bar for its share, and its status, owner, ticket
+   and note. */
 class GroupDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT
 public:
-    explicit GroupDelegate(QObject *parent = nullptr);
+    static constexpr int mostLines = 3; //!< of a cause's text
 
-    //! An icon at the cause stands in for a note while the Note column is hidden.
-    [[nodiscard]] static bool marksNote(const QTableView &table, const QModelIndex &index);
+    GroupDelegate(const GroupRows &rows, QObject *parent);
+
+    //! For a cause whose cell is \a width wide, with at most \a lines of its text.
+    [[nodiscard]] int heightFor(int row, int width, const QFont &font, int lines) const;
+    [[nodiscard]] static int plainHeight(const QFont &font); //!< with one line and no note
+    //! Where the ticket is drawn in \a cell; empty if there is none.
+    [[nodiscard]] static QRect ticketRect(const CauseNote &note, const QRect &cell, const QFont &font);
 
     //! The line through \a counts within \a into, from zero at the bottom to the largest on top; pure.
     [[nodiscard]] static QPolygonF sparkline(const QList<double> &counts, const QRectF &into);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
-    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 
 protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 
 private:
-    static void paintShare(QPainter *painter, const QStyleOptionViewItem &option, double share);
+    void paintCause(QPainter &painter, const QStyleOptionViewItem &option, const QString &text, int row) const;
+    static void paintNote(QPainter &painter, const QStyleOptionViewItem &option, const CauseNote &note);
     static void paintSparkline(QPainter *painter, const QStyleOptionViewItem &option, const QList<double> &counts);
 
-    QIcon m_noteIcon;
+    const GroupRows &m_rows;
 };
 
 } // namespace dlo

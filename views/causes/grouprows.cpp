@@ -5,6 +5,7 @@
 
 #include "letters/groups/searchline.h"
 #include "views/common/plainlabel.h"
+#include "views/text/causetexts.h"
 #include "views/text/sentences.h"
 #include "views/text/timerange.h"
 #include "views/text/visibletext.h"
@@ -15,6 +16,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -30,6 +32,21 @@ bool GroupRows::isFilterable(int row) const
 {
     const LetterGroup *found = group(row);
     return found && searchline::ofGroup(groups(), found->value);
+}
+
+void GroupRows::setNotes(const QHash<QByteArray, CauseNote> &notes)
+{
+    if (std::exchange(m_notes, notes) == notes)
+        return;
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, Value), index(rowCount() - 1, Value));
+    Q_EMIT notesChanged();
+}
+
+CauseNote GroupRows::noteAt(int row) const
+{
+    const LetterGroup *found = group(row);
+    return found ? note(found->value.key) : CauseNote();
 }
 
 QString GroupRows::text(const LetterGroup &group, int column) const
@@ -48,8 +65,6 @@ QString GroupRows::text(const LetterGroup &group, int column) const
         return ago(group.first);
     case LastSeen:
         return ago(group.last);
-    case Note:
-        return visible(note(group.value.key));
     default:
         return {};
     }
@@ -62,10 +77,10 @@ QString GroupRows::whole(const LetterGroup &group, int column) const
         return at ? sentences::localTime(*at) : tr("Failure time not reported");
     };
     switch (column) {
-    case Value: // the Note column may be hidden
-        return note(group.value.key).isEmpty()
-            ? text(group, Value)
-            : tr("%1 (note: %2)", "a failure cause and its note").arg(text(group, Value), text(group, Note));
+    case Value:
+        return note(group.value.key).isEmpty() ? text(group, Value)
+                                               : tr("%1 (note: %2)", "a failure cause and its note")
+                                                     .arg(text(group, Value), causetexts::line(note(group.value.key)));
     case Count:
         return tr("%Ln message(s), %1 of payload", nullptr, int(group.count)).arg(sentences::size(group.bytes));
     case FirstSeen:
@@ -105,12 +120,10 @@ QVariant GroupRows::data(const QModelIndex &index, int role) const
             .arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(), whole(*group, index.column()));
     case Qt::TextAlignmentRole:
         return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
-    case ShareRole:
-        return share(index.row());
     case SparklineRole:
         return QVariant::fromValue(QList<double>(group->overTime.begin(), group->overTime.end()));
     default:
-        return LetterGroupsModel::data(index, role);
+        return {};
     }
 }
 
@@ -137,8 +150,6 @@ QVariant GroupRows::headerData(int section, Qt::Orientation orientation, int rol
         return tr("Last seen");
     case OverTime:
         return tr("Trend");
-    case Note:
-        return tr("Note");
     case ColumnCount:
         break;
     }

@@ -25,7 +25,6 @@ namespace {
 constexpr auto requestedColumnsKey = "groups/columns"_L1;
 constexpr int causeCharacters = 48; // other columns get only what is left beyond this
 constexpr int fewestCauseCharacters = 14;
-constexpr int mostCauseLines = 3;
 constexpr int measuredRows = 100; // later rows keep to one line: there may be ten thousand
 
 struct SecondaryColumn
@@ -36,7 +35,6 @@ struct SecondaryColumn
 
 //! In the order in which they get room.
 constexpr std::array secondaryColumns{
-    SecondaryColumn{GroupRows::Note, "note"_L1},
     SecondaryColumn{GroupRows::Share, "share"_L1},
     SecondaryColumn{GroupRows::LastSeen, "last-seen"_L1},
     SecondaryColumn{GroupRows::OverTime, "trend"_L1},
@@ -49,30 +47,29 @@ GroupsTable::GroupsTable(GroupRows &rows, QSettings &settings, QWidget *parent)
     : QTableView(parent)
     , m_rows(rows)
     , m_settings(settings)
+    , m_delegate(new GroupDelegate(rows, this))
     , m_columnMenu(new QMenu(tr("Always s&how column"), this))
 {
     setObjectName(u"groupsTable"_s);
     setAccessibleName(tr("Failure causes"));
     setModel(&rows);
-    setItemDelegate(new GroupDelegate(this));
+    setItemDelegate(m_delegate);
     setUpRowTable(this);
-    setWordWrap(true);
+    setMouseTracking(true);
+    setVerticalScrollMode(ScrollPerPixel);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollMode(ScrollPerPixel);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
+    verticalHeader()->setDefaultSectionSize(GroupDelegate::plainHeight(font()));
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setSortIndicator(GroupRows::Count, Qt::DescendingOrder);
     setSortingEnabled(true);
     buildColumnMenu();
     connect(&rows, &LetterGroupsModel::computed, this, &GroupsTable::fit);
     connect(horizontalHeader(), &QHeaderView::sortIndicatorChanged, this, &GroupsTable::fitRows);
-    connect(&rows, &QAbstractItemModel::dataChanged, this, [this](const QModelIndex &first) {
-        if (first.column() == GroupRows::Note)
-            fit();
-    });
+    connect(&rows, &GroupRows::notesChanged, this, &GroupsTable::fitRows);
     fit();
 }
 
@@ -131,38 +128,18 @@ void GroupsTable::showLargest()
     scrollTo(index);
 }
 
-void GroupsTable::editNote()
+bool GroupsTable::isOnLink(const QPoint &at) const
 {
-    if (!currentIndex().isValid() || state() == EditingState)
-        return;
-    m_editingNote = true;
-    fit();
-    setFocus(Qt::OtherFocusReason);
-    const QModelIndex note = currentIndex().siblingAtColumn(GroupRows::Note);
-    scrollTo(note);
-    edit(note);
-}
-
-void GroupsTable::closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint /*hint*/)
-{
-    QTableView::closeEditor(editor, QAbstractItemDelegate::NoHint); // Tab must not move on to another cause
-    m_editingNote = false;
-    fit();
-}
-
-bool GroupsTable::hasNotes() const
-{
-    return std::ranges::any_of(m_rows.groups().groups,
-                               [this](const LetterGroup &group) { return !m_rows.note(group.value.key).isEmpty(); });
+    const int row = rowAt(at.y());
+    const CauseNote note = m_rows.noteAt(row);
+    return note.ticketUrl()
+        && GroupDelegate::ticketRect(note, visualRect(m_rows.index(row, GroupRows::Value)), font()).contains(at);
 }
 
 int GroupsTable::widthFor(int column) const
 {
     const QFontMetrics metrics = fontMetrics();
-    int content = metrics.averageCharWidth()
-        * (column == GroupRows::Note           ? 20
-               : column == GroupRows::OverTime ? 14
-                                               : 0);
+    int content = column == GroupRows::OverTime ? 14 * metrics.averageCharWidth() : 0;
     if (content == 0) {
         for (int row = 0; row < std::min(m_rows.rowCount(), measuredRows); ++row)
             content = std::max(content, metrics.horizontalAdvance(m_rows.index(row, column).data().toString()));
@@ -173,18 +150,15 @@ int GroupsTable::widthFor(int column) const
 
 void GroupsTable::fit()
 {
-    m_editingNote = m_editingNote && m_rows.rowCount() > 0;
     const int character = fontMetrics().averageCharWidth();
     setColumnWidth(GroupRows::Count, widthFor(GroupRows::Count));
     int room = viewport()->width() - columnWidth(GroupRows::Count);
-    const auto isRequired
-        = [this](int column) { return m_requested.contains(column) || (column == GroupRows::Note && m_editingNote); };
+    const auto isRequired = [this](int column) { return m_requested.contains(column); };
     for (const SecondaryColumn &each : secondaryColumns)
         room -= isRequired(each.column) ? widthFor(each.column) : 0;
     for (const SecondaryColumn &each : secondaryColumns) {
         const int width = widthFor(each.column);
-        const bool fits = !isRequired(each.column) && room - width >= causeCharacters * character
-            && (each.column != GroupRows::Note || hasNotes());
+        const bool fits = !isRequired(each.column) && room - width >= causeCharacters * character;
         room -= fits ? width : 0;
         setColumnHidden(each.column, !fits && !isRequired(each.column));
         setColumnWidth(each.column, width);
@@ -195,14 +169,13 @@ void GroupsTable::fit()
 
 void GroupsTable::fitRows()
 {
-    const QFontMetrics metrics = fontMetrics();
-    const int margins = 2 * (style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, this) + 1);
-    for (int row = 0; row < std::min(m_rows.rowCount(), measuredRows); ++row) {
-        const QModelIndex cause = m_rows.index(row, GroupRows::Value);
-        const bool isMarked = GroupDelegate::marksNote(*this, cause);
-        const int width = columnWidth(GroupRows::Value) - margins - (isMarked ? metrics.height() + margins : 0);
-        const int needed = metrics.boundingRect(0, 0, width, 0, Qt::TextWordWrap, cause.data().toString()).height();
-        setRowHeight(row, std::clamp(needed, metrics.height(), mostCauseLines * metrics.height()) + 8);
+    const int plain = GroupDelegate::plainHeight(font());
+    for (int row = 0; row < m_rows.rowCount(); ++row) {
+        const bool isMeasured = row < measuredRows || !m_rows.noteAt(row).isEmpty();
+        setRowHeight(row,
+                     isMeasured
+                         ? m_delegate->heightFor(row, columnWidth(GroupRows::Value), font(), GroupDelegate::mostLines)
+                         : plain);
     }
 }
 
@@ -225,6 +198,8 @@ void GroupsTable::mousePressEvent(QMouseEvent *event)
     const int row = rowAt(event->position().toPoint().y());
     if (row < 0)
         return;
+    if (event->button() == Qt::LeftButton && isOnLink(event->position().toPoint()))
+        return Q_EMIT ticketRequested(row);
     selectionModel()->setCurrentIndex(m_rows.index(row, 0), QItemSelectionModel::NoUpdate);
     if (row != highlighted())
         Q_EMIT rowRequested(row);
@@ -234,6 +209,7 @@ void GroupsTable::mousePressEvent(QMouseEvent *event)
 
 void GroupsTable::mouseMoveEvent(QMouseEvent *event)
 {
+    viewport()->setCursor(isOnLink(event->position().toPoint()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (event->buttons() == Qt::NoButton) // dragging would move the current row away from the highlight
         QTableView::mouseMoveEvent(event);
 }
@@ -242,25 +218,23 @@ void GroupsTable::mouseMoveEvent(QMouseEvent *event)
 void GroupsTable::mouseDoubleClickEvent(QMouseEvent *event)
 {
     const QModelIndex index = indexAt(event->position().toPoint());
-    if (!index.isValid())
+    if (!index.isValid() || isOnLink(event->position().toPoint()))
         return;
     if (index.row() != highlighted())
         Q_EMIT rowRequested(index.row());
-    if (index.column() == GroupRows::Note)
-        editNote();
 }
 
 void GroupsTable::keyPressEvent(QKeyEvent *event)
 {
     const int before = currentIndex().row();
-    if (before < 0 || state() == EditingState)
+    if (before < 0)
         return QTableView::keyPressEvent(event);
     switch (event->key()) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
         return Q_EMIT rowEntered(before);
     case Qt::Key_F2:
-        return editNote();
+        return Q_EMIT noteRequested();
     case Qt::Key_Escape:
         return Q_EMIT clearRequested();
     case Qt::Key_Space:
@@ -288,7 +262,7 @@ void GroupsTable::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) {
-        verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 8);
+        verticalHeader()->setDefaultSectionSize(GroupDelegate::plainHeight(font()));
         fit();
     }
 }

@@ -11,6 +11,7 @@ class QSettings;
 
 namespace dlo {
 
+class GroupDelegate;
 class GroupRows;
 
 /*! The table of failure causes. Clicks and keys only ask for a row; the highlight is set by setHighlighted(), so that
@@ -26,18 +27,18 @@ public:
     void setHighlighted(int row); //!< -1: none
     [[nodiscard]] int highlighted() const;
     void showLargest(); //!< scrolls to the largest group without highlighting it
-    void editNote(); //!< of the current row
     [[nodiscard]] QMenu *columnMenu() const { return m_columnMenu; }
 
 Q_SIGNALS:
     void rowRequested(int row);
     void rowEntered(int row); //!< with Enter: the user goes on to the list
     void clearRequested();
+    void noteRequested(); //!< of the current row, to be edited
+    void ticketRequested(int row);
 
 protected:
     QItemSelectionModel::SelectionFlags selectionCommand(const QModelIndex &index, const QEvent *event) const override;
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
-    void closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint hint) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
@@ -50,13 +51,13 @@ private:
     void fit();
     void fitRows();
     [[nodiscard]] int widthFor(int column) const;
-    [[nodiscard]] bool hasNotes() const;
+    [[nodiscard]] bool isOnLink(const QPoint &at) const;
 
     GroupRows &m_rows;
     QSettings &m_settings;
+    GroupDelegate *m_delegate;
     QMenu *m_columnMenu;
     QList<int> m_requested; //!< columns that are shown even without room
-    bool m_editingNote = false;
     bool m_highlighting = false;
 };
 

@@ -316,6 +316,18 @@ QList<DepthKey> DepthPane::shownKeys() const
     return keys;
 }
 
+qint64 DepthPane::arrivals(const DepthSpan &span) const
+{
+    qint64 sum = 0;
+    for (const auto &series : m_loader->loaded().series) {
+        for (const auto &run : series.curve.runs) {
+            for (const DepthPoint &point : run)
+                sum += point.until >= span.from && point.at <= span.to ? point.arrived : 0;
+        }
+    }
+    return sum;
+}
+
 void DepthPane::showSpan(const DepthSpan &span)
 {
     m_following = span.to >= m_clock();

@@ -68,6 +68,7 @@ public:
     //! Those that are drawn each for itself, sorted.
     [[nodiscard]] QList<DepthKey> shownKeys() const;
     [[nodiscard]] DepthSpan span() const { return m_span; }
+    [[nodiscard]] qint64 arrivals(const DepthSpan &span) const; //!< in all series, as far as the chart has read them
     [[nodiscard]] bool isFollowing() const { return m_following; }
     void showSpan(const DepthSpan &span); //!< and no longer follows the present
 

@@ -10,10 +10,14 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         failedchip.h
         filterbar.cpp
         filterbar.h
+        filterchip.cpp
+        filterchip.h
         filtermenu.cpp
         filtermenu.h
         filternamedialog.cpp
         filternamedialog.h
+        lettercelldelegate.cpp
+        lettercelldelegate.h
         lettercolumns.cpp
         lettercolumns.h
         letterspane.cpp
@@ -30,12 +34,16 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         readnotice.h
         reopencontroller.cpp
         reopencontroller.h
+        repeatbadges.cpp
+        repeatbadges.h
         searchhint.cpp
         searchhint.h
         searchline.cpp
         searchline.h
         searchsuggester.cpp
         searchsuggester.h
+        untimedoffer.cpp
+        untimedoffer.h
         wideselection.cpp
         wideselection.h
     LINK dlo_views_send dlo_views_depth dlo_views_causes)

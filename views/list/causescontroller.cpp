@@ -34,7 +34,8 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
     connect(&pane, &CausesPane::selectionAsked, this,
             [this] { m_pane.askAboutSelected(m_letters.table()->selectedLetters()); });
-    connect(pane.rows(), &LetterGroupsModel::noteChanged, this, &CausesController::keepNote);
+    connect(&pane, &CausesPane::causeRecognised, &letters, &LettersPane::showAsChip);
+    connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
     follow(workspace);
@@ -73,6 +74,13 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
     m_then = then;
     if (!letters.isBusy())
         finishFilter();
+}
+
+void CausesController::showCause(const QString &clause, const QString &text)
+{
+    m_letters.removeChip();
+    filter(clause, CausesPane::Then::FocusList);
+    m_letters.showAsChip(clause, text);
 }
 
 //! The rows of a long list come later, unless another filter was typed meanwhile.
@@ -159,27 +167,25 @@ void CausesController::findLegacyNotes()
 
 void CausesController::reflectNotes()
 {
-    QHash<QByteArray, QString> stored;
-    for (const auto &[key, note] : storedNotes().asKeyValueRange())
-        stored.insert(key, note.text);
+    const auto stored = storedNotes();
     auto shown = stored;
     for (const auto &[key, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
-        QStringList parts{stored.value(key)};
+        QStringList parts{stored.value(key).text};
         for (const QByteArray &legacyKey : legacyKeys)
-            parts.append(stored.value(legacyKey));
+            parts.append(stored.value(legacyKey).text);
         parts.removeAll(QString());
         parts.removeDuplicates();
-        shown.insert(key, parts.join(u" · "));
+        shown[key].text = parts.join(u" · ");
     }
     m_pane.rows()->setNotes(shown);
 }
 
 //! An edit replaces the legacy notes that the row showed. Other rows that showed them keep their text.
-void CausesController::keepNote(const QByteArray &key, const QString &note)
+void CausesController::keepNote(const QByteArray &key, const CauseNote &note)
 {
     if (!m_session)
         return;
-    QList<std::pair<QByteArray, QString>> changes{{key, note}};
+    QList<std::pair<QByteArray, CauseNote>> changes{{key, note}};
     const std::set<QByteArray> replaced = m_legacy.value(key);
     for (const auto &[other, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
         if (other != key
@@ -189,12 +195,9 @@ void CausesController::keepNote(const QByteArray &key, const QString &note)
     for (const QByteArray &legacyKey : replaced)
         changes.append({legacyKey, {}});
     const ConnectionProfile &profile = m_session->profile();
-    for (const auto &[changed, text] : std::as_const(changes)) {
-        CauseNote stored = storedNotes().value(changed);
-        stored.text = text;
-        m_notes->set({.connection = profile.id, .by = m_pane.rows()->groupBy().id(), .key = changed}, stored,
+    for (const auto &[changed, content] : std::as_const(changes))
+        m_notes->set({.connection = profile.id, .by = m_pane.rows()->groupBy().id(), .key = changed}, content,
                      !profile.temporary);
-    }
 }
 
 } // namespace dlo

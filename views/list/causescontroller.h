@@ -27,6 +27,9 @@ public:
     //! All outlive this.
     CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes, QObject *parent);
 
+    //! Filters the list to a cause that was chosen outside the pane, which may be closed. \a text names it.
+    void showCause(const QString &clause, const QString &text);
+
 Q_SIGNALS:
     //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().
     void redriveRequested(dlo::RedriveAction action, const dlo::LetterList &letters);
@@ -41,7 +44,7 @@ private:
     [[nodiscard]] QHash<QByteArray, CauseNote> storedNotes() const;
     void findLegacyNotes();
     void reflectNotes();
-    void keepNote(const QByteArray &key, const QString &note);
+    void keepNote(const QByteArray &key, const CauseNote &note);
 
     CausesPane &m_pane;
     LettersPane &m_letters;

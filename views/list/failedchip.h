@@ -4,14 +4,14 @@
 #pragma once
 
 #include "letters/lettertablemodel.h"
+#include "views/list/filterchip.h"
 
 #include <QPointer>
-#include <QToolButton>
 
 namespace dlo {
 
-//! Says that only letters are shown that failed in a certain time, and takes that back when it is clicked.
-class FailedChip final : public QToolButton
+//! The chip for the time range of the list, or for the QueueTail that stands in for one.
+class FailedChip final : public FilterChip
 {
     Q_OBJECT
 public:
@@ -19,7 +19,7 @@ public:
 
     void setLetters(LetterTableModel *letters); //!< null: none
     void setRange(const LetterTableModel::FailedBetween &range);
-    [[nodiscard]] bool isFiltering() const { return m_letters && m_letters->failedBetween(); }
+    [[nodiscard]] bool isFiltering() const { return m_letters && m_letters->hasRange(); }
 
 private:
     void reflect();

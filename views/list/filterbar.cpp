@@ -3,16 +3,19 @@
 
 #include "views/list/filterbar.h"
 
+#include "letters/groups/searchline.h"
 #include "letters/search/searchmemory.h"
 #include "letters/search/searchphrase.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/style.h"
 #include "views/list/failedchip.h"
 #include "views/list/filtermenu.h"
 #include "views/list/searchhint.h"
 #include "views/list/searchline.h"
 #include "views/list/searchsuggester.h"
 
+#include <QDateTime>
 #include <QHBoxLayout>
 #include <QShortcut>
 #include <QVBoxLayout>
@@ -25,6 +28,7 @@ using namespace std::chrono_literals;
 FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_failed(new FailedChip(this))
+    , m_cause(new FilterChip(this))
     , m_line(new SearchLine(this))
     , m_memory(new SearchMemory(settings, this))
     , m_menu(new FilterMenu(*m_memory, this))
@@ -40,10 +44,16 @@ FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
     connect(m_line, &QLineEdit::textChanged, this, [this] {
         m_useDelay.stop();
         m_delay.start();
+        m_isTyped = true;
         m_hint->disableOffers();
     });
     connect(m_menu, &FilterMenu::chosen, this, &FilterBar::setLine);
-    connect(m_hint, &SearchHint::chosen, this, &FilterBar::setLine);
+    connect(m_hint, &SearchHint::chosen, this, &FilterBar::correctLine);
+    m_cause->setObjectName(u"lettersCause"_s);
+    connect(m_cause, &QToolButton::clicked, this, [this] {
+        removeChip();
+        Q_EMIT left();
+    });
     connect(m_line, &QLineEdit::returnPressed, this, &FilterBar::enter);
     connect(m_failed, &QToolButton::clicked, this, &FilterBar::left);
 }
@@ -62,7 +72,7 @@ void FilterBar::buildLine()
     m_line->setClearButtonEnabled(true);
     fieldlimit::guard(m_line);
     auto *escape = new QShortcut(Qt::Key_Escape, m_line, this, [this] {
-        m_line->clear();
+        replaceText({});
         Q_EMIT left();
     });
     escape->setContext(Qt::WidgetShortcut);
@@ -77,15 +87,19 @@ void FilterBar::buildLine()
 void FilterBar::addAfterHeading(QWidget *widget)
 {
     static_cast<QHBoxLayout *>(layout()->itemAt(0)->layout())->insertWidget(1, widget);
-    setTabOrder(widget, m_line);
+    setTabOrder(widget, m_failed);
+    setTabOrder(m_failed, m_cause);
+    setTabOrder(m_cause, m_line);
 }
 
 void FilterBar::build(QWidget *heading)
 {
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(8, 6, 8, 4);
+    row->setContentsMargins(style::barMargins);
+    row->setSpacing(style::smallGap);
     row->addWidget(heading, 1);
     row->addWidget(m_failed);
+    row->addWidget(m_cause);
     row->addWidget(m_line, 2);
     row->addWidget(m_menu);
     auto *column = innerColumn(this, 0);
@@ -98,6 +112,8 @@ void FilterBar::setLetters(LetterTableModel *letters)
     m_letters = letters;
     const QSignalBlocker quiet(m_line);
     m_line->setText(letters ? letters->filter() : QString());
+    setChip({});
+    m_isTyped = false;
     m_line->setEnabled(letters);
     m_menu->setEnabled(letters);
     m_suggester->setLetters(letters);
@@ -136,7 +152,7 @@ void FilterBar::enter()
 void FilterBar::searchAsPhrase()
 {
     if (const auto phrase = isTooLong() ? std::nullopt : phraseSearch(m_line->text(), PhraseOffer::Always))
-        setLine(*phrase);
+        correctLine(*phrase);
 }
 
 //! Into the history: it was read and stays, or the person went on with Enter.
@@ -144,12 +160,18 @@ void FilterBar::use()
 {
     m_useDelay.stop();
     // The history is on disk, and the line may quote a decrypted payload.
-    if (m_letters && !m_letters->filterError() && m_letters->filter() == m_line->text()
+    if (m_letters && !m_letters->filterError() && m_letters->filter() == text()
         && !m_letters->decoding().hasDecrypted())
-        m_memory->use(m_line->text());
+        m_memory->use(text());
 }
 
 void FilterBar::setLine(const QString &line)
+{
+    replaceText(line);
+    correctLine(m_line->text());
+}
+
+void FilterBar::correctLine(const QString &line)
 {
     m_line->setText(line);
     apply();
@@ -159,22 +181,71 @@ void FilterBar::setLine(const QString &line)
 
 void FilterBar::setText(const QString &line)
 {
-    m_line->setText(line);
+    replaceText(line);
     m_line->setCursorPosition(0);
     apply();
 }
 
+void FilterBar::replaceText(const QString &line)
+{
+    const Chip former = m_chip;
+    setChip({});
+    m_line->setText(line);
+    m_isTyped = false;
+    m_delay.start();
+    showAsChip(former.clause, former.label);
+}
+
 QString FilterBar::text() const
 {
-    return m_line->text();
+    QString line = m_line->text();
+    if (m_chip.clause.isEmpty())
+        return line;
+    if (line == m_chip.rest)
+        return m_chip.whole;
+    // A line that cannot be read goes to the list alone, so that the error points at the right place.
+    const bool isReadable = LetterSearch::read(line, QDateTime::currentDateTime()).has_value();
+    return isReadable ? searchline::narrowed(line, {}, m_chip.clause) : line;
+}
+
+void FilterBar::showAsChip(const QString &clause, const QString &label)
+{
+    if (clause == m_chip.clause)
+        return setChip({.clause = clause, .label = label, .whole = m_chip.whole, .rest = m_chip.rest});
+    const QString whole = text();
+    const auto rest = m_isTyped ? std::nullopt : searchline::without(whole, clause);
+    if (!rest)
+        return;
+    setChip({.clause = clause, .label = label, .whole = whole, .rest = *rest});
+    m_line->setText(*rest);
+    m_isTyped = false;
+}
+
+void FilterBar::removeChip()
+{
+    setChip({});
+    apply();
+}
+
+void FilterBar::setChip(const Chip &chip)
+{
+    m_chip = chip;
+    constexpr qsizetype longestLabel = 200;
+    const QString label = chip.label.left(longestLabel);
+    constexpr int widestCharacters = 32;
+    m_cause->setMaximumWidth(widestCharacters * fontMetrics().averageCharWidth());
+    m_cause->setCondition(label);
+    m_cause->setAccessibleName(tr("%1: remove from the filter").arg(label));
+    m_cause->setToolTip(PlainLabel::literalToolTip(tr("%1. Click to clear", "a filter").arg(chip.clause)));
+    m_cause->setVisible(!chip.clause.isEmpty());
 }
 
 void FilterBar::apply()
 {
     m_delay.stop();
     if (!isTooLong()) {
-        if (m_letters && m_letters->filter() != m_line->text())
-            m_letters->setFilter(m_line->text());
+        if (const QString whole = text(); m_letters && m_letters->filter() != whole)
+            m_letters->setFilter(whole);
         reflect();
         m_useDelay.start();
     }
@@ -183,7 +254,7 @@ void FilterBar::apply()
 
 void FilterBar::reflect()
 {
-    m_menu->setLine(m_line->text(), m_letters && !m_letters->filterError());
+    m_menu->setLine(text(), m_letters && !m_letters->filterError());
     if (m_letters && m_letters->filterError())
         return m_problemDelay.start();
     m_problemDelay.stop();

@@ -14,6 +14,7 @@ class QSettings;
 namespace dlo {
 
 class FailedChip;
+class FilterChip;
 class FilterMenu;
 class SearchHint;
 class SearchLine;
@@ -36,7 +37,11 @@ public:
     void setFailedBetween(const LetterTableModel::FailedBetween &range);
     void setLine(const QString &line); //!< as if it was chosen in the menu: applied at once, and remembered
     void setText(const QString &line); //!< applied at once; the focus stays, and it is remembered only if it lasts
-    [[nodiscard]] QString text() const;
+    [[nodiscard]] QString text() const; //!< the whole filter, with the chip's term
+    //! Moves \a clause from the line into a chip that reads \a label. text() stays the same. Does nothing if the clause
+    //! is not a term of the filter, or if the user typed it.
+    void showAsChip(const QString &clause, const QString &label);
+    void removeChip(); //!< and its term
     [[nodiscard]] bool isTooLong() const; //!< what is typed may have been cut, so it is not used
     void apply(); //!< what is typed, at once
 
@@ -45,6 +50,17 @@ Q_SIGNALS:
     void left(); //!< the person is done here and goes to the letters
 
 private:
+    struct Chip
+    {
+        QString clause = {};
+        QString label = {};
+        QString whole = {}; //!< the filter that it was taken from
+        QString rest = {}; //!< what that left in the line
+    };
+
+    void replaceText(const QString &line);
+    void correctLine(const QString &line); //!< the chip stays
+    void setChip(const Chip &chip);
     void build(QWidget *heading);
     void buildLine();
     void enter();
@@ -55,11 +71,14 @@ private:
 
     QPointer<LetterTableModel> m_letters;
     FailedChip *m_failed;
+    FilterChip *m_cause;
     SearchLine *m_line;
     SearchMemory *m_memory;
     FilterMenu *m_menu;
     SearchSuggester *m_suggester;
     SearchHint *m_hint;
+    Chip m_chip;
+    bool m_isTyped = false;
     QTimer m_delay;
     QTimer m_useDelay; //!< what stays so long was meant
     QTimer m_problemDelay; //!< what is half typed is not wrong yet

@@ -6,10 +6,13 @@
 #include "letters/lettertablemodel.h"
 #include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
+#include "views/common/style.h"
+#include "views/list/lettercelldelegate.h"
 #include "views/list/payloadcolumndialog.h"
 
 #include <QAction>
 #include <QDataStream>
+#include <QDateTime>
 #include <QHeaderView>
 #include <QIODevice>
 #include <QMenu>
@@ -18,6 +21,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <utility>
 
 namespace dlo {
@@ -27,6 +31,8 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr int fewestMainCharacters = 20;
+constexpr int fewestSharedCharacters = 16; //!< each, where the error and the preview share the room
+constexpr int usefulPreviewCharacters = 32;
 constexpr quint32 stateMark = 0x444c4f02; // the last byte is the version
 constexpr qsizetype mostPaths = 50;
 constexpr int charactersOfPath = 16;
@@ -48,6 +54,19 @@ constexpr std::array<std::pair<Model::Column, int>, Model::ColumnCount> defaultW
     {Model::RowId, 18},
     {Model::ExpiresAt, 0},
     {Model::State, 12},
+    {Model::Key, 12},
+    {Model::Preview, usefulPreviewCharacters},
+}};
+
+//! The columns that are as wide as their content, up to so many average characters.
+constexpr std::array<std::pair<Model::Column, int>, 7> fittedWidths{{
+    {Model::FailedAt, 0},
+    {Model::EnqueuedAt, 0},
+    {Model::ExpiresAt, 0},
+    {Model::TransactionId, 15},
+    {Model::MessageId, 15},
+    {Model::Key, 12},
+    {Model::Queue, 18},
 }};
 
 static_assert(int(ListColumn::MessageId) == int(Model::MessageId), "fields are numbered like columns");
@@ -87,10 +106,12 @@ LetterColumns::LetterColumns(QTableView *view)
     connect(head, &QWidget::customContextMenuRequested, this, &LetterColumns::showMenu);
     connect(head, &QHeaderView::sectionMoved, this, &LetterColumns::note);
     connect(head, &QHeaderView::sortIndicatorChanged, this, &LetterColumns::note);
-    connect(head, &QHeaderView::sectionResized, this, [this](int column) {
+    connect(head, &QHeaderView::sectionResized, this, [this](int column, int before, int after) {
         if (m_arranging || !m_letters)
             return;
-        if (column != mainColumn(*m_view))
+        if (before > 0 && after > 0) // not shown or hidden
+            m_resized.insert(column);
+        if (column != (isShown(Model::Preview) ? int(Model::Preview) : mainColumn()))
             stretch();
         Q_EMIT changed();
     });
@@ -142,14 +163,18 @@ void LetterColumns::apply()
     if (m_header.isEmpty() || !header()->restoreState(m_header)
         || header()->hiddenSectionCount() >= header()->count()) {
         m_choices.clear();
+        m_resized.clear();
         setDefaults();
     } else {
         if (m_isLegacy)
             adoptLegacyState();
-        if (m_lacksState)
-            makeRoomForState();
+        if (m_savedColumns < Model::ColumnCount) {
+            addNewerColumns();
+            adoptLegacyWidths();
+        }
     }
-    m_isLegacy = m_lacksState = false;
+    m_isLegacy = false;
+    m_savedColumns = Model::ColumnCount;
     m_arranging = false;
     fitHeaders();
 }
@@ -167,20 +192,52 @@ void LetterColumns::adoptLegacyState()
         header()->moveSection(Model::TransactionId, 1);
 }
 
-//! The saved sections of payload columns are numbered one too low: each moves up.
-void LetterColumns::makeRoomForState()
+//! The saved sections of payload fields have the numbers of the columns that were added since: each moves up.
+void LetterColumns::addNewerColumns()
 {
     QHeaderView *head = header();
-    for (int column = head->count() - 1; column > Model::State; --column) {
-        const int width = widthOf(column - 1);
-        const bool hidden = head->isSectionHidden(column - 1);
-        head->swapSections(head->visualIndex(column), head->visualIndex(column - 1));
+    const int added = Model::ColumnCount - m_savedColumns;
+    for (int column = head->count() - 1; column >= Model::ColumnCount; --column) {
+        const int saved = column - added;
+        const int width = widthOf(saved);
+        const bool hidden = head->isSectionHidden(saved);
+        head->swapSections(head->visualIndex(column), head->visualIndex(saved));
         head->resizeSection(column, width);
         head->setSectionHidden(column, hidden);
     }
-    if (const int sorted = head->sortIndicatorSection(); sorted >= Model::State)
-        head->setSortIndicator(sorted + 1, head->sortIndicatorOrder());
-    head->resizeSection(Model::State, defaultWidths[Model::State].second * m_view->fontMetrics().averageCharWidth());
+    for (Choices *choices : {&m_choices, &m_otherChoices}) {
+        const Choices saved = std::exchange(*choices, {});
+        for (const auto &[column, shown] : saved.asKeyValueRange()) {
+            if (column < m_savedColumns + mostPaths)
+                choices->insert(column < m_savedColumns ? column : column + added, shown);
+        }
+    }
+    if (const int sorted = head->sortIndicatorSection(); sorted >= m_savedColumns)
+        head->setSortIndicator(sorted + added, head->sortIndicatorOrder());
+    for (int column = m_savedColumns; column < Model::ColumnCount; ++column)
+        head->resizeSection(column, defaultWidths.at(size_t(column)).second * m_view->fontMetrics().averageCharWidth());
+    placeKey();
+}
+
+//! Earlier releases did not record which widths the user had set: those that differ from their defaults.
+void LetterColumns::adoptLegacyWidths()
+{
+    const QFontMetrics metrics = m_view->fontMetrics();
+    constexpr int tolerance = 8;
+    for (const auto &[column, most] : fittedWidths) {
+        const int characters = m_ofQueues && column == Model::Queue ? 22 : defaultWidths.at(column).second;
+        const int former = isTime(column) ? metrics.horizontalAdvance(u"2026-12-31 23:59:59"_s) + 12
+                                          : characters * metrics.averageCharWidth() + 14;
+        if (column != Model::Key && std::abs(widthOf(column) - former) > tolerance)
+            m_resized.insert(column);
+    }
+}
+
+void LetterColumns::placeKey()
+{
+    const int key = header()->visualIndex(Model::Key);
+    const int error = header()->visualIndex(Model::Error);
+    header()->moveSection(key, key < error ? error - 1 : error);
 }
 
 QByteArray LetterColumns::state() const
@@ -195,8 +252,11 @@ QByteArray LetterColumns::state() const
         << m_otherWidths;
     if (!m_isLegacy)
         out << m_choices << m_otherChoices;
-    if (!m_isLegacy && !m_lacksState)
-        out << qint32(Model::ColumnCount);
+    if (!m_isLegacy) {
+        QList<int> resized = m_resized.values();
+        std::ranges::sort(resized);
+        out << qint32(m_savedColumns) << resized;
+    }
     return state;
 }
 
@@ -217,8 +277,16 @@ void LetterColumns::restore(const QByteArray &state)
     m_isLegacy = in.atEnd();
     if (mark == stateMark && !m_isLegacy)
         in >> m_choices >> m_otherChoices;
-    m_lacksState = in.atEnd();
-    const bool fine = in.status() == QDataStream::Ok && mark == stateMark;
+    qint32 savedColumns = Model::State;
+    QList<int> resized;
+    if (mark == stateMark && !in.atEnd())
+        in >> savedColumns;
+    if (mark == stateMark && !in.atEnd())
+        in >> resized;
+    const bool fine = in.status() == QDataStream::Ok && mark == stateMark && savedColumns >= Model::State
+        && savedColumns <= Model::ColumnCount;
+    m_savedColumns = fine ? savedColumns : int(Model::ColumnCount);
+    m_resized = {resized.cbegin(), resized.cend()};
     std::vector<PayloadPath> paths;
     for (const QString &text : fine ? texts.first(std::min(texts.size(), mostPaths)) : QStringList()) {
         if (auto path = PayloadPath::read(text); path && !std::ranges::contains(paths, *path))
@@ -235,7 +303,7 @@ void LetterColumns::setDefaults()
     for (int column = 0; column < Model::ColumnCount; ++column)
         header()->moveSection(header()->visualIndex(column), column);
     int place = 1; // times and IDs come before the error
-    for (const int column : {Model::EnqueuedAt, Model::TransactionId, Model::MessageId})
+    for (const int column : {Model::EnqueuedAt, Model::TransactionId, Model::MessageId, Model::Key})
         header()->moveSection(header()->visualIndex(column), place++);
     setDefaultWidths();
 }
@@ -253,8 +321,14 @@ int LetterColumns::leastWidth(int column) const
 {
     const QString title = m_letters->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
     const QFontMetrics metrics = m_view->fontMetrics();
-    const int forTitle = header()->fontMetrics().horizontalAdvance(title) + metrics.height() + 8; // and the sort arrow
-    return std::max(forTitle, isTime(column) ? metrics.horizontalAdvance(u"2026-12-31 23:59:59"_s) + 12 : 0);
+    const int padding = 2 * style::cellPadding(m_view->font());
+    const int forTitle = header()->fontMetrics().horizontalAdvance(title) + metrics.height() + padding; // and the arrow
+    if (!isTime(column))
+        return forTitle;
+    const EpochMs wide = QDateTime(QDate(2026, 11, 28), QTime(20, 48)).toMSecsSinceEpoch();
+    constexpr EpochMs week = EpochMs(7) * 24 * 60 * 60 * 1000;
+    return std::max(forTitle,
+                    metrics.horizontalAdvance(LetterCellDelegate::shortTime(wide, wide + week)) + padding + 4);
 }
 
 int LetterColumns::widthOf(int column)
@@ -322,6 +396,7 @@ void LetterColumns::resetToDefaults()
 {
     usePaths({});
     m_choices.clear();
+    m_resized.clear();
     m_expiryTaken = false;
     m_arranging = true;
     setDefaults();
@@ -330,24 +405,83 @@ void LetterColumns::resetToDefaults()
     Q_EMIT changed();
 }
 
+void LetterColumns::setSurvey(const ColumnSurvey &survey)
+{
+    if (std::exchange(m_survey, survey) == survey)
+        return;
+    arrange();
+    m_view->viewport()->update();
+}
+
+bool LetterColumns::isRedundant(int column) const
+{
+    return m_survey.empty.contains(column) || m_survey.constant.contains(column)
+        || (column == Model::Queue && m_scope.oneQueue) || (column == Model::Group && m_scope.oneGroup);
+}
+
+void LetterColumns::fitToContent()
+{
+    const QFontMetrics metrics = m_view->fontMetrics();
+    const int character = metrics.averageCharWidth();
+    for (const auto &[column, most] : fittedWidths) {
+        if (m_resized.contains(column) || (!isTime(column) && !m_survey.longest.contains(column)))
+            continue;
+        // One more character, because the longest text need not be the widest.
+        const int content = metrics.horizontalAdvance(m_survey.longest.value(column)) + character;
+        const int width = std::min(content, most * character) + 2 * style::cellPadding(m_view->font());
+        header()->resizeSection(column, std::max(width, leastWidth(column)));
+    }
+}
+
+int LetterColumns::room() const
+{
+    const int shared = header()->sectionSize(mainColumn())
+        + (mainColumn() == Model::Preview ? 0 : header()->sectionSize(Model::Preview));
+    return m_view->viewport()->width() - header()->length() + shared;
+}
+
+void LetterColumns::showIfRoom(int column, int charactersLeft)
+{
+    if (room() - widthOf(column) >= charactersLeft * m_view->fontMetrics().averageCharWidth())
+        header()->showSection(column);
+}
+
+void LetterColumns::placePreview()
+{
+    if (m_choices.contains(Model::Preview))
+        return;
+    const int needed
+        = (isShown(Model::Error) ? 2 : 0) * fewestSharedCharacters * m_view->fontMetrics().averageCharWidth();
+    // A record's key says more than its offset.
+    const bool idGivesWay = isShown(Model::Key) && isShown(Model::MessageId) && !m_choices.contains(Model::MessageId)
+        && header()->sortIndicatorSection() != Model::MessageId;
+    if (room() < needed && idGivesWay)
+        header()->hideSection(Model::MessageId);
+    header()->setSectionHidden(Model::Preview, room() < needed && header()->sortIndicatorSection() != Model::Preview);
+}
+
 void LetterColumns::arrange()
 {
-    if (!m_letters || m_lacksState || header()->count() < Model::ColumnCount)
+    if (!m_letters || m_savedColumns < Model::ColumnCount || header()->count() < Model::ColumnCount)
         return;
     const QScopedValueRollback arranging(m_arranging, true);
+    fitToContent();
     Choices shown = m_choices;
     // The expiry gives way to the state and to the error, unless the user asked for it.
     const bool isExpiryWanted
         = m_choices.value(Model::ExpiresAt) || header()->sortIndicatorSection() == Model::ExpiresAt;
     shown.insert(Model::ExpiresAt, showsExpiry() && isExpiryWanted);
     shown.insert(Model::State, m_scope.withHandled);
+    shown.insert(Model::Key, m_choices.value(Model::Key, m_survey.varied.contains(Model::Key)));
+    shown.insert(Model::Preview, m_choices.value(Model::Preview, m_survey.empty.contains(Model::Error)));
     std::vector<ListColumn> optional;
-    for (const ListColumn &each : m_automatic) {
-        const bool isConstant = (each.field == ListColumn::Queue && m_scope.oneQueue)
-            || (each.field == ListColumn::Group && m_scope.oneGroup);
-        if (isConstant || shown.contains(each.field))
+    for (ListColumn each : m_automatic) {
+        if (each.field == ListColumn::FailedAt && isRedundant(each.field) && !shown.contains(each.field))
+            each.field = ListColumn::EnqueuedAt;
+        if (isRedundant(each.field) || shown.contains(each.field))
             continue;
-        if (each.mainCharacters == 0 || each.field == header()->sortIndicatorSection())
+        const bool namesSource = each.field == ListColumn::Queue && m_survey.varied.contains(each.field);
+        if (each.mainCharacters == 0 || namesSource || each.field == header()->sortIndicatorSection())
             shown.insert(each.field, true);
         else
             optional.push_back(each);
@@ -358,18 +492,17 @@ void LetterColumns::arrange()
         if (isHeaderColumn(column))
             header()->setSectionHidden(column, !m_hasHeaders || !shown.value(column, true));
     }
-    int room = m_view->viewport()->width() - header()->length() + header()->sectionSize(mainColumn(*m_view));
-    if (constexpr int errorCharacters = 45; showsExpiry() && !isExpiryWanted && !m_scope.withHandled
-        && room - widthOf(Model::ExpiresAt) >= errorCharacters * m_view->fontMetrics().averageCharWidth()) {
-        header()->showSection(Model::ExpiresAt);
-        room -= widthOf(Model::ExpiresAt);
-    }
+    if (constexpr int errorCharacters = 45; showsExpiry() && !isExpiryWanted && !m_scope.withHandled)
+        showIfRoom(Model::ExpiresAt, errorCharacters);
+    // The columns that a broker shows even beside a narrow error come before the preview, and the others after it.
     for (const ListColumn &each : optional) {
-        const int width = widthOf(each.field);
-        if (room - width < each.mainCharacters * m_view->fontMetrics().averageCharWidth())
-            continue;
-        header()->showSection(each.field);
-        room -= width;
+        if (each.mainCharacters <= fewestMainCharacters)
+            showIfRoom(each.field, each.mainCharacters);
+    }
+    placePreview();
+    for (const ListColumn &each : optional) {
+        if (each.mainCharacters > fewestMainCharacters)
+            showIfRoom(each.field, each.mainCharacters + (isShown(Model::Preview) ? usefulPreviewCharacters : 0));
     }
     if (header()->hiddenSectionCount() == header()->count()) // the header is the way to the column menu
         header()->showSection(m_automatic.front().field);
@@ -381,23 +514,40 @@ bool LetterColumns::showsExpiry() const
     return m_letters && m_letters->knowsExpiry() && !m_expiryTaken;
 }
 
-int LetterColumns::mainColumn(const QTableView &view)
+bool LetterColumns::isShown(int column) const
 {
-    if (!view.isColumnHidden(Model::Error))
-        return Model::Error;
-    return view.isColumnHidden(Model::MessageId) ? Model::Queue : Model::MessageId;
+    return !header()->isSectionHidden(column);
 }
 
-//! As QHeaderView::Stretch would, but the column is never squeezed to nothing in a narrow window.
+int LetterColumns::mainColumn() const
+{
+    for (const int column : {Model::Error, Model::Preview, Model::MessageId}) {
+        if (isShown(column))
+            return column;
+    }
+    return Model::Queue;
+}
+
+//! As QHeaderView::Stretch would, but no column is squeezed to nothing in a narrow window.
 void LetterColumns::stretch()
 {
-    const int column = mainColumn(*m_view);
-    if (header()->count() == 0 || header()->isSectionHidden(column))
+    const int column = mainColumn();
+    if (header()->count() == 0 || !isShown(column))
         return;
     const QScopedValueRollback arranging(m_arranging, true);
-    const int others = header()->length() - header()->sectionSize(column);
-    const int least = fewestMainCharacters * m_view->fontMetrics().averageCharWidth();
-    header()->resizeSection(column, std::max(least, m_view->viewport()->width() - others));
+    const QFontMetrics metrics = m_view->fontMetrics();
+    if (column != Model::Error || !isShown(Model::Preview))
+        return header()->resizeSection(column, std::max(fewestMainCharacters * metrics.averageCharWidth(), room()));
+    const int least = fewestSharedCharacters * metrics.averageCharWidth();
+    const int shared = std::max(room(), 2 * least);
+    int error = shared * 11 / 20;
+    if (m_resized.contains(Model::Error))
+        error = header()->sectionSize(Model::Error);
+    else if (m_survey.longest.contains(Model::Error)) // with room for the marks
+        error = std::min(error, metrics.horizontalAdvance(m_survey.longest.value(Model::Error)) + 4 * metrics.height());
+    error = std::clamp(error, least, shared - least);
+    header()->resizeSection(Model::Error, error);
+    header()->resizeSection(Model::Preview, shared - error);
 }
 
 void LetterColumns::choose(int column, bool shown)

@@ -4,12 +4,14 @@
 #pragma once
 
 #include "brokers/descriptor.h"
+#include "letters/columnsurvey.h"
 #include "letters/payloadpath.h"
 
 #include <QByteArray>
 #include <QMap>
 #include <QObject>
 #include <QPointer>
+#include <QSet>
 
 #include <vector>
 
@@ -21,12 +23,9 @@ class QTableView;
 
 namespace dlo {
 
-class LetterTableModel;
-
-/*! The columns of the table of dead letters: which are shown, their order and widths as a state that can be saved,
-   those of places in payloads, and a menu for all of it. The main column takes what the others leave. Unless the user
-   chose otherwise, a column is left out when it is constant in the scope or has no room, and the expiry is shown as
-   soon as one is known. */
+/*! The columns of the message list: which are shown, their order and widths as a state that can be saved, the columns
+   for payload fields, and a menu for all of it. Unless the user chose otherwise, a column is left out when it is empty,
+   constant or has no room, widths follow the content, and the error and the preview share the remaining room. */
 class LetterColumns final : public QObject
 {
     Q_OBJECT
@@ -52,8 +51,11 @@ public:
     [[nodiscard]] bool isHeaderColumn(int column) const;
     void arrange(); //!< for the view's width
     void fitHeaders(); //!< widens columns whose title or time does not fit
-    //! The column that stretches and carries the draft mark: the error, or else the message ID or the queue.
-    [[nodiscard]] static int mainColumn(const QTableView &view);
+    void setSurvey(const ColumnSurvey &survey);
+    [[nodiscard]] const ColumnSurvey &survey() const { return m_survey; }
+    [[nodiscard]] bool isShown(int column) const;
+    //! Carries a row's marks: the error, or else the preview, the message ID or the queue.
+    [[nodiscard]] int mainColumn() const;
     [[nodiscard]] QAction *menuAction() const; //!< opens the menu of the columns
 
     void setHasHeaders(bool has); //!< of the broker
@@ -72,7 +74,14 @@ private:
     void setDefaultWidths();
     void resetToDefaults();
     void adoptLegacyState();
-    void makeRoomForState();
+    void addNewerColumns();
+    void adoptLegacyWidths();
+    void placeKey(); //!< before the error
+    void fitToContent();
+    [[nodiscard]] bool isRedundant(int column) const;
+    [[nodiscard]] int room() const; //!< for the error and the preview
+    void showIfRoom(int column, int charactersLeft);
+    void placePreview();
     void stretch();
     void choose(int column, bool shown);
     [[nodiscard]] int widthOf(int column); //!< also of a hidden one
@@ -99,7 +108,9 @@ private:
     Choices m_choices;
     Choices m_otherChoices; //!< like m_otherWidths
     bool m_isLegacy = false; //!< m_header is of release 0.1.0, which did not record choices
-    bool m_lacksState = false; //!< m_header was saved before there was a State column
+    int m_savedColumns = LetterTableModel::ColumnCount; //!< of the release that saved m_header, without payload fields
+    QSet<int> m_resized; //!< by the user; these do not follow their content
+    ColumnSurvey m_survey;
     std::vector<ListColumn> m_automatic = defaultDescriptor().listColumns();
     Scope m_scope;
     bool m_arranging = false;

@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "core/displaytime.h"
+#include "letters/columnsurvey.h"
 #include "letters/selectiontally.h"
 #include "session/session.h"
 #include "views/causes/failurestrip.h"
@@ -12,20 +13,22 @@
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/icons.h"
+#include "views/common/style.h"
 #include "views/list/expirynotice.h"
 #include "views/list/filterbar.h"
 #include "views/list/lettercolumns.h"
 #include "views/list/lettertableview.h"
 #include "views/list/rangebutton.h"
 #include "views/list/readnotice.h"
+#include "views/list/untimedoffer.h"
 #include "views/text/sentences.h"
 #include "views/text/timerange.h"
 #include "views/text/visibletext.h"
 
 #include <QAction>
 #include <QDateTime>
+#include <QGridLayout>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QLocale>
 #include <QProgressBar>
 #include <QPushButton>
@@ -43,7 +46,8 @@ namespace {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-constexpr auto columnsKey = "letters/columns-2"_L1; // raise the number when columns change their meaning
+constexpr auto columnsKey = "letters/columns-3"_L1; // raise the number when columns change their meaning
+constexpr auto formerColumnsKey = "letters/columns-2"_L1; // only read, so that earlier releases can still use it
 
 //! The first few of them.
 QString placesOf(const std::vector<qint64> &places)
@@ -89,9 +93,11 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     , m_expiry(new ExpiryNotice(this))
     , m_reading(new ReadNotice(this))
     , m_tally(new SelectionTally(this))
+    , m_surveyor(new ColumnSurveyor(this))
     , m_failures(new FailureStrip(settings, this))
     , m_table(new LetterTableView(this))
     , m_empty(wrappedLabel("lettersEmpty"_L1, this))
+    , m_untimed(new UntimedOffer(this))
     , m_clear(new QPushButton(tr("Clear fil&ter"), this))
     , m_summary(elidedLabel("lettersSummary"_L1, this))
     , m_progress(new QProgressBar(this))
@@ -117,6 +123,8 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         m_selectionMoved = true;
         m_summaryDelay.start();
     });
+    connect(m_surveyor, &ColumnSurveyor::surveyed, &m_table->columns(), &LetterColumns::setSurvey);
+    connect(m_untimed, &UntimedOffer::accepted, this, [this] { m_table->setFocus(Qt::OtherFocusReason); });
     connect(m_tally, &SelectionTally::completed, this, &LettersPane::reflectSummary);
     connect(m_table, &LetterTableView::editRequested, this, [this] {
         chooseLetter(); // a double click comes before the delayed look at the selection
@@ -143,14 +151,14 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         if (m_session)
             m_session->loader().stop();
     });
-    m_table->columns().restore(settings.value(columnsKey).toByteArray());
+    m_table->columns().restore(settings.value(columnsKey, settings.value(formerColumnsKey)).toByteArray());
     setSession(nullptr);
 }
 
 void LettersPane::build()
 {
     m_scope->setAccessibleDescription(tr("Message list scope"));
-    setFontWeight(m_scope, QFont::Bold);
+    style::setFont(m_scope, style::Text::PaneTitle);
     m_filter->addAfterHeading(m_range);
     m_refresh->setObjectName(u"lettersRefresh"_s);
     m_empty->setAlignment(Qt::AlignCenter);
@@ -181,14 +189,20 @@ void LettersPane::build()
     m_retry->setObjectName(u"lettersRetry"_s);
     m_retry->setToolTip(tr("Try again"));
 
-    // On top of the table, so that the table keeps the focus while a list is read anew.
+    // On top of the table, so that the table keeps the focus while a list is read again. Not inside it: screen readers
+    // see only the cells of a table.
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
-    auto *overlay = new QVBoxLayout(m_table->viewport());
-    overlay->setContentsMargins(12, 4, 12, 4);
+    auto *overlay = new QVBoxLayout;
+    overlay->setContentsMargins(style::largeGap, style::rowHeight(font()) + style::smallGap, style::largeGap,
+                                style::smallGap);
     overlay->addStretch();
     overlay->addWidget(m_empty);
+    overlay->addWidget(m_untimed, 0, Qt::AlignHCenter);
     overlay->addWidget(m_clear, 0, Qt::AlignHCenter);
     overlay->addStretch();
+    auto *layers = new QGridLayout;
+    layers->addWidget(m_table, 0, 0);
+    layers->addLayout(overlay, 0, 0);
     auto *below = new QHBoxLayout;
     below->setContentsMargins(8, 2, 8, 2);
     below->addWidget(m_summary, 1);
@@ -202,7 +216,7 @@ void LettersPane::build()
     column->addWidget(m_expiry);
     column->addWidget(m_reading);
     column->addWidget(m_failures);
-    column->addWidget(m_table, 1);
+    column->addLayout(layers, 1);
     column->addLayout(below);
 }
 
@@ -227,6 +241,10 @@ void LettersPane::setSession(Session *session)
     m_table->setLetters(letters);
     m_filter->setLetters(letters);
     m_tally->setLetters(letters);
+    m_table->columns().setSurvey({});
+    m_surveyor->setLetters(nullptr); // the same list is surveyed again too
+    m_surveyor->setLetters(letters);
+    m_untimed->setSession(session);
     m_expiry->setNote(session ? descriptorFor(session->profile().kind).vocabulary().expiryNote : QString());
     m_expiry->setLetters(letters);
     m_reading->setSession(session);
@@ -288,8 +306,10 @@ void LettersPane::showLetter(const LetterKey &key)
     chooseLetter();
 }
 
-void LettersPane::showFailedBetween(qint64 from, qint64 to)
+void LettersPane::showFailedBetween(qint64 from, qint64 to, qint64 arrivals)
 {
+    m_untimed->setArrivals(from, to, arrivals);
+    m_summaryDelay.start();
     m_filter->setFailedBetween(std::pair(from, to));
     if (m_session && m_session->loader().state() == LetterLoader::State::Complete && m_session->loader().readAt() < to)
         m_session->loader().refresh(); // the spike is newer than the list
@@ -317,6 +337,16 @@ void LettersPane::setFilterText(const QString &line)
     m_filter->setText(line);
 }
 
+void LettersPane::showAsChip(const QString &clause, const QString &label)
+{
+    m_filter->showAsChip(clause, label);
+}
+
+void LettersPane::removeChip()
+{
+    m_filter->removeChip();
+}
+
 void LettersPane::clearFilter()
 {
     m_filter->setFailedBetween(std::nullopt);
@@ -342,6 +372,10 @@ void LettersPane::reflectScope()
         absent << LetterTableModel::Partition;
     if (ofQueues)
         absent << LetterTableModel::TransactionId;
+    const bool hasTopics = m_session->policy().partitionKind() == PartitionKind::Number;
+    if (!hasTopics)
+        absent << LetterTableModel::Key;
+    m_session->letters().setHasTopics(hasTopics);
     m_session->letters().setCountsOnlyReceives(m_session->policy().countsOnlyReceives());
     m_table->columns().setAbsent(absent);
     m_table->columns().setHasHeaders(m_session->policy().hasHeaders());
@@ -527,15 +561,11 @@ void LettersPane::countSelection()
 void LettersPane::reflectEmptiness()
 {
     const bool empty = !m_session || m_session->letters().rowCount() == 0;
-    if (empty)
-        m_empty->setText(emptyText());
+    if (const QString untimed = m_untimed->reflect(); empty)
+        m_empty->setText(untimed.isEmpty() ? emptyText() : untimed);
     m_empty->setVisible(empty);
     m_table->setAccessibleDescription(empty ? m_empty->fullText() : QString());
     m_clear->setVisible(empty && m_session && m_session->letters().total() > 0);
-    // The text lies on top of the table and has no say in its size otherwise.
-    const QLayout *overlay = m_table->viewport()->layout();
-    const int needed = std::max(overlay->totalHeightForWidth(m_table->viewport()->width()), 0);
-    m_table->setMinimumHeight(empty && isVisible() ? m_table->horizontalHeader()->height() + needed : 0);
 }
 
 void LettersPane::chooseLetter()

@@ -21,6 +21,7 @@ class QToolButton;
 namespace dlo {
 
 class Banner;
+class ColumnSurveyor;
 class ExpiryNotice;
 class FilterBar;
 class FailureStrip;
@@ -30,6 +31,7 @@ class RangeButton;
 class ReadNotice;
 class SelectionTally;
 class Session;
+class UntimedOffer;
 
 //! The dead letters of one session: what is shown of which queue, a filter line, the table, a summary, and errors where
 //! they arise.
@@ -48,12 +50,15 @@ public:
     void selectFirst(); //!< only the first message, without taking the focus
     void showLetter(const LetterKey &key); //!< selects it, if it is in the list
     //! Only letters that failed in this time, as is said above the table until it is taken back there.
-    void showFailedBetween(qint64 from, qint64 to);
+    //! \a arrivals: by how many the DLQ grew in it, if that is known.
+    void showFailedBetween(qint64 from, qint64 to, qint64 arrivals = 0);
     void clearFailedBetween();
     //! \a line as if it had been typed.
     void filterBy(const QString &line);
-    [[nodiscard]] QString filterText() const; //!< as typed, even if it is not applied yet
+    [[nodiscard]] QString filterText() const; //!< the whole filter with its chip, even if it is not applied yet
     void setFilterText(const QString &line); //!< applies it at once and leaves the focus where it is
+    void showAsChip(const QString &clause, const QString &label); //!< see FilterBar
+    void removeChip();
     void clearFilter(); //!< the filter text and the time range
 
 Q_SIGNALS:
@@ -88,9 +93,11 @@ private:
     ExpiryNotice *m_expiry;
     ReadNotice *m_reading;
     SelectionTally *m_tally;
+    ColumnSurveyor *m_surveyor;
     FailureStrip *m_failures;
     LetterTableView *m_table;
     PlainLabel *m_empty;
+    UntimedOffer *m_untimed;
     QPushButton *m_clear;
     PlainLabel *m_summary;
     QProgressBar *m_progress;

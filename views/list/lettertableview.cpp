@@ -4,20 +4,15 @@
 #include "views/list/lettertableview.h"
 
 #include "letters/lettertablemodel.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
-#include "views/common/icons.h"
-#include "views/list/lettercolumns.h"
-#include "views/common/plaintextdelegate.h"
-#include "views/list/wideselection.h"
-#include "views/common/colours.h"
 #include "views/common/rowtable.h"
+#include "views/list/lettercelldelegate.h"
+#include "views/list/lettercolumns.h"
+#include "views/list/wideselection.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QScrollBar>
 #include <QTimer>
-#include <QPainter>
 
 #include <algorithm>
 #include <utility>
@@ -31,67 +26,6 @@ using namespace Qt::StringLiterals;
 // Keys are remembered over a reset of the model; with more rows than this selected, only the current one is.
 constexpr int mostRemembered = 2000;
 
-class LetterCellDelegate final : public PlainTextDelegate
-{
-public:
-    using PlainTextDelegate::PlainTextDelegate;
-
-    //! The start of the payload fills the room that the error leaves.
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
-    {
-        PlainTextDelegate::paint(painter, option, index);
-        if (index.column() != LetterTableModel::Error)
-            return;
-        const QRect room = option.rect.adjusted(sizeHint(option, index).width() + 8, 0, -4, 0);
-        if (room.width() < 3 * option.fontMetrics.height())
-            return;
-        painter->save();
-        painter->setPen(option.state & QStyle::State_Selected ? option.palette.color(QPalette::HighlightedText)
-                                                              : colours::muted(option.palette));
-        painter->drawText(QStyle::visualRect(option.direction, option.rect, room), Qt::AlignVCenter,
-                          option.fontMetrics.elidedText(visible(index.data(LetterTableModel::PreviewRole).toString()),
-                                                        Qt::ElideRight, room.width()));
-        painter->restore();
-    }
-
-protected:
-    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
-    {
-        constexpr qsizetype longestName = 1000;
-        const auto rawText = [](const QModelIndex &cell) {
-            return cell.data(LetterTableModel::SortRole).toString().left(longestName);
-        };
-        PlainTextDelegate::initStyleOption(option, index);
-        if (index.column() == LetterTableModel::TransactionId || index.column() == LetterTableModel::MessageId
-            || index.column() == LetterTableModel::RowId)
-            option->textElideMode = Qt::ElideMiddle; // time-ordered UUIDs differ at the end
-        const auto *table = qobject_cast<const QTableView *>(option->widget);
-        const int marked = table ? LetterColumns::mainColumn(*table) : LetterTableModel::Error;
-        if (index.column() == marked && index.data(LetterTableModel::HasDraftRole).toBool()) {
-            option->icon = m_draft;
-            option->features |= QStyleOptionViewItem::HasDecoration;
-            option->decorationSize = {option->fontMetrics.height(), option->fontMetrics.height()};
-        }
-        switch (index.column()) {
-        case LetterTableModel::Group:
-            option->text = sentences::groupName(rawText(index));
-            break;
-        case LetterTableModel::Queue:
-        case LetterTableModel::Partition:
-        case LetterTableModel::TransactionId:
-        case LetterTableModel::MessageId:
-        case LetterTableModel::RowId: // the model's own text ends at a line break, which is part of the name
-            option->text = visible(rawText(index));
-            break;
-        default:
-            break;
-        }
-    }
-
-private:
-    QIcon m_draft = lineIcon(u"edit"_s);
-};
-
 } // namespace
 
 LetterTableView::LetterTableView(QWidget *parent)
@@ -100,7 +34,7 @@ LetterTableView::LetterTableView(QWidget *parent)
 {
     setObjectName(u"letterTable"_s);
     setAccessibleName(tr("Dead letters"));
-    setItemDelegate(new LetterCellDelegate(this, PlainTextDelegate::ToolTips::EscapedByModel));
+    setItemDelegate(new LetterCellDelegate(*m_columns, this));
     setUpRowTable(this);
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     setEditTriggers(QAbstractItemView::NoEditTriggers);
@@ -111,7 +45,7 @@ LetterTableView::LetterTableView(QWidget *parent)
     setCornerButtonEnabled(false);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setMinimumSectionSize(1);
-    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+    verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
 
     // QTableView repaints every cell when the row count changes, which is most of the window's work during a long load.
     disconnect(verticalHeader(), &QHeaderView::sectionCountChanged, this, nullptr);
@@ -339,7 +273,7 @@ void LetterTableView::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange) {
-        verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+        verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
         m_columns->fitHeaders();
     }
 }

@@ -164,7 +164,7 @@ QString PurgeDialog::whyNoExport(Session &session, const QString &queue, const Q
         return tr("The list is still loading.");
     if (!loader.tellsAll())
         return tr("The list could not be fully loaded.");
-    if (!session.letters().filter().isEmpty() || session.letters().failedBetween())
+    if (!session.letters().filter().isEmpty() || session.letters().hasRange())
         return tr("Clear the list filter to export all messages.");
     return session.letters().rowCount() == 0 ? tr("The list is empty.") : QString();
 }

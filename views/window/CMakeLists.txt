@@ -4,8 +4,12 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         aboutdialog.h
         activitypane.cpp
         activitypane.h
+        causebar.cpp
+        causebar.h
         commandpalette.cpp
         commandpalette.h
+        consumertable.cpp
+        consumertable.h
         depthcontroller.cpp
         depthcontroller.h
         editcommands.cpp
@@ -24,6 +28,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         menus.h
         noticeoverlay.cpp
         noticeoverlay.h
+        numbertile.cpp
+        numbertile.h
         panenavigator.cpp
         panenavigator.h
         preferences.cpp
@@ -36,6 +42,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         statusline.h
         textzoom.cpp
         textzoom.h
+        trendchart.cpp
+        trendchart.h
         windowlayout.cpp
         windowlayout.h
         windownotice.cpp

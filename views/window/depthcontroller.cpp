@@ -34,7 +34,9 @@ DepthController::DepthController(Workspace &workspace, QSettings &settings, Dept
 {
     new DepthStripFeed(pane, *m_strip);
     pane.setSettings(&settings);
-    connect(&pane, &DepthPane::rangeChosen, &letters, &LettersPane::showFailedBetween);
+    connect(&pane, &DepthPane::rangeChosen, &letters, [&pane, &letters](qint64 from, qint64 to) {
+        letters.showFailedBetween(from, to, pane.arrivals({.from = from, .to = to}));
+    });
     connect(pane.view(), &DepthChartView::brushDismissed, &letters, &LettersPane::clearFailedBetween);
     connect(&letters, &LettersPane::shownChanged, this, [this, hadRange = false] mutable {
         const bool hasRange = m_pane.session() && m_pane.session()->letters().failedBetween();

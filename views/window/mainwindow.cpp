@@ -3,6 +3,7 @@
 
 #include "views/window/mainwindow.h"
 
+#include "repeats/repeatfailuremonitor.h"
 #include "session/decryptionkeys.h"
 #include "session/groupnotes.h"
 #include "session/profilestore.h"
@@ -39,6 +40,7 @@
 #include "views/list/lettertableview.h"
 #include "views/list/readnotice.h"
 #include "views/list/reopencontroller.h"
+#include "views/list/repeatbadges.h"
 #include "views/masking/maskingcontroller.h"
 #include "views/overview/overviewcontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
@@ -207,6 +209,7 @@ void MainWindow::addMessagePanes()
     m_layout->addNotice(drafts);
     m_layout->addNotice(m_notice);
 
+    m_badges = new RepeatBadges(m_workspace, this);
     LetterTableView *table = m_letters->table();
     m_letter->actions()->addTo(table);
     table->insertAction(m_letter->actions()->resolve(), m_actions->reopen);
@@ -238,8 +241,8 @@ void MainWindow::addCausesAndConsumerGroups()
     m_layout->setPane(Pane::Causes, causes);
     causes->addCauseAction(m_ticket->causeLinkAction());
     causes->addCauseAction(m_ticket->action());
-    const auto *causesFlow = new CausesController(m_workspace, *causes, *m_letters, *m_notes, this);
-    connect(causesFlow, &CausesController::redriveRequested, m_many, &BulkRedriveController::ask);
+    m_causes = new CausesController(m_workspace, *causes, *m_letters, *m_notes, this);
+    connect(m_causes, &CausesController::redriveRequested, m_many, &BulkRedriveController::ask);
 
     const auto *consumers = new ConsumerGroupsController(m_workspace, *m_tree, *m_many, *m_export, *m_purge, this);
     m_layout->setPane(Pane::ConsumerGroups, consumers->pane());
@@ -256,7 +259,13 @@ void MainWindow::addStatusLine()
     DepthStrip *strip = m_depthFlow->strip();
     line->setLeading(strip);
     line->setTrailing(m_runCard);
-    m_letter->setSummary(new QueueSummary(m_workspace, *strip, *m_runCard));
+    auto *summary = new QueueSummary(m_workspace, *strip, *m_runCard);
+    m_letter->setSummary(summary);
+    connect(summary, &QueueSummary::causeRequested, m_causes, &CausesController::showCause);
+    // Queued, because the summary is also hidden while the window is being destroyed.
+    connect(
+        summary, &QueueSummary::visibilityChanged, this,
+        [this, summary] { m_layout->setShowsSummary(summary->isVisibleTo(m_letter)); }, Qt::QueuedConnection);
     setStatusBar(line);
     connect(strip, &DepthStrip::expandRequested, this, [this](bool expand) {
         if (expand)
@@ -461,6 +470,7 @@ void MainWindow::setDepthKeeper(DepthKeeper &keeper)
 void MainWindow::setRepeatFailureMonitor(RepeatFailureMonitor &watch)
 {
     m_runCard->setWatch(watch);
+    connect(&watch, &RepeatFailureMonitor::diedAgain, m_badges, &RepeatBadges::refreshSoon);
 }
 
 void MainWindow::showError(const Error &error)

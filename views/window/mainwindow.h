@@ -12,6 +12,7 @@ namespace dlo {
 class ActivityPane;
 class AlertTray;
 class AlertWatch;
+class CausesController;
 class CloseGuard;
 class ClosingController;
 class ConnectionBand;
@@ -42,6 +43,7 @@ class OverviewController;
 class MoveController;
 class PaneNavigator;
 class PurgeController;
+class RepeatBadges;
 class RunCard;
 class Session;
 class TicketController;
@@ -129,6 +131,8 @@ private:
     LimitationNotice *m_limitation = nullptr;
     FirstStepNotice *m_firstStep = nullptr;
     LastPlace *m_lastPlace = nullptr;
+    CausesController *m_causes = nullptr;
+    RepeatBadges *m_badges = nullptr;
     ExportController *m_export;
     LetterCopy *m_copy;
     MaskingController *m_masking;

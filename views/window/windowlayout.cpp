@@ -147,6 +147,14 @@ void WindowLayout::addNotice(QWidget *notice)
     m_notices->add(notice);
 }
 
+void WindowLayout::setShowsSummary(bool shows)
+{
+    QDockWidget *dock = m_docks[Pane::Message];
+    dock->setWindowTitle(shows ? tr("Queue summary") : title(Pane::Message));
+    dock->setAccessibleName(dock->windowTitle());
+    dock->toggleViewAction()->setText(title(Pane::Message));
+}
+
 void WindowLayout::setAlertCount(int firing)
 {
     m_docks[Pane::Alerts]->setWindowTitle(firing > 0 ? tr("Alerts (%L1)").arg(firing) : title(Pane::Alerts));

@@ -50,6 +50,7 @@ public:
     [[nodiscard]] static QString title(Pane pane);
     [[nodiscard]] static QIcon icon(Pane pane);
     void setAlertCount(int firing);
+    void setShowsSummary(bool shows); //!< titles the Message pane by what it shows
     //! Show and hide the docks. The action of a dock without content is invisible.
     [[nodiscard]] QList<QAction *> toggleActions() const;
 

@@ -42,7 +42,9 @@ void LetterFollower::setLetters(LetterTableModel *letters)
         connect(letters, &LetterTableModel::totalChanged, this, [this] { note(Content); });
         connect(letters, &LetterTableModel::dataChanged, this,
                 [this](const QModelIndex &, const QModelIndex &, const QList<int> &roles) {
-                    if (!roles.contains(LetterTableModel::PreviewRole)) // otherwise a cell has only been computed
+                    // With these roles, a cell has only been computed.
+                    if (!roles.contains(LetterTableModel::PreviewRole)
+                        && !roles.contains(LetterTableModel::RedrivesRole))
                         note(Content);
                 });
         connect(letters, &LetterTableModel::busyChanged, this, [this] {

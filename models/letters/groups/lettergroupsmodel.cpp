@@ -40,7 +40,6 @@ void LetterGroupsModel::setGroupBy(const GroupBy &by)
     if (by.id() == m_by.id())
         return;
     m_by = by;
-    m_notes.clear();
     clear(); // nobody reads queues for signatures meanwhile
     m_follower.request();
     Q_EMIT busyChanged();
@@ -131,10 +130,8 @@ void LetterGroupsModel::swapIn(LetterGroups groups)
     groups.groups = std::move(m_groups.groups);
     m_groups = std::move(groups);
     sort(m_sortColumn, m_sortOrder);
-    // Not the notes: what is half typed into one would be lost.
-    static_assert(Note == ColumnCount - 1);
     if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, Note - 1));
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     Q_EMIT computed();
 }
 
@@ -150,9 +147,6 @@ bool LetterGroupsModel::isBefore(const LetterGroup &a, const LetterGroup &b) con
         break;
     case LastSeen:
         result = a.last <=> b.last;
-        break;
-    case Note:
-        result = note(a.value.key).compare(note(b.value.key), Qt::CaseInsensitive) <=> 0;
         break;
     default:
         result = a.count <=> b.count;
@@ -210,14 +204,10 @@ int LetterGroupsModel::rowOf(const QByteArray &key) const
     return found ? int(found - m_groups.groups.data()) : -1;
 }
 
-void LetterGroupsModel::setNotes(const QHash<QByteArray, QString> &notes)
+bool LetterGroupsModel::acceptsNotes() const
 {
-    const auto before = std::exchange(m_notes, notes);
-    for (int row = 0; row < rowCount(); ++row) {
-        const QByteArray &key = m_groups.groups[size_t(row)].value.key;
-        if (before.value(key) != m_notes.value(key))
-            Q_EMIT dataChanged(index(row, Note), index(row, Note));
-    }
+    return m_by.kind != GroupBy::Kind::Field || !m_by.header.isEmpty() || !m_follower.letters()
+        || !m_follower.letters()->decoding().hasDecrypted();
 }
 
 int LetterGroupsModel::rowCount(const QModelIndex &parent) const
@@ -230,40 +220,9 @@ int LetterGroupsModel::columnCount(const QModelIndex &parent) const
     return parent.isValid() ? 0 : int(ColumnCount);
 }
 
-QVariant LetterGroupsModel::data(const QModelIndex &index, int role) const
+QVariant LetterGroupsModel::data(const QModelIndex & /*index*/, int /*role*/) const
 {
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid | CheckIndexOption::ParentIsInvalid))
-        return {};
-    if (index.column() == Note && (role == Qt::DisplayRole || role == Qt::EditRole))
-        return note(m_groups.groups[size_t(index.row())].value.key);
     return {};
-}
-
-bool LetterGroupsModel::setData(const QModelIndex &index, const QVariant &value, int role)
-{
-    if (role != Qt::EditRole || index.column() != Note
-        || !checkIndex(index, CheckIndexOption::IndexIsValid | CheckIndexOption::ParentIsInvalid))
-        return false;
-    const QByteArray key = m_groups.groups[size_t(index.row())].value.key;
-    const QString note = value.toString().trimmed();
-    if (note == m_notes.value(key))
-        return true;
-    if (note.isEmpty())
-        m_notes.remove(key);
-    else
-        m_notes.insert(key, note);
-    Q_EMIT dataChanged(index, index);
-    Q_EMIT noteChanged(key, note);
-    return true;
-}
-
-Qt::ItemFlags LetterGroupsModel::flags(const QModelIndex &index) const
-{
-    const auto plain = QAbstractTableModel::flags(index);
-    // A note is saved with the value of its group.
-    const bool mayBeDecrypted = m_by.kind == GroupBy::Kind::Field && m_by.header.isEmpty() && m_follower.letters()
-        && m_follower.letters()->decoding().hasDecrypted();
-    return index.column() == Note && !mayBeDecrypted ? plain | Qt::ItemIsEditable : plain;
 }
 
 } // namespace dlo

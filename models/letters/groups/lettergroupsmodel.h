@@ -31,7 +31,6 @@ public:
         FirstSeen,
         LastSeen,
         OverTime,
-        Note,
         ColumnCount
     };
 
@@ -55,23 +54,17 @@ public:
     //! The letters of now, for more work.
     [[nodiscard]] LetterSnapshot snapshot() const { return m_follower.snapshot(m_of); }
 
-    //! By key of the group, of all groups of groupBy().
-    void setNotes(const QHash<QByteArray, QString> &notes);
-    [[nodiscard]] QString note(const QByteArray &key) const { return m_notes.value(key); }
+    //! A note is saved with the value of its group, so not if that may have been decrypted.
+    [[nodiscard]] bool acceptsNotes() const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
-    //! Of Note the text, for DisplayRole and EditRole; all else is for a view to say.
-    QVariant data(const QModelIndex &index, int role) const override;
-    bool setData(const QModelIndex &index, const QVariant &value, int role) override;
-    Qt::ItemFlags flags(const QModelIndex &index) const override;
+    QVariant data(const QModelIndex &index, int role) const override; //!< nothing: a subclass supplies the text
     void sort(int column, Qt::SortOrder order) override;
 
 Q_SIGNALS:
     void computed();
     void busyChanged();
-    //! Typed by a person; empty: none any more.
-    void noteChanged(const QByteArray &key, const QString &note);
 
 private:
     void start();
@@ -87,7 +80,6 @@ private:
     GroupBy m_by;
     LetterSnapshot::Of m_of = LetterSnapshot::Of::All;
     LetterGroups m_groups;
-    QHash<QByteArray, QString> m_notes;
     int m_sortColumn = Count;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
 };

@@ -14,8 +14,10 @@ LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QS
 {
     LetterSnapshot snapshot{.letters = model.store().snapshot(), .usesSendTime = model.rangeUsesSendTime()};
     snapshot.search.setDecoding(model.decoding());
-    if (of == Of::Shown || of == Of::InRange)
+    if (of == Of::Shown || of == Of::InRange) {
         snapshot.failedBetween = model.failedBetween();
+        snapshot.tail = model.tail();
+    }
     if (of == Of::All || of == Of::InRange)
         return snapshot;
     if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
@@ -32,7 +34,7 @@ bool LetterSnapshot::has(const LetterEntry &letter) const
         if (!at || *at < failedBetween->first || *at > failedBetween->second)
             return false;
     }
-    return search.matches(letter);
+    return (!tail || tail->contains(letter)) && search.matches(letter);
 }
 
 } // namespace dlo

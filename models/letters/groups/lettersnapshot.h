@@ -4,6 +4,7 @@
 #pragma once
 
 #include "letters/letterstore.h"
+#include "letters/queuetail.h"
 #include "letters/search/lettersearch.h"
 
 #include <cstdint>
@@ -31,6 +32,7 @@ struct LetterSnapshot
     LetterSearch search = {};
     std::optional<std::pair<EpochMs, EpochMs>> failedBetween = std::nullopt;
     bool usesSendTime = false; //!< LetterTableModel::rangeUsesSendTime()
+    std::optional<QueueTail> tail = std::nullopt;
 
     //! \a line: the filter line in force, which is not that of \a model where that cannot be read. GUI thread.
     [[nodiscard]] static LetterSnapshot of(const LetterTableModel &model, Of of, const QString &line);

@@ -5,6 +5,7 @@
 #include "support/fakebroker.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
+#include "views/causes/causetext.h"
 #include "views/causes/commondialog.h"
 #include "views/causes/groupdelegate.h"
 #include "views/causes/grouprows.h"
@@ -14,10 +15,12 @@
 #include <QAbstractItemModelTester>
 #include <QAction>
 #include <QComboBox>
+#include <QDesktopServices>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTableView>
@@ -103,6 +106,9 @@ class TestGroupsPane : public QObject
         QTest::keyClick(edit, Qt::Key_Return);
     }
 
+Q_SIGNALS:
+    void opened(const QUrl &url);
+
 private Q_SLOTS:
     void init()
     {
@@ -169,38 +175,26 @@ private Q_SLOTS:
         QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectAll);
     }
 
-    void aDoubleClickKeepsTheFilterAndEditsANote()
+    void aDoubleClickKeepsTheFilter()
     {
         addLetters();
-        find<QMenu>("groupsColumns")->actions().first()->trigger();
-        const auto doubleClick = [this](int column) {
-            const QPoint at = table()->visualRect(table()->model()->index(0, column)).center();
-            QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, at);
-            QTest::mouseDClick(table()->viewport(), Qt::LeftButton, {}, at);
-        };
-        doubleClick(GroupRows::Value);
+        const QPoint at = table()->visualRect(table()->model()->index(0, 0)).center();
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, at);
+        QTest::mouseDClick(table()->viewport(), Qt::LeftButton, {}, at);
         QCOMPARE(m_letters->rowCount(), 40);
-        QVERIFY(!table()->findChild<QLineEdit *>(u"groupNoteEditor"_s));
-        doubleClick(GroupRows::Note);
-        QCOMPARE(m_letters->rowCount(), 40);
-        QVERIFY(table()->findChild<QLineEdit *>(u"groupNoteEditor"_s));
     }
 
     void showsSecondaryColumnsWithRoomOrOnRequest()
     {
         addLetters();
         QVERIFY(!table()->isColumnHidden(GroupRows::Share));
-        QVERIFY(table()->isColumnHidden(GroupRows::Note));
-        m_pane->rows()->setNotes({{m_pane->rows()->group(0)->value.key, u"see JIRA-7"_s}});
-        QVERIFY(!table()->isColumnHidden(GroupRows::Note));
         m_pane->resize(300, 330);
         QCOMPARE(m_pane->width(), 300);
         QTRY_VERIFY(table()->isColumnHidden(GroupRows::Share));
         QCOMPARE(table()->columnWidth(GroupRows::Value) + table()->columnWidth(GroupRows::Count),
                  table()->viewport()->width());
         QTRY_VERIFY(!table()->horizontalScrollBar()->isVisible());
-        QVERIFY(table()->model()->index(0, 0).data(Qt::ToolTipRole).toString().contains(u"JIRA-7"_s));
-        find<QMenu>("groupsColumns")->actions().at(1)->trigger();
+        find<QMenu>("groupsColumns")->actions().first()->trigger();
         QVERIFY(!table()->isColumnHidden(GroupRows::Share));
         makePane();
         m_pane->resize(300, 330);
@@ -208,25 +202,34 @@ private Q_SLOTS:
         QVERIFY(!table()->isColumnHidden(GroupRows::Share));
     }
 
-    void editsANoteInPlace()
+    void aNoteIsShownBelowItsCause()
     {
         addLetters();
-        QSignalSpy noted(m_pane->rows(), &LetterGroupsModel::noteChanged);
-        table()->setFocus();
-        QTest::keyClick(table(), Qt::Key_F2);
-        auto *editor = table()->findChild<QLineEdit *>(u"groupNoteEditor"_s);
-        QVERIFY(editor);
-        QTest::keyClicks(editor, u"see JIRA-7"_s);
-        QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE(noted.size(), 1);
-        QCOMPARE(noted.first().at(1).toString(), u"see JIRA-7"_s);
-        QCOMPARE(cell(0, GroupRows::Note), u"see JIRA-7"_s);
-        // Half typed while the groups are computed anew: it stays open, and at its group.
+        const int plain = table()->rowHeight(1);
+        const QImage before = table()->grab().toImage();
+        m_pane->rows()->setNotes({{m_pane->rows()->group(1)->value.key,
+                                   {.text = u"<b>slow</b>"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}}});
+        QCOMPARE_GT(table()->rowHeight(1), plain + 2 * table()->fontMetrics().height());
+        QCOMPARE(table()->rowHeight(0), plain);
+        QVERIFY(table()->grab().toImage() != before);
+        const QModelIndex cause = table()->model()->index(1, GroupRows::Value);
+        QCOMPARE(cause.data(Qt::AccessibleTextRole).toString(),
+                 u"Error: time-out (note: Fix ready · Owner: Ana · <b>slow</b>)"_s);
+        QVERIFY(!cause.data(Qt::ToolTipRole).toString().contains(u"<b>"));
+        m_pane->rows()->setNotes({});
+        QCOMPARE(table()->rowHeight(1), plain);
+    }
+
+    void theFormStaysWithItsCauseWhileRowsMove()
+    {
+        addLetters();
+        QSignalSpy edited(m_pane.get(), &CausesPane::noteEdited);
+        const QByteArray key = m_pane->rows()->group(1)->value.key;
+        m_pane->rows()->setNotes({{key, {.status = CauseStatus::Investigating, .owner = u"Ana"_s}}});
         click(1);
         QTest::keyClick(table(), Qt::Key_F2);
-        editor = table()->findChild<QLineEdit *>(u"groupNoteEditor"_s);
-        QVERIFY(editor);
-        QTest::keyClicks(editor, u"half"_s);
+        QCOMPARE(find<QComboBox>("causeStatus")->currentText(), u"Investigating"_s);
+        QTest::keyClicks(find<QLineEdit>("causeNote"), u" half"_s);
         std::vector<DeadLetter> more;
         for (int i = 100; i < 200; ++i) {
             more.push_back(test::sampleLetter(i));
@@ -234,10 +237,58 @@ private Q_SLOTS:
         }
         m_letters->append(more);
         QTRY_COMPARE(cell(0, GroupRows::Value), u"time-out"_s);
-        QCOMPARE(editor->text(), u"half"_s);
-        QTest::keyClicks(editor, u" typed"_s);
-        QTest::keyClick(editor, Qt::Key_Return);
-        QTRY_COMPARE(cell(0, GroupRows::Note), u"half typed"_s);
+        QTest::keyClick(find<QComboBox>("causeStatus"), Qt::Key_Down);
+        QTest::keyClicks(find<QLineEdit>("causeTicket"), u"PAY-7"_s);
+        QTest::keyClicks(find<QLineEdit>("causeNote"), u" typed"_s);
+        QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Return);
+        QCOMPARE(edited.size(), 1);
+        QCOMPARE(edited.first().at(0).toByteArray(), key);
+        const CauseNote expected{
+            .text = u"half typed"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
+        QCOMPARE(edited.first().at(1).value<CauseNote>(), expected);
+
+        QTest::keyClick(table(), Qt::Key_F2);
+        QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Escape);
+        QCOMPARE(edited.size(), 1);
+    }
+
+    void onlyAWebTicketOpens()
+    {
+        addLetters();
+        QSignalSpy urls(this, &TestGroupsPane::opened);
+        const QStringList schemes{u"https"_s, u"file"_s};
+        for (const QString &scheme : schemes)
+            QDesktopServices::setUrlHandler(scheme, this, "opened");
+        const auto restore
+            = qScopeGuard([&schemes] { std::ranges::for_each(schemes, QDesktopServices::unsetUrlHandler); });
+        const auto clickTicket = [this](const QString &ticket) {
+            const CauseNote note{.ticket = ticket};
+            m_pane->rows()->setNotes({{m_pane->rows()->group(0)->value.key, note}});
+            const QRect cell = table()->visualRect(table()->model()->index(0, 0));
+            QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
+                              GroupDelegate::ticketRect(note, cell, table()->font()).center());
+        };
+        clickTicket(u"https://jira.example.com/PAY-7"_s);
+        QCOMPARE(urls.size(), 1);
+        QCOMPARE(urls.first().first().toUrl(), QUrl(u"https://jira.example.com/PAY-7"_s));
+        QCOMPARE(m_letters->rowCount(), 60);
+        find<QAction>("groupsTicket")->trigger();
+        QCOMPARE(urls.size(), 2);
+        clickTicket(u"file:///tmp/PAY-7"_s);
+        QCOMPARE(m_letters->rowCount(), 40); // an ordinary click on the row
+        QVERIFY(!find<QAction>("groupsTicket")->isVisible());
+        QCOMPARE(urls.size(), 2);
+    }
+
+    void longCausesWrapAndPlaceholdersAreFound()
+    {
+        const QFont font = table()->font();
+        const QString text = u"order <n>: <b>no</b> <email> "_s.repeated(20);
+        const QStringList lines = causetext::wrap(text, font, 200, 3);
+        QCOMPARE(lines.size(), 3);
+        QVERIFY(text.startsWith(lines[0] + lines[1]) && lines[2].endsWith(u'…'));
+        QCOMPARE(causetext::wrap({}, font, 200, 3), QStringList{QString()});
+        QCOMPARE(causetext::placeholders(text.first(29)), (QList<causetext::Stretch>{{6, 3}, {21, 7}}));
     }
 
     void keepsItsPlaceOverARefresh()

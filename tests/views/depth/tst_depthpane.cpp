@@ -314,6 +314,18 @@ private Q_SLOTS:
         QVERIFY(!m_pane->isFollowing());
     }
 
+    void countsTheArrivalsInARange()
+    {
+        const auto point = [this](EpochMs minutesAgo, qint64 depth, qint64 arrived) {
+            const EpochMs at = m_now - minutesAgo * minute;
+            return DepthPoint{.at = at, .until = at, .least = depth, .most = depth, .last = depth, .arrived = arrived};
+        };
+        m_made->curves = {{.key = {u"orders"_s, {}},
+                           .runs = {{point(9, 18, 3), point(7, 48, 30), point(6, 50, 2), point(2, 55, 5)}}}};
+        give();
+        QCOMPARE(m_pane->arrivals({m_now - 8 * minute, m_now - 4 * minute}), 32);
+    }
+
     void thresholdsHaveTheirPlace()
     {
         make(8);

@@ -18,6 +18,7 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QTabWidget>
+#include <QTableWidget>
 #include <QMenu>
 
 using namespace Qt::StringLiterals;
@@ -32,6 +33,10 @@ class TestEverydayWork : public QObject
     Session *m_session = nullptr;
 
     QString label(const char *name) { return m_fixture->find<PlainLabel>(name)->fullText(); }
+    QString consumer(int column)
+    {
+        return m_fixture->find<QTableWidget>("summaryConsumers")->model()->index(0, column).data().toString();
+    }
     void trigger(const char *name) { m_fixture->find<QAction>(name)->trigger(); }
     LetterTableView *table() { return m_fixture->find<LetterTableView>("letterTable"); }
     TextEditor *editor() { return m_fixture->find<TextEditor>("payloadEditor"); }
@@ -76,10 +81,11 @@ private Q_SLOTS:
 
     void summaryGivesWayToAMessage()
     {
-        QTRY_COMPARE(label("summaryCauses"), u"3 × timeout"_s);
-        QVERIFY(label("summaryOldest")
-                    .startsWith(m_session->letters().index(2, LetterTableModel::FailedAt).data().toString()));
-        QVERIFY(label("summaryConsumers").contains(u"billing"));
+        QTRY_COMPARE(m_fixture->find<QWidget>("summaryCause0")->accessibleName(), u"3 × timeout"_s);
+        QCOMPARE(label("summaryOldestDetail"),
+                 m_session->letters().index(2, LetterTableModel::FailedAt).data().toString().chopped(3));
+        QTRY_VERIFY(consumer(0).contains(u"billing"));
+        QCOMPARE(consumer(1), u"Unknown"_s);
         table()->selectRow(0);
         QTRY_VERIFY(!m_fixture->find<QWidget>("queueSummary")->isVisible());
     }
@@ -90,13 +96,13 @@ private Q_SLOTS:
         broker->setQueues({{.name = u"orders"_s, .partitions = 2}});
         broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .members = 1, .lag = 0}});
         m_session->catalogue().refresh();
-        QTRY_VERIFY(label("summaryConsumers").contains(u"0 waiting, plus unread partitions"));
+        QTRY_COMPARE(consumer(1), u"0, plus unread partitions"_s);
     }
 
     void rowsShowPayloadAndHeaders()
     {
         const LetterTableModel &rows = m_session->letters();
-        QCOMPARE(rows.index(0, 0).data(LetterTableModel::PreviewRole).toString(), u"a:b · true"_s);
+        QCOMPARE(rows.index(0, LetterTableModel::Preview).data().toString(), u"id: a:b · paid: true"_s);
         table()->columns().addPath(PayloadPath::read(u"header:tenant"_s).value());
         QCOMPARE(rows.index(1, LetterTableModel::ColumnCount).data().toString(), u"acme2"_s);
         QCOMPARE(rows.index(2, LetterTableModel::ColumnCount).data().toString(), u"–"_s);

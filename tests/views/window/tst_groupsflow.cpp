@@ -9,6 +9,7 @@
 #include "views/causes/causespane.h"
 #include "views/list/lettertableview.h"
 #include "views/list/causescontroller.h"
+#include "views/list/letterspane.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -35,7 +36,9 @@ class TestGroupsFlow : public QObject
 
     QTableView *groups() const { return m_fixture->find<QTableView>("groupsTable"); }
     LetterTableView *letters() const { return m_fixture->find<LetterTableView>("letterTable"); }
-    QString line() const { return m_fixture->find<QLineEdit>("letterFilter")->text(); }
+    QString line() const { return m_fixture->find<LettersPane>("lettersPane")->filterText(); }
+    QString typed() const { return m_fixture->find<QLineEdit>("letterFilter")->text(); }
+    QToolButton *chip() const { return m_fixture->find<QToolButton>("lettersCause"); }
     static std::vector<DeadLetter> made(int count)
     {
         auto result = test::sampleLetters(count);
@@ -66,9 +69,17 @@ class TestGroupsFlow : public QObject
     void type(const QString &text) const
     {
         m_fixture->find<QLineEdit>("letterFilter")->setText(text);
-        QTRY_COMPARE(m_session->letters().filter(), text);
+        QTRY_VERIFY(m_session->letters().filter() == line() && line().contains(text));
     }
-    QString note(int row) const { return groups()->model()->index(row, GroupRows::Note).data().toString(); }
+    QString note(int row) const { return m_fixture->find<CausesPane>("groupsPane")->rows()->noteAt(row).text; }
+    void setNote(int row, const QString &text)
+    {
+        select(row);
+        QTest::keyClick(groups(), Qt::Key_F2);
+        auto *field = m_fixture->find<QLineEdit>("causeNote");
+        field->setText(text);
+        QTest::keyClick(field, Qt::Key_Return);
+    }
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
@@ -150,7 +161,7 @@ private Q_SLOTS:
     {
         openWith(40);
         click(1);
-        type(line() + u" retries:>0"_s);
+        type(u"retries:>0"_s);
         QCOMPARE(highlighted(), 1);
         click(0);
         QCOMPARE(line(), u"retries:>0 and signature:\"unknown currency\""_s);
@@ -164,6 +175,66 @@ private Q_SLOTS:
         QCOMPARE(highlighted(), 0);
         type({});
         QCOMPARE(highlighted(), -1);
+    }
+
+    void aChosenCauseIsAChipBesideWhatIsTyped()
+    {
+        openWith(40);
+        click(1);
+        QVERIFY(chip()->isVisible() && chip()->text().startsWith(u"time-out"));
+        QCOMPARE(typed(), QString());
+        QCOMPARE(m_session->letters().filter(), u"signature:\"time-out\""_s);
+        type(u"partition:1 or partition:2"_s);
+        QCOMPARE(line(), u"(partition:1 or partition:2) and signature:\"time-out\""_s);
+        const int shown = letters()->model()->rowCount();
+        type(u"(partition:1"_s); // half typed: the rows and the chip stay
+        QVERIFY(m_session->letters().filterError() && chip()->isVisible());
+        QCOMPARE(letters()->model()->rowCount(), shown);
+        type(u"retries:0"_s);
+        QCOMPARE(line(), u"retries:0 and signature:\"time-out\""_s);
+        chip()->click();
+        QCOMPARE(m_session->letters().filter(), u"retries:0"_s);
+        QCOMPARE(highlighted(), -1);
+        QVERIFY(!chip()->isVisible());
+
+        click(0);
+        m_fixture->find<LettersPane>("lettersPane")->clearFilter();
+        QVERIFY(!chip()->isVisible());
+        QCOMPARE(letters()->model()->rowCount(), 40);
+    }
+
+    void onlyATermThatWasNotTypedBecomesAChip()
+    {
+        openWith(40);
+        const QString filter = u"signature:\"time-out\" retries:0"_s;
+        type(filter);
+        QCOMPARE(highlighted(), 1);
+        QCOMPARE(typed(), filter);
+        type({});
+        m_fixture->find<LettersPane>("lettersPane")->filterBy(filter);
+        QVERIFY(chip()->isVisible());
+        QCOMPARE(typed(), u"retries:0"_s);
+        QCOMPARE(line(), filter);
+    }
+
+    void aBarOfTheSummaryFiltersTheList()
+    {
+        openWith(40);
+        m_fixture->find<QDockWidget>("dockGroups")->hide();
+        const auto *dock = m_fixture->find<QDockWidget>("dockLetter");
+        QTRY_COMPARE(dock->windowTitle(), u"Queue summary"_s);
+        auto *bar = m_fixture->find<QAbstractButton>("summaryCause1");
+        QTRY_COMPARE(bar->accessibleName(), u"10 × time-out"_s);
+        QVERIFY(bar->isVisible() && (bar->focusPolicy() & Qt::TabFocus));
+        QTest::keyClick(bar, Qt::Key_Return);
+        QCOMPARE(letters()->model()->rowCount(), 10);
+        QVERIFY(chip()->isVisible() && typed().isEmpty());
+        QTRY_COMPARE(dock->windowTitle(), u"Message"_s);
+        letters()->clearSelection();
+        bar = m_fixture->find<QAbstractButton>("summaryCause0");
+        QTRY_VERIFY(bar->isVisible());
+        bar->click();
+        QCOMPARE(line(), u"signature:\"unknown currency\""_s);
     }
 
     void aNewCauseDoesNotSlipIntoTheFilter()
@@ -277,8 +348,8 @@ private Q_SLOTS:
         QTRY_COMPARE(note(0), u"first · second"_s);
         QCOMPARE(note(1), u"gateway"_s);
         QCOMPARE(note(2), u"gateway"_s);
-        QVERIFY(groups()->model()->setData(groups()->model()->index(1, GroupRows::Note), QString(), Qt::EditRole));
-        QVERIFY(groups()->model()->setData(groups()->model()->index(0, GroupRows::Note), u"both"_s, Qt::EditRole));
+        setNote(1, {});
+        setNote(0, u"both"_s);
         const GroupNotesFile::Notes expected{{noteId("tno user <email>"), {.text = u"both"_s}},
                                              {noteId("tHTTP 404"), {.text = u"gateway"_s}}};
         QTRY_VERIFY(file.read().value() == expected);
@@ -349,19 +420,18 @@ private Q_SLOTS:
     void notesStay()
     {
         openWith(40);
-        QVERIFY(
-            groups()->model()->setData(groups()->model()->index(0, GroupRows::Note), u"see JIRA-7"_s, Qt::EditRole));
+        setNote(0, u"see JIRA-7"_s);
         const QString file = m_fixture->dir.filePath(u"group-notes.json"_s);
         QTRY_VERIFY(QFile::exists(file));
         m_fixture->makeWindow();
         m_fixture->window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_fixture->window.get()));
         QTRY_COMPARE(groups()->model()->rowCount(), 2);
-        QTRY_COMPARE(groups()->model()->index(0, GroupRows::Note).data().toString(), u"see JIRA-7"_s);
+        QTRY_COMPARE(note(0), u"see JIRA-7"_s);
         // Another connection has its own.
         m_fixture->open(m_fixture->addProfile(u"other"_s), made(40));
         QTRY_COMPARE(groups()->model()->rowCount(), 2);
-        QTRY_COMPARE(groups()->model()->index(0, GroupRows::Note).data().toString(), QString());
+        QTRY_COMPARE(note(0), QString());
     }
 
     void theHistogramFiltersTheList()

@@ -119,6 +119,38 @@ private Q_SLOTS:
         }
     }
 
+    void aStateFromBeforeTheKeyAndPreviewColumnsOpens()
+    {
+        using enum LetterTableModel::Column;
+        const int saved = Key; // the first payload column then
+        QStandardItemModel model(0, saved + 3);
+        QTableView old;
+        old.setModel(&model);
+        old.setColumnWidth(TransactionId, 211);
+        old.setColumnWidth(saved, 171);
+        old.setColumnWidth(saved + 2, 93);
+        old.hideColumn(saved + 1);
+        old.horizontalHeader()->setSortIndicator(saved + 2, Qt::AscendingOrder);
+        QByteArray state;
+        QDataStream out(&state, QIODevice::WriteOnly);
+        out.setVersion(QDataStream::Qt_6_8);
+        out << quint32(0x444c4f02) << old.horizontalHeader()->saveState()
+            << QStringList{u"/a"_s, u"header:b"_s, u"/c"_s} << false << false << QList<int>()
+            << QMap<int, bool>{{Queue, false}, {saved + 1, false}} << QMap<int, bool>() << qint32(saved);
+        m_view->resize(1400, 400);
+        m_view->columns().setSurvey({.longest = {{TransactionId, u"tx-1"_s}}});
+        for (int pass = 0; pass < 2; ++pass) { // and only once
+            m_view->columns().restore(state);
+            QCOMPARE(shownColumns(),
+                     (QList<int>{FailedAt, Error, Group, Retries, TransactionId, first, first + 2, Preview}));
+            QCOMPARE(header()->sectionSize(TransactionId), 211);
+            QCOMPARE(header()->sectionSize(first), 171);
+            QCOMPARE(header()->sectionSize(first + 2), 93);
+            QCOMPARE(header()->sortIndicatorSection(), first + 2);
+            state = m_view->columns().state();
+        }
+    }
+
     void init()
     {
         m_letters = lettersOf(30);
@@ -139,15 +171,15 @@ private Q_SLOTS:
         using enum LetterTableModel::Column;
         m_view->resize(560, 400);
         m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
-        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error}));
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Preview}));
         m_view->columns().setScope({.oneQueue = true});
-        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group}));
+        QCOMPARE(shownColumns().first(4), (QList<int>{FailedAt, TransactionId, Error, Group}));
         m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
         menu()->actions().at(Queue)->trigger();
         m_view->columns().setScope({});
         m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
         m_view->columns().restore(m_view->columns().state());
-        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Queue}));
+        QCOMPARE(shownColumns().first(4), (QList<int>{FailedAt, TransactionId, Error, Queue}));
     }
 
     void theDefaultsFitTheWidthAndTheirTitles()
@@ -178,10 +210,10 @@ private Q_SLOTS:
         m_view->setColumnWidth(Group, 173);
         m_view->columns().setScope({.oneGroup = true});
         useBroker(true);
-        QCOMPARE(shownColumns(), (QList<int>{EnqueuedAt, MessageId, Error, Queue}));
+        QCOMPARE(shownColumns(), (QList<int>{EnqueuedAt, MessageId, Error, Queue, Preview}));
         useBroker(false);
         m_view->columns().setScope({.oneQueue = true});
-        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group, Partition}));
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group, Partition, Preview}));
         QCOMPARE(m_view->columnWidth(Group), 173);
     }
 
@@ -191,9 +223,9 @@ private Q_SLOTS:
         m_view->resize(700, 400);
         m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
         m_view->columns().restore(legacyState({FailedAt, Error, Queue, Group, Retries}));
-        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error}));
+        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Preview}));
         m_view->columns().restore(legacyState({Error, Queue, Group, Retries, Partition}));
-        QCOMPARE(shownColumns(), (QList<int>{TransactionId, Error, Partition}));
+        QCOMPARE(shownColumns(), (QList<int>{TransactionId, Error, Partition, Preview}));
         QCOMPARE(m_view->columnWidth(Partition), 171);
     }
 
@@ -290,7 +322,7 @@ private Q_SLOTS:
         view.setLetters(letters.get());
         view.columns().addPath(path(u"/a"_s));
         QTest::newRow("only the head, as an older version had it") << view.horizontalHeader()->saveState();
-        QTest::newRow("cut") << view.columns().state().chopped(9);
+        QTest::newRow("cut") << view.columns().state().chopped(13);
     }
     void aStateOfAnythingIsNoHarm()
     {

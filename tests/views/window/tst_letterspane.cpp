@@ -264,8 +264,10 @@ private Q_SLOTS:
         pane.showFailedBetween(0, 1);
         auto *clear = pane.findChild<QPushButton *>(u"lettersClearFilter"_s);
         const auto *text = pane.findChild<QLabel *>(u"lettersEmpty"_s);
+        const QWidget *viewport = pane.table()->viewport();
+        QVERIFY(!pane.table()->isAncestorOf(clear)); // screen readers see only the cells of a table
         QTRY_VERIFY(clear->isVisible());
-        QTRY_VERIFY(pane.table()->viewport()->rect().contains(clear->geometry())
+        QTRY_VERIFY(viewport->geometry().translated(pane.table()->pos()).contains(clear->geometry())
                     && clear->y() > text->geometry().bottom());
         QCOMPARE_GE(text->height(), text->heightForWidth(text->width()));
         QTest::mouseClick(clear, Qt::LeftButton);

@@ -200,35 +200,10 @@ private Q_SLOTS:
         m_model->setGroupBy({.kind = GroupBy::Kind::Field});
         m_model->setActive(true);
         QTRY_COMPARE(m_model->rowCount(), 1);
-        const QModelIndex cell = m_model->index(0, LetterGroupsModel::Note);
-        QVERIFY(cell.flags().testFlag(Qt::ItemIsEditable));
+        QVERIFY(m_model->acceptsNotes());
         QVERIFY(decoders->save(u"other"_s, {.steps = {DecoderId::Decrypt}}));
         QVERIFY(decoders->chainOf(u"other"_s));
-        QVERIFY(!cell.flags().testFlag(Qt::ItemIsEditable));
-    }
-
-    void takesNotes()
-    {
-        m_letters->append(lettersOf({{u"a"_s, 1}, {u"b"_s, 2}}));
-        m_model->setLetters(m_letters.get());
-        m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 2);
-        const QByteArray key = m_model->group(0)->value.key;
-        QSignalSpy changed(m_model.get(), &LetterGroupsModel::noteChanged);
-        const QModelIndex cell = m_model->index(0, LetterGroupsModel::Note);
-        QVERIFY(cell.flags().testFlag(Qt::ItemIsEditable));
-        QVERIFY(m_model->setData(cell, u" known: JIRA-7 "_s, Qt::EditRole));
-        QCOMPARE(changed.size(), 1);
-        QCOMPARE(changed.first().at(1).toString(), u"known: JIRA-7"_s);
-        QVERIFY(m_model->setData(cell, u"known: JIRA-7"_s, Qt::EditRole));
-        QCOMPARE(changed.size(), 1); // nothing new
-        QCOMPARE(cell.data(Qt::EditRole).toString(), u"known: JIRA-7"_s);
-        m_letters->append(lettersOf({{u"a"_s, 5}}, 70));
-        QTRY_COMPARE(rows(), (QStringList{u"a 6"_s, u"b 2"_s}));
-        QCOMPARE(m_model->index(1, LetterGroupsModel::Note).data(Qt::DisplayRole).toString(), u"known: JIRA-7"_s);
-        m_model->setNotes({{key, u"other"_s}});
-        QCOMPARE(m_model->index(1, LetterGroupsModel::Note).data(Qt::DisplayRole).toString(), u"other"_s);
-        QVERIFY(!m_model->setData(m_model->index(0, 0), u"x"_s, Qt::EditRole));
+        QVERIFY(!m_model->acceptsNotes());
     }
 
     void theHistogramFollowsToo()

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/latestjob.h"
+#include "letters/groups/letterfollower.h"
+#include "letters/payloadpreview.h"
+
+#include <QHash>
+#include <QSet>
+
+namespace dlo {
+
+/*! What the loaded messages have in each LetterTableModel::Column, so that the list can show what differs. The filter
+   does not count: columns would come and go while the user types. */
+struct ColumnSurvey
+{
+    static constexpr size_t sampleSize = 256; //!< messages, spread over the list
+
+    QSet<int> empty = {}; //!< in every message
+    QSet<int> constant = {}; //!< the same in each of at least two messages
+    QSet<int> varied = {};
+    QHash<int, QString> longest = {}; //!< of the sample; only to measure, because it is not masked
+    PayloadPreview commonFields = {}; //!< that every payload of the sample has; not masked either
+
+    //! For a worker. Record keys are judged by the sample. Nothing if it was cancelled.
+    [[nodiscard]] static std::optional<ColumnSurvey> of(const EntryList &letters, const std::atomic_bool &cancelled);
+
+    bool operator==(const ColumnSurvey &) const = default;
+};
+
+//! Surveys a table's messages on a worker whenever they change. An empty table is not surveyed. GUI thread.
+class ColumnSurveyor final : public QObject
+{
+    Q_OBJECT
+public:
+    explicit ColumnSurveyor(QObject *parent = nullptr);
+
+    void setLetters(LetterTableModel *letters); //!< null: none
+
+Q_SIGNALS:
+    void surveyed(const dlo::ColumnSurvey &survey);
+
+private:
+    void start();
+
+    LetterFollower m_follower;
+    LatestJob<ColumnSurvey> m_job;
+};
+
+} // namespace dlo

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/causes/causetext.h"
+
+#include <QFontMetrics>
+#include <QPainter>
+#include <QRegularExpression>
+#include <QTextLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::causetext {
+
+QStringList wrap(const QString &text, const QFont &font, int width, int mostLines)
+{
+    constexpr qsizetype longest = 1000; // more than can be seen
+    const QString start = text.left(longest);
+    QTextLayout layout(start, font);
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    layout.setTextOption(option);
+    QStringList lines;
+    qsizetype done = 0;
+    layout.beginLayout();
+    while (lines.size() < mostLines - 1 && done < start.size()) {
+        QTextLine line = layout.createLine();
+        if (!line.isValid())
+            break;
+        line.setLineWidth(width);
+        lines.append(start.mid(done, line.textLength()));
+        done += line.textLength();
+    }
+    layout.endLayout();
+    if (done < start.size() || lines.isEmpty())
+        lines.append(QFontMetrics(font).elidedText(start.sliced(done), Qt::ElideRight, width));
+    return lines;
+}
+
+QList<Stretch> placeholders(const QString &line)
+{
+    static const QRegularExpression placeholder(u"<(?:n|id|date|email|value)>"_s);
+    QList<Stretch> found;
+    for (const auto &match : placeholder.globalMatch(line))
+        found.append({.start = int(match.capturedStart()), .length = int(match.capturedLength())});
+    return found;
+}
+
+void paintLine(QPainter &painter, const QPoint &topLeft, const QString &line, const QColor &dimmed)
+{
+    QList<QTextLayout::FormatRange> formats;
+    if (dimmed.isValid()) {
+        QTextCharFormat format;
+        format.setForeground(dimmed);
+        for (const Stretch &stretch : placeholders(line))
+            formats.append({.start = stretch.start, .length = stretch.length, .format = format});
+    }
+    QTextLayout layout(line, painter.font(), painter.device());
+    layout.setTextOption(QTextOption(Qt::AlignLeft | Qt::AlignAbsolute));
+    layout.setFormats(formats);
+    layout.beginLayout();
+    layout.createLine();
+    layout.endLayout();
+    layout.draw(&painter, topLeft);
+}
+
+} // namespace dlo::causetext
