@@ -53,7 +53,7 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const CauseNote &note, QW
     }
     m_ticket->setPlaceholderText(u"https://jira.example.com/browse/PAY-123"_s);
     m_ticket->setCursorPosition(0);
-    m_ticketHint->setForegroundRole(QPalette::PlaceholderText);
+    setTextColour(m_ticketHint, colours::muted(palette()));
     connect(m_ticket, &QLineEdit::textChanged, this, &CauseNoteDialog::explainTicket);
     explainTicket();
 

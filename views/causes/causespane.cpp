@@ -51,7 +51,7 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     , m_empty(wrappedLabel("groupsEmpty"_L1, this))
     , m_amount(wrappedLabel("groupsAmount"_L1, this))
     , m_menu(new QMenu(this))
-    , m_filter(add("groupsFilter", tr("&Filter to these messages"), tr("Show only these messages in the list (Enter)")))
+    , m_filter(add("groupsFilter", tr("Filter to these &messages"), tr("Show only these messages in the list (Enter)")))
     , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
     , m_common(add("groupsCommon", tr("Find &common fields…"),
                    tr("Find the fields that set these messages apart from the rest")))

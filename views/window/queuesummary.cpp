@@ -21,6 +21,7 @@
 #include "views/window/trendchart.h"
 
 #include <QDateTime>
+#include <QEvent>
 #include <QThreadPool>
 #include <QVBoxLayout>
 
@@ -61,6 +62,7 @@ QueueSummary::QueueSummary(Workspace &workspace, const DepthStrip &depth, const 
     setWidgetResizable(true);
     setWidget(m_column->parentWidget());
     build();
+    setMutedColour();
     connect(&m_tick, &QTimer::timeout, this, &QueueSummary::refresh);
     connect(&workspace, &Workspace::currentChanged, this, &QueueSummary::refresh);
     m_latest.includeServerSide();
@@ -134,6 +136,21 @@ PlainLabel *QueueSummary::addLine(QLatin1StringView name, const QString &descrip
     line->setForegroundRole(QPalette::PlaceholderText);
     m_column->addWidget(line);
     return line;
+}
+
+//! The labels use this role, and the system's own colour for it may have too little contrast.
+void QueueSummary::setMutedColour()
+{
+    QPalette muted;
+    muted.setColor(QPalette::PlaceholderText, colours::muted(palette()));
+    widget()->setPalette(muted);
+}
+
+void QueueSummary::changeEvent(QEvent *event)
+{
+    QScrollArea::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange && widget())
+        setMutedColour();
 }
 
 void QueueSummary::showEvent(QShowEvent * /*event*/)
@@ -225,6 +242,7 @@ void QueueSummary::showDepth(bool isLive)
     for (NumberTile *tile : {m_count, m_recent, m_oldest})
         tile->setVisible(!isLive);
     m_chart->setSamples(summary.runs, summary.now, DepthStrip::range);
+    m_chart->setColourSlot(summary.colourSlot);
     m_chart->setVisible(!summary.runs.isEmpty());
     showLine(m_trend, summary.trend.value(0));
     m_chartHeading->setVisible(!summary.runs.isEmpty() || !summary.trend.isEmpty());

@@ -52,7 +52,9 @@ private:
 
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void changeEvent(QEvent *event) override;
     void build();
+    void setMutedColour();
     PlainLabel *addHeading(QLatin1StringView name, const QString &text);
     PlainLabel *addLine(QLatin1StringView name, const QString &description);
     void findTimes();

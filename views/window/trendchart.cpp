@@ -99,7 +99,7 @@ void TrendChart::paintAxes(QPainter &painter, const DepthPlot &plot) const
 
 void TrendChart::paintRuns(QPainter &painter, const DepthPlot &plot) const
 {
-    const QColor colour = seriesPen(0, palette()).color();
+    const QColor colour = seriesColour(m_slot, palette());
     QColor fill = colour;
     fill.setAlphaF(0.15F);
     painter.setRenderHint(QPainter::Antialiasing);

@@ -9,6 +9,8 @@
 #include <QPointF>
 #include <QWidget>
 
+#include <optional>
+
 namespace dlo {
 
 //! A small depth chart with both axes, from the first sample to now. A gap in the samples is a gap in the line.
@@ -20,6 +22,7 @@ public:
 
     //! As in DepthStrip::Summary. Points from more than \a range ms before \a now are left out.
     void setSamples(const QList<QList<QPointF>> &runs, EpochMs now, EpochMs range);
+    void setColourSlot(std::optional<int> slot) { m_slot = slot; } //!< see seriesColour()
     [[nodiscard]] const DepthSpan &span() const { return m_span; }
     [[nodiscard]] const DepthAxis &axis() const { return m_axis; }
 
@@ -36,6 +39,7 @@ private:
     QList<QList<QPointF>> m_runs;
     DepthSpan m_span;
     DepthAxis m_axis;
+    std::optional<int> m_slot;
 };
 
 } // namespace dlo

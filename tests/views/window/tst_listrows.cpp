@@ -8,6 +8,7 @@
 #include "support/await.h"
 #include "views/causes/causespane.h"
 #include "views/causes/grouprows.h"
+#include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/list/lettercelldelegate.h"
 #include "views/list/lettercolumns.h"
@@ -235,6 +236,9 @@ private Q_SLOTS:
         QTRY_COMPARE(label("summaryRecentDetail"), u"no failure time"_s);
         QCOMPARE(label("summaryRecent"), u"Unknown"_s);
         QCOMPARE(label("summaryOldest"), u"Unknown"_s);
+        const auto *hint = m_fixture->find<PlainLabel>("summaryConsumersHint");
+        const QPalette shown = hint->palette();
+        QCOMPARE_GE(colours::contrast(shown.color(hint->foregroundRole()), shown.color(QPalette::Window)), 4.5);
         DeadLetter recent = test::sampleLetter(9);
         recent.failedAt = QDateTime::currentMSecsSinceEpoch();
         m_session->letters().append({recent});

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "letters/columnsurvey.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
 #include "support/loopwatch.h"
@@ -69,6 +70,20 @@ private Q_SLOTS:
             model.append(chunk);
         }
         QCOMPARE(model.rowCount(), many);
+    }
+
+    void areSurveyedWithoutHoldingUpTheWindow()
+    {
+        LetterTableModel model(nullptr);
+        for (const auto &page : m_pages)
+            model.append(page);
+        ColumnSurveyor surveyor;
+        const QSignalSpy surveyed(&surveyor, &ColumnSurveyor::surveyed);
+        test::LoopWatch watch;
+        surveyor.setLetters(&model);
+        QTRY_COMPARE(surveyed.size(), 1);
+        watch.report();
+        QVERIFY(surveyed.first().first().value<ColumnSurvey>().constant.contains(LetterTableModel::Queue));
     }
 
     void comeInPagesAndAreScrolledThrough()
