@@ -55,61 +55,63 @@ QCoro::Task<ExitCode> executePlan(CommandContext *context, CommandConnection *co
 
 CommandPage redrivePage()
 {
-    return {.name = u"redrive"_s,
-            .arguments = u"PLAN (--dry-run | --run)"_s,
-            .least = 1,
-            .most = 1,
-            .summary = u"Run a plan, or check it with a dry run."_s,
-            .description
-            = u"PLAN is a file written by `plan` or the window, or - for standard input. A truncated or modified file "
-              u"is refused as a whole. "
-              "Each message is processed once. Messages that the journal shows as sent, or that another process is "
-              "working on, are not sent again. Without --connection or --url, the saved connection for the plan's "
-              "broker is used.\n\n"
-              "--dry-run sends nothing. It checks that each message is still in the DLQ (unless that would cost every "
-              "message a delivery), builds its payload, checks "
-              "it against the broker's rules and the journal, and reports the expected outcome; \"done\" means that "
-              "it would succeed. It also lists the destinations, shows sample payload diffs, and counts the dead "
-              "letters outside the plan that would also be deleted. The exit code is the one expected for the run.\n\n"
-              "--run executes the plan. It reports each message's outcome, then a summary. SIGINT or SIGTERM stops it "
-              "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
-              "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
-              "flight. Use `resume` for the messages that were not started.\n\n"
-              "Both modes warn on standard error of what they have found that can cause harm, with a remedy. --verbose "
-              "adds notes on routine effects and on what could not be checked. "
-              "Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
-              "memory.\n\n"
-              "A message that failed in several consumer groups has several dead letters. If each would produce its "
-              "own copy, only one is processed, with a warning. --all-copies processes them all.\n\n"
-              "Read-only connections never send. A production connection requires --unlock with its exact name.\n\n"
-              "JSON, on standard output: one object per message with row (its position among the processed messages, "
-              "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
-              "repeated), code, attempts and letter. If an attempt was made, it also has action, to, "
-              "newTransactionId, newMessageId, letterGone, alsoRemoved (consumer groups), earlier (a previous action "
-              "on the message: entry, action, atMs, run), payloadOffset (of a refused byte, from 0) and error.\n\n"
-              "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
-              "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
-              "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
-              "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes, "
-              "findings}.\n\n"
-              "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
-              "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
-            .options = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
-                                                  {u"run"_s, {}, u"Execute the plan."_s},
-                                                  {u"yes-sent-before"_s,
-                                                   {},
-                                                   u"Also send messages that the journal shows as already sent. "
-                                                   "This delivers a second copy."_s},
-                                                  {u"yes-redrive-again"_s,
-                                                   {},
-                                                   u"Also run a plan with messages that have failed after three or "
-                                                   "more redrives."_s},
-                                                  skipoption::option(),
-                                                  GroupContinuation::option(),
-                                                  samemessage::option(),
-                                                  readAnywayOption(),
-                                                  unlockOption()}
-                + copyoptions::options() + paceoptions::options() + connectionOptions()};
+    return {
+        .name = u"redrive"_s,
+        .arguments = u"PLAN (--dry-run | --run)"_s,
+        .least = 1,
+        .most = 1,
+        .summary = u"Run a plan, or check it with a dry run."_s,
+        .description
+        = u"PLAN is a file written by `plan` or the window, or - for standard input. A truncated or modified file "
+          u"is refused as a whole. "
+          "Each message is processed once. Messages that the journal shows as sent, or that another process is "
+          "working on, are not sent again. Without --connection or --url, the saved connection for the plan's "
+          "broker is used.\n\n"
+          "--dry-run sends nothing. It checks that each message is still in the DLQ (unless that would cost every "
+          "message a delivery), builds its payload, checks "
+          "it against the broker's rules and the journal, and reports the expected outcome; \"done\" means that "
+          "it would succeed. It also lists the destinations, shows sample payload diffs, and counts the dead "
+          "letters outside the plan that would also be deleted. The exit code is the one expected for the run.\n\n"
+          "--run executes the plan. It reports each message's outcome, then a summary. SIGINT or SIGTERM stops it "
+          "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
+          "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
+          "flight. Use `resume` for the messages that were not started.\n\n"
+          "Both modes warn on standard error of what they have found that can cause harm, with a remedy. --verbose "
+          "adds notes on routine effects and on what could not be checked. "
+          "Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
+          "memory.\n\n"
+          "A message that failed in several consumer groups has several dead letters. If each would produce its "
+          "own copy, only one is processed, with a warning. --all-copies processes them all.\n\n"
+          "Read-only connections never send. A production connection requires --unlock with its exact name.\n\n"
+          "JSON, on standard output: one object per message with row (its position among the processed messages, "
+          "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
+          "repeated), code, attempts and letter. If an attempt was made, it also has action, to, "
+          "newTransactionId, newMessageId, letterGone, alsoRemoved (consumer groups), earlier (a previous action "
+          "on the message: entry, action, atMs, run), payloadOffset (of a refused byte, from 0) and error.\n\n"
+          "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
+          "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
+          "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
+          "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes, "
+          "findings}.\n\n"
+          "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
+          "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
+        .options
+        = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
+                                     {u"run"_s, {}, u"Execute the plan."_s},
+                                     {u"yes-sent-before"_s,
+                                      {},
+                                      u"Also send messages that the journal or the destination shows as already sent. "
+                                      "This delivers a second copy."_s},
+                                     {u"yes-redrive-again"_s,
+                                      {},
+                                      u"Also run a plan with messages that have failed after three or "
+                                      "more redrives."_s},
+                                     skipoption::option(),
+                                     GroupContinuation::option(),
+                                     samemessage::option(),
+                                     readAnywayOption(),
+                                     unlockOption()}
+            + copyoptions::options() + paceoptions::options() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runRedrive(CommandContext *context)

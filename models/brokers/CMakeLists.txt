@@ -384,6 +384,11 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         failures/errorsignature.h
         letterpages.cpp
         letterpages.h
+        redrivesearch.h
+        kafka/copylog.cpp
+        kafka/copylog.h
+        kafka/kafkaredrivesearch.cpp
+        kafka/kafkaredrivesearch.h
     OPTIMISE blocks/*.cpp failures/errorsignature.cpp jsonread.cpp sha256.cpp values.cpp
         queen/queenletters.cpp queen/queenpager.cpp
     LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka

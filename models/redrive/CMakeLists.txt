@@ -105,5 +105,9 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/settlementprotocol.h
         changerefusal.cpp
         changerefusal.h
+        foreigncopies.cpp
+        foreigncopies.h
+        preflight/foreigncopycheck.cpp
+        preflight/foreigncopycheck.h
     OPTIMISE send/*.cpp
     LINK dlo_verification dlo_journal dlo_brokers dlo_letters dlo_payload Qt6::Concurrent)

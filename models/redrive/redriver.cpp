@@ -6,6 +6,7 @@
 #include "core/offload.h"
 #include "journal/entries/journalrescues.h"
 #include "redrive/copysearch.h"
+#include "redrive/foreigncopies.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/outcomes.h"
 #include "redrive/queueactions.h"
@@ -262,7 +263,9 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 QCoro::Task<Verdict> Redriver::execute(RedriveRequest request)
 {
     const Batch batch{std::make_shared<Action>(Action{.request = std::move(request)})};
+    ForeignCopies copies(&m_journal, m_origin.broker, 1);
     co_await prepare(batch);
+    co_await copies.refuseRedriven(batch);
     co_return co_await BatchSender::send(batch.front());
 }
 

@@ -6,6 +6,7 @@
 #include "journal/outcometable.h"
 #include "journal/runtable.h"
 #include "redrive/canarytrial.h"
+#include "redrive/foreigncopies.h"
 #include "redrive/haltpolicy.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/payloadrecovery.h"
@@ -408,6 +409,13 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
         co_return;
     const SendOptions options{.window = m_window, .listAge = listAge, .run = m_run, .plannedAt = m_plan->madeAt};
     co_await m_redriver.prepare(batch, options);
+    if (!self)
+        co_return;
+    if (!m_foreignCopies)
+        m_foreignCopies
+            = std::make_shared<ForeignCopies>(&m_journal, m_redriver.origin().broker, std::ssize(m_plan->letters));
+    const auto copies = m_foreignCopies; // it must outlive its call
+    co_await copies->refuseRedriven(batch);
     if (!self)
         co_return;
     m_isLaunching = false;

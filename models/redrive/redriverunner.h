@@ -21,6 +21,7 @@ namespace dlo {
 
 class BatchSender;
 class CanaryTrial;
+class ForeignCopies;
 class HaltPolicy;
 class OrderTracker;
 class RunScheduler;
@@ -152,6 +153,7 @@ private:
     std::unique_ptr<OrderTracker> m_order; //!< likewise
     std::shared_ptr<SendWindow> m_window;
     std::shared_ptr<BatchSender> m_sender;
+    std::shared_ptr<ForeignCopies> m_foreignCopies; //!< null until the first batch
     QMap<qint64, Row> m_openEntries; //!< by JournalEntry::id; the user can resolve them
     QTimer m_resolutionTimer;
     int m_resolutionReads = 0; //!< in progress

@@ -566,7 +566,11 @@ class OriginTest(JavaClientCase):
         preview = partial(self.execute, "--to-queue", self.source, mode="--dry-run")
         self.assertNotIn("original-and-copy", preview())
         self.program = Program(self)
-        self.assertIn("original-and-copy", preview())
+        self.assertIn("already-redriven", preview(code=6))
+        again = ("--dry-run", "--json", "--yes-sent-before", *self.broker)
+        self.assertIn(
+            "original-and-copy", self.program.run("redrive", "p", *again).stdout
+        )
         self.return_copy(self.dlq)
         self.assertIn("original-and-copy", preview("--id", "0:1", "--id", "0:2"))
 

@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/queueroles.h"
+#include "brokers/redrivesearch.h"
 #include "core/workerresult.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
@@ -334,6 +335,10 @@ void MessageReview::addChoices()
     setTextColour(m_hidden, colours::state(colours::State::Warning, m_dialog->palette()).text);
     m_sentBefore = new SentBeforeForm(m_session->journal(), m_dialog);
     m_sentBefore->setLetters(m_session->broker(), {row()});
+    connect(&m_dialog->preflight(), &PreflightPanel::changed, this, [this] {
+        if (const PreflightReport *report = m_dialog->preflight().report())
+            m_sentBefore->setRefused(report->findings.countOf(finding::alreadyRedriven));
+    });
     m_dialog->fields().addWidget(m_sentBefore);
     m_envelope = checkBox("sendEnvelope"_L1, tr("Send the encrypted &envelope as is"), m_dialog);
     m_dialog->fields().addWidget(m_envelope);

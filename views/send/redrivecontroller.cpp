@@ -135,7 +135,7 @@ void RedriveController::askToSendAgain(const LetterKey &letter)
         = ask({.name = u"sendAgain"_s,
                .title = tr("Send again?"),
                .subject = entrytexts::letterName(letter, entrytexts::listedName(m_session, letter)),
-               .lines = {tr("The journal shows that this message, or one with the same origin, was already sent."),
+               .lines = {tr("This message, or one with the same origin, was already sent."),
                          tr("Sending it again delivers a duplicate, unless the broker still recognises its ID.")},
                .confirm = tr("&Send again"),
                .whyNot = whyNot},

@@ -57,8 +57,7 @@ void SentBeforeForm::setRefused(qsizetype count)
 
 void SentBeforeForm::reflect()
 {
-    const auto sent
-        = tr("The journal shows that %Ln message(s) were or may have been sent before.", nullptr, int(m_sent));
+    const auto sent = tr("%Ln message(s) were or may have been sent before.", nullptr, int(m_sent));
     const auto left = tr("A message is skipped if sending it again would create a duplicate.");
     m_words->setText(u"⚠ "_s + (m_anyway->isChecked() ? sent : sent + u' ' + left));
     m_words->setVisible(m_sent > 0);

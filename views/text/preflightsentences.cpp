@@ -156,7 +156,7 @@ QString ofRefusal(const LetterRefusal &refusal, const PreflightReport &report)
         return Tr::tr(
             "The message names no source queue, and its DLQ does not have exactly one. Specify a destination.");
     case VerdictCode::SentBefore:
-        return Tr::tr("The journal shows that this message, or one with the same origin, was already sent.");
+        return Tr::tr("This message, or one with the same origin, was already sent.");
     default:
         return report.errors.contains(refusal) ? ofError(report.errors.value(refusal)).what : codeName(refusal);
     }

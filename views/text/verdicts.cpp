@@ -128,6 +128,11 @@ std::optional<Message> ofSavedCopy(const Verdict &verdict)
 
 Message refused(const Verdict &verdict)
 {
+    if (verdict.code == VerdictCode::SentBefore && verdict.earlier)
+        return {Tr::tr("Nothing was sent: someone else redrove this message to %1 at %2. Sending it again creates a "
+                       "duplicate.")
+                    .arg(visible(verdict.to.queue), localTime(verdict.earlier->at)),
+                Tr::tr("If you want a duplicate, confirm that it should be sent again.")};
     if (const auto known = refusedHere(verdict.code))
         return *known;
     if (const auto why

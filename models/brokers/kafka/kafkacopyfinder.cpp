@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
+#include "brokers/kafka/kafkaredrivesearch.h"
 #include "brokers/kafka/kafkasender.h"
 #include "core/errorcode.h"
 
@@ -160,7 +161,7 @@ QCoro::Task<Result<std::chrono::milliseconds>> settleTimeOf(std::shared_ptr<Kafk
     co_return std::chrono::milliseconds(cluster->brokers.size() == 1 ? 3s : 45s);
 }
 
-class KafkaCopyFinder final : public CopyFinder
+class KafkaCopyFinder final : public RedriveFinder
 {
 public:
     explicit KafkaCopyFinder(std::shared_ptr<KafkaConnection> kafka)
@@ -177,9 +178,17 @@ public:
         return scanForCopies(m_kafka, std::move(queue), since);
     }
     QCoro::Task<Result<std::chrono::milliseconds>> settleTime() override { return settleTimeOf(m_kafka); }
+    //! A shared ledger also knows which records were reopened in order to be sent again.
+    [[nodiscard]] std::shared_ptr<RedriveSearch> searchRedrives(qsizetype messages) override
+    {
+        if (!m_kafka->ledgerTopic.isEmpty())
+            return nullptr;
+        return std::make_shared<KafkaRedriveSearch>(m_kafka, m_logs, messages);
+    }
 
 private:
     std::shared_ptr<KafkaConnection> m_kafka;
+    std::shared_ptr<CopyLogs> m_logs = std::make_shared<CopyLogs>();
 };
 
 } // namespace

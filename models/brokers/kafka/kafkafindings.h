@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/finding.h"
+#include "brokers/redrivesearch.h"
 
 #include <array>
 
@@ -136,10 +137,27 @@ inline constexpr FindingType recordStays{
                               "Kafka cannot delete single records. They stay in “%1” until retention removes them, and "
                               "other consumers still see them.")};
 
-inline constexpr std::array all{&newerRecord,      &newerUnchecked,  &compacted,       &tombstones,
-                                &partitionByKey,   &partitionAny,    &sourceInDoubt,   &noConsumers,
-                                &configUnchecked,  &restores,        &headerTypesLost, &timestampReplaced,
-                                &timestampExpired, &compresses,      &originRedriven,  &handledSince,
-                                &notInLedger,      &originUnchecked, &marksLocal,      &recordStays};
+inline constexpr std::array all{&newerRecord,
+                                &newerUnchecked,
+                                &compacted,
+                                &tombstones,
+                                &partitionByKey,
+                                &partitionAny,
+                                &sourceInDoubt,
+                                &noConsumers,
+                                &configUnchecked,
+                                &restores,
+                                &headerTypesLost,
+                                &timestampReplaced,
+                                &timestampExpired,
+                                &compresses,
+                                &originRedriven,
+                                &handledSince,
+                                &notInLedger,
+                                &originUnchecked,
+                                &marksLocal,
+                                &recordStays,
+                                &finding::alreadyRedriven,
+                                &finding::redrivesUnchecked};
 
 } // namespace dlo::kafka::findings

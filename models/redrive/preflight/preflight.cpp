@@ -13,6 +13,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
 #include "redrive/preflight/canarycheck.h"
+#include "redrive/preflight/foreigncopycheck.h"
 #include "redrive/preflight/frameworkcheck.h"
 #include "redrive/preflight/interruptioncheck.h"
 #include "redrive/preflight/consumergroupcheck.h"
@@ -247,6 +248,8 @@ QCoro::Task<bool> Preflight::prepare()
     m_checks
         = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, ContentCheck, FrameworkCheck, DuplicateCheck,
                      RemovalCheck, RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(*m_context);
+    m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
+    m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {
         auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
         presence->setSelection(co_await qCoro(selecting).takeResult());
@@ -285,7 +288,7 @@ QCoro::Task<bool> Preflight::prepare()
 
 QCoro::Task<bool> Preflight::checkBatch(Batch batch, Rules rules)
 {
-    if (!co_await recoverPayloads(batch, rules) || !co_await askJournal(batch))
+    if (!co_await recoverPayloads(batch, rules) || !co_await askJournal(batch) || !co_await askForCopies(batch))
         co_return false;
     for (CheckedMessage &each : *batch) {
         if (m_lanes.isStopped(each.row)) {
@@ -395,6 +398,16 @@ QCoro::Task<bool> Preflight::askJournal(Batch batch)
         }
     }
     co_return true;
+}
+
+QCoro::Task<bool> Preflight::askForCopies(Batch batch)
+{
+    const QPointer<Preflight> self(this);
+    const auto context = m_context; // the check may outlive this
+    const auto check = m_foreignCopies;
+    if (plan().pushes())
+        co_await check->refuseRedriven(std::move(batch));
+    co_return self &&isRunning();
 }
 
 bool Preflight::lookUpAtOnce(CheckedMessage &message)

@@ -13,15 +13,17 @@
 
 namespace dlo {
 
+class ForeignCopyCheck;
+
 /*! Works out what carrying out a plan would do, for every message of it, and sends nothing. The previews of single
     actions and runs, the dry run and the commands all use it. It predicts refusals by making the run's requests and
     applying the run's rules (preconditions, prepareMessage(), the journal's claim, guardRemoval()) in the run's order.
     All other findings come from its list of PreflightChecks.
 
     Rows have the states and codes of RedriveRunner; Done means *would be done*. Not predicted: what the broker refuses
-    by rules of its own, a duplicate that somebody else sent, the canary and the failure limit. Whether the connection
-    is read-only does not matter here. It stops by itself, with a HaltReason, where a run would halt before its first
-    message. GUI thread; nothing takes longer than a few milliseconds. */
+    by rules of its own, a duplicate that only the broker recognises, the canary and the failure limit. Whether the
+   connection is read-only does not matter here. It stops by itself, with a HaltReason, where a run would halt before
+   its first message. GUI thread; nothing takes longer than a few milliseconds. */
 class Preflight : public QObject
 {
     Q_OBJECT
@@ -86,6 +88,7 @@ private:
     QCoro::Task<bool> checkBatch(Batch batch, Rules rules);
     QCoro::Task<bool> recoverPayloads(Batch batch, Rules rules);
     QCoro::Task<bool> askJournal(Batch batch);
+    QCoro::Task<bool> askForCopies(Batch batch);
     QCoro::Task<bool> askAccess(CheckedMessage *message);
     QCoro::Task<bool> lookUp(CheckedMessage *message);
     QCoro::Task<bool> askDestination(CheckedMessage *message);
@@ -112,6 +115,7 @@ private:
 
     std::shared_ptr<PreflightContext> m_context;
     std::vector<std::shared_ptr<PreflightCheck>> m_checks;
+    std::shared_ptr<ForeignCopyCheck> m_foreignCopies; //!< one of them
     Journal &m_journal;
     std::shared_ptr<AttachedSchemas> m_schemas; //!< may be null
     journalqueries::KnownMessages m_known;

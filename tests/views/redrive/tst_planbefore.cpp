@@ -45,7 +45,7 @@ private Q_SLOTS:
         auto *anyway = find<QCheckBox>("planSendAnyway");
         QTRY_VERIFY(anyway->isVisible());
         QVERIFY(!anyway->isChecked());
-        QVERIFY2(text("planSentBefore").contains(u"that 2 messages were or may have been sent"_s),
+        QVERIFY2(text("planSentBefore").contains(u"⚠ 2 messages were or may have been sent"_s),
                  qPrintable(text("planSentBefore")));
         QVERIFY(text("planSentBefore").contains(u"is skipped"_s));
         QVERIFY(!review()->plan().head.knowsSentBefore);
@@ -62,7 +62,7 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Republish, entries());
         auto *anyway = find<QCheckBox>("planSendAnyway");
         QTRY_VERIFY(anyway->isVisible());
-        QVERIFY2(text("planSentBefore").contains(u"that 1 message was or may have been sent"_s),
+        QVERIFY2(text("planSentBefore").contains(u"⚠ 1 message was or may have been sent"_s),
                  qPrintable(text("planSentBefore")));
         anyway->click();
         QVERIFY(!text("planSentBefore").contains(u"is skipped"_s));
@@ -181,7 +181,7 @@ private Q_SLOTS:
             codeName(await(m_session->redriver().execute(RedriveRequest::replay(m_letters.front(), std::nullopt)))),
             u"sent-before"_s);
         m_flow->ask(action, LetterEntry::ofAll(m_letters));
-        QTRY_VERIFY(text("planSentBefore").contains(u"that 30 messages were or may have been sent"_s));
+        QTRY_VERIFY(text("planSentBefore").contains(u"⚠ 30 messages were or may have been sent"_s));
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Refused), 30);

@@ -6,6 +6,7 @@
 #include "support/kafkaserver.h"
 
 #include <QAbstractButton>
+#include <QLabel>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QLineEdit>
@@ -29,6 +30,33 @@ class TestKafkaLiveWindow : public QObject
     {
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
         QTRY_COMPARE(m_session->letters().rowCount(), count);
+    }
+
+    void openQueue(const QString &dlq)
+    {
+        const BrokerEndpoint endpoint = m_server.restrictedEndpoint();
+        QVERIFY(m_window->profiles.put({.id = u"kafka"_s,
+                                        .name = u"shop"_s,
+                                        .kind = endpoint.kind,
+                                        .url = endpoint.url,
+                                        .credentialKind = endpoint.credential.kind,
+                                        .user = endpoint.credential.user,
+                                        .caFile = endpoint.tls.caFile,
+                                        .options = endpoint.options}));
+        m_window->workspace.open(u"kafka"_s, endpoint.credential, false);
+        m_session = m_window->workspace.session(u"kafka"_s);
+        QTRY_VERIFY(!m_session->queues().empty());
+        m_session->loader().load({.queue = dlq});
+    }
+
+    //! With a journal of its own.
+    void openAsAnotherPerson(const QString &dlq)
+    {
+        m_window.reset();
+        m_window = std::make_unique<FullWindow>();
+        m_window->window->resize(1366, 740);
+        m_window->window->show();
+        openQueue(dlq);
     }
 
     void select(int row)
@@ -81,19 +109,7 @@ private Q_SLOTS:
         const auto before = m_server.records(m_dlq);
         // Another test's error topic may look like a shared DLQ, which prevents a check for repeat failures.
         m_server.allow(m_server.prefix(), {u"ALL"_s});
-        const BrokerEndpoint endpoint = m_server.restrictedEndpoint();
-        QVERIFY(m_window->profiles.put({.id = u"kafka"_s,
-                                        .name = u"shop"_s,
-                                        .kind = endpoint.kind,
-                                        .url = endpoint.url,
-                                        .credentialKind = endpoint.credential.kind,
-                                        .user = endpoint.credential.user,
-                                        .caFile = endpoint.tls.caFile,
-                                        .options = endpoint.options}));
-        m_window->workspace.open(u"kafka"_s, endpoint.credential, false);
-        m_session = m_window->workspace.session(u"kafka"_s);
-        QTRY_VERIFY(!m_session->queues().empty());
-        m_session->loader().load({.queue = m_dlq});
+        openQueue(m_dlq);
         expectRows(3);
 
         select(1);
@@ -148,6 +164,63 @@ private Q_SLOTS:
         const QSignalSpy failedAgain(&tracker, &RepeatFailureTracker::diedAgain);
         m_session->refresh();
         QTRY_VERIFY(!failedAgain.isEmpty());
+    }
+
+    void aColleaguesRedriveIsRepeatedOnlyOnPurpose()
+    {
+        const QString source = m_server.name(u"refunds"_s);
+        const QString dlq = m_server.name(u"refunds.DLT"_s);
+        m_server.createTopic(source);
+        m_server.createTopic(dlq);
+        for (const QByteArray &value : {"1"_ba, "2"_ba}) {
+            m_server.produce(dlq,
+                             {{.partition = 0,
+                               .value = value,
+                               .headers = {{"kafka_dlt-original-topic", source.toUtf8()},
+                                           {"kafka_dlt-exception-message", "timeout"}}}});
+        }
+        const auto delivered = [&] {
+            QByteArray values;
+            for (const kafka::Record &record : m_server.records(source))
+                values += record.value.value_or(QByteArray());
+            return values;
+        };
+        const auto isShown = [this](const QString &text) {
+            return std::ranges::any_of(m_window->window->findChildren<QLabel *>(), [&text](const QLabel *label) {
+                return label->isVisible() && label->text().contains(text);
+            });
+        };
+        m_server.allow(m_server.prefix(), {u"ALL"_s});
+        openAsAnotherPerson(dlq);
+        expectRows(2);
+        select(1);
+        confirm("actionRepublish", "sendConfirm");
+        expectRows(1);
+        QCOMPARE(delivered(), "1"_ba);
+
+        openAsAnotherPerson(dlq);
+        expectRows(2);
+        m_window->table()->selectAll();
+        QTRY_VERIFY(m_window->find<QAction>("actionRedrive")->isEnabled());
+        m_window->trigger("actionRedrive");
+        QTRY_VERIFY(isShown(u"Someone else has redriven 1 message"_s));
+        QTRY_VERIFY(m_window->find<QAbstractButton>("planConfirm")->isEnabled());
+        m_window->find<QAbstractButton>("planConfirm")->click();
+        expectRows(1);
+        QTRY_VERIFY(!m_session->isBusy());
+        QCOMPARE(delivered(), "12"_ba);
+
+        select(0);
+        confirm("actionRepublish", "sendConfirm");
+        QTRY_VERIFY(isShown(u"someone else redrove this message"_s));
+        QCOMPARE(delivered(), "12"_ba);
+        m_window->trigger("actionRepublish");
+        QTRY_VERIFY(m_window->find<QAbstractButton>("planSendAnyway")->isVisible());
+        m_window->find<QAbstractButton>("planSendAnyway")->click();
+        QTRY_VERIFY(m_window->find<QAbstractButton>("sendConfirm")->isEnabled());
+        m_window->find<QAbstractButton>("sendConfirm")->click();
+        expectRows(0);
+        QCOMPARE(delivered(), "121"_ba);
     }
 };
 
