@@ -106,6 +106,8 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/searchphrase.h
         headerfield.cpp
         headerfield.h
+        statedredrive.cpp
+        statedredrive.h
         payloaddecoding.cpp
         payloaddecoding.h
         payloadpreview.cpp

@@ -90,4 +90,20 @@ QString diedAgain(const JournalEntry &entry)
         : Tr::tr("Failed again: %1").arg(name);
 }
 
+QString statedRedrive(const StatedRedrive &redrive)
+{
+    QStringList parts;
+    if (redrive.isByBroker)
+        parts << Tr::tr("Replayed by the broker, according to the message.");
+    else if (redrive.from.isEmpty())
+        parts << Tr::tr("Redriven, according to the message.");
+    else
+        parts << Tr::tr("Redriven from %1, according to the message.").arg(visible(redrive.from));
+    if (redrive.count > 1)
+        parts << Tr::tr("It was redriven %Ln time(s) in all.", nullptr, redrive.count);
+    if (!redrive.id.isEmpty())
+        parts << Tr::tr("Redrive ID: %1.").arg(visible(redrive.id));
+    return parts.join(u' ');
+}
+
 } // namespace dlo::historytexts

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "journal/entries/letterhistory.h"
+#include "letters/statedredrive.h"
 
 #include <QString>
 
@@ -19,5 +20,7 @@ namespace dlo::historytexts {
 
 //! "What was sent died again: order 17 of orders", of an entry of which that is known.
 [[nodiscard]] QString diedAgain(const JournalEntry &entry);
+//! "Redriven from orders.dlq@0:17, according to the message. That was redrive number 2."
+[[nodiscard]] QString statedRedrive(const StatedRedrive &redrive);
 
 } // namespace dlo::historytexts

@@ -202,6 +202,18 @@ QCoro::Task<void> HistoryView::lookForListed(quint64 generation)
     fill();
 }
 
+//! What the message says about its redrives, unless the journal has them all.
+std::optional<HistoryView::Fact> HistoryView::statedRedrive() const
+{
+    const auto stated = StatedRedrive::of(*m_letter, DisplayMask::active());
+    if (!stated || std::ranges::count(m_history->entries, Kinship::Before, &HistoryEntry::kinship) >= stated->count)
+        return std::nullopt;
+    // Without a time, it belongs just before the failure.
+    return Fact{.at = stated->at.value_or(m_letter->failureTime().value_or(0) - 1),
+                .heading = stated->at ? historytexts::when(*stated->at) : tr("Time not reported"),
+                .text = historytexts::statedRedrive(*stated)};
+}
+
 std::vector<HistoryView::Fact> HistoryView::facts() const
 {
     std::vector<Fact> facts;
@@ -213,6 +225,8 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
     add(m_letter->failureTime(), tr("Failed and moved to the DLQ."));
     add(m_history->seenAt, tr("First viewed here."));
     add(m_typedAt, tr("Draft edited, not sent yet."));
+    if (auto stated = statedRedrive())
+        facts.push_back(*std::move(stated));
     const MessageTraces traces = m_traces.value_or(MessageTraces());
     for (const TraceEvent &event : traces.events)
         facts.push_back(factOf(event));

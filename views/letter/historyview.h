@@ -67,6 +67,7 @@ private:
     QCoro::Task<void> lookForListed(quint64 generation);
     QCoro::Task<void> readTraces(quint64 generation);
     [[nodiscard]] Fact factOf(const TraceEvent &event) const;
+    [[nodiscard]] std::optional<Fact> statedRedrive() const;
     void fill();
     [[nodiscard]] std::vector<Fact> facts() const;
     void addFact(QVBoxLayout *column, int number, const Fact &fact);

@@ -5,6 +5,7 @@
 
 #include "journal/trash/journalarchive.h"
 #include "letters/lettertablemodel.h"
+#include "letters/statedredrive.h"
 #include "journal/journal.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -41,6 +42,8 @@ private Q_SLOTS:
     void newestFirst();
     void diedAgainInTheList();
     void linksBothWays();
+    void redriveByOthersComesFromTheMessage();
+    void statedRedriveIsReadWithCare();
     void diedAgainAsWasFound_data();
     void diedAgainAsWasFound();
     void textIsData();
@@ -171,6 +174,45 @@ void HistoryViewTest::linksBothWays()
     QCOMPARE(asked.count(), 2);
     QSet<qint64> entries{asked[0].at(0).toLongLong(), asked[1].at(0).toLongLong()};
     QCOMPARE(entries, (QSet<qint64>{first, second}));
+}
+
+void HistoryViewTest::redriveByOthersComesFromTheMessage()
+{
+    auto again = diedAgain(u"fix-b"_s);
+    again.headers = {{u"x-dlo-redrives"_s, {}, "2"_ba},
+                     {u"x-dlo-redrive-id"_s, {}, "fix-b"_ba},
+                     {u"x-dlo-redriven-from"_s, {}, "orders.dlq@0:17"_ba},
+                     {u"x-dlo-redriven-at"_s, {}, QByteArray::number(*again.failedAt - 1000)}};
+    m_view->showLetter(broker, again);
+    QTRY_VERIFY(said().size() >= 2);
+    QVERIFY(said()[0].startsWith("Failed and moved"_L1));
+    QVERIFY2(said()[1].startsWith("Redriven from orders.dlq@0:17"_L1) && said()[1].contains("redriven 2 time"_L1),
+             qPrintable(said()[1]));
+    QVERIFY(m_view->findChild<QLabel *>(u"historyWhen1"_s)->text().contains(u':'));
+
+    // The journal's own entry is not repeated.
+    again.headers.clear();
+    m_view->showLetter(broker, again);
+    QTRY_COMPARE(said().filter(u"Redriven, according to the message"_s).size(), 1);
+    act(sampleLetter(1), RedriveAction::Republish, Step::Done, u"fix-b"_s);
+    m_view->showLetter(broker, again);
+    QTRY_VERIFY(!said().filter(u"Redrive of an earlier dead letter"_s).isEmpty());
+    QCOMPARE(said().filter(u"according to the message"_s), QStringList());
+}
+
+void HistoryViewTest::statedRedriveIsReadWithCare()
+{
+    QVERIFY(!StatedRedrive::of({.transactionId = u"order-1"_s}));
+    QVERIFY(StatedRedrive::of({.transactionId = u"dlq:17"_s}).value().isByBroker);
+    QCOMPARE(StatedRedrive::of({.redrives = 3}).value().count, 3); // of a wrapped message
+    DeadLetter letter{.transactionId = u"fix-a"_s, .headers = {{u"x-dlo-redrive-id"_s, {}, "fix-a"_ba}}};
+    QVERIFY(!StatedRedrive::of(letter)); // restored from the trash
+    letter.headers.push_back({u"x-dlo-redrives"_s, {}, "1"_ba});
+    letter.headers.push_back({u"x-dlo-redriven-at"_s, {}, "9223372036854775807"_ba});
+    letter.headers.push_back({u"x-dlo-redriven-from"_s, {}, "secret@0:1"_ba});
+    const auto stated = StatedRedrive::of(letter, MaskRules({}, {u"x-dlo-redriven-from"_s})).value();
+    QVERIFY(!stated.at && stated.from.isEmpty());
+    QCOMPARE(stated.id, u"fix-a"_s);
 }
 
 void HistoryViewTest::diedAgainAsWasFound_data()
