@@ -44,6 +44,7 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/lock.svg
     icons/masked.svg
     icons/new.svg
+    icons/open-link.svg
     icons/open.svg
     icons/overview.svg
     icons/paste.svg

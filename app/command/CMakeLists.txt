@@ -85,6 +85,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         commandfiles.h
         connectionedits.cpp
         connectionedits.h
+        connectionlinks.cpp
+        connectionlinks.h
         fixescommand.cpp
         fixescommand.h
         groupcontinuation.cpp

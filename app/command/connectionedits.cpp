@@ -17,6 +17,7 @@
 #include "session/profileentry.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
+#include "command/connectionlinks.h"
 #include "core/errorcode.h"
 
 #include <QFileInfo>
@@ -143,6 +144,8 @@ std::expected<ConnectionProfile, QString> completed(const CommandContext &contex
         = profileentry::environmentNamed(arguments.value(u"environment"_s)).value_or(Environment::Development);
     profile.readOnly = arguments.has(u"read-only"_s);
     profile.samplePace = pollSeconds(arguments.value(u"poll"_s)).value_or(broker.defaultPollSeconds());
+    if (const auto linked = connectionlinks::apply(arguments, profile.options); !linked)
+        return std::unexpected(linked.error());
     // Later commands run in other folders.
     QList<QString *> files{&profile.caFile, &profile.clientCertificateFile, &profile.clientKeyFile};
     for (auto option = profile.options.begin(); option != profile.options.end(); ++option) {
@@ -288,6 +291,7 @@ std::vector<CommandOption> addOptions()
              .value = u"DURATION"_s,
              .meaning = u"add: the window's polling interval, from 1s to 1h."_s,
              .validate = [](const QString &value) { return pollSeconds(value) ? QString() : u"from 1s to 1h"_s; }},
+            connectionlinks::linkOption(),
             {u"save-secrets"_s,
              {},
              u"add: save the connection's secrets from the environment or --client-config in the keychain."_s},

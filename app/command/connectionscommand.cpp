@@ -7,6 +7,7 @@
 #include "brokers/endpointoptions.h"
 #include "command/connectionchoice.h"
 #include "command/connectionedits.h"
+#include "command/connectionlinks.h"
 #include "command/jsonrecord.h"
 #include "command/texttable.h"
 #include "exchange/letterline.h"
@@ -27,6 +28,7 @@ enum class ConnectionsVerb : std::uint8_t
     List,
     Add,
     Remove,
+    Links,
     Test
 };
 
@@ -49,6 +51,9 @@ std::expected<ConnectionsVerb, QString> connectionsVerb(const CommandArguments &
     } else if (word == "remove"_L1 && hasName) {
         verb = ConnectionsVerb::Remove;
         allowed = allowed + connectionRemovalOptions();
+    } else if (word == "links"_L1 && hasName) {
+        verb = ConnectionsVerb::Links;
+        allowed = allowed + std::vector{connectionlinks::linkOption(), connectionlinks::removeOption()};
     } else if (word == "test"_L1) {
         verb = ConnectionsVerb::Test;
         allowed = connectionOptions();
@@ -145,23 +150,26 @@ QCoro::Task<ExitCode> testConnection(CommandContext *context)
 
 CommandPage connectionsPage()
 {
-    return {.name = u"connections"_s,
-            .arguments = u"[add NAME | remove NAME | test [NAME]]"_s,
-            .most = 2,
-            .summary = u"List, add, remove or test saved connections."_s,
-            .description
-            = u"Without an argument, lists them. Only test contacts a broker.\n\n"
-              "add saves the broker that --url, --kind or --client-config names, with --option, --ca-file and "
-              "--proxy. Secrets are never arguments. They are saved in the keychain only with --save-secrets or "
-              "--secret-stdin; otherwise commands read them from the environment. If the keychain is unavailable, "
-              "the connection is still saved and the exit code is 6.\n\n"
-              "remove also deletes the connection's keychain entries. Nothing changes on the broker.\n\n"
-              "JSON: one object per listed, added or removed connection with id, name, kind, address, environment "
-              "(development, staging, production), readOnly, credential (none, token, api-key, user-login, "
-              "access-key, ambient), user, broker (its key in the journal), account (the AWS account it is bound to, "
-              "or empty) and credentialSource (where ambient credentials would come from, or empty). For test: name, "
-              "kind, version, account, credentialSource and limitations."_s,
-            .options = connectionedits::addOptions() + connectionRemovalOptions() + connectionOptions()};
+    return {
+        .name = u"connections"_s,
+        .arguments = u"[add | remove | links | test] [NAME]"_s,
+        .most = 2,
+        .summary = u"List, add, remove or test saved connections."_s,
+        .description
+        = u"Without an argument, lists them. Only test contacts a broker.\n\n"
+          "add saves the broker that --url, --kind or --client-config names, with --option, --ca-file and "
+          "--proxy. Secrets are never arguments. They are saved in the keychain only with --save-secrets or "
+          "--secret-stdin; otherwise commands read them from the environment. If the keychain is unavailable, "
+          "the connection is still saved and the exit code is 6.\n\n"
+          "remove also deletes the connection's keychain entries. Nothing changes on the broker.\n\n"
+          "links prints the connection's link templates, after any --link and --remove-link.\n\n"
+          "JSON: one object per listed, added or removed connection with id, name, kind, address, environment "
+          "(development, staging, production), readOnly, credential (none, token, api-key, user-login, "
+          "access-key, ambient), user, broker (its key in the journal), account (the AWS account it is bound to, "
+          "or empty) and credentialSource (where ambient credentials would come from, or empty). For test: name, "
+          "kind, version, account, credentialSource and limitations. For links: one object per link with name and url."_s,
+        .options = connectionedits::addOptions() + connectionRemovalOptions()
+            + std::vector{connectionlinks::removeOption()} + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runConnections(CommandContext *context)
@@ -172,6 +180,8 @@ QCoro::Task<ExitCode> runConnections(CommandContext *context)
         co_return out.failUsage(verb.error());
     if (*verb == ConnectionsVerb::Test)
         co_return co_await testConnection(context);
+    if (*verb == ConnectionsVerb::Links)
+        co_return connectionlinks::run(*context, context->arguments().words.at(1));
     if (*verb == ConnectionsVerb::List) {
         const auto saved = context->profiles();
         if (!saved)

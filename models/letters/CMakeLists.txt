@@ -108,6 +108,8 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         headerfield.h
         statedredrive.cpp
         statedredrive.h
+        traceid.cpp
+        traceid.h
         payloaddecoding.cpp
         payloaddecoding.h
         payloadpreview.cpp

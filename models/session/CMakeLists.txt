@@ -74,6 +74,10 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         moverules.h
         profilecheck.cpp
         profilecheck.h
+        linktemplate.cpp
+        linktemplate.h
+        messagelinks.cpp
+        messagelinks.h
         profileentry.cpp
         profileentry.h
         queueselection.cpp

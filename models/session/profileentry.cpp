@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "session/linktemplate.h"
 #include "core/nearestname.h"
 #include "storage/settingsobject.h"
 #include "brokers/failures/failurerules.h"
@@ -89,7 +90,8 @@ QStringList knownMembers()
 QStringList knownOptions(const QJsonObject &entry)
 {
     QStringList keys{accountOption,    queuesOption,         deadLetterQueuesOption,
-                     liveQueuesOption, failureMappingOption, keepFailureDataOption};
+                     liveQueuesOption, failureMappingOption, keepFailureDataOption,
+                     linksOption};
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {
         keys += option.key;

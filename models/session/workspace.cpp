@@ -7,6 +7,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "session/linktemplate.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
@@ -28,6 +29,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     options.remove(deadLetterQueuesOption);
     options.remove(liveQueuesOption);
     options.remove(queuesOption);
+    options.remove(linksOption);
     return options;
 }
 

@@ -21,7 +21,7 @@ function replace(string, from, to,    at, done) {
 
 function takesFile(p) { return usage[p] ~ /FILE|PLAN/ }
 
-# The lowercase words of a usage line such as "connections [add NAME | remove NAME]". For help, the commands.
+# The lowercase words of a usage line such as "connections [add | remove] [NAME]". For help, the commands.
 function subcommands(p,    count, parts, i, all) {
     if (p && name[p] == "help") {
         for (i = 1; i <= pages; i++) all = join(all, name[i])

@@ -24,6 +24,8 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         firststepnotice.h
         lastplace.cpp
         lastplace.h
+        linktemplatesform.cpp
+        linktemplatesform.h
         proxyform.cpp
         proxyform.h
         queuedialog.cpp

@@ -14,6 +14,7 @@
 #include "views/text/sentences.h"
 #include "views/connections/brokeroptions.h"
 #include "views/connections/failureoptionsform.h"
+#include "views/connections/linktemplatesform.h"
 #include "views/common/filefield.h"
 #include "views/connections/proxyform.h"
 #include "views/common/dialogparts.h"
@@ -97,6 +98,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_paceCost(elidedLabel("connectionPaceCost", this))
     , m_proxy(new ProxyForm(this))
     , m_failures(new FailureOptionsForm(this))
+    , m_links(new LinkTemplatesForm(this))
 {
     m_pace->setObjectName(u"connectionPace"_s);
     m_pace->setAccessibleName(tr("Polling interval in seconds"));
@@ -127,9 +129,11 @@ void ConnectionForm::build()
     m_advanced = new QFormLayout(new QWidget(this));
     tabs->setObjectName(u"connectionTabs"_s);
     tabs->setAccessibleName(tr("Connection settings"));
+    tabs->setUsesScrollButtons(false); // the form is at least as wide as its tabs
     tabs->addTab(generalPage(), tr("General"));
     tabs->addTab(networkPage(), tr("Network"));
     tabs->addTab(m_failures, tr("Failure reasons"));
+    tabs->addTab(m_links, tr("Links"));
     tabs->addTab(m_advanced->parentWidget(), tr("Advanced"));
     column->addWidget(tabs);
     setFocusProxy(m_url);
@@ -213,6 +217,7 @@ void ConnectionForm::connectFields()
     connect(m_broker, &QComboBox::currentIndexChanged, this, &ConnectionForm::offerCredentials);
     connect(m_broker, &QComboBox::currentIndexChanged, this, &ConnectionForm::proposePace);
     connect(m_proxy, &ProxyForm::changed, this, &ConnectionForm::reflect);
+    connect(m_links, &LinkTemplatesForm::changed, this, &ConnectionForm::reflect);
     connect(m_failures, &FailureOptionsForm::changed, this, &ConnectionForm::reflect);
     for (QComboBox *box : {m_broker, m_credential, m_environment})
         connect(box, &QComboBox::currentIndexChanged, this, &ConnectionForm::reflect);
@@ -234,6 +239,7 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     brokerOptions.remove(deadLetterQueuesOption); // ProfileStore::put() keeps the current marks
     brokerOptions.remove(liveQueuesOption);
     m_failures->takeFrom(brokerOptions);
+    m_links->takeFrom(brokerOptions);
     options().setOptions(brokerOptions);
     m_proxy->setSetting(profile.proxy);
     m_user->setText(profile.user);
@@ -341,6 +347,7 @@ ConnectionProfile ConnectionForm::profile() const
     profile.options = options().options();
     profile.options.insert(address().options);
     profile.options.insert(m_failures->options());
+    profile.options.insert(m_links->options());
     profile.proxy = m_proxy->setting();
     profile.caFile = m_ca->file();
     profile.clientCertificateFile = m_clientCertificate->file();
@@ -440,7 +447,8 @@ QString ConnectionForm::problem() const
         return problem;
     if (const auto typed = typedCredential(kind(), m_user->text(), m_secret->text().toUtf8()); !typed)
         return typed.error();
-    for (const QString &problem : {options().problem(), m_proxy->problem(), m_failures->problem()}) {
+    for (const QString &problem :
+         {options().problem(), m_proxy->problem(), m_failures->problem(), m_links->problem()}) {
         if (!problem.isEmpty())
             return problem;
     }

@@ -21,6 +21,7 @@ class QTabWidget;
 namespace dlo {
 
 class FailureOptionsForm;
+class LinkTemplatesForm;
 class FileField;
 class BrokerOptions;
 class PlainLabel;
@@ -92,6 +93,7 @@ private:
     PlainLabel *m_paceCost;
     ProxyForm *m_proxy;
     FailureOptionsForm *m_failures;
+    LinkTemplatesForm *m_links;
     int m_proposedPace = 0;
     QFormLayout *m_form = nullptr;
     QTabWidget *m_tabs = nullptr;

@@ -27,6 +27,8 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         letternotice.h
         letterpane.cpp
         letterpane.h
+        linkbar.cpp
+        linkbar.h
         maskedtabs.cpp
         maskedtabs.h
         messageedit.h

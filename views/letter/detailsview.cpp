@@ -6,6 +6,8 @@
 #include "core/displaytime.h"
 #include "core/workerresult.h"
 #include "letters/lettercell.h"
+#include "letters/traceid.h"
+#include "masking/displaymask.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
@@ -78,6 +80,7 @@ DetailsView::DetailsView(QWidget *parent)
     grid->setRowStretch(int(m_rows.size()), 1);
     setWidget(content);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &DetailsView::showTimes);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &DetailsView::showTraceId);
 }
 
 void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &title)
@@ -172,6 +175,11 @@ void DetailsView::showTimes()
     setTime(u"handledAt"_s, m_letter.handling.at > 0 ? std::optional(m_letter.handling.at) : std::nullopt);
 }
 
+void DetailsView::showTraceId()
+{
+    setOrNotTold(u"trace"_s, traceid::of(m_letter, DisplayMask::active()));
+}
+
 void DetailsView::showHandling(const Handling &handling)
 {
     setOrNotTold(u"handled"_s, lettercell::stateText(handling.state));
@@ -213,7 +221,7 @@ void DetailsView::showLetter(const DeadLetter &letter)
     showTimes();
     setOrNotTold(u"retries"_s, letter.retries ? QString::number(*letter.retries) : QString());
     setOrNotTold(u"producer"_s, letter.producer);
-    setOrNotTold(u"trace"_s, letter.traceId);
+    showTraceId();
     const auto protection = sentences::protection(letter);
     set(u"protection"_s, protection, protection);
     if (letter.payload.isPresent()) {

@@ -54,6 +54,7 @@ private:
     void setOrNotTold(const QString &id, const QString &value);
     void setTime(const QString &id, const std::optional<EpochMs> &time);
     void showTimes();
+    void showTraceId();
     void showHandling(const Handling &handling);
     void updateHash();
     void showHash(const QByteArray &hash);

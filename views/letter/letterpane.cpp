@@ -18,6 +18,7 @@
 #include "views/letter/letternotice.h"
 #include "views/letter/maskedtabs.h"
 #include "views/letter/sendcontroller.h"
+#include "views/letter/linkbar.h"
 #include "views/letter/sentbefore.h"
 #include "views/letter/siblinglookup.h"
 #include "views/letter/verdictbanner.h"
@@ -62,6 +63,7 @@ LetterPane::LetterPane(QWidget *parent)
     , m_failure(new FailureView(m_tabs))
     , m_unwrapped(wrappedLabel("letterUnwrapped", m_payload))
     , m_masked(new MaskedTabs(*m_tabs, *m_payload, *m_headers))
+    , m_links(new LinkBar(m_page))
     , m_draftWarning(wrappedLabel("letterDraftStatus", m_page))
     , m_actionBar(new LetterActionBar(m_actions, this))
     , m_current(std::make_unique<CurrentLetter>([this] { return m_payload->isEdited(); }))
@@ -122,6 +124,7 @@ void LetterPane::buildLayout()
     page->addWidget(m_keysBanner);
     page->addWidget(m_draftBanner);
     page->addWidget(m_tabs, 1);
+    page->addWidget(m_links);
     page->addWidget(m_draftWarning);
     auto *overview = new QVBoxLayout(new QWidget(m_pages));
     overview->setContentsMargins(0, 0, 0, 0);
@@ -219,6 +222,7 @@ void LetterPane::setSession(Session *session)
         connect(session, &Session::decodersChanged, this, [this] { m_drafts->reloadDecoders(); });
         connect(session, &Session::permissionsChanged, this, &LetterPane::updateState);
         connect(session, &Session::stateChanged, this, &LetterPane::updateState);
+        connect(session, &Session::stateChanged, this, [this] { m_links->showLetter(*m_current); });
         connect(&session->redriver(), &Redriver::busyChanged, this, &LetterPane::updateState);
         connect(session, &QObject::destroyed, this, [this] { setSession(nullptr); });
     }
@@ -426,6 +430,7 @@ void LetterPane::updateMasking()
     const auto letter = m_current->whole(); // masking rules address the body as the DLQ has it
     const auto masks = DisplayMask::activeFor(m_current->connection());
     m_masked->showLetter(letter, masks);
+    m_links->showLetter(*m_current);
     const auto *session = m_current->session();
     if (const Broker *broker = session ? session->client() : nullptr)
         m_failure->showLetter(letter, broker->failureRules(), masks);

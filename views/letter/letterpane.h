@@ -37,6 +37,7 @@ class LetterActionBar;
 class LetterActions;
 class LetterHeading;
 class LetterNotice;
+class LinkBar;
 class MaskedTabs;
 class PayloadPanel;
 class PlainLabel;
@@ -136,6 +137,7 @@ private:
     FailureView *m_failure;
     PlainLabel *m_unwrapped;
     MaskedTabs *m_masked;
+    LinkBar *m_links;
     PlainLabel *m_draftWarning;
     LetterActionBar *m_actionBar;
     QVBoxLayout *m_footer = nullptr;

@@ -107,6 +107,25 @@ private Q_SLOTS:
         QCOMPARE(saved().size(), size_t(1));
     }
 
+    void setsAndRemovesLinks()
+    {
+        QCOMPARE(connections(u"add shop --url 127.0.0.1:1 --link A=ftp://a.example"_s), int(ExitCode::Usage));
+        QCOMPARE(connections(u"add shop --url 127.0.0.1:1 --link A=https://a.example/{trace}"_s), 0);
+        const QByteArray listed = run(u"connections --json"_s).out;
+        QCOMPARE(connections(u"links shop --link B=http://b.example --link A=https://a.example/?t={time:ms}"_s), 0);
+        const Ended printed = run(u"connections links shop"_s);
+        QCOMPARE(printed.lines(), (QByteArrayList{"A = https://a.example/?t={time:ms}", "B = http://b.example"}));
+        QCOMPARE(printed.error, QByteArray());
+        QCOMPARE(run(u"connections --json"_s).out, listed); // with the broker's key
+
+        const ConnectionProfile before = saved().at(0);
+        QCOMPARE(connections(u"links shop --remove-link A --link C=https://{trace}/"_s), int(ExitCode::Usage));
+        QCOMPARE(connections(u"links shop --remove-link C"_s), int(ExitCode::Usage));
+        QVERIFY(saved().at(0) == before);
+        QCOMPARE(connections(u"links shop --remove-link A --remove-link B"_s), 0);
+        QVERIFY(saved().at(0).options.isEmpty());
+    }
+
     void savesNothingInvalid_data()
     {
         QTest::addColumn<QString>("line");

@@ -253,6 +253,7 @@ void WorkspaceTest::saveClosesOnlyWhenTheWayChanged_data()
     QTest::addColumn<bool>("closed");
     QTest::newRow("name") << u"name"_s << false;
     QTest::newRow("environment") << u"environment"_s << false;
+    QTest::newRow("links") << u"links"_s << false;
     QTest::newRow("url") << u"url"_s << true;
     QTest::newRow("credential kind") << u"kind"_s << true;
     QTest::newRow("CA") << u"ca"_s << true;
@@ -270,6 +271,8 @@ void WorkspaceTest::saveClosesOnlyWhenTheWayChanged()
         profile.name = u"other"_s;
     else if (what == "environment"_L1)
         profile.environment = Environment::Production;
+    else if (what == "links"_L1)
+        profile.options.insert(what, u"Trace = https://a.example/{trace}"_s);
     else if (what == "url"_L1)
         profile.url = QUrl(u"http://127.0.0.1:2/"_s);
     else if (what == "kind"_L1)

@@ -281,6 +281,25 @@ private Q_SLOTS:
         }
     }
 
+    void linkTemplatesAreCheckedAndSaved()
+    {
+        m_dialog->reject();
+        const ConnectionProfile profile{.id = u"linked"_s,
+                                        .name = u"linked"_s,
+                                        .url = QUrl(u"http://127.0.0.1:1"_s),
+                                        .options = {{u"links"_s, u"Trace = https://a.example/{trace}"_s}}};
+        QVERIFY(m_fixture->profiles.put(profile));
+        edit(profile);
+        auto *links = part<QPlainTextEdit>("connectionLinks");
+        QCOMPARE(links->toPlainText(), profile.options.first());
+        links->appendPlainText(u"Logs = ftp://b.example/"_s);
+        QVERIFY(!part<QPushButton>("connectionSave")->isEnabled());
+        QVERIFY(label("connectionProblem").startsWith(u"Links: Line 2: "_s));
+        links->setPlainText(u"Logs = https://b.example/{time}"_s);
+        part<QPushButton>("connectionSave")->click();
+        QCOMPARE(m_fixture->profiles.find(profile.id)->options.value(u"links"_s), u"Logs = https://b.example/{time}"_s);
+    }
+
     void aClientCertificateNeedsItsKey()
     {
         part<QLineEdit>("connectionUrl")->setText(u"https://broker.example"_s);

@@ -62,7 +62,7 @@ void TestConnectionWidth::nothingIsCutOff_data()
     for (const auto &language : {u"en"_s, u"de"_s}) {
         for (const auto kind : {CredentialKind::None, CredentialKind::Token, CredentialKind::UserLogin})
             QTest::addRow("%s %d", qPrintable(language), int(kind)) << language << int(kind) << 0;
-        for (const int tab : {1, 2})
+        for (const int tab : {1, 2, 3})
             QTest::addRow("%s tab %d", qPrintable(language), tab) << language << 0 << tab;
     }
 }
@@ -123,7 +123,7 @@ void TestConnectionWidth::nothingIsCutOff()
         const QString why = cutOff(widget, scroll->widget(), scroll);
         QVERIFY2(why.isEmpty(), qPrintable(why));
     }
-    QCOMPARE_GE(looked, tab == 2 ? 4 : 13);
+    QCOMPARE_GE(looked, tab >= 2 ? 4 : 13);
     for (const QAbstractButton *button : dialog->findChildren<QAbstractButton *>()) {
         if (button->isVisible() && button->parentWidget() != scroll->widget())
             QVERIFY2(button->width() >= button->minimumSizeHint().width(), qPrintable(button->text()));
