@@ -112,7 +112,7 @@ QString DeepLink::filterLine() const
 {
     if (cause.isEmpty())
         return filter;
-    const QString clause = u"signature:~"_s + searchline::exactly(cause);
+    const QString clause = searchline::ofCause(cause);
     return filter.isEmpty() ? clause : u"(%1) %2"_s.arg(filter, clause);
 }
 

@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 from encrypted_job import EncryptedJob
+from handover_job import HandOverJob
 from kafka_server import Server
 from main_job import RARE_POLLS, Letter, order, repaired
 from waiting import wait_for
@@ -33,7 +34,7 @@ def letter(record, without, **more):
     return Letter(decoded(record["value"]), envelope, record["partition"], **more)
 
 
-class KafkaTest(EncryptedJob):
+class KafkaTest(EncryptedJob, HandOverJob):
     cause = "Unknown payload version"
     remove = "Discard"
     when_removed = ("Discarded", "The message stays on the broker")
@@ -70,6 +71,26 @@ class KafkaTest(EncryptedJob):
         self.check_counts(self.similar())
         self.check_copies()
         app.quit()
+
+    def test_hand_over(self):
+        self.seed()
+        self.hand_over()
+
+    def check_late_colleague(self, cause_link, message_link):
+        """Her own ledger still has the records as open."""
+        app = self.app
+        app.start(cause_link)
+        self.find_list()
+        count = len(self.sent)
+        app.wait_equal(self.list.row_count, count)
+        app.click(self.list.cell(0))
+        app.key("ctrl+a", "F9")
+        review = app.dialog(f"Republish {count} messages")
+        app.find_text(f"Someone else has redriven {count} messages", review)
+        app.click("Cancel", "push button", review)
+        app.wait_until_closed(review)
+        self.open_from_outside(message_link)
+        app.find_text(f"{len(self.seeded)} of {len(self.seeded)} · 1 selected")
 
     def test_encrypted_json(self):
         self.repair_encrypted(protobuf=False)

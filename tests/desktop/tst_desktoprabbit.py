@@ -6,6 +6,7 @@ import re
 import unittest
 
 from encrypted_job import EncryptedJob
+from handover_job import HandOverJob
 from main_job import CONNECTION, FREQUENT_POLLS, RARE_POLLS, Letter, order
 from rabbit_vhost import Vhost, message
 from waiting import wait_for
@@ -35,7 +36,7 @@ def properties(received, without):
     return vars(received.properties) | {"headers": headers}
 
 
-class RabbitTest(EncryptedJob):
+class RabbitTest(EncryptedJob, HandOverJob):
     source, dlq = "orders", "orders.dlq"
     cause = CAUSES["rejected"]
     remove = "Delete"
@@ -107,6 +108,21 @@ class RabbitTest(EncryptedJob):
         )
         self.assertEqual(rabbit.total("audit"), 3)
         app.quit()
+
+    def test_hand_over(self):
+        self.seed("quorum")
+        self.hand_over()
+        self.check_broker_at_end()
+
+    def check_late_colleague(self, cause_link, message_link):
+        app = self.app
+        app.start(message_link)
+        dialog = app.dialog("Sign in")
+        self.enter_password(dialog)
+        app.click("Connect", "push button", dialog)
+        app.wait_until_closed(dialog)
+        self.allow_reading()
+        app.find_text(f"The linked message was not found in {self.dlq}")
 
     def test_encrypted_json(self):
         self.repair_encrypted(protobuf=False)

@@ -38,7 +38,7 @@ TicketController::TicketController(Workspace &workspace, LettersPane &letters, c
     , m_notes(notes)
     , m_window(window)
     , m_action(new QAction(lineIcon(u"copy"_s), tr("Copy for t&icket"), this))
-    , m_causeLink(new QAction(lineIcon(u"link"_s), tr("Copy link to &failure cause"), this))
+    , m_causeLink(new QAction(lineIcon(u"link"_s), tr("Copy lin&k to failure cause"), this))
 {
     m_causeLink->setObjectName("actionCopyCauseLink"_L1);
     m_causeLink->setShortcut(QKeySequence(u"Ctrl+Alt+Shift+L"_s));

@@ -6,6 +6,7 @@
 #include "letters/groups/searchline.h"
 #include "session/groupnotes.h"
 #include "session/workspace.h"
+#include "views/text/runtexts.h"
 #include "views/text/sentences.h"
 #include "views/causes/grouprows.h"
 #include "views/list/letterspane.h"
@@ -108,11 +109,7 @@ void CausesController::updateUi()
 {
     if (m_session && m_session->isReady())
         m_pane.setBroker(*m_session);
-    m_pane.setRestrictions([this](RedriveAction action) {
-        // What cannot be done to single messages, the review says.
-        const Reason reason = m_session ? m_session->policy().may(action, nullptr).reason : Reason::NotProbed;
-        return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
-    });
+    m_pane.setRestrictions([this](RedriveAction action) { return runtexts::whyNotRun(m_session, action); });
 }
 
 //! By grouping, not by the filter: exactly the messages that the row counts.

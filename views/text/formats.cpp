@@ -5,6 +5,7 @@
 #include "core/displaytime.h"
 #include "views/text/sentences.h"
 
+#include "session/fileconnection.h"
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
 
@@ -59,6 +60,8 @@ QString environment(Environment environment)
 
 QString connection(const ConnectionProfile &profile)
 {
+    if (isFileConnection(profile))
+        return visible(profile.name);
     return u"%1 · %2"_s.arg(environment(profile.environment).toUpper(), visible(profile.name));
 }
 

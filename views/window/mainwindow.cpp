@@ -9,6 +9,7 @@
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/workspace.h"
+#include "sharing/filebroker.h"
 #include "views/alerts/alertscontroller.h"
 #include "views/alerts/alertspane.h"
 #include "views/alerts/unwatchednotice.h"
@@ -273,10 +274,12 @@ void MainWindow::addStatusLine()
         else
             m_layout->hide(Pane::Depth);
     });
-    connect(m_layout, &WindowLayout::changed, strip, [this, strip] {
+    const auto updateStrip = [this, strip] {
         strip->setExpanded(m_layout->isShown(Pane::Depth));
-        strip->setVisible(!m_layout->onStartPage());
-    });
+        strip->setVisible(!m_layout->onStartPage() && !FileBroker::of(m_workspace.current()));
+    };
+    connect(m_layout, &WindowLayout::changed, strip, updateStrip);
+    connect(&m_workspace, &Workspace::currentChanged, strip, updateStrip, Qt::QueuedConnection);
     connect(m_ticket, &TicketController::told, line,
             [line](const QString &sentence) { line->showMessage(sentence, 10'000); });
     connect(m_copy, &LetterCopy::told, line, [line](const QString &sentence) { line->showMessage(sentence, 10'000); });
@@ -312,6 +315,10 @@ void MainWindow::addSharing()
     connect(m_files, &FileController::progressed, this,
             [this](const QString &sentence) { statusBar()->showMessage(sentence); });
     connect(m_files, &FileController::opened, m_incidents, &IncidentController::showNotesOf);
+    connect(m_files, &FileController::opened, m_tree, [this](const Session *session) {
+        if (session && session->queues().size() == 1)
+            m_tree->selectPlace(session->profile().id, session->queues().front().name, {});
+    });
     connect(m_files, &FileController::notified, m_notice, &WindowNotice::showOutcome);
     for (const SessionController *flow : std::initializer_list<SessionController *>{m_links, m_incidents})
         connect(flow, &SessionController::notified, m_notice, &WindowNotice::showOutcome);
@@ -533,7 +540,7 @@ void MainWindow::showBrokerFeatures()
     m_actions->purge->setVisible(policy.exists(Ability::Purge));
     m_actions->moveAll->setVisible(policy.exists(Ability::MoveAll));
     m_actions->redrivePolicy->setVisible(policy.exists(Ability::SetPolicy));
-    m_layout->setHasConsumerGroups(policy.exists(Ability::ListGroups));
+    m_layout->setHasConsumerGroups(policy.exists(Ability::ListGroups) && !FileBroker::of(session));
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)

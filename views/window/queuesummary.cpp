@@ -7,6 +7,7 @@
 #include "core/displaytime.h"
 #include "letters/groups/searchline.h"
 #include "session/session.h"
+#include "session/fileconnection.h"
 #include "session/workspace.h"
 #include "views/causes/grouptexts.h"
 #include "views/common/dialogparts.h"
@@ -243,9 +244,10 @@ void QueueSummary::showDepth(bool isLive)
         tile->setVisible(!isLive);
     m_chart->setSamples(summary.runs, summary.now, DepthStrip::range);
     m_chart->setColourSlot(summary.colourSlot);
-    m_chart->setVisible(!summary.runs.isEmpty());
-    showLine(m_trend, summary.trend.value(0));
-    m_chartHeading->setVisible(!summary.runs.isEmpty() || !summary.trend.isEmpty());
+    const bool hasHistory = !isFileConnection(m_session->profile());
+    m_chart->setVisible(hasHistory && !summary.runs.isEmpty());
+    showLine(m_trend, hasHistory ? summary.trend.value(0) : QString());
+    m_chartHeading->setVisible(!m_chart->isHidden() || !m_trend->isHidden());
 }
 
 void QueueSummary::showTimes()
@@ -305,7 +307,7 @@ void QueueSummary::requestCause(size_t bar)
 void QueueSummary::showConsumers()
 {
     m_consumers->reflect(*m_session);
-    const bool has = m_consumers->rowCount() > 0;
+    const bool has = m_consumers->rowCount() > 0 && !isFileConnection(m_session->profile());
     QString hint
         = tr("Last full refresh: %1. F5 updates this.").arg(DisplayTime::time(m_session->catalogue().readAt()));
     if (m_consumers->omitted() > 0)

@@ -138,7 +138,7 @@ Clause ofSignature(const LetterGroups &groups, const GroupValue &value)
         if (legacy == text)
             exclusions += u" and not signature:~"_s + exactly(other);
     }
-    return {.line = isOnlyOne ? u"signature:"_s + quoted(text) : u"signature:~"_s + exactly(text) + exclusions};
+    return {.line = isOnlyOne ? u"signature:"_s + quoted(text) : ofCause(text) + exclusions};
 }
 
 std::optional<SearchNode::Kind> rootKindOf(QStringView line)
@@ -243,6 +243,11 @@ std::optional<QString> valueIs(const QString &place, const GroupValue &value, bo
     }
 }
 
+QString ofCause(const QString &cause)
+{
+    return u"signature:~"_s + exactly(cause);
+}
+
 std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &value)
 {
     if (const QString &name = groups.by.header; !name.isEmpty() && value.kind == GroupValue::Kind::Missing)
@@ -335,6 +340,8 @@ const LetterGroup *groupIn(const QString &line, const LetterGroups &groups)
         if (!unescaped.contains(QString(group.value.text).remove(u'\\')))
             continue;
         if (const auto clause = ofGroup(groups, group.value); clause && without(line, clause->line))
+            return &group;
+        if (groups.by.kind == GroupBy::Kind::Signature && without(line, ofCause(group.value.text)))
             return &group;
     }
     return nullptr;

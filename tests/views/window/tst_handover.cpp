@@ -135,6 +135,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_ours->session->loader().query().queue, u"orders"_s);
         QTRY_COMPARE(m_ours->session->letters().total(), 6);
         QTRY_COMPARE(m_ours->session->letters().rowCount(), 5);
+        QTRY_COMPARE(m_ours->find<QLineEdit>("letterFilter")->text(), QString()); // it has become a chip
         QTRY_COMPARE(m_ours->table()->selectedCount(), 1);
     }
 
