@@ -238,6 +238,33 @@
     </message>
 </context>
 <context>
+    <name>CauseTexts</name>
+    <message>
+        <source>Investigating</source>
+        <translation>In Untersuchung</translation>
+    </message>
+    <message>
+        <source>Fix ready</source>
+        <translation>Korrektur bereit</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>Gelöst</translation>
+    </message>
+    <message>
+        <source>Won’t fix</source>
+        <translation>Wird nicht behoben</translation>
+    </message>
+    <message>
+        <source>No status</source>
+        <translation>Kein Status</translation>
+    </message>
+    <message>
+        <source>Owner: %1</source>
+        <translation>Zuständig: %1</translation>
+    </message>
+</context>
+<context>
     <name>ChainSettings</name>
     <message>
         <source>A queue can have at most %1 decoders.</source>
@@ -2341,6 +2368,10 @@
     <message>
         <source>This whole array would be one payload. Remove the text around it, or choose the format.</source>
         <translation>Dieses ganze Array wäre eine einzige Payload. Entfernen Sie den umgebenden Text oder wählen Sie das Format.</translation>
+    </message>
+    <message>
+        <source>An incident file cannot be imported, because its messages may be masked. Open it in the window and apply its fix to the DLQ.</source>
+        <translation>Eine Vorfallsdatei lässt sich nicht importieren, weil ihre Nachrichten maskiert sein können. Öffnen Sie sie im Fenster und wenden Sie ihre Korrektur auf die DLQ an.</translation>
     </message>
 </context>
 <context>
@@ -8891,10 +8922,6 @@
         <translation>Der Dead Letter ist nicht mehr in der DLQ, und seine Kopie ist möglicherweise nicht angekommen. Jemand anderes hat ihn vielleicht erneut gesendet. Die Nachricht liegt im Papierkorb.</translation>
     </message>
     <message>
-        <source>The journal shows that this message, or one with the same origin, was already sent.</source>
-        <translation>Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet.</translation>
-    </message>
-    <message>
         <source>Nothing was sent: the journal shows that this message, or one with the same origin, was already sent. Sending it again creates a duplicate.</source>
         <translation>Nicht gesendet: Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet. Erneutes Senden erzeugt ein Duplikat.</translation>
     </message>
@@ -8937,6 +8964,71 @@
     <message>
         <source>A spreadsheet has damaged the key or value, as in 1.2E+15, 88123.0, 7/1/2026 or #N/A. Format the column as text and enter it again. If the value is right, add “:text” to the field&apos;s name.</source>
         <translation>Eine Tabellenkalkulation hat den Schlüssel oder Wert beschädigt, etwa zu 1.2E+15, 88123.0, 7/1/2026 oder #NV. Formatieren Sie die Spalte als Text und geben Sie ihn erneut ein. Ist der Wert richtig, hängen Sie „:text“ an den Feldnamen an.</translation>
+    </message>
+    <message>
+        <source>Replayed by the broker, according to the message.</source>
+        <translation>Laut Nachricht vom Broker erneut zugestellt.</translation>
+    </message>
+    <message>
+        <source>Redriven, according to the message.</source>
+        <translation>Laut Nachricht zurückgeführt.</translation>
+    </message>
+    <message>
+        <source>Redriven from %1, according to the message.</source>
+        <translation>Laut Nachricht aus %1 zurückgeführt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>It was redriven %Ln time(s) in all.</source>
+        <translation>
+            <numerusform>Sie wurde insgesamt %Ln-mal zurückgeführt.</numerusform>
+            <numerusform>Sie wurde insgesamt %Ln-mal zurückgeführt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The messages with the notes, fixes and runs of their failure causes. It opens without a broker.</source>
+        <translation>Die Nachrichten mit den Notizen, Korrekturen und Läufen ihrer Fehlerursachen. Die Datei lässt sich ohne Broker öffnen.</translation>
+    </message>
+    <message>
+        <source>Notes: %1 · Fixes: %2 · Runs: %3</source>
+        <translation>Notizen: %1 · Korrekturen: %2 · Läufe: %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>Omitted %Ln fix(es) that may contain masked or decrypted values.</source>
+        <translation>
+            <numerusform>%Ln Korrektur ausgelassen, die maskierte oder entschlüsselte Werte enthalten kann.</numerusform>
+            <numerusform>%Ln Korrekturen ausgelassen, die maskierte oder entschlüsselte Werte enthalten können.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This message, or one with the same origin, was already sent.</source>
+        <translation>Diese Nachricht oder eine mit demselben Ursprung wurde bereits gesendet.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: someone else redrove this message to %1 at %2. Sending it again creates a duplicate.</source>
+        <translation>Nichts wurde gesendet: Jemand anderes hat diese Nachricht bereits nach %1 zurückgeführt (%2). Erneutes Senden erzeugt ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>These messages are from a file. Open their DLQ to redrive or delete them.</source>
+        <translation>Diese Nachrichten stammen aus einer Datei. Öffnen Sie ihre DLQ, um sie erneut zuzustellen oder zu löschen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln Queue</numerusform>
+            <numerusform>%Ln Queues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>DLQ of %1</source>
+        <translation>DLQ von %1</translation>
+    </message>
+    <message>
+        <source>%1: discard in %2</source>
+        <translation>%1: in %2 verwerfen</translation>
+    </message>
+    <message>
+        <source>%1: delete from %2</source>
+        <translation>%1: aus %2 löschen</translation>
     </message>
 </context>
 <context>
@@ -9565,10 +9657,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
 <context>
     <name>dlo::AdvancedForm</name>
     <message>
-        <source>Advanced settings</source>
-        <translation>Erweiterte Einstellungen</translation>
-    </message>
-    <message>
         <source>Send &amp;to a different queue</source>
         <translation>An eine an&amp;dere Queue senden</translation>
     </message>
@@ -9589,10 +9677,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Wie im Original</translation>
     </message>
     <message>
-        <source>Ad&amp;vanced</source>
-        <translation>&amp;Erweitert</translation>
-    </message>
-    <message>
         <source>to %1</source>
         <comment>a destination queue</comment>
         <translation>an %1</translation>
@@ -9609,14 +9693,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     <message>
         <source>Original in the source topic, otherwise by key</source>
         <translation>Im Quell-Topic wie das Original, sonst nach Schlüssel</translation>
-    </message>
-    <message>
-        <source>exchange %1</source>
-        <translation>Exchange %1</translation>
-    </message>
-    <message>
-        <source>routing key %1</source>
-        <translation>Routing-Key %1</translation>
     </message>
     <message>
         <source>Stop a queue at its first failure</source>
@@ -10159,14 +10235,24 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
+    <name>dlo::CauseNotesView</name>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more cause(s) with a note</source>
+        <translation>
+            <numerusform>%Ln weitere Ursache mit Notiz</numerusform>
+            <numerusform>%Ln weitere Ursachen mit Notiz</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::CausesPane</name>
     <message>
         <source>Grouping…</source>
         <translation>Wird gruppiert…</translation>
-    </message>
-    <message>
-        <source>&amp;Filter to these messages</source>
-        <translation>Auf diese Nachrichten &amp;filtern</translation>
     </message>
     <message>
         <source>Show only these messages in the list (Enter)</source>
@@ -10195,14 +10281,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Find the fields that set the messages selected in the list apart from the rest</source>
         <translation>Felder suchen, die die in der Liste ausgewählten Nachrichten von den übrigen unterscheiden</translation>
-    </message>
-    <message>
-        <source>Edit &amp;note</source>
-        <translation>&amp;Notiz bearbeiten</translation>
-    </message>
-    <message>
-        <source>Add or edit the note for this row (F2)</source>
-        <translation>Notiz zu dieser Zeile hinzufügen oder bearbeiten (F2)</translation>
     </message>
     <message>
         <source>Group all loaded messages, or only those that match the filter and time range</source>
@@ -10333,6 +10411,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Redrive all messages of this cause</source>
         <translation>Redrive aller Nachrichten dieser Ursache</translation>
+    </message>
+    <message>
+        <source>Filter to these &amp;messages</source>
+        <translation>Auf &amp;diese Nachrichten filtern</translation>
+    </message>
+    <message>
+        <source>Status and &amp;note…</source>
+        <translation>Status und &amp;Notiz…</translation>
+    </message>
+    <message>
+        <source>Edit the status, owner, ticket and note of this row (F2)</source>
+        <translation>Status, Zuständigkeit, Ticket und Notiz dieser Zeile bearbeiten (F2)</translation>
+    </message>
+    <message>
+        <source>O&amp;pen ticket</source>
+        <translation>Ticket &amp;öffnen</translation>
+    </message>
+    <message>
+        <source>Open the ticket of this row in the browser</source>
+        <translation>Das Ticket dieser Zeile im Browser öffnen</translation>
+    </message>
+    <message>
+        <source>Could not open a browser.</source>
+        <translation>Es konnte kein Browser geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>Press F2 to copy the address.</source>
+        <translation>Drücken Sie F2, um die Adresse zu kopieren.</translation>
     </message>
 </context>
 <context>
@@ -10468,6 +10574,10 @@ Nicht verfügbar: %2</translation>
         <source>C&amp;lose anyway</source>
         <translation>&amp;Trotzdem schließen</translation>
     </message>
+    <message>
+        <source>An opened file has new notes or fixes. They are lost unless you save an incident file.</source>
+        <translation>Eine geöffnete Datei hat neue Notizen oder Korrekturen. Sie gehen verloren, wenn Sie keine Vorfallsdatei speichern.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ClosingController</name>
@@ -10577,6 +10687,14 @@ Nicht verfügbar: %2</translation>
         <source>No matching command.</source>
         <translation>Kein passender Befehl.</translation>
     </message>
+    <message>
+        <source>Search commands, or paste a link</source>
+        <translation>Befehle suchen oder einen Link einfügen</translation>
+    </message>
+    <message>
+        <source>Press Enter to open this link.</source>
+        <translation>Drücken Sie die Eingabetaste, um diesen Link zu öffnen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CommonDialog</name>
@@ -10647,41 +10765,6 @@ Nicht verfügbar: %2</translation>
         <source>In others</source>
         <comment>share of messages</comment>
         <translation>In übrigen</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::ConfirmationDialog</name>
-    <message>
-        <source>Replay: the broker moves the original.</source>
-        <translation>Replay: Der Broker verschiebt das Original.</translation>
-    </message>
-    <message>
-        <source>Republish: replay is unavailable here.</source>
-        <translation>Neu veröffentlichen: Replay ist hier nicht verfügbar.</translation>
-    </message>
-    <message>
-        <source>Republish: a replay cannot carry edits.</source>
-        <translation>Neu veröffentlichen: Ein Replay überträgt keine Änderungen.</translation>
-    </message>
-    <message>
-        <source>Republish: sends a new copy.</source>
-        <translation>Neu veröffentlichen: Sendet eine neue Kopie.</translation>
-    </message>
-    <message>
-        <source>Republish instead</source>
-        <translation>Stattdessen neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Replay instead</source>
-        <translation>Stattdessen Replay</translation>
-    </message>
-    <message>
-        <source>Switching would drop your settings. Undo them first.</source>
-        <translation>Ein Wechsel würde Ihre Einstellungen verwerfen. Setzen Sie sie zuerst zurück.</translation>
-    </message>
-    <message>
-        <source>Republish: this broker cannot replay.</source>
-        <translation>Neu veröffentlichen: Dieser Broker kennt kein Replay.</translation>
     </message>
 </context>
 <context>
@@ -10757,6 +10840,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>cluster %1</source>
         <translation>Cluster %1</translation>
+    </message>
+    <message>
+        <source>FILE · %1 · read-only</source>
+        <translation>DATEI · %1 · schreibgeschützt</translation>
     </message>
 </context>
 <context>
@@ -11148,6 +11235,10 @@ Nicht verfügbar: %2</translation>
         <source>Import %1…</source>
         <translation>%1 importieren…</translation>
     </message>
+    <message>
+        <source>Links</source>
+        <translation>Links</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionTreePane</name>
@@ -11189,6 +11280,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Last known value</source>
         <translation>Letzter bekannter Wert</translation>
+    </message>
+    <message>
+        <source>Messages that were waiting for a consumer at the last refresh. They are not dead letters.</source>
+        <translation>Nachrichten, die bei der letzten Aktualisierung auf einen Consumer warteten. Sie sind keine Dead Letters.</translation>
     </message>
 </context>
 <context>
@@ -11595,57 +11690,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Add the key that encrypted it; the queue may have used a different key at the time. No key can decrypt a damaged envelope.</source>
         <translation>Fügen Sie den passenden Schlüssel hinzu; die Queue hatte damals möglicherweise einen anderen. Ein beschädigter Envelope lässt sich mit keinem Schlüssel entschlüsseln.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::DeleteDialog</name>
-    <message>
-        <source>message %1</source>
-        <translation>Nachricht %1</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message>
-        <source>Delete message</source>
-        <translation>Nachricht löschen</translation>
-    </message>
-    <message>
-        <source>Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.</source>
-        <translation>Löscht den Dead Letter (%1) ohne Redrive aus %2. Der Papierkorb behält einen Eintrag dazu.</translation>
-    </message>
-    <message>
-        <source>For example: test data, handled manually, ticket 4711</source>
-        <translation>Zum Beispiel: Testdaten, manuell erledigt, Ticket 4711</translation>
-    </message>
-    <message>
-        <source>&amp;Reason (required, saved in the journal):</source>
-        <translation>&amp;Grund (erforderlich, wird im Journal gespeichert):</translation>
-    </message>
-    <message>
-        <source>Enter a reason.</source>
-        <translation>Geben Sie einen Grund ein.</translation>
-    </message>
-    <message>
-        <source>message %1, consumer group %2</source>
-        <translation>Nachricht %1, Consumer-Gruppe %2</translation>
-    </message>
-    <message>
-        <source>Discard message</source>
-        <translation>Nachricht verwerfen</translation>
-    </message>
-    <message>
-        <source>&amp;Discard</source>
-        <translation>Ver&amp;werfen</translation>
-    </message>
-    <message>
-        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it, and can be reopened.</source>
-        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker und kann wieder geöffnet werden.</translation>
-    </message>
-    <message>
-        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it.</source>
-        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker.</translation>
     </message>
 </context>
 <context>
@@ -12968,6 +13012,18 @@ Nicht verfügbar: %2</translation>
         <source>Masking rules do not apply: the file will contain the real values.</source>
         <translation>Maskierungsregeln gelten nicht: Die Datei enthält die echten Werte.</translation>
     </message>
+    <message>
+        <source>I&amp;ncident file, for a colleague</source>
+        <translation>&amp;Vorfallsdatei für das Team</translation>
+    </message>
+    <message>
+        <source>&amp;Mask personal data</source>
+        <translation>Personenbezogene Daten &amp;maskieren</translation>
+    </message>
+    <message>
+        <source>This connection has no masking rules, so the file will contain the real values. To hide personal data, first choose Message → Masking → Masking rules.</source>
+        <translation>Diese Verbindung hat keine Maskierungsregeln, die Datei enthält also die echten Werte. Um personenbezogene Daten zu verbergen, wählen Sie zuerst Nachricht → Maskierung → Maskierungsregeln.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::FailedChip</name>
@@ -12988,6 +13044,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>First sent %1</source>
         <translation>Zuerst gesendet %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Last %Ln in queue order</source>
+        <translation>
+            <numerusform>Letzte %Ln der Queue</numerusform>
+            <numerusform>Letzte %Ln der Queue</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Click to clear</source>
+        <comment>a filter</comment>
+        <translation>%1. Zum Entfernen klicken</translation>
+    </message>
+    <message>
+        <source>%1: remove from the filter</source>
+        <translation>%1: aus dem Filter entfernen</translation>
     </message>
 </context>
 <context>
@@ -13403,6 +13475,15 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>queue:a,b matches either; -queue:a excludes. Put pasted text in quotes, or press Shift+Enter.</source>
         <translation>queue:a,b findet beide; -queue:a schließt aus. Setzen Sie eingefügten Text in Anführungszeichen oder drücken Sie Umschalt+Eingabe.</translation>
     </message>
+    <message>
+        <source>%1: remove from the filter</source>
+        <translation>%1: aus dem Filter entfernen</translation>
+    </message>
+    <message>
+        <source>%1. Click to clear</source>
+        <comment>a filter</comment>
+        <translation>%1. Zum Entfernen klicken</translation>
+    </message>
 </context>
 <context>
     <name>dlo::FilterMenu</name>
@@ -13726,6 +13807,13 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
             <numerusform>%1 in %Ln ähnlichen Nachrichten in Text umwandeln…</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Save fix for %Ln message(s)…</source>
+        <translation>
+            <numerusform>Korrektur für %Ln Nachricht speichern…</numerusform>
+            <numerusform>Korrektur für %Ln Nachrichten speichern…</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::Folding</name>
@@ -13857,13 +13945,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     </message>
 </context>
 <context>
-    <name>dlo::GroupDelegate</name>
-    <message>
-        <source>Note</source>
-        <translation>Notiz</translation>
-    </message>
-</context>
-<context>
     <name>dlo::GroupRows</name>
     <message>
         <source>%1: %2</source>
@@ -13873,10 +13954,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Share</source>
         <translation>Anteil</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>Notiz</translation>
     </message>
     <message>
         <source>Failure time not reported</source>
@@ -14824,6 +14901,13 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <source>Reason</source>
         <translation>Grund</translation>
     </message>
+    <message numerus="yes">
+        <source>and %Ln more message(s)</source>
+        <translation>
+            <numerusform>und %Ln weitere Nachricht</numerusform>
+            <numerusform>und %Ln weitere Nachrichten</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterActionBar</name>
@@ -15356,12 +15440,28 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht in dieser Nachricht</translation>
     </message>
     <message>
-        <source>Error and payload</source>
-        <translation>Fehler und Payload</translation>
-    </message>
-    <message>
         <source>Receives</source>
         <translation>Empfangsvorgänge</translation>
+    </message>
+    <message numerus="yes">
+        <source>Failed again after %Ln redrive(s).</source>
+        <translation>
+            <numerusform>Nach %Ln Redrive erneut fehlgeschlagen.</numerusform>
+            <numerusform>Nach %Ln Redrives erneut fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <comment>of a Kafka record</comment>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Payload</source>
+        <translation>Payload</translation>
     </message>
 </context>
 <context>
@@ -16002,6 +16102,212 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Zoom</source>
         <translation>&amp;Zoom</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MessageReview</name>
+    <message>
+        <source>Replay message</source>
+        <translation>Replay ausführen</translation>
+    </message>
+    <message>
+        <source>Republish message</source>
+        <translation>Nachricht neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Discard message</source>
+        <translation>Nachricht verwerfen</translation>
+    </message>
+    <message>
+        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it, and can be reopened.</source>
+        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker und kann wieder geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it.</source>
+        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker.</translation>
+    </message>
+    <message>
+        <source>Delete message</source>
+        <translation>Nachricht löschen</translation>
+    </message>
+    <message>
+        <source>message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>message %1, consumer group %2</source>
+        <translation>Nachricht %1, Consumer-Gruppe %2</translation>
+    </message>
+    <message>
+        <source>Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.</source>
+        <translation>Löscht den Dead Letter (%1) ohne Redrive aus %2. Der Papierkorb behält einen Eintrag dazu.</translation>
+    </message>
+    <message>
+        <source>Queue:</source>
+        <translation>Queue:</translation>
+    </message>
+    <message>
+        <source>Partition:</source>
+        <translation>Partition:</translation>
+    </message>
+    <message>
+        <source>Removed by the broker</source>
+        <translation>Vom Broker entfernt</translation>
+    </message>
+    <message>
+        <source>Assigned by the broker</source>
+        <translation>Vom Broker vergeben</translation>
+    </message>
+    <message>
+        <source>New transaction ID:</source>
+        <translation>Neue Transaktions-ID:</translation>
+    </message>
+    <message>
+        <source>New deduplication ID (FIFO):</source>
+        <translation>Neue Deduplizierungs-ID (FIFO):</translation>
+    </message>
+    <message>
+        <source>Redrive ID:</source>
+        <translation>Redrive-ID:</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>&amp;Queue:</source>
+        <translation>&amp;Queue:</translation>
+    </message>
+    <message>
+        <source>Chosen by the message key</source>
+        <translation>Anhand des Nachrichtenschlüssels</translation>
+    </message>
+    <message>
+        <source>FIFO group</source>
+        <translation>FIFO-Gruppe</translation>
+    </message>
+    <message>
+        <source>FIFO queues only</source>
+        <translation>Nur für FIFO-Queues</translation>
+    </message>
+    <message>
+        <source>Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.</source>
+        <translation>Replay sendet die auf dem Broker gespeicherte Payload ohne Ihre Änderungen. Um diese zu senden, verwenden Sie „Neu veröffentlichen…“.</translation>
+    </message>
+    <message>
+        <source>The payload is not edited, but the broker may have reformatted it.</source>
+        <translation>Die Payload ist nicht bearbeitet, aber der Broker hat sie möglicherweise neu formatiert.</translation>
+    </message>
+    <message>
+        <source>The payload stored on the broker, unchanged.</source>
+        <translation>Die auf dem Broker gespeicherte Payload, unverändert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
+        <translation>
+            <numerusform>Payload unverändert: wird bytegenau gesendet (%Ln Byte)</numerusform>
+            <numerusform>Payload unverändert: wird bytegenau gesendet (%Ln Byte)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The original message is unwrapped and sent byte for byte (%1).</source>
+        <translation>Die ursprüngliche Nachricht wird entpackt und Byte für Byte gesendet (%1).</translation>
+    </message>
+    <message>
+        <source>The message returns to its source. For a different destination, use “Replay to…”.</source>
+        <translation>Die Nachricht geht an ihre Quelle zurück. Für ein anderes Ziel verwenden Sie „Replay nach…“.</translation>
+    </message>
+    <message>
+        <source>Send the encrypted &amp;envelope as is</source>
+        <translation>Verschlüsselten Envelope &amp;unverändert senden</translation>
+    </message>
+    <message>
+        <source>Leave the &amp;original open</source>
+        <translation>&amp;Original offen lassen</translation>
+    </message>
+    <message>
+        <source>Keep the &amp;original in the DLQ</source>
+        <translation>&amp;Original in der DLQ behalten</translation>
+    </message>
+    <message>
+        <source>On this broker, deleting a dead letter also deletes the stored message and its dead letters in all consumer groups. Consumer groups that have not read it yet never receive it.</source>
+        <translation>Bei diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht und ihre Dead Letters in allen Consumer-Gruppen. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+    </message>
+    <message>
+        <source>The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an encrypted queue would encrypt it again. To send it anyway, select the checkbox above.</source>
+        <translation>Die Payload sieht wie ein verschlüsselter Envelope aus. Consumer können sie nur mit demselben Schlüssel nutzen, und eine verschlüsselte Queue würde sie erneut verschlüsseln. Um sie trotzdem zu senden, aktivieren Sie die Option oben.</translation>
+    </message>
+    <message>
+        <source>Enter a queue.</source>
+        <translation>Geben Sie eine Queue ein.</translation>
+    </message>
+    <message>
+        <source>Enter a partition.</source>
+        <translation>Geben Sie eine Partition ein.</translation>
+    </message>
+    <message>
+        <source>This is a FIFO queue. Enter a FIFO group.</source>
+        <translation>Dies ist eine FIFO-Queue. Geben Sie eine FIFO-Gruppe ein.</translation>
+    </message>
+    <message>
+        <source>Enter a partition number, or leave the field empty.</source>
+        <translation>Geben Sie eine Partitionsnummer ein oder lassen Sie das Feld leer.</translation>
+    </message>
+    <message>
+        <source>Queue name: %1</source>
+        <translation>Queue-Name: %1</translation>
+    </message>
+    <message>
+        <source>Partition name: %1</source>
+        <translation>Partitionsname: %1</translation>
+    </message>
+    <message>
+        <source>The queue name starts or ends with a space. Remove it.</source>
+        <translation>Der Queue-Name beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>The partition name starts or ends with a space. Remove it.</source>
+        <translation>Der Partitionsname beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>This name contains invisible characters: %1</source>
+        <translation>Dieser Name enthält unsichtbare Zeichen: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>Ver&amp;werfen</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Löschen</translation>
+    </message>
+    <message>
+        <source>&amp;Replay</source>
+        <translation>&amp;Replay ausführen</translation>
+    </message>
+    <message>
+        <source>&amp;Replay to this destination</source>
+        <translation>&amp;Replay an dieses Ziel</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and leave open</source>
+        <translation>Neu &amp;veröffentlichen und offen lassen</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and mark as redriven</source>
+        <translation>Neu &amp;veröffentlichen und markieren</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and keep original</source>
+        <translation>Neu &amp;veröffentlichen und Original behalten</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and delete original</source>
+        <translation>Neu &amp;veröffentlichen und Original löschen</translation>
     </message>
 </context>
 <context>
@@ -16713,22 +17019,22 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::PlanDialog</name>
+    <name>dlo::PlanReview</name>
     <message>
-        <source>For example: test data, handled manually, ticket 4711</source>
-        <translation>Zum Beispiel: Testdaten, manuell bearbeitet, Ticket 4711</translation>
+        <source>The patch may contain masked values.</source>
+        <translation>Der Patch kann maskierte Werte enthalten.</translation>
     </message>
     <message>
-        <source>A run is limited to %1 messages. Select fewer and process the rest afterwards.</source>
-        <translation>Ein Lauf ist auf %1 Nachrichten begrenzt. Wählen Sie weniger aus und verarbeiten Sie den Rest danach.</translation>
+        <source>Send one cop&amp;y per message and skip the other dead letters</source>
+        <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
     </message>
     <message>
-        <source>None of the messages can be processed.</source>
-        <translation>Keine der Nachrichten kann verarbeitet werden.</translation>
+        <source>Leave &amp;originals open</source>
+        <translation>&amp;Originale offen lassen</translation>
     </message>
     <message>
-        <source>Enter a reason.</source>
-        <translation>Geben Sie einen Grund ein.</translation>
+        <source>Keep &amp;originals</source>
+        <translation>&amp;Originale behalten</translation>
     </message>
     <message>
         <source>&amp;Save plan…</source>
@@ -16739,6 +17045,10 @@ Nicht verfügbar: %2</translation>
         <translation>Nachrichten und Aktion in einer Datei speichern</translation>
     </message>
     <message>
+        <source>Discard records that a group has processed</source>
+        <translation>Von einer Gruppe verarbeitete Records verwerfen</translation>
+    </message>
+    <message>
         <source>Use server-side redrive instead…</source>
         <translation>Stattdessen serverseitigen Redrive verwenden…</translation>
     </message>
@@ -16747,24 +17057,8 @@ Nicht verfügbar: %2</translation>
         <translation>Der Broker sendet die gesamte DLQ unverändert zurück. Keine Nachricht läuft über diesen Computer.</translation>
     </message>
     <message>
-        <source>R&amp;eason (required):</source>
-        <translation>&amp;Grund (erforderlich):</translation>
-    </message>
-    <message>
-        <source>Saved in the journal</source>
-        <translation>Wird im Journal gespeichert</translation>
-    </message>
-    <message>
-        <source>Send one cop&amp;y per message and skip the other dead letters</source>
-        <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
-    </message>
-    <message>
         <source>The fix may contain decrypted values and is not written to disk, so this run cannot be resumed after a crash.</source>
         <translation>Die Korrektur kann entschlüsselte Werte enthalten und wird nicht gespeichert. Dieser Lauf lässt sich daher nach einem Absturz nicht fortsetzen.</translation>
-    </message>
-    <message>
-        <source>The patch may contain masked values.</source>
-        <translation>Der Patch kann maskierte Werte enthalten.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln passed by “%1”…</source>
@@ -16778,16 +17072,12 @@ Nicht verfügbar: %2</translation>
         <translation>Gelesen von %1</translation>
     </message>
     <message>
-        <source>Leave &amp;originals open</source>
-        <translation>&amp;Originale offen lassen</translation>
+        <source>A run is limited to %1 messages. Select fewer and process the rest afterwards.</source>
+        <translation>Ein Lauf ist auf %1 Nachrichten begrenzt. Wählen Sie weniger aus und verarbeiten Sie den Rest danach.</translation>
     </message>
     <message>
-        <source>Keep &amp;originals</source>
-        <translation>&amp;Originale behalten</translation>
-    </message>
-    <message>
-        <source>Discard records that a group has processed</source>
-        <translation>Von einer Gruppe verarbeitete Records verwerfen</translation>
+        <source>None of the messages can be processed.</source>
+        <translation>Keine der Nachrichten kann verarbeitet werden.</translation>
     </message>
 </context>
 <context>
@@ -17017,14 +17307,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Read the DLQ again</source>
         <translation>DLQ erneut lesen</translation>
-    </message>
-    <message>
-        <source>This message is no longer open.</source>
-        <translation>Diese Nachricht ist nicht mehr offen.</translation>
-    </message>
-    <message>
-        <source>This message is no longer in the DLQ.</source>
-        <translation>Diese Nachricht ist nicht mehr in der DLQ.</translation>
     </message>
     <message>
         <source>The plan was created for a different account.</source>
@@ -17406,10 +17688,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dead Letters</translation>
     </message>
     <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
         <source>Trend</source>
         <translation>Verlauf</translation>
     </message>
@@ -17424,21 +17702,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Consumers</source>
         <translation>Consumer</translation>
-    </message>
-    <message>
-        <source>%1: %2 waiting</source>
-        <translation>%1: %2 wartend</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln consumer(s)</source>
-        <translation>
-            <numerusform>%Ln Consumer</numerusform>
-            <numerusform>%Ln Consumer</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Next listed expiry</source>
-        <translation>Nächster gelisteter Ablauf</translation>
     </message>
     <message>
         <source>Last full refresh: %1. F5 updates this.</source>
@@ -17460,12 +17723,72 @@ Nicht verfügbar: %2</translation>
         <translation>Häufigste Ursachen der Liste</translation>
     </message>
     <message>
-        <source>plus unread partitions</source>
-        <translation>dazu ungelesene Partitionen</translation>
-    </message>
-    <message>
         <source>Server-side redrive</source>
         <translation>Serverseitiger Redrive</translation>
+    </message>
+    <message>
+        <source>&lt; 1 min</source>
+        <translation>&lt; 1 min</translation>
+    </message>
+    <message>
+        <source>%L1 min</source>
+        <translation>%L1 min</translation>
+    </message>
+    <message>
+        <source>%L1 h</source>
+        <translation>%L1 h</translation>
+    </message>
+    <message>
+        <source>%L1 days</source>
+        <comment>at least two</comment>
+        <translation>%L1 Tage</translation>
+    </message>
+    <message>
+        <source>Failed in the last hour</source>
+        <translation>In der letzten Stunde</translation>
+    </message>
+    <message>
+        <source>DLQ depth</source>
+        <translation>DLQ-Tiefe</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cause(s)</source>
+        <translation>
+            <numerusform>%Ln Ursache</numerusform>
+            <numerusform>%Ln Ursachen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not reported</source>
+        <translation>nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Next listed expiry: %1 %2</source>
+        <comment>a time and its zone</comment>
+        <translation>Nächster gelisteter Ablauf: %1 %2</translation>
+    </message>
+    <message>
+        <source>not read yet</source>
+        <translation>noch nicht gelesen</translation>
+    </message>
+    <message>
+        <source>of %L1 listed</source>
+        <translation>von %L1 gelisteten</translation>
+    </message>
+    <message>
+        <source>no failure time</source>
+        <translation>kein Fehlerzeitpunkt</translation>
+    </message>
+    <message>
+        <source>no messages</source>
+        <translation>keine Nachrichten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more not shown.</source>
+        <translation>
+            <numerusform>%Ln weitere wird nicht angezeigt.</numerusform>
+            <numerusform>%Ln weitere werden nicht angezeigt.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17489,6 +17812,23 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Marked as DLQ, default destination: %1</source>
         <translation>Als DLQ markiert, Standardziel: %1</translation>
+    </message>
+    <message>
+        <source>Other queues</source>
+        <translation>Andere Queues</translation>
+    </message>
+    <message numerus="yes">
+        <source>queue(s)</source>
+        <comment>follows a number</comment>
+        <translation>
+            <numerusform>Queue</numerusform>
+            <numerusform>Queues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <comment>follows a number</comment>
+        <translation>wartend</translation>
     </message>
 </context>
 <context>
@@ -17736,8 +18076,8 @@ Nicht verfügbar: %2</translation>
         <translation>Erneutes Senden stellt ein Duplikat zu, sofern der Broker die ID nicht mehr kennt.</translation>
     </message>
     <message>
-        <source>The journal shows that this message, or one with the same origin, was already sent.</source>
-        <translation>Laut Journal wurde diese Nachricht oder eine mit demselben Ursprung bereits gesendet.</translation>
+        <source>This message, or one with the same origin, was already sent.</source>
+        <translation>Diese Nachricht oder eine mit demselben Ursprung wurde bereits gesendet.</translation>
     </message>
 </context>
 <context>
@@ -17836,6 +18176,61 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::ReviewDialog</name>
+    <message>
+        <source>Advanced settings</source>
+        <translation>Erweiterte Einstellungen</translation>
+    </message>
+    <message>
+        <source>Republish instead</source>
+        <translation>Stattdessen neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Replay instead</source>
+        <translation>Stattdessen Replay</translation>
+    </message>
+    <message>
+        <source>For example: test data, handled manually, ticket 4711</source>
+        <translation>Zum Beispiel: Testdaten, manuell bearbeitet, Ticket 4711</translation>
+    </message>
+    <message>
+        <source>Saved in the journal</source>
+        <translation>Wird im Journal gespeichert</translation>
+    </message>
+    <message>
+        <source>R&amp;eason (required):</source>
+        <translation>&amp;Grund (erforderlich):</translation>
+    </message>
+    <message>
+        <source>Replay: the broker moves the original.</source>
+        <translation>Replay: Der Broker verschiebt das Original.</translation>
+    </message>
+    <message>
+        <source>Republish: replay is unavailable here.</source>
+        <translation>Neu veröffentlichen: Replay ist hier nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Republish: a replay cannot carry edits.</source>
+        <translation>Neu veröffentlichen: Ein Replay überträgt keine Änderungen.</translation>
+    </message>
+    <message>
+        <source>Republish: sends a new copy.</source>
+        <translation>Neu veröffentlichen: Sendet eine neue Kopie.</translation>
+    </message>
+    <message>
+        <source>Switching would drop your settings. Undo them first.</source>
+        <translation>Ein Wechsel würde Ihre Einstellungen verwerfen. Setzen Sie sie zuerst zurück.</translation>
+    </message>
+    <message>
+        <source>Ad&amp;vanced</source>
+        <translation>&amp;Erweitert</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>Geben Sie einen Grund ein.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::RouteForm</name>
     <message>
         <source>Exchange:</source>
@@ -17856,6 +18251,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Same as the original</source>
         <translation>Wie das Original</translation>
+    </message>
+    <message>
+        <source>exchange %1</source>
+        <translation>Exchange %1</translation>
+    </message>
+    <message>
+        <source>routing key %1</source>
+        <translation>Routing-Key %1</translation>
     </message>
 </context>
 <context>
@@ -18587,204 +18990,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::SendDialog</name>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>&amp;Queue:</source>
-        <translation>&amp;Queue:</translation>
-    </message>
-    <message>
-        <source>Size:</source>
-        <translation>Größe:</translation>
-    </message>
-    <message>
-        <source>&amp;Replay</source>
-        <translation>&amp;Replay ausführen</translation>
-    </message>
-    <message>
-        <source>Ctrl+Enter</source>
-        <translation>Strg+Eingabe</translation>
-    </message>
-    <message>
-        <source>Queue:</source>
-        <translation>Queue:</translation>
-    </message>
-    <message>
-        <source>Partition:</source>
-        <translation>Partition:</translation>
-    </message>
-    <message>
-        <source>Connection:</source>
-        <translation>Verbindung:</translation>
-    </message>
-    <message>
-        <source>FIFO group</source>
-        <translation>FIFO-Gruppe</translation>
-    </message>
-    <message>
-        <source>Keep the &amp;original in the DLQ</source>
-        <translation>&amp;Original in der DLQ behalten</translation>
-    </message>
-    <message>
-        <source>Send the encrypted &amp;envelope as is</source>
-        <translation>Verschlüsselten &amp;Envelope unverändert senden</translation>
-    </message>
-    <message>
-        <source>Replay message</source>
-        <translation>Replay ausführen</translation>
-    </message>
-    <message>
-        <source>Republish message</source>
-        <translation>Nachricht neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>FIFO queues only</source>
-        <translation>Nur für FIFO-Queues</translation>
-    </message>
-    <message>
-        <source>Removed by the broker</source>
-        <translation>Vom Broker entfernt</translation>
-    </message>
-    <message>
-        <source>Assigned by the broker</source>
-        <translation>Vom Broker vergeben</translation>
-    </message>
-    <message>
-        <source>New deduplication ID (FIFO):</source>
-        <translation>Neue Deduplizierungs-ID (FIFO):</translation>
-    </message>
-    <message>
-        <source>New transaction ID:</source>
-        <translation>Neue Transaktions-ID:</translation>
-    </message>
-    <message>
-        <source>Not reported</source>
-        <translation>Nicht gemeldet</translation>
-    </message>
-    <message numerus="yes">
-        <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
-        <translation>
-            <numerusform>Payload unverändert: wird bytegenau gesendet (%Ln Byte)</numerusform>
-            <numerusform>Payload unverändert: wird bytegenau gesendet (%Ln Byte)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.</source>
-        <translation>Replay sendet die auf dem Broker gespeicherte Payload ohne Ihre Änderungen. Um diese zu senden, verwenden Sie „Neu veröffentlichen…“.</translation>
-    </message>
-    <message>
-        <source>The payload stored on the broker, unchanged.</source>
-        <translation>Die auf dem Broker gespeicherte Payload, unverändert.</translation>
-    </message>
-    <message>
-        <source>The message returns to its source. For a different destination, use “Replay to…”.</source>
-        <translation>Die Nachricht geht an ihre Quelle zurück. Für ein anderes Ziel verwenden Sie „Replay nach…“.</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>Inhalt</translation>
-    </message>
-    <message>
-        <source>Effects</source>
-        <translation>Auswirkungen</translation>
-    </message>
-    <message>
-        <source>On this broker, deleting a dead letter also deletes the stored message and its dead letters in all consumer groups. Consumer groups that have not read it yet never receive it.</source>
-        <translation>Bei diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht und ihre Dead Letters in allen Consumer-Gruppen. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
-    </message>
-    <message>
-        <source>The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an encrypted queue would encrypt it again. To send it anyway, select the checkbox above.</source>
-        <translation>Die Payload sieht wie ein verschlüsselter Envelope aus. Consumer können sie nur mit demselben Schlüssel nutzen, und eine verschlüsselte Queue würde sie erneut verschlüsseln. Um sie trotzdem zu senden, aktivieren Sie die Option oben.</translation>
-    </message>
-    <message>
-        <source>Enter a queue.</source>
-        <translation>Geben Sie eine Queue ein.</translation>
-    </message>
-    <message>
-        <source>Enter a partition.</source>
-        <translation>Geben Sie eine Partition ein.</translation>
-    </message>
-    <message>
-        <source>This is a FIFO queue. Enter a FIFO group.</source>
-        <translation>Dies ist eine FIFO-Queue. Geben Sie eine FIFO-Gruppe ein.</translation>
-    </message>
-    <message>
-        <source>Queue name: %1</source>
-        <translation>Queue-Name: %1</translation>
-    </message>
-    <message>
-        <source>Partition name: %1</source>
-        <translation>Partitionsname: %1</translation>
-    </message>
-    <message>
-        <source>The queue name starts or ends with a space. Remove it.</source>
-        <translation>Der Queue-Name beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
-    </message>
-    <message>
-        <source>The partition name starts or ends with a space. Remove it.</source>
-        <translation>Der Partitionsname beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
-    </message>
-    <message>
-        <source>This name contains invisible characters: %1</source>
-        <translation>Dieser Name enthält unsichtbare Zeichen: %1</translation>
-    </message>
-    <message>
-        <source>&amp;Replay to this destination</source>
-        <translation>&amp;Replay an dieses Ziel</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and delete original</source>
-        <translation>Neu &amp;veröffentlichen und Original löschen</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and keep original</source>
-        <translation>Neu &amp;veröffentlichen und Original behalten</translation>
-    </message>
-    <message>
-        <source>The original message is unwrapped and sent byte for byte (%1).</source>
-        <translation>Die ursprüngliche Nachricht wird entpackt und Byte für Byte gesendet (%1).</translation>
-    </message>
-    <message>
-        <source>Redrive ID:</source>
-        <translation>Redrive-ID:</translation>
-    </message>
-    <message>
-        <source>Leave the &amp;original open</source>
-        <translation>&amp;Original offen lassen</translation>
-    </message>
-    <message>
-        <source>Chosen by the message key</source>
-        <translation>Anhand des Nachrichtenschlüssels</translation>
-    </message>
-    <message>
-        <source>Enter a partition number, or leave the field empty.</source>
-        <translation>Geben Sie eine Partitionsnummer ein oder lassen Sie das Feld leer.</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and mark as redriven</source>
-        <translation>Neu &amp;veröffentlichen und markieren</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and leave open</source>
-        <translation>Neu &amp;veröffentlichen und offen lassen</translation>
-    </message>
-    <message>
-        <source>The payload is not edited, but the broker may have reformatted it.</source>
-        <translation>Die Payload ist nicht bearbeitet, aber der Broker hat sie möglicherweise neu formatiert.</translation>
-    </message>
-    <message>
-        <source>Message:</source>
-        <translation>Nachricht:</translation>
-    </message>
-</context>
-<context>
     <name>dlo::SentBefore</name>
     <message>
         <source>Probably failed again: a message with the same content was redriven from here %1.</source>
@@ -18801,16 +19006,16 @@ Nicht verfügbar: %2</translation>
         <source>Send even if sent &amp;before (creates duplicates)</source>
         <translation>Trotzdem senden (erzeugt Dup&amp;likate)</translation>
     </message>
-    <message numerus="yes">
-        <source>The journal shows that %Ln message(s) were or may have been sent before.</source>
-        <translation>
-            <numerusform>Laut Journal wurde %Ln Nachricht sicher oder möglicherweise schon gesendet.</numerusform>
-            <numerusform>Laut Journal wurden %Ln Nachrichten sicher oder möglicherweise schon gesendet.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A message is skipped if sending it again would create a duplicate.</source>
         <translation>Eine Nachricht wird übersprungen, wenn erneutes Senden ein Duplikat erzeugen würde.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were or may have been sent before.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wurde bereits oder möglicherweise bereits gesendet.</numerusform>
+            <numerusform>%Ln Nachrichten wurden bereits oder möglicherweise bereits gesendet.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18950,6 +19155,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Ticket text copied with the masking rules applied.</source>
         <translation>Tickettext mit angewendeten Maskierungsregeln kopiert.</translation>
+    </message>
+    <message>
+        <source>Copy lin&amp;k to failure cause</source>
+        <translation>Lin&amp;k zur Fehlerursache kopieren</translation>
+    </message>
+    <message>
+        <source>Copy a link that shows a colleague the messages with this failure cause</source>
+        <translation>Einen Link kopieren, der anderen die Nachrichten mit dieser Fehlerursache zeigt</translation>
+    </message>
+    <message>
+        <source>This file names no broker.</source>
+        <translation>Diese Datei nennt keinen Broker.</translation>
+    </message>
+    <message>
+        <source>Copied a link to one message, because the failure cause contains masked data.</source>
+        <translation>Link zu einer Nachricht kopiert, weil die Fehlerursache maskierte Daten enthält.</translation>
+    </message>
+    <message>
+        <source>Link to the failure cause copied.</source>
+        <translation>Link zur Fehlerursache kopiert.</translation>
     </message>
 </context>
 <context>
@@ -19098,6 +19323,21 @@ Nicht verfügbar: %2</translation>
         <source>Repeat failures are counted when the DLQ is read, so 0 does not confirm success.</source>
         <translation>Erneute Fehlschläge werden beim Lesen der DLQ gezählt; 0 bestätigt daher keinen Erfolg.</translation>
     </message>
+    <message>
+        <source>Open in Dead Letter Office: %1</source>
+        <translation>In Dead Letter Office öffnen: %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TrashController</name>
+    <message>
+        <source>Nothing returns to the DLQ.</source>
+        <translation>Nichts kehrt in die DLQ zurück.</translation>
+    </message>
+    <message>
+        <source>The original stays handled. To undo that, reopen it in the list of handled messages.</source>
+        <translation>Das Original bleibt bearbeitet. Um das rückgängig zu machen, öffnen Sie es in der Liste der bearbeiteten Nachrichten wieder.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::TrashLetterView</name>
@@ -19186,37 +19426,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Saved on its last delivery</source>
         <translation>Bei letzter Zustellung gesichert</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::TrashRepublishDialog</name>
-    <message>
-        <source>&amp;Republish</source>
-        <translation>&amp;Neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Republish to %1</source>
-        <translation>In %1 neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Publishes %1 unchanged to %2. It does not return to the DLQ.</source>
-        <translation>Veröffentlicht %1 unverändert in %2. Die Nachricht kehrt nicht in die DLQ zurück.</translation>
-    </message>
-    <message>
-        <source>&amp;More options…</source>
-        <translation>Weitere &amp;Optionen…</translation>
-    </message>
-    <message>
-        <source>Choose another queue or apply a patch</source>
-        <translation>Eine andere Queue wählen oder einen Patch anwenden</translation>
-    </message>
-    <message>
-        <source>Publishes %1 to %2 without its failure data. It does not return to the DLQ.</source>
-        <translation>Veröffentlicht %1 ohne Fehlerdaten in %2. Die Nachricht kehrt nicht in die DLQ zurück.</translation>
-    </message>
-    <message>
-        <source>The original stays handled. To undo that, reopen it in the list of handled messages.</source>
-        <translation>Das Original bleibt bearbeitet. Um das rückgängig zu machen, öffnen Sie es in der Liste der bearbeiteten Nachrichten wieder.</translation>
     </message>
 </context>
 <context>
@@ -19458,6 +19667,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 – offline</source>
         <translation>%1 – offline</translation>
+    </message>
+    <message>
+        <source>Queues that are not dead-letter queues</source>
+        <translation>Queues, die keine Dead-Letter-Queues sind</translation>
     </message>
 </context>
 <context>
@@ -20225,6 +20438,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Alerts (%L1)</source>
         <translation>Alarme (%L1)</translation>
+    </message>
+    <message>
+        <source>Queue summary</source>
+        <translation>Zusammenfassung der Queue</translation>
     </message>
 </context>
 <context>

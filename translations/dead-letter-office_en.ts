@@ -985,6 +985,27 @@
             <numerusform>%Ln dead letters belong to a message that is already selected. All consumer groups receive every copy.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>It was redriven %Ln time(s) in all.</source>
+        <translation>
+            <numerusform>It was redriven %Ln time in all.</numerusform>
+            <numerusform>It was redriven %Ln times in all.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Omitted %Ln fix(es) that may contain masked or decrypted values.</source>
+        <translation>
+            <numerusform>Omitted %Ln fix that may contain masked or decrypted values.</numerusform>
+            <numerusform>Omitted %Ln fixes that may contain masked or decrypted values.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln queue</numerusform>
+            <numerusform>%Ln queues</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1055,6 +1076,16 @@
         <translation>
             <numerusform>%Ln alert</numerusform>
             <numerusform>%Ln alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseNotesView</name>
+    <message numerus="yes">
+        <source>%Ln more cause(s) with a note</source>
+        <translation>
+            <numerusform>%Ln more cause with a note</numerusform>
+            <numerusform>%Ln more causes with a note</numerusform>
         </translation>
     </message>
 </context>
@@ -1230,6 +1261,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::FailedChip</name>
+    <message numerus="yes">
+        <source>Last %Ln in queue order</source>
+        <translation>
+            <numerusform>Last %Ln in queue order</numerusform>
+            <numerusform>Last %Ln in queue order</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::FailureBars</name>
     <message numerus="yes">
         <source>%1: %Ln message(s)</source>
@@ -1298,6 +1339,13 @@
         <translation>
             <numerusform>Convert %1 to text in %Ln similar message…</numerusform>
             <numerusform>Convert %1 to text in %Ln similar messages…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Save fix for %Ln message(s)…</source>
+        <translation>
+            <numerusform>Save fix for %Ln message…</numerusform>
+            <numerusform>Save fix for %Ln messages…</numerusform>
         </translation>
     </message>
 </context>
@@ -1426,6 +1474,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::LeftOutModel</name>
+    <message numerus="yes">
+        <source>and %Ln more message(s)</source>
+        <translation>
+            <numerusform>and %Ln more message</numerusform>
+            <numerusform>and %Ln more messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::LetterCopy</name>
     <message numerus="yes">
         <source>%Ln message(s) copied.</source>
@@ -1466,6 +1524,16 @@
         <translation>
             <numerusform>%Ln message selected</numerusform>
             <numerusform>%Ln messages selected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LetterTableModel</name>
+    <message numerus="yes">
+        <source>Failed again after %Ln redrive(s).</source>
+        <translation>
+            <numerusform>Failed again after %Ln redrive.</numerusform>
+            <numerusform>Failed again after %Ln redrives.</numerusform>
         </translation>
     </message>
 </context>
@@ -1518,6 +1586,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::MessageReview</name>
+    <message numerus="yes">
+        <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
+        <translation>
+            <numerusform>Payload unchanged: sent byte for byte (%Ln byte)</numerusform>
+            <numerusform>Payload unchanged: sent byte for byte (%Ln bytes)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::MoveDialog</name>
     <message numerus="yes">
         <source>%Ln message(s) of %1 listed will expire on arrival: older than the destination&apos;s retention period. Export first, or republish instead.</source>
@@ -1545,7 +1623,7 @@
     </message>
 </context>
 <context>
-    <name>dlo::PlanDialog</name>
+    <name>dlo::PlanReview</name>
     <message numerus="yes">
         <source>%Ln passed by “%1”…</source>
         <translation>
@@ -1594,17 +1672,35 @@
 <context>
     <name>dlo::QueueSummary</name>
     <message numerus="yes">
-        <source>%Ln consumer(s)</source>
-        <translation>
-            <numerusform>%Ln consumer</numerusform>
-            <numerusform>%Ln consumers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln failed again</source>
         <translation>
             <numerusform>%Ln failed again</numerusform>
             <numerusform>%Ln failed again</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cause(s)</source>
+        <translation>
+            <numerusform>%Ln cause</numerusform>
+            <numerusform>%Ln causes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more not shown.</source>
+        <translation>
+            <numerusform>%Ln more not shown.</numerusform>
+            <numerusform>%Ln more not shown.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::QueueTreeModel</name>
+    <message numerus="yes">
+        <source>queue(s)</source>
+        <comment>follows a number</comment>
+        <translation>
+            <numerusform>queue</numerusform>
+            <numerusform>queues</numerusform>
         </translation>
     </message>
 </context>
@@ -1766,22 +1862,12 @@
     </message>
 </context>
 <context>
-    <name>dlo::SendDialog</name>
-    <message numerus="yes">
-        <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
-        <translation>
-            <numerusform>Payload unchanged: sent byte for byte (%Ln byte)</numerusform>
-            <numerusform>Payload unchanged: sent byte for byte (%Ln bytes)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::SentBeforeForm</name>
     <message numerus="yes">
-        <source>The journal shows that %Ln message(s) were or may have been sent before.</source>
+        <source>%Ln message(s) were or may have been sent before.</source>
         <translation>
-            <numerusform>The journal shows that %Ln message was or may have been sent before.</numerusform>
-            <numerusform>The journal shows that %Ln messages were or may have been sent before.</numerusform>
+            <numerusform>%Ln message was or may have been sent before.</numerusform>
+            <numerusform>%Ln messages were or may have been sent before.</numerusform>
         </translation>
     </message>
 </context>
