@@ -19,6 +19,8 @@ void surveySample(ColumnSurvey &survey, const EntryList &letters)
 {
     using enum LetterTableModel::Column;
     const size_t count = std::min(letters.size(), ColumnSurvey::sampleSize);
+    const size_t commonFrom = std::max<size_t>(2, count / 8);
+    QHash<std::pair<QString, QString>, size_t> occurrences;
     QSet<QString> keys;
     for (size_t i = 0; i < count; ++i) {
         const LetterEntry &letter = letters[i * letters.size() / count];
@@ -32,10 +34,10 @@ void surveySample(ColumnSurvey &survey, const EntryList &letters)
                 survey.longest.insert(column, lettercell::firstLine(text));
         }
         const PayloadPreview fields = previewOf(letter.payload().value_or(QByteArrayView()));
-        if (i == 0)
-            survey.commonFields = fields;
-        else
-            survey.commonFields.removeIf([&fields](const PreviewField &field) { return !fields.contains(field); });
+        for (const PreviewField &field : fields) {
+            if (++occurrences[{field.name, field.value}] == commonFrom)
+                survey.commonFields.append(field);
+        }
     }
     if (keys.size() > 1)
         survey.varied.insert(Key);

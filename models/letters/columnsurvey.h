@@ -22,7 +22,7 @@ struct ColumnSurvey
     QSet<int> constant = {}; //!< the same in each of at least two messages
     QSet<int> varied = {};
     QHash<int, QString> longest = {}; //!< of the sample; only to measure, because it is not masked
-    PayloadPreview commonFields = {}; //!< that every payload of the sample has; not masked either
+    PayloadPreview commonFields = {}; //!< that an eighth of the sample has, such as a currency; not masked either
 
     //! For a worker. Record keys are judged by the sample. Nothing if it was cancelled.
     [[nodiscard]] static std::optional<ColumnSurvey> of(const EntryList &letters, const std::atomic_bool &cancelled);

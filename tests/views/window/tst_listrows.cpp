@@ -86,6 +86,18 @@ private Q_SLOTS:
         QVERIFY(!shows(Model::FailedAt) && shows(Model::EnqueuedAt));
     }
 
+    void aFieldThatMostlyRepeatsIsCommon()
+    {
+        auto letters = test::sampleLetters(40);
+        for (size_t at = 0; at < letters.size(); ++at)
+            letters[at].payload
+                = Slice::of(u"{\"currency\":\"%1\",\"id\":%2}"_s.arg(at == 3 ? u"US$"_s : u"EUR"_s).arg(at).toUtf8());
+        Model model(nullptr);
+        model.append(letters);
+        QCOMPARE(ColumnSurvey::of(model.store().entries(), false).value_or(ColumnSurvey()).commonFields,
+                 (PayloadPreview{{u"currency"_s, u"EUR"_s}}));
+    }
+
     void oneRareValueKeepsItsColumn()
     {
         auto letters = untimed(10 * int(ColumnSurvey::sampleSize));
