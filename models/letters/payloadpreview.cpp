@@ -16,9 +16,9 @@ namespace dlo {
 
 PayloadPreview previewOf(QByteArrayView payload)
 {
-    constexpr qsizetype longest = 600;
+    constexpr qsizetype longestPreview = 600;
     static const QRegularExpression token(uR"re((?|"((?:\\.|[^"\\])*)"?|([^\s{}\[\],:"]+))(\s*:)?)re"_s);
-    QString start = QString::fromUtf8(PayloadPath::preview(payload)).left(longest);
+    QString start = QString::fromUtf8(PayloadPath::preview(payload)).left(longestPreview);
     if (start.isEmpty())
         return {};
     if (start.back().isHighSurrogate())

@@ -13,14 +13,14 @@ namespace dlo {
 
 std::optional<StatedRedrive> StatedRedrive::of(const DeadLetter &letter, const MaskRules &masks)
 {
-    constexpr qsizetype longest = 400; // bytes; anyone can write these headers
+    constexpr qsizetype longestStatedText = 400; // bytes; anyone can write these headers
     constexpr EpochMs latest = 253'402'300'799'000; // the end of the year 9999
     // A broker's client also finds the count and the ID in a wrapped message.
     const auto text = [&](const QString &header, const QString &otherwise = {}) {
         if (masks.masksHeader(header))
             return QString();
         const auto value = headerValue(letter.headers, header);
-        return value ? QString::fromUtf8(value->left(longest)) : otherwise.left(longest);
+        return value ? QString::fromUtf8(value->left(longestStatedText)) : otherwise.left(longest);
     };
     // Without headers, the transaction ID shows it: "fix-" is this program's republish and "dlq:" a broker's replay.
     const bool isByBroker = letter.transactionId.startsWith("dlq:"_L1);
