@@ -390,6 +390,25 @@
     </message>
 </context>
 <context>
+    <name>DeepLink</name>
+    <message>
+        <source>The link is too long.</source>
+        <translation>Der Link ist zu lang.</translation>
+    </message>
+    <message>
+        <source>The link is incomplete. Copy all of it, and put it in quotes on the command line.</source>
+        <translation>Der Link ist unvollständig. Kopieren Sie ihn ganz und setzen Sie ihn auf der Kommandozeile in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>The link has the unknown parameter “%1”. It may be from a newer version.</source>
+        <translation>Der Link hat den unbekannten Parameter „%1“. Er stammt vielleicht aus einer neueren Version.</translation>
+    </message>
+    <message>
+        <source>The link is for the unknown broker type “%1”.</source>
+        <translation>Der Link gilt für den unbekannten Broker-Typ „%1“.</translation>
+    </message>
+</context>
+<context>
     <name>DestinationCheck</name>
     <message>
         <source>If it does not, sending creates it.</source>
@@ -1539,6 +1558,21 @@
         <source>Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields. To see its clients, the user needs the tag “monitoring”, and the server its statistics.</source>
         <translation>Nicht geprüft: ob AMQP 1.0 verwendet wird. Die Kopie einer AMQP-1.0-Nachricht verliert Felder. Um solche Clients zu sehen, braucht der Benutzer das Tag „monitoring“ und der Server seine Statistiken.</translation>
     </message>
+    <message numerus="yes">
+        <source>Someone else has redriven %Ln message(s) to “%1” at %2.</source>
+        <translation>
+            <numerusform>Jemand anderes hat %Ln Nachricht bereits nach „%1“ zurückgeführt (%2).</numerusform>
+            <numerusform>Jemand anderes hat %Ln Nachrichten bereits nach „%1“ zurückgeführt (%2).</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Discard them here. They are sent again only if you confirm that you want duplicates.</source>
+        <translation>Verwerfen Sie sie hier. Sie werden nur dann erneut gesendet, wenn Sie die Duplikate bestätigen.</translation>
+    </message>
+    <message>
+        <source>Not fully checked: whether someone else has redriven these messages. “%1” could not be read, or only in part.</source>
+        <translation>Nicht vollständig geprüft: ob jemand anderes diese Nachrichten bereits zurückgeführt hat. „%1“ konnte nicht oder nur teilweise gelesen werden.</translation>
+    </message>
 </context>
 <context>
     <name>FixesReader</name>
@@ -1599,6 +1633,21 @@
     <message>
         <source>JSON array of payloads</source>
         <translation>JSON-Array mit Payloads</translation>
+    </message>
+</context>
+<context>
+    <name>Incident</name>
+    <message>
+        <source>The file is not an incident file.</source>
+        <translation>Die Datei ist keine Vorfallsdatei.</translation>
+    </message>
+    <message>
+        <source>The file was written by a newer version of Dead Letter Office.</source>
+        <translation>Die Datei stammt von einer neueren Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>The incident&apos;s field “%1” is invalid or from a newer version.</source>
+        <translation>Das Feld „%1“ des Vorfalls ist ungültig oder stammt aus einer neueren Version.</translation>
     </message>
 </context>
 <context>
@@ -2372,6 +2421,53 @@
     <message>
         <source>An incident file cannot be imported, because its messages may be masked. Open it in the window and apply its fix to the DLQ.</source>
         <translation>Eine Vorfallsdatei lässt sich nicht importieren, weil ihre Nachrichten maskiert sein können. Öffnen Sie sie im Fenster und wenden Sie ihre Korrektur auf die DLQ an.</translation>
+    </message>
+</context>
+<context>
+    <name>LinkTemplate</name>
+    <message>
+        <source>The URL must start with https:// or http://.</source>
+        <translation>Die URL muss mit https:// oder http:// beginnen.</translation>
+    </message>
+    <message>
+        <source>A placeholder cannot be part of the host or port.</source>
+        <translation>Ein Platzhalter darf nicht Teil von Host oder Port sein.</translation>
+    </message>
+    <message>
+        <source>The URL must not contain a username or password.</source>
+        <translation>Die URL darf weder Benutzernamen noch Passwort enthalten.</translation>
+    </message>
+    <message>
+        <source>The URL has no valid host.</source>
+        <translation>Die URL hat keinen gültigen Host.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a placeholder. Use {trace}, {header:NAME}, {/json/pointer}, {time} or {time-15m:ms}. Write a literal brace as %2.</source>
+        <translation>„%1“ ist kein Platzhalter. Verwenden Sie {trace}, {header:NAME}, , {time} oder {time-15m:ms}. Schreiben Sie eine geschweifte Klammer als %2.</translation>
+    </message>
+    <message>
+        <source>The URL must be percent-encoded: write a space as %1 and a percent sign as %2.</source>
+        <translation>Die URL muss prozentkodiert sein: Schreiben Sie ein Leerzeichen als %1 und ein Prozentzeichen als %2.</translation>
+    </message>
+    <message>
+        <source>Write a link as “Name = URL”.</source>
+        <translation>Schreiben Sie einen Link als „Name = URL“.</translation>
+    </message>
+    <message>
+        <source>The name is longer than %1 characters.</source>
+        <translation>Der Name ist länger als %1 Zeichen.</translation>
+    </message>
+    <message>
+        <source>There is already a link “%1”.</source>
+        <translation>Es gibt bereits einen Link „%1“.</translation>
+    </message>
+    <message>
+        <source>A connection can have at most %1 links.</source>
+        <translation>Eine Verbindung kann höchstens %1 Links haben.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Zeile %1: %2</translation>
     </message>
 </context>
 <context>
@@ -10235,6 +10331,52 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
+    <name>dlo::CauseBar</name>
+    <message>
+        <source>Show only these messages in the list</source>
+        <translation>Nur diese Nachrichten in der Liste anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseNoteDialog</name>
+    <message>
+        <source>Status and note</source>
+        <translation>Status und Notiz</translation>
+    </message>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
+    </message>
+    <message>
+        <source>S&amp;tatus:</source>
+        <translation>S&amp;tatus:</translation>
+    </message>
+    <message>
+        <source>&amp;Owner:</source>
+        <translation>&amp;Zuständig:</translation>
+    </message>
+    <message>
+        <source>T&amp;icket:</source>
+        <translation>T&amp;icket:</translation>
+    </message>
+    <message>
+        <source>&amp;Note:</source>
+        <translation>&amp;Notiz:</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>Opens %1</source>
+        <translation>Öffnet %1</translation>
+    </message>
+    <message>
+        <source>Only an http or https address can be opened.</source>
+        <translation>Nur eine http- oder https-Adresse lässt sich öffnen.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::CauseNotesView</name>
     <message>
         <source>Failure cause</source>
@@ -11470,6 +11612,33 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::ConsumerTable</name>
+    <message>
+        <source>Consumers</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>%1, plus unread partitions</source>
+        <translation>%1, dazu ungelesene Partitionen</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+</context>
+<context>
     <name>dlo::CredentialDialog</name>
     <message>
         <source>Sign in</source>
@@ -12410,6 +12579,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>decrypted text and codec output are not saved</source>
         <translation>entschlüsselter Text und Codec-Ausgaben werden nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Edits do not change the file. Save the fix to keep it.</source>
+        <translation>Änderungen betreffen nicht die Datei. Speichern Sie die Korrektur, um sie zu behalten.</translation>
     </message>
 </context>
 <context>
@@ -13416,6 +13589,48 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::FileController</name>
+    <message>
+        <source>Open incident or e&amp;xport…</source>
+        <translation>Vorfall oder E&amp;xport öffnen…</translation>
+    </message>
+    <message>
+        <source>Search, group and edit the messages of a file, without a broker</source>
+        <translation>Die Nachrichten einer Datei ohne Broker durchsuchen, gruppieren und bearbeiten</translation>
+    </message>
+    <message>
+        <source>Open incident or export</source>
+        <translation>Vorfall oder Export öffnen</translation>
+    </message>
+    <message>
+        <source>Incidents and messages (*.jsonl *.json *.ndjson);;All files (*)</source>
+        <translation>Vorfälle und Nachrichten (*.jsonl *.json *.ndjson);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Could not open the file.</source>
+        <translation>Die Datei konnte nicht geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>The file is truncated, so messages may be missing.</source>
+        <translation>Die Datei ist abgeschnitten, es können Nachrichten fehlen.</translation>
+    </message>
+    <message>
+        <source>The file was modified after it was saved.</source>
+        <translation>Die Datei wurde nach dem Speichern verändert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) could not be read.</source>
+        <translation>
+            <numerusform>%Ln Zeile konnte nicht gelesen werden.</numerusform>
+            <numerusform>%Ln Zeilen konnten nicht gelesen werden.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::FileField</name>
     <message>
         <source>…</source>
@@ -13669,6 +13884,25 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Nothing replaced: the expression takes too long.</source>
         <translation>Nichts ersetzt: Der Ausdruck braucht zu lange.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FirstStepNotice</name>
+    <message>
+        <source>Open that queue</source>
+        <translation>Diese Queue öffnen</translation>
+    </message>
+    <message>
+        <source>Select the queue with the most dead letters</source>
+        <translation>Die Queue mit den meisten Dead Letters auswählen</translation>
+    </message>
+    <message>
+        <source>Start with the queue that has the most dead letters.</source>
+        <translation>Beginnen Sie mit der Queue, die die meisten Dead Letters hat.</translation>
+    </message>
+    <message>
+        <source>Pick a failure cause, fix one of its messages, then apply the fix to the rest.</source>
+        <translation>Wählen Sie eine Fehlerursache, korrigieren Sie eine ihrer Nachrichten und wenden Sie die Korrektur dann auf die übrigen an.</translation>
     </message>
 </context>
 <context>
@@ -14572,6 +14806,90 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     </message>
 </context>
 <context>
+    <name>dlo::IncidentController</name>
+    <message>
+        <source>Save i&amp;ncident file…</source>
+        <translation>Vorfallsdatei &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Save masked messages with their notes, fixes and runs for a colleague</source>
+        <translation>Maskierte Nachrichten mit ihren Notizen, Korrekturen und Läufen für das Team speichern</translation>
+    </message>
+    <message>
+        <source>Notes, fixes and runs…</source>
+        <translation>Notizen, Korrekturen und Läufe…</translation>
+    </message>
+    <message>
+        <source>The message list is empty.</source>
+        <translation>Die Nachrichtenliste ist leer.</translation>
+    </message>
+    <message>
+        <source>Fix by %1</source>
+        <translation>Korrektur von %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::IncidentDialog</name>
+    <message>
+        <source>Incident</source>
+        <translation>Vorfall</translation>
+    </message>
+    <message>
+        <source>Incident on %1</source>
+        <translation>Vorfall auf %1</translation>
+    </message>
+    <message>
+        <source>Saved by %1 at %2</source>
+        <translation>Gespeichert von %1, %2</translation>
+    </message>
+    <message>
+        <source>personal data is masked</source>
+        <translation>personenbezogene Daten sind maskiert</translation>
+    </message>
+    <message>
+        <source>not masked</source>
+        <translation>nicht maskiert</translation>
+    </message>
+    <message>
+        <source>runs may be missing</source>
+        <translation>Läufe können fehlen</translation>
+    </message>
+    <message>
+        <source>Notes, fixes and runs</source>
+        <translation>Notizen, Korrekturen und Läufe</translation>
+    </message>
+    <message>
+        <source>Continuing adds these notes and fixes to yours and opens the DLQ. Nothing is sent without a review.</source>
+        <translation>Beim Fortfahren werden diese Notizen und Korrekturen zu Ihren hinzugefügt und die DLQ wird geöffnet. Ohne Prüfung wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Continue on the &amp;broker</source>
+        <translation>Auf dem &amp;Broker fortfahren</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) in %1</source>
+        <translation>
+            <numerusform>%Ln Nachricht in %1</numerusform>
+            <numerusform>%Ln Nachrichten in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fix “%1”: %2</source>
+        <translation>Korrektur „%1“: %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 by %3: %4 done, %5 not done, %6 unfinished, at least %7 failed again</source>
+        <translation>%1, %2 von %3: %4 erledigt, %5 nicht erledigt, %6 offen, mindestens %7 erneut fehlgeschlagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more failure cause(s) without notes, fixes or runs</source>
+        <translation>
+            <numerusform>%Ln weitere Fehlerursache ohne Notizen, Korrekturen oder Läufe</numerusform>
+            <numerusform>%Ln weitere Fehlerursachen ohne Notizen, Korrekturen oder Läufe</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::JournalNotice</name>
     <message>
         <source>Try to open the journal again</source>
@@ -15111,6 +15429,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Message: %1</source>
         <translation>Nachricht: %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LetterCellDelegate</name>
+    <message>
+        <source>MMM d HH:mm</source>
+        <comment>a QDateTime format: day, month and time</comment>
+        <translation>dd.MM. HH:mm</translation>
     </message>
 </context>
 <context>
@@ -15696,6 +16022,131 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Check whether the broker is fully available now</source>
         <translation>Prüfen, ob der Broker jetzt vollständig verfügbar ist</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LinkBar</name>
+    <message>
+        <source>Links for this message</source>
+        <translation>Links zu dieser Nachricht</translation>
+    </message>
+    <message>
+        <source>Opens %1 in the browser</source>
+        <translation>Öffnet %1 im Browser</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LinkController</name>
+    <message>
+        <source>“%1” (%2 at %3)</source>
+        <translation>„%1“ (%2 unter %3)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;link</source>
+        <translation>&amp;Link kopieren</translation>
+    </message>
+    <message>
+        <source>Copy a link to the selected message, or else to this list and its filter</source>
+        <translation>Einen Link zur ausgewählten Nachricht kopieren, sonst zu dieser Liste und ihrem Filter</translation>
+    </message>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>This file names no broker.</source>
+        <translation>Diese Datei nennt keinen Broker.</translation>
+    </message>
+    <message>
+        <source>Link to the list copied.</source>
+        <translation>Link zur Liste kopiert.</translation>
+    </message>
+    <message>
+        <source>Link to the message copied.</source>
+        <translation>Link zur Nachricht kopiert.</translation>
+    </message>
+    <message>
+        <source>Link to the list copied without the filter, which may contain masked or decrypted data.</source>
+        <translation>Link zur Liste ohne den Filter kopiert, weil dieser maskierte oder entschlüsselte Daten enthalten kann.</translation>
+    </message>
+    <message>
+        <source>Link to the filtered list copied.</source>
+        <translation>Link zur gefilterten Liste kopiert.</translation>
+    </message>
+    <message>
+        <source>You have no connection to %1.</source>
+        <translation>Sie haben keine Verbindung zu %1.</translation>
+    </message>
+    <message>
+        <source>If you trust that address, add a connection to it and try again.</source>
+        <translation>Wenn Sie dieser Adresse vertrauen, legen Sie eine Verbindung dorthin an und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Choose a connection</source>
+        <translation>Verbindung wählen</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Which of your connections leads to %1?</source>
+        <translation>Welche Ihrer Verbindungen führt zu %1?</translation>
+    </message>
+    <message>
+        <source>%1 has no open messages with the linked failure cause.</source>
+        <translation>%1 hat keine offenen Nachrichten mit der verlinkten Fehlerursache.</translation>
+    </message>
+    <message>
+        <source>They may have been redriven or deleted.</source>
+        <translation>Sie wurden vielleicht erneut zugestellt oder gelöscht.</translation>
+    </message>
+    <message>
+        <source>The linked message was not found in %1.</source>
+        <translation>Die verlinkte Nachricht wurde in %1 nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>It may have been redriven or deleted.</source>
+        <translation>Sie wurde vielleicht erneut zugestellt oder gelöscht.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::LinkTemplatesForm</name>
+    <message>
+        <source>Link templates</source>
+        <translation>Linkvorlagen</translation>
+    </message>
+    <message>
+        <source>The trace ID</source>
+        <translation>Die Trace-ID</translation>
+    </message>
+    <message>
+        <source>A header</source>
+        <translation>Ein Header</translation>
+    </message>
+    <message>
+        <source>A payload field</source>
+        <translation>Ein Feld der Payload</translation>
+    </message>
+    <message>
+        <source>The failure time, in ISO 8601</source>
+        <translation>Der Fehlerzeitpunkt in ISO 8601</translation>
+    </message>
+    <message>
+        <source>15 minutes before it, in epoch milliseconds</source>
+        <translation>15 Minuten davor, in Epoch-Millisekunden</translation>
+    </message>
+    <message>
+        <source>Links lead from a message to your log or tracing tool. Write one “Name = URL” per line.</source>
+        <translation>Links führen von einer Nachricht zu Ihrem Log- oder Tracing-Werkzeug. Schreiben Sie ein „Name = URL“ pro Zeile.</translation>
+    </message>
+    <message>
+        <source>Link temp&amp;lates:</source>
+        <translation>&amp;Linkvorlagen:</translation>
+    </message>
+    <message>
+        <source>Links: %1</source>
+        <translation>Links: %1</translation>
     </message>
 </context>
 <context>
@@ -16479,6 +16930,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Messages moved by a server-side redrive cannot be tracked. Watch the DLQ depth.</source>
         <translation>Nachrichten eines serverseitigen Redrives lassen sich nicht verfolgen. Beobachten Sie die DLQ-Tiefe.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::NumberTile</name>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
     </message>
 </context>
 <context>
@@ -19700,6 +20158,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::TrendChart</name>
+    <message>
+        <source>DLQ depth</source>
+        <translation>DLQ-Tiefe</translation>
+    </message>
+    <message>
+        <source>At most %L1 since %2</source>
+        <translation>Höchstens %L1 seit %2</translation>
+    </message>
+</context>
+<context>
     <name>dlo::UnfinishedBatchPane</name>
     <message>
         <source>Progress</source>
@@ -19918,6 +20387,27 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Connection name</source>
         <translation>Verbindungsname</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::UntimedOffer</name>
+    <message numerus="yes">
+        <source>No matches in this time range: %Ln message(s) have no failure time.</source>
+        <translation>
+            <numerusform>Keine Treffer in diesem Zeitraum: %Ln Nachricht hat keinen Fehlerzeitpunkt.</numerusform>
+            <numerusform>Keine Treffer in diesem Zeitraum: %Ln Nachrichten haben keinen Fehlerzeitpunkt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The DLQ grew by %L1 in this range. Unless others arrived later, they are at the end of the queue.</source>
+        <translation>Die DLQ ist in diesem Zeitraum um %L1 gewachsen. Falls später keine weiteren ankamen, stehen sie am Ende der Queue.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show the last %Ln in queue order</source>
+        <translation>
+            <numerusform>Die letzte %Ln der Queue anzeigen</numerusform>
+            <numerusform>Die letzten %Ln der Queue anzeigen</numerusform>
+        </translation>
     </message>
 </context>
 <context>

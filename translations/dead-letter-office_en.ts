@@ -332,6 +332,13 @@
             <numerusform>The queue&apos;s messages do not confirm the Base64 padding or alphabet of %Ln edited messages.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Someone else has redriven %Ln message(s) to “%1” at %2.</source>
+        <translation>
+            <numerusform>Someone else has redriven %Ln message to “%1” at %2.</numerusform>
+            <numerusform>Someone else has redriven %Ln messages to “%1” at %2.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -1302,6 +1309,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::FileController</name>
+    <message numerus="yes">
+        <source>%Ln line(s) could not be read.</source>
+        <translation>
+            <numerusform>%Ln line could not be read.</numerusform>
+            <numerusform>%Ln lines could not be read.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::FindBar</name>
     <message numerus="yes">
         <source>%Ln match(es) replaced.</source>
@@ -1460,6 +1477,23 @@
         <translation>
             <numerusform>%Ln message can be imported.</numerusform>
             <numerusform>%Ln messages can be imported.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::IncidentDialog</name>
+    <message numerus="yes">
+        <source>%Ln message(s) in %1</source>
+        <translation>
+            <numerusform>%Ln message in %1</numerusform>
+            <numerusform>%Ln messages in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more failure cause(s) without notes, fixes or runs</source>
+        <translation>
+            <numerusform>%Ln more failure cause without notes, fixes or runs</numerusform>
+            <numerusform>%Ln more failure causes without notes, fixes or runs</numerusform>
         </translation>
     </message>
 </context>
@@ -1926,6 +1960,23 @@
         <translation>
             <numerusform>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute, enter its name.</numerusform>
             <numerusform>%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minutes, enter its name.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::UntimedOffer</name>
+    <message numerus="yes">
+        <source>No matches in this time range: %Ln message(s) have no failure time.</source>
+        <translation>
+            <numerusform>No matches in this time range: %Ln message has no failure time.</numerusform>
+            <numerusform>No matches in this time range: %Ln messages have no failure time.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Show the last %Ln in queue order</source>
+        <translation>
+            <numerusform>Show the last %Ln in queue order</numerusform>
+            <numerusform>Show the last %Ln in queue order</numerusform>
         </translation>
     </message>
 </context>

@@ -4,11 +4,13 @@
 #include "masking/maskedmessage.h"
 
 #include "change/exactstring.h"
+#include "json/jsonwrite.h"
 #include "masking/maskmarker.h"
 #include "payload/decode/decoderstack.h"
 #include "payload/decode/recordenvelope.h"
 
 #include <QRegularExpression>
+#include <QUrl>
 
 #include <algorithm>
 
@@ -60,6 +62,23 @@ QString scalarText(const JsonIndex &document, JsonIndex::Token token)
     return document.kind(token) == JsonTokenKind::Number ? QString::fromLatin1(document.token(token)) : QString();
 }
 
+//! An error or header may quote \a text inside a URL, or as JSON that is limited to ASCII.
+void addEncodedForms(const QString &text, QSet<QString> &values)
+{
+    if (text.size() < shortestDistinctValue
+        || std::ranges::all_of(text, [](QChar c) { return c.unicode() < 0x80 && c.isLetterOrNumber(); }))
+        return;
+    for (const QByteArray &kept : {QByteArray(), "@:/,+"_ba}) {
+        QString encoded = QString::fromLatin1(QUrl::toPercentEncoding(text, kept));
+        values.insert(encoded);
+        values.insert(encoded.replace("%20"_L1, "+"_L1));
+    }
+    QString ascii;
+    for (const QChar &c : text)
+        ascii += c.unicode() < 0x80 ? QString(c) : QString::fromLatin1(jsonwrite::unicodeEscapes({&c, 1}));
+    values.insert(ascii);
+}
+
 void collectValues(const JsonIndex &document, JsonIndex::Token value, QSet<QString> &values)
 {
     for (auto token = value; token <= document.last(value); ++token) {
@@ -67,6 +86,7 @@ void collectValues(const JsonIndex &document, JsonIndex::Token value, QSet<QStri
         if (text.isEmpty())
             continue;
         values.insert(text);
+        addEncodedForms(text, values);
         if (const auto spelled = document.token(token); spelled.contains('\\')) // an error may quote the raw JSON
             values.insert(QString::fromUtf8(spelled.sliced(1, spelled.size() - 2)));
     }
@@ -237,6 +257,13 @@ MaskedMessage maskMessage(const MaskRules &rules, const DeadLetter &letter)
     const auto quoted = isReadable ? wordsInBoth(letter.error, stack.bytes()) : std::nullopt;
     masked.error = quoted ? redact(letter.error, values + *quoted) : QString(maskmarker::text);
     return masked;
+}
+
+QString maskInId(const QString &id, const MaskedPayload &payload)
+{
+    QSet<QString> distinct = payload.values;
+    distinct.removeIf([](const QString &value) { return value.size() < shortestDistinctValue; });
+    return redact(id, distinct);
 }
 
 DeadLetter maskedCopy(const MaskRules &rules, DeadLetter letter)

@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "letters/groups/maskedgroups.h"
 #include "letters/groups/searchline.h"
 
 #include <QRegularExpression>
@@ -112,7 +113,9 @@ QString DeepLink::filterLine() const
 {
     if (cause.isEmpty())
         return filter;
-    const QString clause = searchline::ofCause(cause);
+    const QString masked = maskedCausePattern(cause);
+    const QString clause
+        = masked.isEmpty() ? searchline::ofCause(cause) : u"signature:~"_s + searchline::quoted(masked);
     return filter.isEmpty() ? clause : u"(%1) %2"_s.arg(filter, clause);
 }
 

@@ -48,6 +48,10 @@ DeadLetter maskedForIncident(DeadLetter letter, const MaskRules &rules)
                 copy->clear();
         }
     }
+    letter.messageId = maskInId(letter.messageId, masked.payload);
+    letter.transactionId = maskInId(letter.transactionId, masked.payload);
+    if (auto &partition = letter.address.partition)
+        partition = maskInId(*partition, masked.payload);
     letter.headers = std::move(masked.headers);
     letter.error = masked.error;
     return letter;
@@ -83,10 +87,10 @@ public:
             names.cause = errorSignature(masked);
             names.sourceCause = maskedCause(entry.error(), masked);
         }
-        const auto [found, isNew] = m_causes.try_emplace({names.queue, names.cause, own}, names);
-        ++found->second.messages;
-        if (isNew)
-            describe(found->second, own);
+        IncidentCause &cause = m_causes.try_emplace({names.queue, names.cause, names.sourceCause}, names).first->second;
+        ++cause.messages;
+        if (m_described.insert({names.queue, names.cause, own}).second) // masking may join several causes
+            describe(cause, own);
     }
 
     [[nodiscard]] std::vector<IncidentCause> causes() const
@@ -104,7 +108,7 @@ public:
 private:
     void describe(IncidentCause &cause, const QString &own)
     {
-        cause.note = m_sources.notes.value(causeNoteKey(own));
+        cause.note = mergeNotes(cause.note, m_sources.notes.value(causeNoteKey(own)));
         for (const IncidentCause &earlier : m_sources.base.causes) {
             if (earlier.queue != cause.queue || earlier.cause != own)
                 continue;
@@ -135,6 +139,7 @@ private:
     const LettersExport &m_what;
     const IncidentSources &m_sources;
     std::map<std::tuple<QString, QString, QString>, IncidentCause> m_causes;
+    std::set<std::tuple<QString, QString, QString>> m_described;
     std::set<QByteArray> m_leftOut;
 };
 

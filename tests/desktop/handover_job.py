@@ -20,6 +20,9 @@ class HandOverJob(MainJob):
         """The first person follows her links after the second has redriven the messages."""
         raise NotImplementedError
 
+    def check_link_to_redriven(self, message_link):
+        """For a broker that keeps redriven messages."""
+
     def hand_over(self):
         self.seeded = self.dead_letters()
         self.await_statistics()
@@ -47,7 +50,7 @@ class HandOverJob(MainJob):
         self.addCleanup(self._finish, second)
         self.fix_without_a_broker(incident, reply)
         self.check_copies()
-        self.redrive_from(cause_link, reply)
+        self.redrive_from(cause_link, message_link, reply)
 
         self.app = first
         self.check_late_colleague(cause_link, message_link)
@@ -74,19 +77,23 @@ class HandOverJob(MainJob):
         app.find("Data masked")
 
     def copied(self, keys, parameter):
-        """Reads the clipboard by pasting it into the command palette."""
+        """Reads the clipboard by pasting it into a form."""
         app = self.app
         app.key(keys)
-        app.key("ctrl+shift+p")
-        field = app.find("Search commands", "text")
+        self.focus(self.causes)
+        app.key("F2")
+        form = app.dialog("Status and note")
+        field = app.find(re.compile("^Ticket"), "text", form)
+        self.focus(field)
 
         def pasted():
             app.key("ctrl+a", "ctrl+v")
-            return app.wait(field.text, "a link") if parameter in field.text() else None
+            text = field.text()
+            return text if parameter in text else None
 
         link = app.wait(pasted, f"a link with {parameter}")
         app.key("Escape")
-        app.wait_until_closed(field)
+        app.wait_until_closed(form)
         return link
 
     def save_as(self, file, summary):
@@ -112,12 +119,11 @@ class HandOverJob(MainJob):
         app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
         app.click(f"Save fix for {count} messages…", "push button")
         self.save_as(reply, "Notes: 1 · Fixes: 1")
-        app.key("ctrl+alt+z")
         app.wait(lambda: '"version": 7' in editor.text(), "the reverted payload")
         app.quit()
         self.assertFalse((app.config / "connections.json").exists())
 
-    def redrive_from(self, cause_link, reply):
+    def redrive_from(self, cause_link, message_link, reply):
         app = self.app
         app.start()
         self.connect(RARE_POLLS)
@@ -142,6 +148,7 @@ class HandOverJob(MainJob):
         self.confirm(review, title)
         self.card(f"{len(similar)} republished")
         self.expect_sent(similar)
+        self.check_link_to_redriven(message_link)
         app.quit()
 
     def open_from_outside(self, target):

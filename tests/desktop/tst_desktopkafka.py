@@ -76,6 +76,10 @@ class KafkaTest(EncryptedJob, HandOverJob):
         self.seed()
         self.hand_over()
 
+    def check_link_to_redriven(self, message_link):
+        self.open_from_outside(message_link)
+        self.app.find_text(f"{len(self.seeded)} of {len(self.seeded)} · 1 selected")
+
     def check_late_colleague(self, cause_link, message_link):
         """Her own ledger still has the records as open."""
         app = self.app

@@ -318,14 +318,23 @@ QList<DepthKey> DepthPane::shownKeys() const
 
 qint64 DepthPane::arrivals(const DepthSpan &span) const
 {
-    qint64 sum = 0;
+    // While a broker's count lags behind a redrive, the removed messages look like arrivals. The curve does not rise
+    // then.
+    qint64 arrived = 0;
+    qint64 risen = 0;
     for (const auto &series : m_loader->loaded().series) {
         for (const auto &run : series.curve.runs) {
-            for (const DepthPoint &point : run)
-                sum += point.until >= span.from && point.at <= span.to ? point.arrived : 0;
+            const DepthPoint *before = nullptr;
+            for (const DepthPoint &point : run) {
+                if (point.until >= span.from && point.at <= span.to) {
+                    arrived += point.arrived;
+                    risen += before ? point.most - std::min(before->last, point.least) : point.arrived;
+                }
+                before = &point;
+            }
         }
     }
-    return sum;
+    return std::min(arrived, risen);
 }
 
 void DepthPane::showSpan(const DepthSpan &span)

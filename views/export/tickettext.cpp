@@ -161,8 +161,13 @@ QString ticketText(const Ticket &ticket)
         "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
         TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
         ticketBlock(maskedCause(ticket.sample.error, masked.error))};
-    if (!ticket.note.isEmpty())
-        blocks.append(markdown::escaped(causetexts::line(ticket.note)));
+    CauseNote note = ticket.note;
+    if (const auto url = note.ticketUrl()) { // escaping would break it
+        blocks.append(u'<' + url->toString(QUrl::FullyEncoded) + u'>');
+        note.ticket.clear();
+    }
+    if (!note.isEmpty())
+        blocks.append(markdown::escaped(causetexts::line(note)));
     if (!ticket.link.kind.isEmpty())
         blocks.append(TicketTr::tr("Open in Dead Letter Office: %1")
                           .arg(u'<' + linkToCause(ticket.link, ticket.sample, ticket.rules).toString() + u'>'));

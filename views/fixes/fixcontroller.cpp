@@ -102,6 +102,8 @@ void FixController::buildActions()
 void FixController::sessionChanged()
 {
     m_editInRun.reset();
+    m_latestEdit.reset();
+    m_editOfFix.reset();
     forgetOffers();
     if (!m_session)
         return;
@@ -136,6 +138,10 @@ void FixController::onListChanged()
 
 void FixController::onEditChanged()
 {
+    if (const auto edit = m_pane->edit())
+        m_latestEdit = marked(*edit);
+    else if (m_latestEdit && hasChangedSince(*m_latestEdit, *m_pane))
+        m_latestEdit.reset();
     if (m_editInRun && hasChangedSince(*m_editInRun, *m_pane))
         m_editInRun.reset(); // the draft is now more than the run sends
     search();
@@ -222,12 +228,19 @@ void FixController::search()
 QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
 {
     const auto shown = m_pane ? m_pane->edit() : std::nullopt;
-    const auto edit = shown ? marked(*shown) : m_sent;
+    const auto edit = shown ? marked(*shown) : m_latestEdit ? m_latestEdit : m_sent;
+    m_editOfFix = edit;
     if (!edit)
         co_return std::nullopt;
     auto deriving = QtConcurrent::run(fixOfEdit, *edit);
     const auto fix = co_await deriving;
     co_return fix ? std::optional(*fix) : std::nullopt;
+}
+
+void FixController::discardEditOfFix()
+{
+    if (m_session && m_pane && m_editOfFix && !m_editOfFix->headersEdited && isSameEdit(m_editOfFix, m_latestEdit))
+        m_pane->deleteDraft(m_session->profile().id, m_editOfFix->letter.key());
 }
 
 QString FixController::whyNot() const

@@ -35,8 +35,9 @@ public:
     [[nodiscard]] QAction *applyAction() const { return m_apply; }
     [[nodiscard]] QAction *savedFixesAction() const { return m_manage; }
     [[nodiscard]] SavedFixes &saved() { return m_saved; }
-    //! The fix that the edit in the pane gives, or else the edit that was sent last. It has no name.
+    //! The fix that the latest edit gives, whether or not it was sent. It has no name.
     QCoro::Task<std::optional<SavedFix>> currentFix();
+    void discardEditOfFix(); //!< that currentFix() came from, unless it has changed since
 
 Q_SIGNALS:
     void chosenForFile(const dlo::SavedFix &fix); //!< in an opened file, instead of a review
@@ -70,6 +71,8 @@ private:
     std::optional<QString> m_queue; //!< of the list
 
     std::optional<MessageEdit> m_sent;
+    std::optional<MessageEdit> m_latestEdit; //!< also once another message is shown
+    std::optional<MessageEdit> m_editOfFix;
     std::optional<MessageEdit> m_dismissedEdit;
     std::optional<MessageEdit> m_editInRun; //!< its draft is done with once the run has sent the message
     QSet<QString> m_dismissedNames; //!< of saved fixes

@@ -6,8 +6,11 @@
 #include "brokers/failures/errorsignature.h"
 #include "change/fixsummary.h"
 #include "change/values/conversion.h"
+#include "letters/groups/maskedgroups.h"
 #include "letters/groups/similarletters.h"
 #include "plan/changescope.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -67,16 +70,32 @@ std::optional<FixOffer> offerOfEdit(FixOffer::Source source, const MessageEdit &
     return offer;
 }
 
+//! Empty unless \a shown has \a cause. One from a masked incident file stands for every value that was masked in it.
+LetterList messagesOfCause(const QString &cause, const LetterEntry &shown, const EntryList &all)
+{
+    if (hasErrorSignature(shown.error(), cause))
+        return withShownFirst(shown, similarLetters(all, shown.letter()));
+    const QRegularExpression masked(maskedCausePattern(cause));
+    const auto matches = [&](const LetterEntry &entry) {
+        return entry.queue() == shown.queue() && entry.handling().isOpen()
+            && masked.match(entry.signatures().current).hasMatch();
+    };
+    if (masked.pattern().isEmpty() || !matches(shown))
+        return {};
+    std::vector<LetterEntry> entries{shown};
+    std::ranges::copy_if(all, std::back_inserter(entries), [&](const LetterEntry &entry) {
+        return entry.group() == shown.group() && matches(entry) && entry.key() != shown.key();
+    });
+    return entries;
+}
+
 //! The newest saved fix for the failure cause of \a shown that matches any of its messages.
 std::optional<FixOffer> offerOfSaved(const std::vector<SavedFix> &saved, const LetterEntry &shown, const EntryList &all,
                                      const RepublishRules &rules, const std::atomic_bool &cancelled)
 {
-    LetterList candidates;
     for (auto fix = saved.crbegin(); fix != saved.crend(); ++fix) {
-        if (fix->queue != shown.queue() || !hasErrorSignature(shown.error(), fix->cause))
-            continue;
-        if (candidates.empty())
-            candidates = withShownFirst(shown, similarLetters(all, shown.letter()));
+        const LetterList candidates
+            = fix->queue == shown.queue() ? messagesOfCause(fix->cause, shown, all) : LetterList();
         if (const auto matching = countFixMatches(fix->change, candidates, rules, cancelled); matching > 0)
             return FixOffer{.source = FixOffer::Source::Saved,
                             .fix = *fix,

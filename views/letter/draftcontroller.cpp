@@ -6,6 +6,7 @@
 #include "core/displaytime.h"
 #include "core/workerresult.h"
 #include "drafts/draftstore.h"
+#include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/text/visibletext.h"
 #include "views/letter/draftrecords.h"
@@ -262,7 +263,8 @@ QString DraftController::warning() const
     QString why;
     switch (session->policy().draftRule(*m_current.listed(), m_payload.protection())) {
     case DraftRule::Temporary:
-        return tr("Practice drafts are discarded on exit.");
+        return isFileConnection(session->profile()) ? tr("Edits do not change the file. Save the fix to keep it.")
+                                                    : tr("Practice drafts are discarded on exit.");
     case DraftRule::Encrypted:
         why = tr("the payload is encrypted on the broker");
         break;

@@ -65,7 +65,7 @@ constexpr std::array<std::pair<Model::Column, int>, 7> fittedWidths{{
     {Model::ExpiresAt, 0},
     {Model::TransactionId, 15},
     {Model::MessageId, 15},
-    {Model::Key, 12},
+    {Model::Key, 20},
     {Model::Queue, 18},
 }};
 

@@ -336,8 +336,15 @@ void MessageReview::addChoices()
     m_sentBefore = new SentBeforeForm(m_session->journal(), m_dialog);
     m_sentBefore->setLetters(m_session->broker(), {row()});
     connect(&m_dialog->preflight(), &PreflightPanel::changed, this, [this] {
-        if (const PreflightReport *report = m_dialog->preflight().report())
-            m_sentBefore->setRefused(report->findings.countOf(finding::alreadyRedriven));
+        const PreflightReport *report = m_dialog->preflight().report();
+        if (report && report->findings.contains(finding::alreadyRedriven) && !std::exchange(m_hasForeignCopy, true)) {
+            m_sentBefore->setRefused(1);
+            QMetaObject::invokeMethod(this, &MessageReview::recheck, Qt::QueuedConnection);
+        }
+    });
+    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, [this] {
+        if (m_hasForeignCopy)
+            recheck();
     });
     m_dialog->fields().addWidget(m_sentBefore);
     m_envelope = checkBox("sendEnvelope"_L1, tr("Send the encrypted &envelope as is"), m_dialog);
@@ -396,7 +403,7 @@ void MessageReview::recheck()
     auto plan = RedrivePlan::of(request());
     plan.account = m_session->info().account;
     // A refused message can be sent again from its result, and the effects shown here must hold for that too.
-    plan.knowsSentBefore = m_plan.action != RedriveAction::Remove;
+    plan.knowsSentBefore = m_hasForeignCopy ? m_sentBefore->isWanted() : m_plan.action != RedriveAction::Remove;
     m_dialog->preflight().check(std::move(plan));
 }
 

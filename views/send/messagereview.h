@@ -90,6 +90,7 @@ private:
     PlainLabel *m_id = nullptr;
     QWidget *m_content = nullptr; //!< the diff of the edit, or the line that says that there is none
     DiffView *m_resetDiff = nullptr; //!< replaces it while a retry count in the payload is reset
+    bool m_hasForeignCopy = false; //!< someone else has redriven it
     bool m_hasFidelity = false;
 };
 

@@ -125,12 +125,7 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
     sources.base.link = linkToList(*m_session);
     sources.base.author = platform::userName();
     std::ranges::copy(m_work.value(id).fixes, std::back_inserter(sources.fixes));
-    connect(dialog, &ExportDialog::incidentWritten, this, [this, id, notes = sources.notes] {
-        if (const auto work = m_work.find(id); work != m_work.end()) {
-            work->hasUnsavedFix = false;
-            work->savedNotes = notes;
-        }
-    });
+    const QPointer self(this);
     auto editing = m_parts.fixes.currentFix();
     if (!file) {
         const auto runs = co_await readCauseActions(&m_workspace.journal(), m_session->broker(),
@@ -138,14 +133,30 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
         sources.base.hasAllRuns = runs && runs->isComplete;
         sources.runs = runs ? runs->actions : std::vector<CauseAction>();
     }
-    if (const auto fix = co_await editing)
-        sources.fixes.push_back(*fix);
+    const auto edited = co_await editing;
+    if (!self || !dialog)
+        co_return;
+    if (edited)
+        sources.fixes.push_back(*edited);
+    connect(dialog, &ExportDialog::incidentWritten, this,
+            [this, id, notes = sources.notes, edited](const Incident &written) {
+                const auto work = m_work.find(id);
+                if (work == m_work.end())
+                    return;
+                work->hasUnsavedFix = false;
+                work->savedNotes = notes;
+                if (edited && std::ranges::any_of(written.causes, [&edited](const IncidentCause &cause) {
+                        return std::ranges::contains(cause.fixes, edited->change, &IncidentFix::change);
+                    })) {
+                    work->fixes.push_back(*edited);
+                    m_parts.fixes.discardEditOfFix();
+                }
+            });
     for (SavedFix &fix : sources.fixes) {
         if (fix.name.isEmpty())
             fix.name = tr("Fix by %1").arg(sources.base.author);
     }
-    if (dialog)
-        dialog->setIncidentSources(std::move(sources));
+    dialog->setIncidentSources(std::move(sources));
 }
 
 void IncidentController::showIncident()

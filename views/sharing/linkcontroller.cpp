@@ -235,10 +235,15 @@ void LinkController::proceed()
         m_letters.focusList();
     } else if (!link.message.isEmpty()) {
         findMessage(*session);
-    } else if (link.filterLine().isEmpty() || list.rowCount() > 0 || loader.state() == LetterLoader::State::Complete) {
-        if (!link.cause.isEmpty())
-            m_letters.selectFirst();
+    } else if (link.cause.isEmpty()) {
         m_pending.reset();
+    } else if (list.rowCount() > 0) {
+        m_pending.reset();
+        m_letters.selectFirst();
+    } else if (loader.hasWholeRange()) {
+        giveUp({tr("%1 has no open messages with the linked failure cause.").arg(visible(link.queue)),
+                tr("They may have been redriven or deleted.")});
+        m_letters.clearFilter();
     }
 }
 
@@ -265,6 +270,7 @@ bool LinkController::selectList(Session &session)
     if (!m_pending)
         return false;
     m_pending->list = session.loader().query();
+    m_letters.table()->clearSelection();
     m_letters.clearFilter();
     m_letters.setFilterText(link.filterLine());
     Q_EMIT listRequested();
@@ -289,11 +295,21 @@ void LinkController::findMessage(Session &session)
             m_soon.start();
         else if (state == LetterLoader::State::Complete && now.startedAt() < m_pending->openedAt)
             now.refresh(); // the message may be newer than the list
+        else if (state == LetterLoader::State::Complete && owner->policy().listsHandled()
+                 && now.query().range.isDefault())
+            includeHandled(now);
         else if (state == LetterLoader::State::Complete)
             giveUp({tr("The linked message was not found in %1.").arg(visible(m_pending->link.queue)),
                     tr("It may have been redriven or deleted.")});
     };
     m_search.start(*QThreadPool::globalInstance(), this, search, take);
+}
+
+void LinkController::includeHandled(LetterLoader &loader)
+{
+    loader.setRange({.states = StateFilter::All});
+    if (m_pending)
+        m_pending->list = loader.query();
 }
 
 void LinkController::giveUp(const sentences::Message &message)

@@ -58,6 +58,7 @@ private:
     void proceed();
     [[nodiscard]] bool selectList(Session &session);
     void findMessage(Session &session);
+    void includeHandled(LetterLoader &loader);
     void giveUp(const sentences::Message &message);
 
     Workspace &m_workspace;

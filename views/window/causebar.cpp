@@ -66,7 +66,7 @@ void CauseBar::paintEvent(QPaintEvent * /*event*/)
 
     const QRect content = rect().adjusted(style::smallGap, style::smallGap, -style::smallGap, -style::smallGap);
     const int room = content.width() - fontMetrics().horizontalAdvance(m_count) - style::gap;
-    painter.setPen(palette().color(QPalette::WindowText));
+    painter.setPen(palette().color(QPalette::Active, QPalette::WindowText)); // a masked cause is disabled
     painter.drawText(content, Qt::AlignTop | Qt::AlignRight | Qt::AlignAbsolute, m_count);
     causetext::paintLine(painter, content.topLeft(), causetext::wrap(m_cause, font(), room, 1).constFirst(),
                          colours::muted(palette()));

@@ -314,6 +314,7 @@ void MainWindow::addSharing()
             [this](const QString &sentence) { statusBar()->showMessage(sentence, 10'000); });
     connect(m_files, &FileController::progressed, this,
             [this](const QString &sentence) { statusBar()->showMessage(sentence); });
+    connect(m_files, &FileController::opened, m_notice, &WindowNotice::forgetError);
     connect(m_files, &FileController::opened, m_incidents, &IncidentController::showNotesOf);
     connect(m_files, &FileController::opened, m_tree, [this](const Session *session) {
         if (session && session->queues().size() == 1)

@@ -136,14 +136,16 @@ QCoro::Task<Result<KafkaRedriveSearch::Stretch>> KafkaRedriveSearch::stretchSinc
     co_return stretch;
 }
 
-//! In slices that grow, because each costs a few round trips.
+//! A slice is read from its start, so the first is small: time must not run out before the newest copies. The slices
+//! grow, because each costs a few round trips.
 QCoro::Task<bool> KafkaRedriveSearch::readBackwards(QString topic, std::vector<OffsetRange> ranges,
                                                     std::shared_ptr<CopyLog> log)
 {
+    constexpr qint64 firstSlice = 500;
     constexpr qsizetype stepRecords = 2000;
     constexpr qsizetype stepBytes = 4 << 20;
     QElapsedTimer sinceStep; // starts once the connections are made
-    for (qint64 most = quickToRead;; most = std::min(most * 4, mostRecords)) {
+    for (qint64 most = firstSlice + m_messages;; most = std::min(most * 4, mostRecords)) {
         std::vector<OffsetRange> slice;
         for (const OffsetRange &range : ranges) {
             if (const OffsetRange unread = log->newestUnread(range, most); unread.begin < unread.end)

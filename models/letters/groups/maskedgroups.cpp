@@ -6,8 +6,13 @@
 #include "brokers/failures/errorsignature.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/payloadvalue.h"
+#include "letters/groups/searchline.h"
 #include "masking/maskedmessage.h"
 #include "masking/maskmarker.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -29,6 +34,13 @@ QString maskedCause(const QString &error, const QString &maskedError)
 {
     const QString cause = errorSignature(error);
     return repeatsMaskedWord(cause, error, maskedError) ? errorSignature(maskedError) : cause;
+}
+
+QString maskedCausePattern(const QString &cause)
+{
+    QStringList parts = cause.split(maskmarker::text);
+    std::ranges::transform(parts, parts.begin(), searchline::literally);
+    return parts.size() > 1 ? QString(u"(?-i)\\A"_s + parts.join(u".+"_s) + u"\\z"_s) : QString();
 }
 
 void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,

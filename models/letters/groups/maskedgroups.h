@@ -15,4 +15,7 @@ namespace dlo {
 void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,
                 const std::atomic_bool &cancelled);
 
+//! A regular expression for the causes that maskedCause() turns into \a cause. Empty if nothing is masked in it.
+[[nodiscard]] QString maskedCausePattern(const QString &cause);
+
 } // namespace dlo

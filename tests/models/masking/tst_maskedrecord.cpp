@@ -14,6 +14,7 @@ class MaskedRecordTest : public QObject
 
 private Q_SLOTS:
     void rulesReachTheValueOfARecordEnvelope();
+    void encodedFormsOfAValueAreMasked();
 };
 
 void MaskedRecordTest::rulesReachTheValueOfARecordEnvelope()
@@ -27,6 +28,17 @@ void MaskedRecordTest::rulesReachTheValueOfARecordEnvelope()
 
     const QByteArray whole = maskMessage(MaskRules({u"/v"_s}, {}), letter).payload.bytes;
     QVERIFY(!whole.contains("Rome") && !whole.contains(value));
+}
+
+void MaskedRecordTest::encodedFormsOfAValueAreMasked()
+{
+    for (const QString &form :
+         {u"eve%40example.org"_s, u"Jonas%20%C3%96berg"_s, u"Jonas+%c3%96berg"_s, u"Jonas \\u00D6berg"_s}) {
+        const DeadLetter letter{.error = u"404 for ?q=%1&page=2"_s.arg(form),
+                                .payload = Slice::of("{\"email\":\"eve@example.org\",\"name\":\"Jonas Öberg\"}"_ba)};
+        QCOMPARE(maskMessage(MaskRules({u"/email"_s, u"/name"_s}, {}), letter).error,
+                 u"404 for ?q=***MASKED***&page=2"_s);
+    }
 }
 
 QTEST_GUILESS_MAIN(MaskedRecordTest)

@@ -50,6 +50,7 @@ class TestIncidentFile : public QObject
         DeadLetter letter = test::sampleLetter(number, u"orders"_s, u"billing"_s);
         letter.error = u"no user ana%1@example.org"_s.arg(number);
         letter.payload = Slice::of(R"({"email":"ana)" + QByteArray::number(number) + R"(@example.org", "total":1.10})");
+        letter.messageId = u"welcome:ana%1@example.org"_s.arg(number);
         letter.traceId = u"trace-secret"_s;
         letter.headers = {{u"traceparent"_s, u"text"_s, "trace-secret"_ba}};
         return letter;

@@ -324,6 +324,10 @@ private Q_SLOTS:
                            .runs = {{point(9, 18, 3), point(7, 48, 30), point(6, 50, 2), point(2, 55, 5)}}}};
         give();
         QCOMPARE(m_pane->arrivals({m_now - 8 * minute, m_now - 4 * minute}), 32);
+        // A redrive of 30 that the broker's count shows one poll late.
+        m_made->curves.front().runs = {{point(9, 400, 0), point(7, 400, 30), point(6, 370, 0), point(5, 402, 32)}};
+        give();
+        QCOMPARE(m_pane->arrivals({m_now - 8 * minute, m_now - 4 * minute}), 32);
     }
 
     void thresholdsHaveTheirPlace()

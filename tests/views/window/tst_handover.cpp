@@ -127,10 +127,11 @@ private Q_SLOTS:
 
     void theTicketLinksToTheCause()
     {
-        notes(*m_ours).set(noteId(*m_ours->session), {.owner = u"Ana"_s}, true);
+        notes(*m_ours).set(noteId(*m_ours->session), {.owner = u"Ana"_s, .ticket = u"https://t.example/7"_s}, true);
         m_ours->window->findChild<LettersPane *>()->showLetter(letters().front().key());
         m_ours->trigger("actionCopyForTicket");
         QTRY_VERIFY(QGuiApplication::clipboard()->text().contains(u"Owner: Ana"_s));
+        QVERIFY(QGuiApplication::clipboard()->text().contains(u"<https://t.example/7>"_s));
         m_ours->window->openLinkOrFile(QGuiApplication::clipboard()->text());
         QTRY_COMPARE(m_ours->session->loader().query().queue, u"orders"_s);
         QTRY_COMPARE(m_ours->session->letters().total(), 6);
@@ -229,6 +230,7 @@ private Q_SLOTS:
             QTRY_VERIFY(theirs.find<QPushButton>("fixOfferApply")->text().startsWith(u"Save fix for 5 message"_s));
             theirs.find<QPushButton>("fixOfferApply")->click();
             finishSaving(theirs, reply);
+            QTRY_VERIFY(!theirs.window->letterPane()->hasUnsavedEdits());
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"connections.json"_s)));
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"decoders"_s)));
             QVERIFY(theirs.workspace.close(id.connection));
@@ -247,11 +249,63 @@ private Q_SLOTS:
         QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 5 messages…"_s));
     }
 
+    void aFixReturnsToACauseThatNamesAMaskedValue()
+    {
+        auto blocked = sampleLetters(3);
+        const QStringList names{u"Li Wei"_s, u"Jonas"_s, u"Grace"_s};
+        for (qsizetype at = 0; DeadLetter & letter : blocked) {
+            letter.error = u"Customer %1 is blocked"_s.arg(names.at(at));
+            letter.payload = Slice::of(u"{\"version\":7,\"name\":\"%1\"}"_s.arg(names.at(at++)).toUtf8());
+        }
+        m_ours->broker->setLetters(blocked);
+        m_ours->session->loader().load({.queue = u"orders"_s});
+        QTRY_COMPARE(m_ours->session->letters().rowCount(), 3);
+        DisplayMask::instance().setRules({{m_ours->session->profile().id, MaskRules({u"/name"_s}, {})}});
+        const QString sent = m_ours->dir.filePath(u"sent.jsonl"_s);
+        const QString reply = m_ours->dir.filePath(u"reply.jsonl"_s);
+        QTRY_VERIFY(m_ours->find<QAction>("actionSaveIncident")->isEnabled());
+        m_ours->trigger("actionSaveIncident");
+        finishSaving(*m_ours, sent);
+
+        openFile(*m_ours, sent, 3);
+        m_ours->table()->selectRow(0);
+        QTRY_VERIFY(m_ours->editor()->toPlainText().contains(u"***MASKED***"_s) && !m_ours->editor()->isReadOnly());
+        m_ours->editor()->document()->find(u"7"_s).insertText(u"3"_s);
+        QTRY_VERIFY(m_ours->find<QPushButton>("fixOfferApply")->isVisible());
+        const QString edited = shownId(*m_ours);
+        m_ours->table()->selectRow(1); // the edit still counts
+        QTRY_VERIFY(shownId(*m_ours) != edited);
+        m_ours->trigger("actionSaveIncident");
+        finishSaving(*m_ours, reply);
+
+        m_ours->workspace.setCurrent(m_ours->session);
+        openFile(*m_ours, reply, 3);
+        m_ours->find<QToolButton>("bandIncident")->click();
+        m_ours->find<QPushButton>("incidentContinue")->click();
+        QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
+        const auto *offer = m_ours->find<QPushButton>("fixOfferApply");
+        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 3 messages…"_s));
+    }
+
+    void aLinkToAFinishedCauseSaysSo()
+    {
+        DeepLink finished = link();
+        finished.cause = u"fixed long ago"_s;
+        m_ours->window->openLinkOrFile(finished.toString());
+        QTRY_VERIFY(notice(*m_ours).contains(u"no open messages with the linked failure cause"_s));
+        QTRY_COMPARE(m_ours->session->letters().rowCount(), 6);
+    }
+
     void aFileThatCannotBeReadOpensNothing()
     {
         m_ours->window->openLinkOrFile(m_ours->dir.filePath(u"missing.jsonl"_s));
         QTRY_VERIFY(notice(*m_ours).contains(u"missing.jsonl"_s));
         QCOMPARE(m_ours->profiles.profiles().size(), 1);
+
+        QFile healthy(m_ours->dir.filePath(u"payloads.jsonl"_s));
+        QVERIFY(healthy.open(QIODevice::WriteOnly) && healthy.write("{}\n") > 0 && healthy.flush());
+        openFile(*m_ours, healthy.fileName(), 1);
+        QCOMPARE(notice(*m_ours), QString());
     }
 };
 

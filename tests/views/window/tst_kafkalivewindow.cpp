@@ -211,10 +211,10 @@ private Q_SLOTS:
         QCOMPARE(delivered(), "12"_ba);
 
         select(0);
-        confirm("actionRepublish", "sendConfirm");
-        QTRY_VERIFY(isShown(u"someone else redrove this message"_s));
-        QCOMPARE(delivered(), "12"_ba);
+        QTRY_VERIFY(m_window->find<QAction>("actionRepublish")->isEnabled());
         m_window->trigger("actionRepublish");
+        QTRY_VERIFY(isShown(u"1 refused"_s));
+        QVERIFY(!m_window->find<QAbstractButton>("sendConfirm")->isEnabled());
         QTRY_VERIFY(m_window->find<QAbstractButton>("planSendAnyway")->isVisible());
         m_window->find<QAbstractButton>("planSendAnyway")->click();
         QTRY_VERIFY(m_window->find<QAbstractButton>("sendConfirm")->isEnabled());

@@ -276,6 +276,23 @@ private Q_SLOTS:
         QCOMPARE_LT(bob.transport->recordsFetched(), 100);
     }
 
+    void theNewestCopyIsFoundHoweverSoonTheSearchEnds()
+    {
+        bury("a", 1);
+        TeamMember ann(*m_kafka);
+        TeamMember bob(*m_kafka);
+        const RedrivePlan plan = bob.plan();
+        produce(2, 9000);
+        ann.send(plan.letters[0]);
+        bob.transport->fetchLimit = 100;
+        int fetches = 0;
+        bob.transport->intercept = [&](FakeTransport::Call call, const QString &topic) {
+            const bool isTooLate = call == FakeTransport::Call::Fetch && topic == m_pay && ++fetches > 10;
+            return isTooLate ? std::optional(Error{.kind = ErrorKind::Unavailable}) : std::nullopt;
+        };
+        QCOMPARE(bob.preview(plan).findings.countOf(finding::alreadyRedriven), 1);
+    }
+
     void whatCannotBeSeenIsANote_data()
     {
         using Obstacle = std::function<void(FakeTransport &)>;
