@@ -19616,7 +19616,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Copy lin&amp;k to failure cause</source>
-        <translation>Lin&amp;k zur Fehlerursache kopieren</translation>
+        <translation>Link zur Fe&amp;hlerursache kopieren</translation>
     </message>
     <message>
         <source>Copy a link that shows a colleague the messages with this failure cause</source>

@@ -133,7 +133,7 @@ class EncryptedJob(MainJob):
         self.filter("/version = 7", len(orders))
         app.click(self.list.cell(0))
         app.key("ctrl+a")
-        app.click("Redrive…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Queue summary", "frame"))
         title = f"Republish {len(orders)} messages"
         review = app.dialog(title)
         app.key("alt+l", "v")

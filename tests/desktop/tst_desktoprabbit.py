@@ -89,7 +89,7 @@ class RabbitTest(EncryptedJob, HandOverJob):
 
         app.click(self.list.cell(0))
         app.key("ctrl+a")
-        app.click("Redrive…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Queue summary", "frame"))
         dialog = app.dialog("Republish 2 messages")
         self.focus(
             app.find("Reset the retry count in the payload", "check box", dialog)
