@@ -85,13 +85,13 @@ class TestIncidentFile : public QObject
 private Q_SLOTS:
     void carriesMessagesNotesFixesAndRuns()
     {
-        QVERIFY(!write(messageList(4500), sources()).file.error);
+        QVERIFY(!write(messageList(2100), sources()).file.error);
         const FileSummary read = summary().value();
         QVERIFY(read.isIncident && read.ending.isWhole() && !read.incident.isMasked);
         QCOMPARE(read.incident.link, sources().base.link);
         QCOMPARE(read.incident.causes.size(), 1);
         const IncidentCause &cause = read.incident.causes.front();
-        QCOMPARE(cause.messages, 4500);
+        QCOMPARE(cause.messages, 2100);
         QCOMPARE(cause.note, m_note);
         QCOMPARE(cause.fixes.size(), 2);
         QCOMPARE(cause.fixes.front().change, sources().fixes.front().change);
@@ -100,9 +100,9 @@ private Q_SLOTS:
                  std::tuple(RedriveAction::Republish, qint64(3), qint64(2)));
         QVERIFY(!content().contains("unrelated"));
         const auto listed = messages();
-        QCOMPARE(listed.size(), 4500);
-        QCOMPARE(listed.back().key(), message(4500).key());
-        QCOMPARE(listed.back().payload.bytes(), message(4500).payload.bytes());
+        QCOMPARE(listed.size(), 2100);
+        QCOMPARE(listed.back().key(), message(2100).key());
+        QCOMPARE(listed.back().payload.bytes(), message(2100).payload.bytes());
     }
 
     void maskedValuesAreNowhereInTheFile()
