@@ -16760,6 +16760,10 @@ Nicht verfügbar: %2</translation>
         <source>&amp;Republish and delete original</source>
         <translation>Neu &amp;veröffentlichen und Original löschen</translation>
     </message>
+    <message>
+        <source>Someone else has redriven this message. To send it again, select the checkbox above.</source>
+        <translation>Jemand anderes hat diese Nachricht erneut zugestellt. Um sie nochmals zu senden, aktivieren Sie das Kontrollkästchen oben.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MoveController</name>

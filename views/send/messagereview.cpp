@@ -437,6 +437,8 @@ QString MessageReview::whyNot() const
         return why;
     if (const auto why = replay ? QString() : whyNotHeaders(); !why.isEmpty())
         return why;
+    if (m_hasForeignCopy && !m_sentBefore->isWanted())
+        return tr("Someone else has redriven this message. To send it again, select the checkbox above.");
     if (!replay && m_plan.isEnvelope && !m_envelope->isChecked())
         return tr("The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an "
                   "encrypted queue would encrypt it again. To send it anyway, select the checkbox above.");
