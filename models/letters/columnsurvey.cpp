@@ -53,7 +53,7 @@ std::optional<ColumnSurvey> ColumnSurvey::of(const EntryList &letters, const std
 {
     using enum LetterTableModel::Column;
     ColumnSurvey survey;
-    if (letters.size() == 0)
+    if (letters.empty())
         return survey;
     // Each search ends at the first message that settles it.
     const auto any = [&](const auto &test) {
