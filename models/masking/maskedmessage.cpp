@@ -137,6 +137,24 @@ MaskedPayload maskStack(const MaskRules &rules, DecoderStack &stack, const QSet<
     return masked;
 }
 
+//! The parts of \a text that have the ASCII words of \a value with any kind of escape between them.
+QStringList escapedOccurrences(const QString &text, const QString &value)
+{
+    static const QRegularExpression separator(u"[^A-Za-z0-9]+"_s);
+    constexpr qsizetype longestValue = 200;
+    const QStringList words = value.size() > longestValue ? QStringList() : value.split(separator, Qt::SkipEmptyParts);
+    if (words.size() < 2 || words.join(QString()).size() < shortestDistinctValue
+        || !std::ranges::all_of(words, [&](const QString &word) { return text.contains(word, Qt::CaseInsensitive); }))
+        return {};
+    const QRegularExpression escaped(
+        words.join(uR"((?:%(?:25)?[[:xdigit:]]{2}|[ux][[:xdigit:]]{2,4}|&#?\w{2,8};|[^a-z0-9]){1,16})"_s),
+        QRegularExpression::CaseInsensitiveOption);
+    QStringList found;
+    for (const auto &match : escaped.globalMatch(text))
+        found.append(match.captured());
+    return found;
+}
+
 //! Overlapping and adjacent occurrences become one marker.
 QString redact(const QString &text, const QSet<QString> &values)
 {
@@ -146,7 +164,14 @@ QString redact(const QString &text, const QSet<QString> &values)
         return maskmarker::text;
     const auto isInWord = [&](qsizetype at) { return at >= 0 && at < text.size() && text[at].isLetterOrNumber(); };
     std::vector<bool> hidden(size_t(text.size()));
-    for (const QString &value : values) {
+    QSet<QString> spellings = values;
+    if (text.contains(u'%') || text.contains(u'\\') || text.contains(u'&')) {
+        for (const QString &value : values) {
+            const QStringList escaped = escapedOccurrences(text, value);
+            spellings.unite({escaped.begin(), escaped.end()});
+        }
+    }
+    for (const QString &value : std::as_const(spellings)) {
         for (qsizetype at = 0; (at = text.indexOf(value, at, Qt::CaseInsensitive)) >= 0;) {
             const bool counts
                 = value.size() >= shortestDistinctValue || (!isInWord(at - 1) && !isInWord(at + value.size()));

@@ -48,7 +48,7 @@ struct MaskedMessage
 //! Masked values are also masked where they occur in the error text and in other headers. If the payload's values
 //! cannot be read, the error text loses the words that occur in the payload, or is hidden whole.
 [[nodiscard]] MaskedMessage maskMessage(const MaskRules &rules, const DeadLetter &letter);
-//! \a id without the values that were masked in \a payload, for a file that leaves the team.
+//! \a id without the values that were masked in \a payload, for a file or ticket that leaves the team.
 [[nodiscard]] QString maskInId(const QString &id, const MaskedPayload &payload);
 //! For analysing masked messages. A payload that is hidden or had to be decoded is absent.
 [[nodiscard]] DeadLetter maskedCopy(const MaskRules &rules, DeadLetter letter);

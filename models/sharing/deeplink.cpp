@@ -121,7 +121,9 @@ QString DeepLink::filterLine() const
 
 std::vector<ConnectionProfile> DeepLink::connections(const std::vector<ConnectionProfile> &saved) const
 {
-    const bool isShared = descriptorFor(kind).sharesAddress();
+    const BrokerDescriptor &broker = descriptorFor(kind);
+    const bool isShared = broker.sharesAddress();
+    const QString typedAddress = broker.addressKey(broker.parseAddress(address).url); // of a link written by hand
     std::vector<ConnectionProfile> best;
     int bestRank = 1;
     for (const ConnectionProfile &profile : saved) {
@@ -131,7 +133,9 @@ std::vector<ConnectionProfile> DeepLink::connections(const std::vector<Connectio
             || (knowsAccounts && account != own.account))
             continue;
         // Colleagues reach one cluster through different servers or tunnels.
-        const int place = own.address == address ? 4 : knowsAccounts && !isShared ? 2 : 0;
+        const int place = own.address == address || own.address == typedAddress ? 4
+            : knowsAccounts && !isShared                                        ? 2
+                                                                                : 0;
         const bool isSameName = own.name.compare(name, Qt::CaseInsensitive) == 0;
         if (place == 0 || (isShared && !knowsAccounts && !isSameName))
             continue;

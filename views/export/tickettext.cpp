@@ -86,10 +86,11 @@ QStringList ticketCounts(const Ticket &ticket)
 QStringList ticketSample(const Ticket &ticket, const MaskedMessage &masked)
 {
     const DeadLetter &letter = ticket.sample;
-    QStringList blocks{"### "_L1 + TicketTr::tr("Sample message"),
-                       markdown::table({{TicketTr::tr("ID"), TicketTr::tr("Failed"), TicketTr::tr("Retries")},
-                                        {visible(letter.name()), ticketTime(letter.failureTime()),
-                                         letter.retries ? QString::number(*letter.retries) : u"–"_s}})};
+    QStringList blocks{
+        "### "_L1 + TicketTr::tr("Sample message"),
+        markdown::table({{TicketTr::tr("ID"), TicketTr::tr("Failed"), TicketTr::tr("Retries")},
+                         {visible(maskInId(letter.name(), masked.payload)), ticketTime(letter.failureTime()),
+                          letter.retries ? QString::number(*letter.retries) : u"–"_s}})};
     if (!masked.error.isEmpty())
         blocks << TicketTr::tr("Error:") << ticketBlock(masked.error);
     if (ticket.hasDecryptedSample() && !ticket.includesDecrypted)

@@ -32,8 +32,9 @@ void MaskedRecordTest::rulesReachTheValueOfARecordEnvelope()
 
 void MaskedRecordTest::encodedFormsOfAValueAreMasked()
 {
-    for (const QString &form :
-         {u"eve%40example.org"_s, u"Jonas%20%C3%96berg"_s, u"Jonas+%c3%96berg"_s, u"Jonas \\u00D6berg"_s}) {
+    for (const QString &form : {u"eve%2540example.org"_s, u"eve%40example%2Eorg"_s, uR"(Jonas \\u00d6berg)"_s,
+                                uR"(Jonas \xc3\x96berg)"_s, u"Jonas &#214;berg"_s, u"eve%40example.org"_s,
+                                u"Jonas%20%C3%96berg"_s, u"Jonas+%c3%96berg"_s, u"Jonas \\u00D6berg"_s}) {
         const DeadLetter letter{.error = u"404 for ?q=%1&page=2"_s.arg(form),
                                 .payload = Slice::of("{\"email\":\"eve@example.org\",\"name\":\"Jonas Öberg\"}"_ba)};
         QCOMPARE(maskMessage(MaskRules({u"/email"_s, u"/name"_s}, {}), letter).error,

@@ -110,6 +110,8 @@ private Q_SLOTS:
         QCOMPARE(matching(cluster, {other, tunnel}), QStringList{u"tunnel"_s});
         QCOMPARE(matching(cluster, {tunnel, cluster}), QStringList{u"a"_s});
 
+        QCOMPARE(DeepLink::parse(u"dlo://kafka?broker=kafka://ONE:9092"_s)->connections({tunnel, cluster}).size(), 1);
+
         const QString aws = u"https://sqs.eu-west-1.amazonaws.com"_s;
         QCOMPARE(matching(profile(u"a"_s, u"sqs"_s, aws, u"1"_s),
                           {profile(u"a"_s, u"sqs"_s, aws, u"2"_s), profile(u"unbound"_s, u"sqs"_s, aws),
