@@ -20,6 +20,7 @@
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QScrollBar>
+#include <QSettings>
 #include <QSignalSpy>
 #include <QStandardItemModel>
 #include <QStyleOption>
@@ -117,6 +118,19 @@ private Q_SLOTS:
             QVERIFY(header()->isSectionHidden(LetterTableModel::State));
             state = m_view->columns().state();
         }
+    }
+
+    //! In that release, Retries was shown, Queue hidden and the payload column /total added.
+    void theStateThatCe986b31SavedOpens()
+    {
+        const QSettings saved(QStringLiteral(DLO_TEST_DATA "/columns-ce986b31.ini"), QSettings::IniFormat);
+        m_view->resize(1400, 400);
+        m_view->columns().restore(saved.value("letters/columns-2").toByteArray());
+        QCOMPARE(m_view->columns().paths().size(), 1);
+        QCOMPARE(m_view->columns().paths().front().text(), u"/total"_s);
+        const QList<int> shown = shownColumns();
+        QVERIFY(shown.contains(first) && shown.contains(LetterTableModel::Retries));
+        QVERIFY(!shown.contains(LetterTableModel::Queue) && !shown.contains(LetterTableModel::Key));
     }
 
     void aStateFromBeforeTheKeyAndPreviewColumnsOpens()
