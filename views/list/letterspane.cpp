@@ -130,6 +130,10 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         chooseLetter(); // a double click comes before the delayed look at the selection
         Q_EMIT editRequested();
     });
+    connect(m_table, &LetterTableView::shortcutPending, this, [this] {
+        if (m_selectionMoved) // queued keys arrive before the timer, and must act on the new selection
+            chooseLetter();
+    });
     connect(m_table, &LetterTableView::columnsChanged, this, &LettersPane::saveColumns);
     connect(m_table, &LetterTableView::filterRequested, this, &LettersPane::focusFilter);
     connect(m_clear, &QPushButton::clicked, this, [this] {

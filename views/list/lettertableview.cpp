@@ -242,6 +242,13 @@ bool LetterTableView::walk(int key, Qt::KeyboardModifiers modifiers)
     return true;
 }
 
+bool LetterTableView::event(QEvent *event)
+{
+    if (event->type() == QEvent::ShortcutOverride && !static_cast<QKeyEvent *>(event)->isAutoRepeat())
+        Q_EMIT shortcutPending();
+    return QTableView::event(event);
+}
+
 void LetterTableView::keyPressEvent(QKeyEvent *event)
 {
     const Qt::KeyboardModifiers modifiers = event->modifiers() & ~Qt::KeypadModifier;

@@ -45,8 +45,10 @@ Q_SIGNALS:
     void columnsChanged();
     void editRequested(); //!< double click or Enter: goes to the editor, never sends
     void filterRequested();
+    void shortcutPending(); //!< a key was pressed, and its shortcut has not been looked up yet
 
 protected:
+    bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;

@@ -239,7 +239,8 @@ void LinkController::proceed()
         m_pending.reset();
     } else if (list.rowCount() > 0) {
         m_pending.reset();
-        m_letters.selectFirst();
+        if (m_letters.table()->selectedCount() == 0) // the user may have been quicker
+            m_letters.selectFirst();
     } else if (loader.hasWholeRange()) {
         giveUp({tr("%1 has no open messages with the linked failure cause.").arg(visible(link.queue)),
                 tr("They may have been redriven or deleted.")});

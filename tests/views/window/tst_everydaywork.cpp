@@ -220,6 +220,18 @@ private Q_SLOTS:
         QTRY_VERIFY(label("redriveMethod").startsWith(u"Republish"));
     }
 
+    void aQueuedShortcutActsOnTheNewSelection()
+    {
+        QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get()));
+        table()->selectRow(0);
+        QTRY_VERIFY(editor()->isVisible());
+        table()->setFocus();
+        table()->selectAll();
+        QTest::keyClick(table(), Qt::Key_F9); // without a turn of the event loop
+        QTRY_VERIFY(QApplication::activeModalWidget());
+        QTRY_COMPARE(QApplication::activeModalWidget()->windowTitle(), u"Replay 3 messages"_s);
+    }
+
     void redriveRepublishesAnEdit()
     {
         edit("1");
