@@ -185,8 +185,8 @@ void DiedAgainTest::whatIsListedWhileTheJournalIsRead()
     ScanIntervals pace = byListOnly;
     pace.reading = pace.tick = std::chrono::hours(1);
     begin(pace);
+    settle(); // before the first list, which schedules a reading for an hour later
     open();
-    settle();
     m_session->loader().load({});
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}) > 0);
