@@ -17,6 +17,11 @@ namespace {
 
 std::strong_ordering compareText(const QByteArray &a, const QByteArray &b)
 {
+    // Most values first differ in an ASCII character, which decides without converting them.
+    if (const auto [x, y] = std::ranges::mismatch(a, b); x != a.end() && y != b.end() && uchar(*x | *y) < 0x80) {
+        if (const auto order = QChar::toCaseFolded(char32_t(*x)) <=> QChar::toCaseFolded(char32_t(*y)); order != 0)
+            return order;
+    }
     const int folded = QString::fromUtf8(a).compare(QString::fromUtf8(b), Qt::CaseInsensitive);
     return folded != 0 ? folded <=> 0 : a.compare(b) <=> 0;
 }
