@@ -26,6 +26,15 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
     LINK dlo_command dlo_practice dlo_views_window Qt6::Test)
 
 qt_add_executable(dead-letter-office main.cpp)
-target_compile_definitions(dead-letter-office PRIVATE DLO_VERSION="${PROJECT_VERSION}")
-target_link_libraries(dead-letter-office PRIVATE dlo_app dlo_translations dlo_options)
-dlo_use_precompiled(dead-letter-office)
+set(programs dead-letter-office)
+if(WIN32)
+    # A Windows program either always has a console or never: the same program again, for shortcuts and links.
+    qt_add_executable(dead-letter-office-gui WIN32 main.cpp)
+    set_target_properties(dead-letter-office-gui PROPERTIES qt_no_entrypoint ON) # MinGW calls main() itself
+    list(APPEND programs dead-letter-office-gui)
+endif()
+foreach(program IN LISTS programs)
+    target_compile_definitions(${program} PRIVATE DLO_VERSION="${PROJECT_VERSION}")
+    target_link_libraries(${program} PRIVATE dlo_app dlo_translations dlo_options)
+    dlo_use_precompiled(${program})
+endforeach()

@@ -21,11 +21,11 @@
 #include "watch/depthrecorder.h"
 #include "repeats/repeatfailuremonitor.h"
 #include "core/errorcode.h"
+#include "platform/user.h"
 
 #include <QDir>
 #include <QEvent>
 #include <QSettings>
-#include <QStandardPaths>
 #include <QThreadPool>
 #include <QTimer>
 #include <QUuid>
@@ -70,8 +70,7 @@ public:
 
 Application::Folders Application::userFolders()
 {
-    return {.config = QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation),
-            .data = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)};
+    return {.config = platform::configFolder(), .data = platform::dataFolder()};
 }
 
 Application::Application(const Folders &folders, std::unique_ptr<SecretStore> secrets,

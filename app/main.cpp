@@ -7,7 +7,6 @@
 #include "command/runcommand.h"
 #include "commandline.h"
 #include "core/language.h"
-#include "core/privatefiles.h"
 #include "core/userfile.h"
 #include "practice/serve.h"
 #include "session/secretstore.h"
@@ -19,17 +18,18 @@
 #include "views/window/preferences.h"
 #include "views/window/treelayoutguard.h"
 #include "windowchannel.h"
+#include "platform/console.h"
+#include "platform/desktop.h"
+#include "platform/privatefiles.h"
+#include "platform/processes.h"
+#include "platform/user.h"
 
 #include <QApplication>
 #include <QFile>
 #include <QFileInfo>
 #include <QIcon>
 #include <QSettings>
-#include <QStandardPaths>
 #include <QTimer>
-
-#include <cerrno>
-#include <cstdio>
 
 using namespace Qt::StringLiterals;
 using dlo::CommandLine;
@@ -47,30 +47,22 @@ void setNames()
 //! Release 0.1.0 left some of its files and folders readable by everybody.
 void keepFilesPrivate()
 {
-    dlo::privatefiles::restrictNewFiles();
-    for (const auto location :
-         {QStandardPaths::AppConfigLocation, QStandardPaths::AppLocalDataLocation, QStandardPaths::CacheLocation}) {
-        const QString folder = QStandardPaths::writableLocation(location);
-        dlo::privatefiles::tightenAll(folder);
+    for (const QString &folder :
+         {dlo::platform::configFolder(), dlo::platform::dataFolder(), dlo::platform::cacheFolder()}) {
+        dlo::platform::keepFolderPrivate(folder);
         if (const QFileInfo parent(QFileInfo(folder).path()); parent.fileName() == QCoreApplication::organizationName())
-            dlo::privatefiles::tighten(parent.filePath());
+            dlo::platform::restrictToOwner(parent.filePath());
     }
-}
-
-//! False: it could not be written, which is known only when all of it has left.
-bool print(FILE *to, const QString &line)
-{
-    const QByteArray bytes = line.toUtf8() + '\n';
-    return std::fwrite(bytes.constData(), 1, std::size_t(bytes.size()), to) == std::size_t(bytes.size())
-        && std::fflush(to) == 0;
 }
 
 //! The exit code.
 int tell(const QString &text)
 {
-    if (print(stdout, text))
+    const int error = dlo::platform::writeAll(dlo::platform::standardOutput, text.toUtf8() + '\n');
+    if (error == 0)
         return 0;
-    print(stderr, u"dead-letter-office: Cannot write to standard output: "_s + qt_error_string(errno));
+    dlo::platform::reportStartFailure(u"dead-letter-office: Cannot write to standard output: "_s
+                                      + dlo::platform::errnoText(error));
     return int(dlo::ExitCode::Output);
 }
 
@@ -118,7 +110,7 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
     // QSettings would wait for the writer of a pipe that the guard could not move.
     if (const auto settings = dlo::userfile::open(settingsFile(), dlo::userfile::Source::Any);
         !settings && settings.error().cause == dlo::FileFault::Cause::NotRegular) {
-        print(stderr, u"dead-letter-office: "_s + settings.error().sentence());
+        dlo::platform::reportStartFailure(u"dead-letter-office: "_s + settings.error().sentence());
         return int(dlo::ExitCode::File);
     }
     applyPreferences();
@@ -131,7 +123,7 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
         office.announce();
     if (wanted.open) {
         if (const auto opened = office.openSaved(*wanted.open, environment); !opened) {
-            print(stderr, opened.error());
+            dlo::platform::reportStartFailure(opened.error());
             return int(dlo::ExitCode::Usage);
         }
     }
@@ -142,6 +134,7 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
         office.startInTray();
     else
         office.start(isRequested ? dlo::Application::Opening::AsRequested : dlo::Application::Opening::LastPlace);
+    dlo::platform::claimLinks(u"dlo"_s, dlo::platform::windowProgram());
     auto channel = std::make_unique<dlo::WindowChannel>(dataFolder);
     QObject::connect(channel.get(), &dlo::WindowChannel::received, &office.window(), &dlo::MainWindow::openLinkOrFile);
     if (!wanted.target.isEmpty())
@@ -152,18 +145,13 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
     return code;
 }
 
-} // namespace
-
-int main(int argc, char **argv)
+int runProgram(int argc, char **argv)
 {
     setNames();
     qAddPreRoutine(dlo::language::installEnglishPlurals);
-    QStringList arguments;
-    for (int i = 1; i < argc; ++i)
-        arguments << QString::fromLocal8Bit(argv[i]);
-    const auto wanted = dlo::parseCommandLine(arguments);
+    const auto wanted = dlo::parseCommandLine(dlo::platform::programArguments(argc, argv));
     if (!wanted) {
-        print(stderr, wanted.error());
+        dlo::platform::reportStartFailure(wanted.error());
         return 2;
     }
     switch (wanted->mode) {
@@ -195,4 +183,12 @@ int main(int argc, char **argv)
     if (wanted->mode == CommandLine::Mode::Tour)
         return dlo::runTour(app, *wanted);
     return showWindow(app, *wanted, environment);
+}
+
+} // namespace
+
+int main(int argc, char **argv)
+{
+    dlo::platform::prepareStandardStreams();
+    return dlo::platform::finishProcess(runProgram(argc, argv));
 }

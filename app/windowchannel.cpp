@@ -3,6 +3,8 @@
 
 #include "windowchannel.h"
 
+#include "platform/desktop.h"
+
 #include <QDir>
 #include <QFile>
 #include <QLocalServer>
@@ -72,6 +74,7 @@ bool WindowChannel::send(const QString &dataFolder, const QString &target)
         QLocalSocket socket;
         socket.connectToServer(name);
         if (socket.waitForConnected(answerMs)) {
+            platform::yieldForeground();
             socket.write(QUrl::toPercentEncoding(target) + '\n');
             if (socket.waitForReadyRead(answerMs))
                 return true;

@@ -1,4 +1,5 @@
 # Nothing below here may know a widget. Include root: models/ ("core/error.h").
+add_subdirectory(platform)
 add_subdirectory(core)
 add_subdirectory(json)
 add_subdirectory(storage)

@@ -6,13 +6,7 @@ install(FILES ${app_id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/application
 install(FILES ${app_id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/icons/${app_id}.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 
-# The manual keeps the layout of the repository, so that its links work.
-install(FILES ../README.md ../CONTRIBUTING.md ../LICENSE TYPE DOC)
-install(DIRECTORY ../docs TYPE DOC)
-install(DIRECTORY screenshots DESTINATION ${CMAKE_INSTALL_DOCDIR}/packaging FILES_MATCHING PATTERN "*.png")
-foreach(folder exchange journal plan)
-    install(FILES ../models/${folder}/FORMAT.md DESTINATION ${CMAKE_INSTALL_DOCDIR}/models/${folder})
-endforeach()
+include(manual.cmake)
 
 file(STRINGS ${app_id}.metainfo.xml newest_release REGEX "<release " LIMIT_COUNT 1)
 string(REGEX MATCH "[0-9]+-[0-9]+-[0-9]+" release_date "${newest_release}")

@@ -4,7 +4,9 @@
 # One executable for each folder, and one process for each test class (docs/development/testing.md).
 include(support/suite.cmake)
 
-pkg_check_modules(AvroC REQUIRED IMPORTED_TARGET avro-c) # writes what our reader reads; the program does not use it
+if(NOT WIN32)
+    pkg_check_modules(AvroC REQUIRED IMPORTED_TARGET avro-c) # writes what our reader reads; the program does not use it
+endif()
 
 # Fixtures that several folders use.
 dlo_add_fixture(jsongenerator SOURCES models/payload/jsongenerator.cpp LINK dlo_payload)
@@ -18,10 +20,17 @@ qt_add_executable(drafthelper models/drafts/drafthelper.cpp)
 target_link_libraries(drafthelper PRIVATE dlo_drafts dlo_testsupport dlo_options)
 dlo_use_precompiled(drafthelper)
 
+qt_add_executable(platformhelper models/platform/platformhelper.cpp)
+target_link_libraries(platformhelper PRIVATE dlo_platform dlo_testsupport dlo_options)
+dlo_use_precompiled(platformhelper)
+
 get_target_property(qt_widgets_folder Qt6::Widgets INTERFACE_INCLUDE_DIRECTORIES)
 list(FILTER qt_widgets_folder INCLUDE REGEX "/QtWidgets$")
 dlo_add_suite(house DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DLO_WIDGETS_FOLDER="${qt_widgets_folder}")
 
+string(TOLOWER ${CMAKE_SYSTEM_NAME} system)
+dlo_add_suite(models/platform WITH ${system} LINK dlo_session
+    DEFINE PLATFORM_HELPER="$<TARGET_FILE:platformhelper>" START platformhelper)
 dlo_add_suite(models/core LINK dlo_core)
 dlo_add_suite(models/storage LINK dlo_storage)
 dlo_add_suite(models/brokers LINK dlo_brokers dlo_practice dlo_jsongenerator)
@@ -35,7 +44,7 @@ dlo_add_suite(contract SOURCES cases.cpp fakes.cpp
     LIVE tst_contractmoto)
 dlo_add_suite(models/exchange LINK dlo_lettersamples Qt6::Concurrent)
 dlo_add_suite(models/payload LINK dlo_jsongenerator Qt6::Widgets)
-dlo_add_suite(models/payload/decode LINK dlo_payload PkgConfig::AvroC jsoncons)
+dlo_add_suite(models/payload/decode LINK dlo_payload $<TARGET_NAME_IF_EXISTS:PkgConfig::AvroC> jsoncons)
 dlo_add_suite(models/change SOURCES patchgenerator.cpp LINK dlo_change dlo_jsongenerator)
 dlo_add_suite(models/masking LINK dlo_masking Qt6::Widgets)
 dlo_add_suite(models/letters WITH search groups LINK dlo_letters dlo_fakebroker)
@@ -55,6 +64,10 @@ dlo_add_suite(models/session LINK dlo_session dlo_practice dlo_sqsstub dlo_fakeb
 dlo_add_suite(models/sharing LINK dlo_sharing dlo_plan dlo_fakebroker)
 dlo_add_suite(models/watch LINK dlo_watch dlo_practice dlo_fakebroker)
 
+if(WIN32)
+    return() # the remaining tests drive the program with POSIX signals, terminals and desktops
+endif()
+
 dlo_add_suite(views/common LINK dlo_views_common dlo_alerts)
 dlo_add_suite(views/depth LINK dlo_views_overview dlo_fakebroker)
 dlo_add_suite(views/editor LINK dlo_views_letter)
@@ -64,7 +77,7 @@ dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
 dlo_add_suite(views/causes LINK dlo_views_causes dlo_fakebroker)
 dlo_add_suite(views/help LINK dlo_views_help DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-dlo_add_suite(views/window LINK dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures)
+dlo_add_suite(views/window LINK Qt6::DBus dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures)
 
 dlo_add_suite(app LINK dlo_app
     DEFINE DLO_PROGRAM="$<TARGET_FILE:dead-letter-office>" START dead-letter-office)

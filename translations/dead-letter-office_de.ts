@@ -10081,6 +10081,14 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
 <context>
     <name>dlo::AlertTray</name>
     <message>
+        <source>Dead Letter Office</source>
+        <translation>Dead Letter Office</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
         <source>Dead letters: %1</source>
         <translation>Dead Letters: %1</translation>
     </message>
@@ -12166,17 +12174,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::DesktopNotifier</name>
-    <message>
-        <source>Dead Letter Office</source>
-        <translation>Dead Letter Office</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
-    </message>
-</context>
-<context>
     <name>dlo::DetailsView</name>
     <message>
         <source>Queue</source>
@@ -12479,6 +12476,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The changes are in masked data.</source>
         <translation>Die Änderungen liegen in maskierten Daten.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DisplayTime</name>
+    <message>
+        <source>local</source>
+        <comment>a time zone</comment>
+        <translation>lokal</translation>
     </message>
 </context>
 <context>
@@ -17932,8 +17937,8 @@ Nicht verfügbar: %2</translation>
         <translation>Das Passwort wird im System-Schlüsselbund gespeichert.</translation>
     </message>
     <message>
-        <source>Uses the desktop&apos;s settings or https_proxy, except for local addresses.</source>
-        <translation>Verwendet die Desktop-Einstellungen oder https_proxy, außer für lokale Adressen.</translation>
+        <source>Uses the desktop&apos;s settings or, on Linux, https_proxy, except for local addresses.</source>
+        <translation>Verwendet die Desktop-Einstellungen oder unter Linux https_proxy, außer für lokale Adressen.</translation>
     </message>
 </context>
 <context>

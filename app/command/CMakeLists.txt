@@ -54,6 +54,7 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         resumecommand.cpp
         runcommand.cpp
         runcommand.h
+        standardoutput.h
         runscommand.cpp
         verifycommand.cpp
         skipoption.cpp skipoption.h

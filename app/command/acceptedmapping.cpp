@@ -8,6 +8,7 @@
 #include "core/userfile.h"
 #include "session/brokerkey.h"
 #include "storage/lockedfile.h"
+#include "platform/processes.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -43,7 +44,7 @@ void printHint(CommandContext &context, const MappingProposal &proposal, const Q
 {
     if (proposal.changesCopy)
         context.out().note(u"To accept the mapping: dead-letter-office mapping %1 --accept%2"_s.arg(
-            shellWord(queue), repeatedConnection(context.arguments())));
+            platform::shellWord(queue), repeatedConnection(context.arguments())));
 }
 
 } // namespace dlo::acceptedmapping

@@ -8,11 +8,11 @@
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
-#include "core/platform.h"
 #include "letters/groups/searchline.h"
 #include "session/groupnotesfile.h"
 #include "views/text/causetexts.h"
 #include "views/text/sentences.h"
+#include "platform/interruption.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

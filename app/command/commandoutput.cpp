@@ -5,10 +5,11 @@
 
 #include "brokers/descriptor.h"
 #include "command/jsonrecord.h"
-#include "core/platform.h"
 #include "journal/journal.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "platform/console.h"
+#include "platform/interruption.h"
 
 #include <algorithm>
 #include <array>
@@ -151,7 +152,7 @@ void CommandOutput::note(const QString &text, const QByteArray &json)
 void CommandOutput::tellBroken()
 {
     if (const int error = m_out.error(); error != 0 && error != EPIPE)
-        fail(ExitCode::Output, u"Cannot write to standard output: %1."_s.arg(qt_error_string(error)));
+        fail(ExitCode::Output, u"Cannot write to standard output: %1."_s.arg(platform::errnoText(error)));
 }
 
 bool CommandOutput::drain()

@@ -6,7 +6,7 @@
 #include "command/exitcode.h"
 #include "command/outputpipe.h"
 #include "core/secret.h"
-#include "core/terminal.h"
+#include "platform/console.h"
 
 #include <QString>
 

@@ -7,7 +7,6 @@
 #include "brokers/typedcredential.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
-#include "core/platform.h"
 #include "core/tlsfiles.h"
 #include "core/typedtime.h"
 #include "core/typedvalue.h"
@@ -19,6 +18,7 @@
 #include "session/proxypasswords.h"
 #include "command/connectionlinks.h"
 #include "core/errorcode.h"
+#include "platform/console.h"
 
 #include <QFileInfo>
 #include <QUuid>

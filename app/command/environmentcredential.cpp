@@ -6,8 +6,7 @@
 #include "brokers/descriptor.h"
 #include "brokers/typedcredential.h"
 #include "core/typedvalue.h"
-
-#include <cstdlib>
+#include "platform/processes.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,19 +14,9 @@ namespace dlo {
 
 namespace {
 
-/*! unsetenv() only forgets where the text is: it stays in the memory that the system shows as the environment of the
-   process (/proc/…/environ), so it is overwritten first. */
 QByteArray taken(const char *name)
 {
-    char *value = std::getenv(name); // NOLINT(concurrency-mt-unsafe): there is one thread yet
-    if (value == nullptr)
-        return {};
-    const QByteArray bytes(value);
-    volatile char *overwritten = value;
-    for (qsizetype i = 0; i < bytes.size(); ++i)
-        overwritten[i] = 0;
-    qunsetenv(name);
-    return typedvalue::password(bytes).reveal().toByteArray();
+    return typedvalue::password(platform::takeVariable(name)).reveal().toByteArray();
 }
 
 } // namespace
@@ -41,7 +30,7 @@ EnvironmentCredential EnvironmentCredential::take(const BrokerDescriptors &broke
             if (const QByteArray secret = taken(type.secretVariable.constData()); !secret.isEmpty())
                 result.m_secrets.insert(type.secretVariable, Secret(secret));
             if (const QByteArray user = taken(type.userVariable.constData()); !user.isEmpty())
-                result.m_users.insert(type.userVariable, QString::fromLocal8Bit(user));
+                result.m_users.insert(type.userVariable, QString::fromUtf8(user));
         }
     }
     for (const char *variable : {proxyPasswordVariable, registryPasswordVariable, decryptionKeysVariable}) {

@@ -10,13 +10,14 @@
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
-#include "core/platform.h"
 #include "core/errorcode.h"
+#include "command/standardoutput.h"
+#include "platform/console.h"
+#include "core/savefile.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <cerrno>
 #include <ranges>
@@ -43,7 +44,7 @@ bool isStandardOutput(const QString &file)
 
 ExitCode exportFailed(CommandContext *context, const QString &file, const QString &why)
 {
-    if (isStandardOutput(file) && why == qt_error_string(EPIPE))
+    if (isStandardOutput(file) && why == platform::errnoText(EPIPE))
         return ExitCode::Output; // nobody reads: there is nobody to tell
     const QString name = isStandardOutput(file) ? u"standard output"_s : u'"' + file + u'"';
     return context->out().fail(ExitCode::Output,
@@ -167,20 +168,15 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
     const auto columns = withHandledColumns((*opened)->broker->info().capabilities);
     if (isStandardOutput(file)) {
         context->out().handOverOutput();
-        QFile device;
-        if (!device.open(platform::standardOutput, QIODevice::WriteOnly | QIODevice::Unbuffered,
-                         QFileDevice::DontCloseHandle))
-            co_return exportFailed(context, file, device.errorString());
+        StandardOutput device;
         LetterSink sink(device, as, decrypted, columns);
         sink.setForTerminal(platform::isTerminal(platform::standardOutput));
         const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink);
         co_return written == ExitCode::Done ? tellWritten(context, file, sink, stream) : written;
     }
-    QSaveFile device(file); // without commit() nothing of it stays
+    SaveFile device(file); // without commit() nothing of it stays
     if (!device.open(QIODevice::WriteOnly))
         co_return exportFailed(context, file, device.errorString());
-    if (!there.exists())
-        device.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     LetterSink sink(device, as, decrypted, columns);
     if (const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink); written != ExitCode::Done)
         co_return written;

@@ -3,7 +3,7 @@
 
 #include "command/outputpipe.h"
 
-#include "core/platform.h"
+#include "platform/console.h"
 
 #include <chrono>
 #include <condition_variable>

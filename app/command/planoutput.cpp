@@ -7,13 +7,14 @@
 #include "command/planopening.h"
 #include "command/progressline.h"
 #include "command/stoponinterrupt.h"
-#include "core/platform.h"
 #include "exchange/letterswriter.h"
 #include "plan/runlauncher.h"
 #include "session/brokerkey.h"
 #include "redrive/plantotals.h"
 #include "views/text/planfiletexts.h"
 #include "core/errorcode.h"
+#include "command/standardoutput.h"
+#include "platform/console.h"
 
 #include <QCoroFuture>
 #include <QFile>
@@ -34,7 +35,7 @@ ExitCode failPlanWrite(CommandOutput &out, const QString &file, const PlanWritte
     const Error &error = *written.error;
     if (error.code == ErrorCode::FileExists)
         return out.fail(ExitCode::Output, u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file), error);
-    if (file == "-"_L1 && error.serverText == qt_error_string(EPIPE))
+    if (file == "-"_L1 && error.serverText == platform::errnoText(EPIPE))
         return ExitCode::Output; // the reader has gone, and gives its own reason
     const QString name = file == "-"_L1 ? u"standard output"_s : u'"' + file + u'"';
     const QString why = error.code == ErrorCode::ChangeDecrypted
@@ -48,9 +49,7 @@ PlanWritten writeAnywhere(const PlanWriting &writing, const std::stop_token &sto
 {
     if (writing.file != "-"_L1)
         return writePlan(writing, stop, done);
-    QFile device;
-    if (!device.open(platform::standardOutput, QIODevice::WriteOnly | QIODevice::Unbuffered, QFile::DontCloseHandle))
-        return {.error = notWritten(device.errorString())};
+    StandardOutput device;
     return streamPlan(device, writing, stop, done);
 }
 

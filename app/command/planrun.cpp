@@ -5,12 +5,12 @@
 
 #include "command/repeatedoptions.h"
 #include "command/jsonrecord.h"
-#include "core/platform.h"
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
 #include "views/text/preflightsentences.h"
 #include "core/errorcode.h"
+#include "platform/console.h"
 
 #include <utility>
 

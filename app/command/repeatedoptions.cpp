@@ -3,20 +3,12 @@
 
 #include "command/repeatedoptions.h"
 
-#include "brokers/curlcommand.h"
 #include "command/commandcontext.h"
-
-#include <QRegularExpression>
+#include "platform/processes.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-QString shellWord(const QString &value)
-{
-    static const QRegularExpression plain(uR"(^[\w@%+=:,./-]*$)"_s);
-    return value.contains(plain) ? value : shellQuoted(value);
-}
 
 QString repeatedOptions(const CommandArguments &arguments, const QStringList &names)
 {
@@ -25,7 +17,7 @@ QString repeatedOptions(const CommandArguments &arguments, const QStringList &na
         for (const QString &value : arguments.values(name)) {
             words += u" --"_s + name;
             if (!value.isEmpty())
-                words += u' ' + shellWord(value);
+                words += u' ' + platform::shellWord(value);
         }
     }
     return words;

@@ -10,7 +10,6 @@ namespace dlo {
 
 struct CommandArguments;
 
-[[nodiscard]] QString shellWord(const QString &value); //!< quoted only if it has to be
 //! Those of the options \a names that were given, each after a space.
 [[nodiscard]] QString repeatedOptions(const CommandArguments &arguments, const QStringList &names);
 [[nodiscard]] QString repeatedConnection(const CommandArguments &arguments);

@@ -7,12 +7,12 @@
 #include "core/nearestname.h"
 #include "command/linkargument.h"
 #include "command/pluginoutput.h"
-#include "core/platform.h"
 #include "journal/journal.h"
 #include "session/secretstore.h"
+#include "platform/interruption.h"
+#include "platform/user.h"
 
 #include <QCoreApplication>
-#include <QStandardPaths>
 #include <QTimer>
 
 #include <algorithm>
@@ -33,8 +33,7 @@ const CommandEntry *find(const QString &word)
 
 CommandFolders userFolders()
 {
-    return {.config = QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation),
-            .data = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)};
+    return {.config = platform::configFolder(), .data = platform::dataFolder()};
 }
 
 QCoro::Task<void> drive(const CommandEntry *command, CommandContext *context)

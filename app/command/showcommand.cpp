@@ -9,13 +9,13 @@
 #include "command/lettertext.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
-#include "core/platform.h"
 #include "core/typedvalue.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
 #include "views/text/changesentences.h"
 #include "views/text/sentences.h"
 #include "payload/decode/recordenvelope.h"
+#include "platform/console.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

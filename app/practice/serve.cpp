@@ -3,12 +3,12 @@
 
 #include "practice/serve.h"
 
-#include "core/platform.h"
 #include "practice/ezgh/ezghhandlers.h"
 #include "practice/ezgh/practiceezgh.h"
 #include "practice/gate.h"
 #include "practice/practicebroker.h"
 #include "practice/profiles.h"
+#include "platform/interruption.h"
 
 #include <QCoreApplication>
 #include <QTextStream>

@@ -25,9 +25,10 @@ constexpr std::array shells
     = {"sh"_L1,      "bash"_L1,      "dash"_L1, "zsh"_L1,    "fish"_L1,  "ksh"_L1,        "mksh"_L1,
        "csh"_L1,     "tcsh"_L1,      "ash"_L1,  "rbash"_L1,  "cmd"_L1,   "powershell"_L1, "pwsh"_L1,
        "busybox"_L1, "ssh"_L1,       "su"_L1,   "awk"_L1,    "gawk"_L1,  "mawk"_L1,       "nawk"_L1,
-       "sed"_L1,     "osascript"_L1, "eval"_L1, "script"_L1, "watch"_L1, "parallel"_L1};
+       "sed"_L1,     "osascript"_L1, "eval"_L1, "script"_L1, "watch"_L1, "parallel"_L1,   "wsl"_L1};
 //! These are given their program after an option only.
-constexpr std::array interpreters = {"python"_L1, "perl"_L1, "ruby"_L1, "node"_L1, "php"_L1, "lua"_L1, "tclsh"_L1};
+constexpr std::array interpreters
+    = {"python"_L1, "perl"_L1, "ruby"_L1, "node"_L1, "php"_L1, "lua"_L1, "tclsh"_L1, "py"_L1, "pythonw"_L1};
 
 QString baseName(const QString &program)
 {

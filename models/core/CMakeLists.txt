@@ -22,15 +22,13 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         networkerror.cpp
         networkerror.h
         offload.h
-        platform.cpp
-        platform.h
-        privatefiles.cpp
-        privatefiles.h
         redactor.cpp
         redactor.h
         redirectpolicy.cpp
         redirectpolicy.h
         result.h
+        savefile.cpp
+        savefile.h
         secret.cpp
         secret.h
         tlsfiles.cpp
@@ -48,8 +46,6 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         tlssessions.cpp
         tlssessions.h
         registeredschema.h
-        loadererror.h
-        terminal.h
         typedtime.cpp
         typedtime.h
         typedvalue.cpp
@@ -69,6 +65,6 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         errorcode.h
         enumcodes.h
     OPTIMISE needle.cpp
-    LINK Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core ZLIB::ZLIB)
+    LINK dlo_platform Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core ZLIB::ZLIB)
 # For the User-Agent.
 set_source_files_properties(httptransfer.cpp PROPERTIES COMPILE_DEFINITIONS DLO_VERSION="${PROJECT_VERSION}")

@@ -35,7 +35,9 @@ QTimeZone DisplayTime::timeZone()
 
 QString DisplayTime::zoneName()
 {
-    return at(QDateTime::currentMSecsSinceEpoch()).timeZoneAbbreviation();
+    // Windows has only names such as "W. Europe Standard Time", which are too long for a column title.
+    const QString name = at(QDateTime::currentMSecsSinceEpoch()).timeZoneAbbreviation();
+    return name.contains(u' ') ? tr("local", "a time zone") : name;
 }
 
 QDateTime DisplayTime::at(qint64 epochMs)

@@ -77,6 +77,8 @@ QDateTime inNamedZone(QDate day, QTime time, const QString &name, const QDateTim
     };
     if (name.isEmpty())
         return in(now.timeRepresentation());
+    if (name == "local"_L1 || name == "lokal"_L1) // DisplayTime::zoneName()
+        return in(QTimeZone::LocalTime);
     if (const QTimeZone zone = explicitZone(name); zone.isValid())
         return in(zone);
     for (const QTimeZone &zone : {now.timeRepresentation(), QTimeZone(QTimeZone::LocalTime)}) {

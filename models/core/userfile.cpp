@@ -3,8 +3,9 @@
 
 #include "core/userfile.h"
 
-#include "core/platform.h"
 #include "core/errorcode.h"
+#include "platform/console.h"
+#include "platform/files.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -165,7 +166,7 @@ protected:
             return 0;
         const qint64 size = platform::readAll(handle(), data, most);
         if (size < 0)
-            setErrorString(qt_error_string(errno));
+            setErrorString(platform::errnoText(errno));
         m_atEnd = size >= 0 && size < most;
         return size;
     }
@@ -300,10 +301,10 @@ std::expected<std::unique_ptr<QFile>, FileFault> open(const QString &file, Sourc
     if (file.isEmpty())
         return faultOf(Cause::Missing, file);
     opened->setFileName(file);
-    if (opened->open(QIODevice::ReadOnly))
+    if (platform::openForReading(*opened))
         return opened;
     // A file in a folder that may not be entered only seems to be missing.
-    const bool isMissing = !there.exists() && opened->errorString() != qt_error_string(EACCES);
+    const bool isMissing = !there.exists() && !platform::wasAccessDenied(*opened);
     return isMissing ? faultOf(Cause::Missing, file) : faultOf(Cause::Unreadable, file, 0, opened->errorString());
 }
 

@@ -5,8 +5,7 @@
 
 #include "core/result.h"
 #include "depth/keptpoint.h"
-
-#include <QSaveFile>
+#include "core/savefile.h"
 
 namespace dlo::depthcsv {
 
@@ -32,7 +31,7 @@ public:
 private:
     [[nodiscard]] Error error() const;
 
-    QSaveFile m_file;
+    SaveFile m_file;
     qint64 m_rows = 0;
 };
 

@@ -4,10 +4,11 @@
 #include "exchange/letterswriter.h"
 
 #include "core/errorcode.h"
+#include "platform/console.h"
+#include "core/savefile.h"
 
 #include <QBuffer>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <cerrno>
 
@@ -23,7 +24,7 @@ QString writeTrouble(const QIODevice &device)
         return told.left(Error::maxServerText);
     // It may be of anything before; those are of a write.
     const bool isOfWrite = error == ENOSPC || error == EFBIG || error == EIO || error == EROFS;
-    return isOfWrite ? qt_error_string(error) : QString();
+    return isOfWrite ? platform::errnoText(error) : QString();
 }
 
 std::optional<Error> whyNotWritable(const QString &file, bool replace)
@@ -36,14 +37,12 @@ std::optional<Error> whyNotWritable(const QString &file, bool replace)
     return std::nullopt;
 }
 
-Result<void> openForExport(QSaveFile &file, bool replace)
+Result<void> openForExport(SaveFile &file, bool replace)
 {
     if (const auto error = whyNotWritable(file.fileName(), replace))
         return fail(*error);
     if (!file.open(QIODevice::WriteOnly))
         return fail(notWritten(file.errorString()));
-    if (!QFileInfo::exists(file.fileName()))
-        file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     return {};
 }
 

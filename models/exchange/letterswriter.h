@@ -7,9 +7,9 @@
 #include "exchange/letterline.h"
 #include "exchange/lettersfile.h"
 #include "brokers/sha256.h"
+#include "core/savefile.h"
 
 class QIODevice;
-class QSaveFile;
 
 namespace dlo {
 
@@ -53,13 +53,13 @@ private:
 //! Unavailable "file-is-folder", or Conflict "file-exists" unless \a replace.
 [[nodiscard]] std::optional<Error> whyNotWritable(const QString &file, bool replace);
 //! Fails as whyNotWritable() and notWritten() do. Only its owner may read a new file.
-[[nodiscard]] Result<void> openForExport(QSaveFile &file, bool replace);
+[[nodiscard]] Result<void> openForExport(SaveFile &file, bool replace);
 //! Unavailable "file-not-written", with the operating system's \a words.
 [[nodiscard]] Error notWritten(const QString &words);
 //! Writes all of \a bytes; Error Unavailable "file-not-written".
 [[nodiscard]] Result<void> writeAll(QIODevice &device, QByteArrayView bytes);
 //! Why \a device was not written, in the operating system's words; to be asked at once. Empty: it does not tell, as
-//! QSaveFile does not when what was left in its buffer cannot be written.
+//! SaveFile does not when what was left in its buffer cannot be written.
 [[nodiscard]] QString writeTrouble(const QIODevice &device);
 
 } // namespace dlo

@@ -3,8 +3,8 @@
 
 #include "journal/instancelock.h"
 
-#include "core/platform.h"
 #include "journal/journalsql.h"
+#include "platform/files.h"
 
 #include <QDir>
 #include <QFile>
@@ -46,7 +46,7 @@ InstanceLock::InstanceLock(QString file)
 InstanceLock::~InstanceLock()
 {
     if (m_handle)
-        QFile::remove(path(m_id));
+        m_handle->remove();
 }
 
 QString InstanceLock::path(const QString &id) const

@@ -3,15 +3,15 @@
 
 #include "journal/journalaside.h"
 
-#include "core/platform.h"
 #include "journal/instancelock.h"
 #include "journal/journalsql.h"
 #include "storage/setaside.h"
 #include "core/errorcode.h"
+#include "platform/files.h"
+#include "core/savefile.h"
 
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 using namespace Qt::StringLiterals;
 
@@ -51,7 +51,7 @@ Result<QString> move(const QString &file)
     if (lock.hasOthers() || InstanceLock(file).hasOthers())
         return fail(journalConflict(ErrorCode::JournalInUse));
     QString name = targetName(file);
-    QSaveFile marker(markerFile(file));
+    SaveFile marker(markerFile(file));
     const QByteArray bytes = name.toUtf8();
     if (!marker.open(QIODevice::WriteOnly) || marker.write(bytes) != bytes.size() || !marker.commit())
         return fail(journalError(marker.errorString()));

@@ -6,10 +6,10 @@
 #include "journal/journalline.h"
 #include "core/error.h"
 #include "core/result.h"
+#include "core/savefile.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>
-#include <QSaveFile>
 
 #include <memory>
 #include <optional>
@@ -66,7 +66,7 @@ private:
 
     JournalExport m_what;
     JournalExportOutcome m_outcome;
-    std::unique_ptr<QSaveFile> m_file;
+    std::unique_ptr<SaveFile> m_file;
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
 };
 

@@ -3,11 +3,11 @@
 
 #include "journal/journalfile.h"
 
-#include "core/platform.h"
 #include "journal/journalaside.h"
 #include "journal/journalkey.h"
 #include "journal/journalschema.h"
 #include "core/errorcode.h"
+#include "platform/files.h"
 
 #include <QDir>
 #include <QFileInfo>

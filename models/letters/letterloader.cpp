@@ -7,9 +7,9 @@
 #include "brokers/blocks/spillfile.h"
 #include "brokers/queueroles.h"
 #include "core/errorcode.h"
+#include "platform/user.h"
 
 #include <QDateTime>
-#include <QStandardPaths>
 
 #include <algorithm>
 #include <ranges>
@@ -138,7 +138,7 @@ void LetterLoader::start(bool refreshing, bool followsAction)
     m_showTimer.stop(); // the first page at once
     m_holes.clear();
     // A file for each run: it goes with the last of the letters that are in it.
-    const auto spill = std::make_shared<SpillFile>(QStandardPaths::writableLocation(QStandardPaths::CacheLocation));
+    const auto spill = std::make_shared<SpillFile>(platform::cacheFolder());
     const auto maySpill = [self = QPointer(this), broker = m_broker](const DeadLetter &letter) {
         return self && broker && self->m_broker == broker && self->canSpill(letter);
     };

@@ -3,14 +3,14 @@
 
 #include "plan/planwriter.h"
 
-#include "core/platform.h"
 #include "exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "plan/planhead.h"
 #include "core/errorcode.h"
+#include "platform/files.h"
+#include "core/savefile.h"
 
 #include <QFileInfo>
-#include <QSaveFile>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -130,7 +130,7 @@ PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop, std:
         && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
         return {.error
                 = Error{.kind = ErrorKind::Conflict, .code = ErrorCode::PlanFileInUse, .component = Component::File}};
-    QSaveFile file(what.file); // without commit() nothing of it stays
+    SaveFile file(what.file); // without commit() nothing of it stays
     if (const auto opened = openForExport(file, what.replace); !opened)
         return {.error = opened.error()};
     file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner); // also if it replaces a file

@@ -13,6 +13,7 @@
 #include "redrive/redrivelanes.h"
 #include "core/errorcode.h"
 #include "brokers/messageidentity.h"
+#include "platform/privatefiles.h"
 
 #include <QCoroFuture>
 #include <QDir>
@@ -78,7 +79,7 @@ Result<RedrivePlan::LetterFor> writeKept(const PlanWriting &what)
     const QString folder = QFileInfo(what.file).absolutePath();
     if (!QDir().mkpath(folder))
         return fail(notWritten(folder));
-    QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    platform::restrictToOwner(folder);
     const auto written = writePlan(what);
     if (written.error)
         return fail(*written.error);

@@ -4,6 +4,7 @@
 #include "session/schemastore.h"
 
 #include "storage/lockedfile.h"
+#include "platform/privatefiles.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -51,7 +52,7 @@ bool SchemaStore::has(const QString &connection, const QString &queue) const
 Result<void> SchemaStore::attach(const QString &connection, const QString &queue, const QByteArray &text)
 {
     if (!QDir().exists(m_folder) && QDir().mkpath(m_folder))
-        QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+        platform::restrictToOwner(m_folder);
     const LockedFile file(fileOf(connection, queue), "schema"_L1);
     if (auto written = file.write(text, QFile::ReadOwner | QFile::WriteOwner); !written)
         return written;

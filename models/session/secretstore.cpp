@@ -4,6 +4,7 @@
 #include "session/secretstore.h"
 
 #include "core/errorcode.h"
+#include "platform/user.h"
 
 #include <QCoroSignal>
 #include <qt6keychain/keychain.h>
@@ -20,7 +21,7 @@ auto makeJob(const QString &profileId)
     std::unique_ptr<Job, QScopedPointerDeleteLater> job(new Job(u"dead-letter-office"_s));
     job->setAutoDelete(false);
     job->setInsecureFallback(false);
-    job->setKey(profileId);
+    job->setKey(platform::keychainKey(profileId));
     return job;
 }
 

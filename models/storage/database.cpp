@@ -4,11 +4,12 @@
 #include "storage/database.h"
 
 #include "storage/transaction.h"
+#include "platform/files.h"
+#include "platform/privatefiles.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QStorageInfo>
 #include <QThread>
 #include <QUrl>
 #include <QUuid>
@@ -26,6 +27,13 @@ namespace {
 
 //! In the order of StorageFault.
 constexpr std::array faultSuffixes = {""_L1, "-locked"_L1, "-corrupt"_L1, "-foreign"_L1, "-newer"_L1, "-older"_L1};
+
+//! SQLite accepts no host name, so the server of a UNC path stays in the path.
+QString sqliteUri(const QString &file)
+{
+    const QByteArray path = QUrl::toPercentEncoding(QFileInfo(file).absoluteFilePath(), "/:");
+    return (path.startsWith('/') ? u"file://"_s : u"file:///"_s) + QString::fromLatin1(path);
+}
 
 //! SQLite removes or empties its logs when the last connection closes.
 bool wasClosedCleanly(const QString &file)
@@ -110,7 +118,7 @@ Result<void> Database::prepare(const QString &file) const
     if (!QDir(folder).exists()) {
         if (!QDir().mkpath(folder))
             return fail(m_format.error(u"cannot create the folder: "_s + folder));
-        QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+        platform::restrictToOwner(folder);
     }
     if (const QFileInfo there(file); there.exists() && !there.isFile()) // reading a pipe would never end
         return fail(m_format.error(u"not a regular file"_s));
@@ -127,7 +135,7 @@ Result<void> Database::prepare(const QString &file) const
             return ours;
     }
     // SQLite gives its companion files the same mode.
-    if (!device.setPermissions(QFile::ReadOwner | QFile::WriteOwner))
+    if (!platform::restrictToOwner(device))
         return fail(m_format.error(device.errorString()));
     return {};
 }
@@ -140,7 +148,7 @@ Result<void> Database::open(const QString &file, std::optional<FileSystem> fileS
     if (inMemory)
         fileSystem.reset();
     else if (opened && !fileSystem)
-        fileSystem = fileSystemOfType(QStorageInfo(file).fileSystemType());
+        fileSystem = fileSystemOfType(platform::fileSystemType(file));
     const bool checksIntegrity = QFileInfo(file).size() <= m_format.alwaysCheckedBytes || !wasClosedCleanly(file);
     if (opened)
         opened
@@ -158,7 +166,7 @@ Result<void> Database::openForReading(const QString &file)
 {
     close();
     const auto mode = QFileInfo::exists(file + "-wal"_L1) ? "?mode=ro"_L1 : "?mode=rw"_L1;
-    auto opened = connect(QUrl::fromLocalFile(file).toString(QUrl::FullyEncoded) + mode,
+    auto opened = connect(sqliteUri(file) + mode,
                           u"QSQLITE_OPEN_URI;QSQLITE_BUSY_TIMEOUT=%1"_s.arg(m_format.busyTimeout.count()));
     if (opened)
         opened = run(u"PRAGMA query_only=ON"_s);
@@ -172,8 +180,7 @@ Result<void> Database::openForReading(const QString &file)
 Result<void> Database::openForSalvage(const QString &file)
 {
     close();
-    return connect(QUrl::fromLocalFile(file).toString(QUrl::FullyEncoded) + "?immutable=1"_L1,
-                   u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"_s);
+    return connect(sqliteUri(file) + "?immutable=1"_L1, u"QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"_s);
 }
 
 Result<void> Database::connect(const QString &name, const QString &options)

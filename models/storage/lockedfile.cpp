@@ -3,10 +3,11 @@
 
 #include "storage/lockedfile.h"
 
+#include "core/savefile.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 
 #include <algorithm>
 #include <array>
@@ -82,7 +83,7 @@ Result<std::optional<SettingsObject>> LockedFile::readObject(qint64 largest) con
 
 Result<void> LockedFile::write(const QByteArray &bytes, QFileDevice::Permissions permissions) const
 {
-    QSaveFile file(m_path);
+    SaveFile file(m_path);
     if (file.open(QIODevice::WriteOnly)) {
         if (permissions)
             file.setPermissions(permissions);

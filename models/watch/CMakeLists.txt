@@ -9,8 +9,6 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         alertwatch.h
         arrivalrate.cpp
         arrivalrate.h
-        autostart.cpp
-        autostart.h
         commandrunner.cpp
         commandrunner.h
         depthrecorder.cpp

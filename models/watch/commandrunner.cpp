@@ -5,8 +5,9 @@
 
 #include "alerts/alertcommand.h"
 
-#include "core/privatefiles.h"
 #include "core/errorcode.h"
+#include "platform/privatefiles.h"
+#include "platform/processes.h"
 
 #include <QDir>
 #include <QProcess>
@@ -50,14 +51,14 @@ void CommandRunner::run(const Wanted &wanted)
 {
     auto *process = new QProcess(this);
     m_running.insert(process);
-    process->setProgram(wanted.command.program);
+    process->setProgram(platform::programInPath(wanted.command.program));
     process->setArguments(alertcommand::arguments(wanted.command, wanted.alert));
     auto environment = QProcessEnvironment::systemEnvironment();
     for (const auto &[name, value] : alertcommand::environment(wanted.alert))
         environment.insert(name, value);
     process->setProcessEnvironment(environment);
     process->setWorkingDirectory(QDir::homePath());
-    privatefiles::restoreUmaskFor(*process);
+    platform::restoreFileDefaults(*process);
     process->setStandardInputFile(QProcess::nullDevice());
     process->setStandardOutputFile(QProcess::nullDevice());
     process->setStandardErrorFile(QProcess::nullDevice());

@@ -23,6 +23,7 @@ struct Include
 const QHash<QString, QStringList> &allowed()
 {
     static const QHash<QString, QStringList> table{
+        {u"models/platform"_s, {}},
         {u"models/core"_s, {u"models/core"_s}},
         {u"models/json"_s, {u"models/json"_s, u"models/core"_s}},
         {u"models/storage"_s, {u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
@@ -188,7 +189,7 @@ private Q_SLOTS:
             ++seen;
             const auto from = folderOf(include.file);
             QVERIFY2(!from.isEmpty(), qPrintable(include.file + u" lies in no folder of the table"_s));
-            const auto may = allowed().value(from);
+            const auto may = allowed().value(from) << u"models/platform"_s; // below everything
             const bool fine
                 = std::ranges::any_of(may, [&](const QString &prefix) { return to.startsWith(prefix + u'/'); });
             QVERIFY2(fine, qPrintable(u"%1 includes %2, which %3 may not"_s.arg(include.file, to, from)));

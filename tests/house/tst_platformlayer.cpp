@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-//! System calls stay in models/core/platform.cpp, so that a port has one file to replace.
+//! System headers and conditional compilation stay in the system folders of models/platform.
 class TestPlatformLayer : public QObject
 {
     Q_OBJECT
@@ -22,7 +22,8 @@ class TestPlatformLayer : public QObject
         static const QRegularExpression use(
             uR"(^\s*#\s*include\s*<(?!openssl/|rabbitmq-c/|librdkafka/|google/protobuf/|qt6keychain/|)"
             uR"((?:zlib|zstd|zstd_errors|lz4frame|snappy)\.h>))"
-            uR"((?:[^>]+\.h|csignal)>|\b(?:__int128\b|(?:gmtime_r|localtime_r|timegm|setenv|fileno|strcasecmp)\([^)]))"_s,
+            uR"((?:[^>]+\.h|csignal)>|\b(?:__int128\b|(?:gmtime_r|localtime_r|timegm|setenv|fileno|strcasecmp)\([^)]))"
+            uR"(|^\s*#\s*(?:if|include\s*(?:<Qt?DBus|\x22platform/\w+/)))"_s,
             QRegularExpression::MultilineOption);
         QStringList found;
         for (const auto &match : use.globalMatch(text))
@@ -40,10 +41,13 @@ private Q_SLOTS:
         QTest::newRow("signals") << u"#include <csignal>"_s << true;
         QTest::newRow("Windows") << u"#include <windows.h>"_s << true;
         QTest::newRow("extension") << u"gmtime_r(&now, &parts);"_s << true;
+        QTest::newRow("conditional") << u"#ifdef Q_OS_WIN"_s << true;
+        QTest::newRow("D-Bus") << u"#include <QDBusConnection>"_s << true;
+        QTest::newRow("one system's") << u"#include \"platform/windows/win32.h\""_s << true;
         QTest::newRow("standard") << u"#include <cerrno>"_s << false;
         QTest::newRow("Qt") << u"#include <QFile>"_s << false;
         QTest::newRow("library") << u"#include <openssl/evp.h>"_s << false;
-        QTest::newRow("ours") << u"#include \"core/platform.h\""_s << false;
+        QTest::newRow("ours") << u"#include \"platform/files.h\""_s << false;
     }
 
     void recognizesSystemUses()
@@ -64,8 +68,8 @@ private Q_SLOTS:
                 QVERIFY(file.open(QIODevice::ReadOnly));
                 const auto uses = systemUses(QString::fromUtf8(file.readAll()));
                 const auto name = root.relativeFilePath(file.fileName());
-                if (name == "models/core/platform.cpp"_L1)
-                    sawLayer = !uses.isEmpty();
+                if (name.startsWith("models/platform/linux/"_L1) || name.startsWith("models/platform/windows/"_L1))
+                    sawLayer |= !uses.isEmpty();
                 else
                     QVERIFY2(uses.isEmpty(), qPrintable(name + u": "_s + uses.join(u", "_s)));
             }

@@ -1,5 +1,6 @@
 # What several tests share. Nothing outside of tests/ may link it.
-add_library(dlo_testsupport STATIC loopwatch.h loopwatch.cpp await.h rawserver.h rawserver.cpp)
+add_library(dlo_testsupport STATIC loopwatch.h loopwatch.cpp await.h rawserver.h rawserver.cpp
+    system.h $<IF:$<PLATFORM_ID:Windows>,windows,linux>/system.cpp)
 dlo_run_moc(dlo_testsupport rawserver.h)
 target_include_directories(dlo_testsupport PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_testsupport PUBLIC Qt6::Core Qt6::Network Qt6::Test QCoro6::Core PRIVATE dlo_options)
@@ -46,7 +47,7 @@ target_link_libraries(dlo_kafkafixtures PUBLIC dlo_fakebroker dlo_testsupport Pk
 
 # A process of its own that acts on a journal and waits to be killed.
 qt_add_executable(redrivehelper redrivehelper.cpp carryout.cpp carryout.h)
-target_link_libraries(redrivehelper PRIVATE dlo_redrive dlo_fakebroker dlo_options)
+target_link_libraries(redrivehelper PRIVATE dlo_testsupport dlo_redrive dlo_fakebroker dlo_options)
 
 # What the program says of letters against what a broker did, and the run with faults and kills that needs it.
 add_library(dlo_redriveclaims STATIC redriveclaims.h redriveclaims.cpp fastclock.h)

@@ -6,12 +6,12 @@
 #include "brokers/queen/queenclient.h"
 #include "redrive/redriverunner.h"
 #include "support/fastclock.h"
+#include "support/system.h"
 
 #include <QCoreApplication>
 #include <QRandomGenerator>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdio>
 #include <ctime>
 
@@ -60,14 +60,7 @@ void step(World *world, const char *word)
     say(word);
     if (world->stepsLeft-- != 0)
         return;
-    sigevent event{};
-    event.sigev_notify = SIGEV_SIGNAL;
-    event.sigev_signo = SIGKILL;
-    const itimerspec soon{.it_interval = {},
-                          .it_value = {.tv_sec = 0, .tv_nsec = QRandomGenerator(world->seed).bounded(1, 3'000'000)}};
-    timer_t timer{};
-    if (::timer_create(CLOCK_MONOTONIC, &event, &timer) != 0 || ::timer_settime(timer, 0, &soon, nullptr) != 0)
-        qFatal("no timer");
+    dlo::test::killSelfIn(std::chrono::nanoseconds(QRandomGenerator(world->seed).bounded(1, 3'000'000)));
 }
 
 QCoro::Task<bool> resolveAll(World *world)

@@ -6,11 +6,11 @@
 #include "practice/practicebroker.h"
 #include "support/await.h"
 #include "support/redriveclaims.h"
+#include "support/system.h"
 
 #include <QUrl>
 
 #include <algorithm>
-#include <csignal>
 #include <limits>
 #include <ranges>
 
@@ -116,7 +116,7 @@ bool FaultRun::live(int letters, int killedAfter)
         process.waitForFinished(longestWaitMs);
     if (process.state() == QProcess::NotRunning) {
         const bool killed
-            = killedAfter >= 0 && process.exitStatus() == QProcess::CrashExit && process.exitCode() == SIGKILL;
+            = killedAfter >= 0 && process.exitStatus() == QProcess::CrashExit && process.exitCode() == killedExitCode;
         m_figures.kills += killed && said.isEmpty() ? 1 : 0;
         if (killed || said == "finished"_L1)
             return true;

@@ -7,7 +7,9 @@
 #include <QRegularExpression>
 
 #include <csignal>
+#ifdef Q_OS_LINUX
 #include <sys/prctl.h>
+#endif
 
 using namespace Qt::StringLiterals;
 
@@ -18,7 +20,9 @@ MotoServer::MotoServer()
     constexpr int mostMs = 60'000; // Python reads much before it begins
     static const QRegularExpression running(u"Running on (http://127\\.0\\.0\\.1:\\d+)"_s);
     m_process.setProcessChannelMode(QProcess::MergedChannels);
+#ifdef Q_OS_LINUX
     m_process.setChildProcessModifier([] { prctl(PR_SET_PDEATHSIG, SIGKILL); });
+#endif
     m_process.start(u"python3"_s, {QStringLiteral(DLO_MOTO_SERVER)});
     QElapsedTimer elapsed;
     elapsed.start();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/rawserver.h"
+#include "support/system.h"
 
 #include <QHostAddress>
 #include <QSslServer>
@@ -27,7 +28,8 @@ public:
             m_received += m_socket->readAll();
             run();
         });
-        QObject::connect(socket, &QTcpSocket::bytesWritten, socket, [this] { run(); });
+        // Queued, or a flood would keep the event loop of Windows from delivering anything else.
+        QObject::connect(socket, &QTcpSocket::bytesWritten, &m_context, [this] { run(); }, Qt::QueuedConnection);
         QObject::connect(socket, &QTcpSocket::disconnected, socket, [this] { ++m_server.m_gone; });
         m_received = socket->readAll();
         run();
@@ -107,6 +109,7 @@ private:
         return true;
     }
 
+    QObject m_context;
     RawServer &m_server;
     QTcpSocket *m_socket;
     RawScript m_script;
@@ -130,6 +133,8 @@ bool RawRequest::has(const QByteArray &name) const
 RawServer::RawServer(const std::optional<QSslConfiguration> &tls)
     : m_tls(tls.has_value())
 {
+    if (isWindows) // Wine never reports the end of a connection that was closed before the client wrote to it
+        m_always = {RawStep::read(), RawStep::close()};
     if (tls) {
         auto server = std::make_unique<QSslServer>();
         server->setSslConfiguration(*tls);

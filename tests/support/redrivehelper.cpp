@@ -11,9 +11,9 @@
 #include "support/carryout.h"
 #include "support/fakebroker.h"
 #include "support/journalsteps.h"
+#include "support/inputlines.h"
 
 #include <QCoreApplication>
-#include <QSocketNotifier>
 #include <QTimer>
 
 #include <iostream>
@@ -75,8 +75,7 @@ int main(int argc, char **argv)
     Redriver redriver({.broker = u"broker"_s}, journal);
     redriver.setBroker(&broker);
     QTimer poll;
-    QSocketNotifier input(0, QSocketNotifier::Read);
-    input.setEnabled(false);
+    std::jthread input;
     std::shared_ptr<void> carried;
 
     // Says so when the request is under way.
@@ -113,14 +112,7 @@ int main(int argc, char **argv)
     } else {
         if (mode == "key"_L1)
             tellKey(&journal);
-        QObject::connect(&input, &QSocketNotifier::activated, &journal, [&] {
-            std::string line;
-            if (std::getline(std::cin, line))
-                claim(&journal, std::stoi(line));
-            else
-                QCoreApplication::quit();
-        });
-        input.setEnabled(true);
+        input = test::readInputLines([&journal](const std::string &line) { claim(&journal, std::stoi(line)); });
         if (mode == "claim"_L1)
             say("ready");
     }

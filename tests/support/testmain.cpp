@@ -26,8 +26,9 @@ QtMessageHandler qtTestHandler = nullptr;
 bool isCausedByTheTestSetup(const QString &warning)
 {
     // The offscreen platform has no window manager and no tray. QAbstractItemModelTester asks for a QPixmap even
-    // without QtGui.
+    // without QtGui. On Windows, QLockFile warns of a missing folder besides returning the error.
     return warning.startsWith("This plugin does not support"_L1) || warning.contains("::systemTrayWindowChanged"_L1)
+        || warning.startsWith("Got unexpected locking error"_L1)
         || warning == "Trying to construct an instance of an invalid type, type id: 4097"_L1;
 }
 

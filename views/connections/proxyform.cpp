@@ -150,8 +150,9 @@ void ProxyForm::reflect()
     const ProxySettings typed = settings();
     for (QWidget *field : QWidgetList{m_host, m_port, m_user, m_password})
         m_form->setRowVisible(field, typed.isManual());
-    m_note->setText(typed.isManual() ? tr("The password is saved in the system keychain.")
-                                     : tr("Uses the desktop's settings or https_proxy, except for local addresses."));
+    m_note->setText(typed.isManual()
+                        ? tr("The password is saved in the system keychain.")
+                        : tr("Uses the desktop's settings or, on Linux, https_proxy, except for local addresses."));
     m_form->setRowVisible(m_note, typed.mode != ProxyMode::None);
     Q_EMIT changed();
 }

@@ -6,13 +6,13 @@
 #include "core/workerresult.h"
 #include "depth/depthkeeper.h"
 #include "views/text/visibletext.h"
+#include "core/savefile.h"
 
 #include <QBuffer>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QFuture>
-#include <QSaveFile>
 #include <QWidget>
 #include <QtConcurrent>
 
@@ -27,7 +27,7 @@ constexpr qreal pictureScale = 2; //!< sharp also on screens with more pixels
 //! Empty: written.
 QString written(const QString &file, const QByteArray &bytes)
 {
-    QSaveFile out(file);
+    SaveFile out(file);
     if (out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit())
         return {};
     return out.errorString().isEmpty() ? u"?"_s : out.errorString();

@@ -3,11 +3,12 @@
 
 #include "views/depth/picturefile.h"
 
+#include "core/savefile.h"
+
 #include <QBuffer>
 #include <QCoreApplication>
 #include <QPainter>
 #include <QPixmap>
-#include <QSaveFile>
 #include <QSvgGenerator>
 #include <QWidget>
 
@@ -54,7 +55,7 @@ Result<void> save(QWidget &widget, const QString &file)
 {
     const bool isSvg = file.endsWith(".svg"_L1, Qt::CaseInsensitive);
     const QByteArray picture = isSvg ? svg(widget) : png(widget);
-    QSaveFile out(file);
+    SaveFile out(file);
     if (!picture.isEmpty() && out.open(QIODevice::WriteOnly) && out.write(picture) == picture.size() && out.commit())
         return {};
     return fail({.kind = ErrorKind::Unavailable,

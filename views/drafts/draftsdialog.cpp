@@ -18,6 +18,7 @@
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "core/savefile.h"
 
 #include <QClipboard>
 #include <QCoroFuture>
@@ -28,7 +29,6 @@
 #include <QMessageBox>
 #include <QMimeData>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -290,7 +290,7 @@ QCoro::Task<void> DraftsDialog::save(Row row, QString name)
     if (!bytes)
         co_return say(bytes.error());
     auto writing = QtConcurrent::run([name, bytes = *bytes] {
-        QSaveFile file(name);
+        SaveFile file(name);
         const bool written = file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit();
         return written ? QString() : file.errorString();
     });

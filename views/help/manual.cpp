@@ -142,6 +142,7 @@ QStringList pages()
         u"docs/guide/window.md"_s,
         u"docs/reference/README.md"_s,
         u"docs/reference/install.md"_s,
+        u"docs/reference/windows.md"_s,
         u"docs/reference/upgrading.md"_s,
         u"docs/reference/connections.md"_s,
         u"docs/reference/queues.md"_s,

@@ -15,6 +15,7 @@
 #include "views/text/visibletext.h"
 #include "json/utf8.h"
 #include "views/common/dialogparts.h"
+#include "core/savefile.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -26,7 +27,6 @@
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QSaveFile>
 
 #include <algorithm>
 #include <utility>
@@ -460,7 +460,7 @@ void SchemaView::attach(const QByteArray &text, const QString &done)
 
 void SchemaView::saveTo(const QString &path)
 {
-    QSaveFile file(path);
+    SaveFile file(path);
     const bool saved = file.open(QIODevice::WriteOnly) && file.write(m_text) == m_text.size() && file.commit();
     note(saved ? tr("Schema saved.") : tr("Could not save the schema: %1").arg(visible(file.errorString())));
 }

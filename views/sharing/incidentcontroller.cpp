@@ -3,7 +3,6 @@
 
 #include "views/sharing/incidentcontroller.h"
 
-#include "core/platform.h"
 #include "letters/groups/groupby.h"
 #include "session/groupnotes.h"
 #include "session/profilestore.h"
@@ -17,6 +16,7 @@
 #include "views/sharing/incidentdialog.h"
 #include "views/sharing/linkcontroller.h"
 #include "views/text/changesentences.h"
+#include "platform/user.h"
 
 #include <QAction>
 #include <QScopedValueRollback>

@@ -8,8 +8,6 @@ dlo_add_library(NAME views_tray ROOT ${PROJECT_SOURCE_DIR}
         closingcontroller.h
         closingquestion.cpp
         closingquestion.h
-        desktopnotifier.cpp
-        desktopnotifier.h
         trayicon.cpp
         trayicon.h
-    LINK dlo_views_alerts dlo_views_redrive Qt6::DBus)
+    LINK dlo_views_alerts dlo_views_redrive)

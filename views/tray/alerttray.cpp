@@ -8,11 +8,11 @@
 #include "views/alerts/alerttexts.h"
 #include "views/text/visibletext.h"
 #include "views/tray/closingcontroller.h"
-#include "views/tray/desktopnotifier.h"
 #include "views/tray/trayicon.h"
 #include "watch/alertwatch.h"
 #include "watch/watchstart.h"
 #include "views/common/dialogparts.h"
+#include "platform/notifier.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -35,7 +35,7 @@ AlertTray::AlertTray(AlertWatch &watch, ClosingController &closing, QMainWindow 
     , m_window(window)
     , m_around{.hasTray = &QSystemTrayIcon::isSystemTrayAvailable,
                .quit = [] { QCoreApplication::quit(); },
-               .sessionBus = &DesktopNotifier::sessionBus,
+               .createNotifier = [] { return platform::Notifier::create(QGuiApplication::platformName()); },
                .trayTimeout = 10s}
 {
     setUpDelay(m_soon, 500ms, this, &AlertTray::reflect);
@@ -194,13 +194,17 @@ void AlertTray::notify(const QString &title, const QString &text)
         QApplication::alert(m_window);
         Q_EMIT m_watch.notificationFailed();
     };
-    if (const auto bus = !m_notifier && m_around.sessionBus ? m_around.sessionBus() : std::nullopt) {
-        m_notifier = std::make_unique<DesktopNotifier>(*bus);
-        connect(m_notifier.get(), &DesktopNotifier::clicked, this, &AlertTray::openTold);
-        connect(m_notifier.get(), &DesktopNotifier::failed, this, requestAttention);
+    if (auto created = !m_notifier && m_around.createNotifier ? m_around.createNotifier() : nullptr) {
+        m_notifier = std::move(created);
+        connect(m_notifier.get(), &platform::Notifier::clicked, this, &AlertTray::openTold);
+        connect(m_notifier.get(), &platform::Notifier::failed, this, requestAttention);
     }
     if (m_notifier)
-        m_notifier->show(title, text);
+        m_notifier->show({.application = tr("Dead Letter Office"),
+                          .desktopEntry = QGuiApplication::desktopFileName(),
+                          .title = TrayIcon::forDesktop(title),
+                          .text = TrayIcon::forDesktop(text),
+                          .action = tr("Show")});
     else
         requestAttention();
 }

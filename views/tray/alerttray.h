@@ -4,8 +4,8 @@
 #pragma once
 
 #include "journal/alertrecord.h"
+#include "platform/notifier.h"
 
-#include <QDBusConnection>
 #include <QDeadlineTimer>
 #include <QObject>
 #include <QPointer>
@@ -23,7 +23,6 @@ namespace dlo {
 
 class AlertWatch;
 class ClosingController;
-class DesktopNotifier;
 class Session;
 class TrayIcon;
 
@@ -40,7 +39,7 @@ public:
         std::function<bool()> hasTray;
         std::function<void()> quit;
         //! For notifications while there is no tray.
-        std::function<std::optional<QDBusConnection>()> sessionBus = {};
+        std::function<std::unique_ptr<platform::Notifier>()> createNotifier = {};
         //! At login, the panel may start after the program.
         std::chrono::milliseconds trayTimeout = {};
     };
@@ -84,7 +83,7 @@ private:
     QMainWindow *m_window;
     Surroundings m_around;
     std::unique_ptr<TrayIcon> m_icon;
-    std::unique_ptr<DesktopNotifier> m_notifier;
+    std::unique_ptr<platform::Notifier> m_notifier;
     QDeadlineTimer m_trayDeadline;
     QTimer m_soon; //!< many changes are one
     QTimer m_telling; //!< alerts that come together are told together

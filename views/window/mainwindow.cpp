@@ -75,6 +75,7 @@
 #include "views/window/textzoom.h"
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
+#include "platform/autostart.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -443,7 +444,7 @@ void MainWindow::connectPreferences()
     connect(preferences, &Preferences::cacheSizeChanged, this, limitCaches);
     limitCaches();
     connect(m_actions->preferences, &QAction::triggered, this, [this, preferences] {
-        (new PreferencesDialog(*preferences, m_trash->keeper(), Autostart::ofUser(), this))->open();
+        (new PreferencesDialog(*preferences, m_trash->keeper(), platform::Autostart::ofUser(), this))->open();
     });
 }
 

@@ -7,6 +7,8 @@
 #include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "views/trash/retentionform.h"
+#include "platform/autostart.h"
+#include "platform/desktop.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -19,7 +21,8 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PreferencesDialog::PreferencesDialog(Preferences &preferences, TrashKeeper &trash, Autostart autostart, QWidget *parent)
+PreferencesDialog::PreferencesDialog(Preferences &preferences, TrashKeeper &trash, platform::Autostart autostart,
+                                     QWidget *parent)
     : QDialog(parent)
     , m_preferences(preferences)
     , m_autostart(std::move(autostart))
@@ -105,22 +108,20 @@ void PreferencesDialog::addAutostart()
     m_atLogin->setEnabled(m_autostart.canSwitchOn() || m_autostart.isOn());
     m_atLogin->setToolTip(tr("Monitor the connections named in rules without opening a window"));
     m_form->addRow(tr("Autostart:"), m_atLogin);
-    if (!Autostart::isSupported())
-        addNote(tr("Not available on this system. Add Dead Letter Office with the --tray option to the login items in "
-                   "the system settings."));
-    else if (!m_autostart.canSwitchOn())
+    if (!m_autostart.canSwitchOn())
         addNote(tr("Not available for this build. Install a package to use autostart."));
 }
 
 bool PreferencesDialog::saveAutostart()
 {
-    if (!Autostart::isSupported() || m_atLogin->isChecked() == m_autostart.isOn())
+    if (m_atLogin->isChecked() == m_autostart.isOn())
         return true;
-    const auto done = m_atLogin->isChecked() ? m_autostart.switchOn(Autostart::thisProgram()) : m_autostart.switchOff();
+    const auto done
+        = m_atLogin->isChecked() ? m_autostart.switchOn(platform::windowProgram()) : m_autostart.switchOff();
     if (!done)
         m_banner->show(Banner::Kind::Error,
-                       {tr("Could not change the autostart setting: %1").arg(visible(done.error().serverText)),
-                        tr("Check the permissions of %1.").arg(visible(m_autostart.file()))});
+                       {tr("Could not change the autostart setting: %1").arg(visible(done.error())),
+                        tr("Check the permissions of %1.").arg(visible(m_autostart.path()))});
     return done.has_value();
 }
 

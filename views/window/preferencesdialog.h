@@ -4,7 +4,7 @@
 #pragma once
 
 #include "views/window/preferences.h"
-#include "watch/autostart.h"
+#include "platform/autostart.h"
 
 #include <QDialog>
 
@@ -25,7 +25,7 @@ class PreferencesDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    PreferencesDialog(Preferences &preferences, TrashKeeper &trash, Autostart autostart, QWidget *parent);
+    PreferencesDialog(Preferences &preferences, TrashKeeper &trash, platform::Autostart autostart, QWidget *parent);
 
     void accept() override;
     void reject() override;
@@ -39,7 +39,7 @@ private:
     [[nodiscard]] bool saveAutostart();
 
     Preferences &m_preferences;
-    Autostart m_autostart;
+    platform::Autostart m_autostart;
     theme::Choice m_themeBefore;
     DisplayTime::Zone m_zoneBefore;
     QFormLayout *m_form;

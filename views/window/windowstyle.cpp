@@ -8,6 +8,7 @@
 #include "views/common/style.h"
 #include "views/common/theme.h"
 #include "views/window/flatscrollbar.h"
+#include "platform/desktop.h"
 
 #include <QAbstractButton>
 #include <QDialogButtonBox>
@@ -126,6 +127,10 @@ QColor fieldEdge(const QStyleOption &option)
 }
 
 } // namespace
+
+WindowStyle::WindowStyle()
+    : QProxyStyle(platform::baseWidgetStyle())
+{ }
 
 QIcon WindowStyle::standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const
 {
@@ -335,6 +340,18 @@ void WindowStyle::drawComplexControl(ComplexControl control, const QStyleOptionC
         return QProxyStyle::drawComplexControl(control, &outlined, painter, widget);
     }
     QProxyStyle::drawComplexControl(control, option, painter, widget);
+}
+
+//! A palette that was made for another style may hide the selection of a list without the focus among strong stripes.
+void WindowStyle::polish(QPalette &palette)
+{
+    QProxyStyle::polish(palette);
+    if (platform::baseWidgetStyle().isEmpty())
+        return;
+    for (const auto role : {QPalette::Highlight, QPalette::HighlightedText})
+        palette.setBrush(QPalette::Inactive, role, palette.brush(QPalette::Active, role));
+    const QColor base = palette.color(QPalette::Active, QPalette::Base);
+    palette.setColor(QPalette::AlternateBase, base.lightness() > 127 ? base.darker(104) : base.lighter(120));
 }
 
 void WindowStyle::polish(QWidget *widget)

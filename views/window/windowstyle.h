@@ -17,6 +17,8 @@ class WindowStyle : public QProxyStyle
 {
     Q_OBJECT
 public:
+    WindowStyle();
+
     QIcon standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const override;
     int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                   QStyleHintReturn *data) const override;
@@ -33,6 +35,7 @@ public:
     QRect subControlRect(ComplexControl control, const QStyleOptionComplex *option, SubControl part,
                          const QWidget *widget) const override;
     using QProxyStyle::polish;
+    void polish(QPalette &palette) override;
     void polish(QWidget *widget) override;
 
 protected:

@@ -3,20 +3,13 @@
 
 #include "brokers/blocks/spillfile.h"
 
+#include "platform/files.h"
+
 #include <QDir>
-#include <QTemporaryFile>
 
 #include <utility>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
-
-struct SpillFile::Open
-{
-    QTemporaryFile file;
-    std::mutex mutex; //!< pages may be let go of on any thread
-};
 
 SpillFile::SpillFile(QString folder)
     : m_folder(std::move(folder))
@@ -37,36 +30,27 @@ Slice::Page SpillFile::add(const QByteArray &bytes)
 
 Slice::Page SpillFile::write(const QByteArray &bytes, QString &failure)
 {
-    if (!m_open) {
-        auto open = std::make_shared<Open>();
+    if (!m_file) {
         QDir().mkpath(m_folder);
-        open->file.setFileTemplate(m_folder + u"/letters-XXXXXX"_s);
-        open->file.setAutoRemove(false);
-        // Gone from the folder while it is open: no name is left behind, not even by a kill.
-        if (!open->file.open() || !QFile::remove(open->file.fileName())) {
-            failure = open->file.errorString();
+        auto created = platform::createScratchFile(m_folder);
+        if (!created) {
+            failure = created.error();
             return nullptr;
         }
-        m_open = std::move(open);
+        m_file = *std::move(created);
     }
-    const auto open = m_open;
-    const std::scoped_lock files(open->mutex);
-    QFile &file = open->file;
-    const auto end = file.size();
-    // Written and flushed before it is mapped: a disk without room must tell now, not when the bytes are read.
-    const bool written = file.seek(end) && file.write(bytes) == bytes.size() && file.flush();
-    uchar *const mapped = written ? file.map(end, bytes.size()) : nullptr;
+    const qint64 end = size();
+    // Written and flushed before it is mapped: a full disk must fail now, not when the bytes are read.
+    const bool written = m_file->seek(end) && m_file->write(bytes) == bytes.size() && m_file->flush();
+    const auto mapped
+        = written ? platform::mapFile(*m_file, end, bytes.size()) : std::unexpected(m_file->errorString());
     if (!mapped) {
-        failure = file.errorString();
-        file.resize(end);
+        failure = mapped.error();
+        m_file->resize(end);
         return nullptr;
     }
-    const auto unmap = [open, mapped](const QByteArray *page) {
-        const std::scoped_lock unmapping(open->mutex);
-        open->file.unmap(mapped);
-        delete page;
-    };
-    return {new QByteArray(QByteArray::fromRawData(reinterpret_cast<const char *>(mapped), bytes.size())), unmap};
+    return {new QByteArray(QByteArray::fromRawData(mapped->get(), bytes.size())),
+            [view = *mapped](const QByteArray *page) { delete page; }};
 }
 
 qint64 SpillFile::size() const

@@ -13,7 +13,7 @@
 
 namespace dlo {
 
-/*! Takes bytes out of memory into a file that has no name any more as soon as it is open: nobody finds it, and it goes
+/*! Takes bytes out of memory into a file that no other process can open, and that goes
    with the program, however that ends. What was added is seen through a mapping; the system reads it from the file when
    it is looked at. Any thread. */
 class SpillFile
@@ -32,12 +32,11 @@ public:
     Q_DISABLE_COPY_MOVE(SpillFile)
 
 private:
-    struct Open;
     [[nodiscard]] Slice::Page write(const QByteArray &bytes, QString &failure);
 
     QString m_folder;
     std::mutex m_writing; //!< one after the other; a disk takes its time
-    std::shared_ptr<Open> m_open; //!< shared with the pages
+    std::unique_ptr<QFile> m_file;
     mutable std::mutex m_mutex; //!< of what is told
     qint64 m_size = 0;
     QString m_failure;

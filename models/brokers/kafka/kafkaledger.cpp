@@ -6,7 +6,7 @@
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/ledgertopic.h"
 #include "brokers/kafka/sharedread.h"
-#include "core/platform.h"
+#include "platform/user.h"
 
 #include <QDateTime>
 

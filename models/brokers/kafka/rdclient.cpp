@@ -3,8 +3,9 @@
 
 #include "brokers/kafka/rdclient.h"
 
-#include "core/loadererror.h"
 #include "core/tlsfiles.h"
+#include "platform/processes.h"
+#include "platform/sockets.h"
 
 #include <QSslKey>
 
@@ -138,6 +139,8 @@ int rdVerify(rd_kafka_t *, const char *address, int32_t, int *reason, int, const
 {
     if (*reason == X509_V_OK)
         return 1;
+    if (*reason == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY || *reason == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN)
+        platform::requestRootCertificate({der, qsizetype(size)});
     const bool isName = *reason == X509_V_ERR_HOSTNAME_MISMATCH || *reason == X509_V_ERR_IP_ADDRESS_MISMATCH;
     const QString broker = QString::fromUtf8(address);
     const QString text = broker + u": "_s + QString::fromUtf8(X509_verify_cert_error_string(*reason)) + u'\n'

@@ -4,6 +4,7 @@
 #include "brokers/rabbitmq/amqpconnection.h"
 
 #include "brokers/rabbitmq/amqperrors.h"
+#include "platform/sockets.h"
 
 #include <QUrl>
 
@@ -16,11 +17,6 @@
 namespace dlo::rabbitmq {
 
 namespace {
-
-timeval toTimeval(std::chrono::milliseconds time)
-{
-    return {.tv_sec = time.count() / 1000, .tv_usec = time.count() % 1000 * 1000};
-}
 
 amqp_table_entry_t clientProperty(QByteArrayView key, QByteArrayView text)
 {
@@ -110,8 +106,8 @@ Result<void> AmqpConnection::connectSocket()
     }
     const QByteArray ace = QUrl::toAce(m_settings.host); // empty for an IPv6 address
     const QByteArray host = ace.isEmpty() ? m_settings.host.toUtf8() : ace;
-    const timeval limit = toTimeval(timeout());
-    const int status = amqp_socket_open_noblock(socket, host.constData(), m_settings.port, &limit);
+    const auto limit = platform::toTimeval(timeout());
+    const int status = amqp_socket_open_noblock(socket, host.constData(), m_settings.port, limit.get());
     if (status == AMQP_STATUS_SOCKET_ERROR)
         return fail(amqpError(ErrorKind::Network, amqperror::unreachable,
                               QStringLiteral("%1:%2").arg(m_settings.host, QString::number(m_settings.port))));
@@ -125,9 +121,9 @@ Result<void> AmqpConnection::connectSocket()
 
 Result<void> AmqpConnection::logIn(QByteArrayView purpose)
 {
-    const timeval limit = toTimeval(timeout());
-    amqp_set_handshake_timeout(m_state, &limit);
-    amqp_set_rpc_timeout(m_state, &limit);
+    const auto limit = platform::toTimeval(timeout());
+    amqp_set_handshake_timeout(m_state, limit.get());
+    amqp_set_rpc_timeout(m_state, limit.get());
 
     std::array capabilities{clientCapability("connection.blocked"), clientCapability("consumer_cancel_notify"),
                             clientCapability("authentication_failure_close"), clientCapability("publisher_confirms"),
@@ -339,8 +335,8 @@ bool AmqpConnection::readFrame(std::optional<AmqpEvent> &event)
         amqp_maybe_release_buffers_on_channel(m_state, *channel);
     amqp_frame_t frame{};
     // Not zero, with which librabbitmq would never notice missed heartbeats.
-    const timeval instant{.tv_sec = 0, .tv_usec = 1};
-    const int status = guarded([&] { return amqp_simple_wait_frame_noblock(m_state, &frame, &instant); });
+    const auto instant = platform::toTimeval(std::chrono::microseconds(1));
+    const int status = guarded([&] { return amqp_simple_wait_frame_noblock(m_state, &frame, instant.get()); });
     if (status == AMQP_STATUS_TIMEOUT)
         return false;
     if (status != AMQP_STATUS_OK) {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqptls.h"
-#include "core/platform.h"
+#include "platform/sockets.h"
 
 #include <QDeadlineTimer>
 

@@ -5,6 +5,7 @@
 
 #include "brokers/rabbitmq/amqperrors.h"
 #include "core/tlsfiles.h"
+#include "platform/sockets.h"
 
 #include <QSslKey>
 #include <QUrl>
@@ -29,6 +30,15 @@ OwnedX509 toX509(const QSslCertificate &certificate)
     return {d2i_X509(nullptr, &bytes, der.size()), &X509_free};
 }
 
+QByteArray toDer(const X509 *certificate)
+{
+    unsigned char *der = nullptr;
+    const int size = i2d_X509(certificate, &der);
+    QByteArray bytes(reinterpret_cast<const char *>(der), std::max(size, 0));
+    OPENSSL_free(der);
+    return bytes;
+}
+
 AmqpTls &tlsOwnerOf(const SSL *ssl)
 {
     return *static_cast<AmqpTls *>(SSL_CTX_get_ex_data(SSL_get_SSL_CTX(ssl), 0));
@@ -40,10 +50,9 @@ int noteVerification(int isValid, X509_STORE_CTX *store)
         return 1;
     const int reason = X509_STORE_CTX_get_error(store);
     const bool isName = reason == X509_V_ERR_HOSTNAME_MISMATCH || reason == X509_V_ERR_IP_ADDRESS_MISMATCH;
-    unsigned char *der = nullptr;
-    const int size = i2d_X509(X509_STORE_CTX_get0_cert(store), &der);
-    const QSslCertificate peer(QByteArray(reinterpret_cast<const char *>(der), std::max(size, 0)), QSsl::Der);
-    OPENSSL_free(der);
+    if (reason == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY || reason == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN)
+        platform::requestRootCertificate(toDer(X509_STORE_CTX_get_current_cert(store)));
+    const QSslCertificate peer(toDer(X509_STORE_CTX_get0_cert(store)), QSsl::Der);
     const auto *ssl = static_cast<const SSL *>(X509_STORE_CTX_get_ex_data(store, SSL_get_ex_data_X509_STORE_CTX_idx()));
     tlsOwnerOf(ssl).failure
         = amqpError(ErrorKind::Tls, isName ? amqperror::tlsHostName : amqperror::tlsUntrusted,

@@ -3,8 +3,8 @@
 
 #include "brokers/sqs/awsprocess.h"
 
-#include "core/platform.h"
-#include "core/privatefiles.h"
+#include "platform/privatefiles.h"
+#include "platform/processes.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -26,6 +26,17 @@ constexpr qsizetype shownProcessErrors = 1500;
 Error processError(const QString &code, const AwsSource &source, const QString &detail = {})
 {
     return signInError(code, source.setting() + u'\n' + detail);
+}
+
+//! As the AWS CLI splits a credential_process: on Windows, a backslash belongs to the path.
+QStringList commandWords(const QByteArray &command)
+{
+    if (auto native = platform::splitNativeCommand(QString::fromUtf8(command)))
+        return *std::move(native);
+    QStringList words;
+    for (const QByteArray &word : shellWords(command))
+        words << QString::fromUtf8(word);
+    return words;
 }
 
 //! This process's environment, with the AWS variables of \a variables in place of its own.
@@ -56,7 +67,7 @@ void AwsProcess::close()
 
 QString AwsProcess::findProgram(const QString &name) const
 {
-    if (name.contains(u'/'))
+    if (QDir::fromNativeSeparators(name).contains(u'/'))
         return name;
     const auto folders = m_environment.variable(u"PATH"_s).split(QDir::listSeparator(), Qt::SkipEmptyParts);
     return folders.isEmpty() ? QString() : QStandardPaths::findExecutable(name, folders);
@@ -72,8 +83,7 @@ Result<AwsProcess::Command> AwsProcess::commandFor(const AwsSource &source, cons
         return fail(processError(u"credential-process-loop"_s, source, profile));
     command.variables.insert(profileChainVariable, (chain + QStringList{profile}).join(u'\n'));
     if (!source.needsCli()) {
-        for (const QByteArray &word : shellWords(source.command))
-            command.arguments << QString::fromUtf8(word);
+        command.arguments = commandWords(source.command);
         if (command.arguments.isEmpty())
             return fail(signInError(u"profile-incomplete"_s, source.profile));
         const QString name = command.arguments.takeFirst();
@@ -174,7 +184,7 @@ QCoro::Task<AwsProcess::Outcome> AwsProcess::run(Command command)
     QObject::connect(limit, &QTimer::timeout, limit, [end] { end(Ending::TimedOut); });
     process->setProcessEnvironment(childEnvironment(command.variables));
     process->setStandardInputFile(QProcess::nullDevice());
-    privatefiles::restoreUmaskFor(*process);
+    platform::restoreFileDefaults(*process);
     platform::detachFromTerminal(*process);
     limit->start(m_timeout);
     process->start(command.program, command.arguments, QIODevice::ReadOnly);

@@ -75,7 +75,8 @@ AwsEnvironment AwsEnvironment::ofThisProcess()
 {
     AwsEnvironment environment{.home = QDir::homePath()};
     const auto process = QProcessEnvironment::systemEnvironment();
-    for (const auto &name : process.keys()) {
+    for (const auto &key : process.keys()) {
+        const QString name = process.contains(key.toUpper()) ? key.toUpper() : key; // "Path" on Windows
         if (name.startsWith("AWS_"_L1) || name == "PATH"_L1 || name == profileChainVariable)
             environment.variables.insert(name, process.value(name));
     }
@@ -106,7 +107,7 @@ QString AwsEnvironment::ssoCachePath(const QByteArray &session) const
 
 QString AwsEnvironment::withHome(const QString &path) const
 {
-    return path == u"~" || path.startsWith("~/"_L1) ? home + path.mid(1) : path;
+    return path == u"~" || QDir::fromNativeSeparators(path).startsWith("~/"_L1) ? home + path.mid(1) : path;
 }
 
 AwsKeys keysOf(const AwsEnvironment &environment)

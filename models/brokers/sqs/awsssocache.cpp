@@ -7,9 +7,9 @@
 #include "brokers/sqs/awssource.h"
 #include "core/userfile.h"
 #include "json/jsonwrite.h"
+#include "core/savefile.h"
 
 #include <QFile>
-#include <QSaveFile>
 #include <QTimeZone>
 
 #include <algorithm>
@@ -133,7 +133,7 @@ Result<void> AwsSsoCache::acceptRefresh(const HttpResponse &response, EpochMs no
 
 void AwsSsoCache::save() const
 {
-    QSaveFile file(m_path);
+    SaveFile file(m_path);
     if (file.open(QIODevice::WriteOnly) && file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)) {
         file.write(writeSsoMembers(m_entry));
         file.commit();

@@ -8,7 +8,6 @@
 #include "change/pointerpath.h"
 
 #include <QDir>
-#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 
@@ -36,10 +35,8 @@ QString ChainSettings::problemToSave() const
     if (!problem().isEmpty() || !has(DecoderId::Codec))
         return problem();
     const QString &program = codec.words.constFirst();
-    const QDir folder(codec.folder.isEmpty() ? QDir::homePath() : codec.folder);
-    const QString found
-        = QStandardPaths::findExecutable(program.contains(u'/') ? folder.absoluteFilePath(program) : program);
-    return found.isEmpty() ? tr("The codec “%1” was not found, or is not executable.").arg(program) : QString();
+    return codec.findProgram().isEmpty() ? tr("The codec “%1” was not found, or is not executable.").arg(program)
+                                         : QString();
 }
 
 QByteArray ChainSettings::toJson() const

@@ -3,12 +3,31 @@
 
 #include "change/chain/codecprocess.h"
 
+#include "platform/processes.h"
+
 #include <QDeadlineTimer>
 #include <QDir>
+#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+QString programPath(const CodecCommand &command)
+{
+    const QString program = QDir::fromNativeSeparators(command.words.value(0));
+    const QDir folder(command.folder.isEmpty() ? QDir::homePath() : command.folder);
+    return program.contains(u'/') ? folder.absoluteFilePath(program) : program;
+}
+
+} // namespace
+
+QString CodecCommand::findProgram() const
+{
+    return QStandardPaths::findExecutable(programPath(*this));
+}
 
 CodecProcess::CodecProcess(CodecCommand command)
     : m_command(std::move(command))
@@ -18,9 +37,9 @@ CodecProcess::CodecProcess(CodecCommand command)
         if (name.startsWith("DLO_"_L1)) // credentials and keys
             environment.remove(name);
     }
-    const QString program = m_command.words.value(0);
+    const QString program = m_command.findProgram();
     m_process.setProcessEnvironment(environment);
-    m_process.setProgram(program.contains(u'/') ? QDir(m_command.folder).filePath(program) : program);
+    m_process.setProgram(program.isEmpty() ? platform::programInPath(programPath(m_command)) : program);
     m_process.setArguments(m_command.words.mid(1));
     m_process.setWorkingDirectory(m_command.folder);
     m_process.setStandardErrorFile(QProcess::nullDevice()); // a stack trace may quote decrypted data

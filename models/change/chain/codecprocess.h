@@ -18,6 +18,9 @@ struct CodecCommand
     QString folder = {}; //!< its working directory
     bool isSecret = true; //!< its output counts as decrypted
     std::chrono::milliseconds timeout = std::chrono::seconds(10); //!< for each message
+
+    //! The executable file, in the folder or in PATH; empty if there is none.
+    [[nodiscard]] QString findProgram() const;
 };
 
 //! One process of a codec. It is started when needed, also after a failure. Blocks; belongs to one thread.

@@ -3,11 +3,11 @@
 
 #include "journal/entries/journalrow.h"
 
-#include "core/platform.h"
 #include "journal/journalfile.h"
 #include "journal/entries/letterrecord.h"
 #include "brokers/sha256.h"
 #include "journal/repeatfailures.h"
+#include "platform/user.h"
 
 #include <QDateTime>
 #include <QSqlQuery>

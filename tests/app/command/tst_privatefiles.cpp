@@ -4,10 +4,10 @@
 #include "redrivefixture.h"
 
 #include "alerts/alertrulestore.h"
-#include "core/privatefiles.h"
 #include "session/groupnotesfile.h"
 #include "session/profilestore.h"
 #include "watch/commandrunner.h"
+#include "platform/privatefiles.h"
 
 #include <QLockFile>
 #include <QSettings>
@@ -109,7 +109,7 @@ private Q_SLOTS:
     //! Those that only the window writes.
     void stores()
     {
-        privatefiles::restrictNewFiles();
+        platform::keepFolderPrivate(m_program->path(u"private"_s));
         QVERIFY(ProfileStore(own(u"config"_s, u"connections.json"_s))
                     .put({.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}));
         QVERIFY(AlertRuleStore(own(u"config"_s, u"alerts.json"_s)).put({.id = u"id"_s, .name = u"rule"_s}));
@@ -124,7 +124,7 @@ private Q_SLOTS:
 
     void anAlertCommandKeepsTheUsersUmask()
     {
-        privatefiles::restrictNewFiles();
+        platform::keepFolderPrivate(m_program->path(u"private"_s));
         const QString file = m_program->path(u"touched"_s);
         CommandRunner runner;
         const QSignalSpy ended(&runner, &CommandRunner::ended);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "alerts/alertrulestore.h"
+#include "support/system.h"
 
 #include <QFile>
 #include <QSignalSpy>
@@ -217,7 +218,7 @@ private Q_SLOTS:
 
     void folderThatCannotBeWritten()
     {
-        AlertRuleStore store(u"/proc/no-such-folder/alerts.json"_s);
+        AlertRuleStore store(test::isWindows ? u"C:/no|folder/alerts.json"_s : u"/proc/no-such-folder/alerts.json"_s);
         QVERIFY(store.load());
         QVERIFY(!store.put(wholeRule()));
         QVERIFY(store.rules().empty());

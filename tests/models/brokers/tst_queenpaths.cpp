@@ -4,6 +4,7 @@
 #include "brokers/curlcommand.h"
 #include "brokers/queen/queenpaths.h"
 #include "brokers/values.h"
+#include "support/system.h"
 
 #include <QProcess>
 #include <QTest>
@@ -128,6 +129,7 @@ void TestQueenPaths::shell_data()
 //! What the shell makes of the quoted text is the text.
 void TestQueenPaths::shell()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     QFETCH(const QString, text);
     QProcess shell;
     shell.start(u"/bin/sh"_s, {u"-c"_s, u"printf %s "_s + shellQuoted(text)});

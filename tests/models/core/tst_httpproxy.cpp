@@ -4,6 +4,7 @@
 #include "core/proxyresolver.h"
 #include "httphelpers.h"
 #include "loopbackproxy.h"
+#include "support/system.h"
 
 #include <QFile>
 #include <QProcess>
@@ -270,6 +271,7 @@ private Q_SLOTS:
 
     void loginComesFromTheEnvironment()
     {
+        DLO_SKIP_ON_WINDOWS("Only the system settings name a proxy");
         const QByteArray before = qgetenv("https_proxy");
         const auto restore = qScopeGuard([&before] { qputenv("https_proxy", before); });
         qputenv("https_proxy", "http://ann:p%40ss@127.0.0.1:3128");

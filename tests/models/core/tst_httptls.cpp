@@ -395,7 +395,7 @@ void tst_HttpTls::sessionsAreResumed()
         server.kill();
         server.waitForFinished();
     });
-    const QRegularExpression listening(u"ACCEPT (.+)\n"_s);
+    const QRegularExpression listening(u"ACCEPT (\\S+)\r?\n"_s);
     QString output;
     QTRY_VERIFY((output += QString::fromLatin1(server.readAllStandardOutput())).contains(listening));
     const dlo::HttpRequest request{.verb = "POST",

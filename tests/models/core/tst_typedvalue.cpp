@@ -4,6 +4,8 @@
 #include "core/proxysettings.h"
 #include "core/typedtime.h"
 #include "core/typedvalue.h"
+#include "support/system.h"
+#include "core/displaytime.h"
 
 #include <QTest>
 #include <QTimeZone>
@@ -137,7 +139,15 @@ private Q_SLOTS:
         rows("2026-07-01T08:00:00", 3'600'000, {"2026-07-01T10"});
         rows("2026-10-25T00:30:00", 60'000, {"2026-10-25 02:30 CEST"}); // the hour that occurs twice
         rows("2026-10-25T01:30:00", 60'000, {"2026-10-25 02:30 CET"});
-        rows("2026-01-05T09:00:00", 60'000, {"2026-01-05 10:00 CEST"}); // labelled with today's zone
+        if (!test::isWindows) // which has no abbreviations
+            rows("2026-01-05T09:00:00", 60'000, {"2026-01-05 10:00 CEST"}); // labelled with today's zone
+    }
+    void theShownZoneNameCanBeTyped()
+    {
+        const qint64 expected = QDateTime(QDate(2026, 1, 5), QTime(10, 0)).toMSecsSinceEpoch();
+        for (const QString &name : {u"local"_s, u"lokal"_s, DisplayTime::zoneName()})
+            QCOMPARE(typedvalue::moment(u"2026-01-05 10:00 "_s + name, QDateTime::currentDateTimeUtc()).value().from,
+                     expected);
     }
     void moments()
     {

@@ -99,6 +99,7 @@ private Q_SLOTS:
         QCOMPARE(causeOf(folder.path()), FileFault::Cause::Folder);
         QCOMPARE(causeOf(folder.filePath(u"none"_s)), FileFault::Cause::Missing);
         QCOMPARE(causeOf({}), FileFault::Cause::Missing);
+#ifdef Q_OS_UNIX
         const QString pipe = folder.filePath(u"pipe"_s);
         QCOMPARE(::mkfifo(QFile::encodeName(pipe).constData(), 0600), 0);
         QCOMPARE(causeOf(pipe), FileFault::Cause::NotRegular); // without waiting for a writer
@@ -107,6 +108,7 @@ private Q_SLOTS:
         QCOMPARE(outcomeOf(userfile::read(u"/dev/null"_s, any)), u"read"_s);
         QCOMPARE(userfile::read(u"/dev/zero"_s, any).error().cause, FileFault::Cause::TooLarge);
         QCOMPARE(userfile::readBytes(u"/dev/zero"_s, any).error().cause, FileFault::Cause::TooLarge);
+#endif
     }
 
     void sentences()

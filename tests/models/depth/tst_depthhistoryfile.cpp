@@ -5,6 +5,7 @@
 
 #include "support/depthsamples.h"
 #include "support/scale.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -99,9 +100,8 @@ void DepthHistoryFileTest::isOurs()
     QVERIFY(history.open());
     QVERIFY(history.keep({readingOf(someTime, 1)}));
     QVERIFY(!history.trouble());
-    const auto owner = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadUser | QFile::WriteUser;
     for (const auto &end : {u""_s, u"-wal"_s})
-        QCOMPARE(QFile::permissions(deep + end), owner);
+        QVERIFY(test::inheritsPrivacy(deep + end));
     QCOMPARE(number(deep, u"PRAGMA application_id"_s), DepthFile::applicationId);
     QCOMPARE(number(deep, u"PRAGMA user_version"_s), DepthFile::schemaVersion);
     QCOMPARE(number(deep, u"PRAGMA auto_vacuum"_s), 2);
@@ -442,6 +442,7 @@ void DepthHistoryFileTest::csv()
              "2026-09-21T14:14:59.500Z,1\r\n"
              "\"orders\",\"\",2026-09-21T14:15:20.000Z,2026-09-21T14:15:20.000Z,6,6,6,0,0,0,1,,1\r\n"
              "\"orders\",\"\",2026-09-21T14:15:30.000Z,2026-09-21T14:15:30.000Z,7,7,7,0,0,0,1,,0\r\n"_ba);
+    written.close();
     QCOMPARE(history.exportCsv(someBroker, at + 25'000, at + depthHour, name).value(), 1);
 }
 

@@ -7,9 +7,9 @@
 #include "drafts/draftstore.h"
 
 #include "draftfixture.h"
+#include "support/inputlines.h"
 
 #include <QCoreApplication>
-#include <QSocketNotifier>
 
 #include <iostream>
 #include <string>
@@ -27,11 +27,7 @@ int main(int argc, char **argv)
     QObject::connect(&store, &DraftStore::saved, &app, [say] { say("written"); });
     QObject::connect(&store, &DraftStore::unusable, &app,
                      [say](const Error &error) { say(error.code.text().toStdString()); });
-    QSocketNotifier input(0, QSocketNotifier::Read);
-    QObject::connect(&input, &QSocketNotifier::activated, &app, [&store, number] {
-        std::string line;
-        if (!std::getline(std::cin, line))
-            return QCoreApplication::quit();
+    const auto input = test::readInputLines([&store, number](const std::string &line) {
         auto draft = test::sampleDraft(number, QString::fromStdString(line));
         store.save({draft.connection, draft.letter}, [draft] { return draft; });
     });

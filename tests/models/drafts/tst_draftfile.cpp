@@ -4,6 +4,7 @@
 #include "drafts/draftfile.h"
 
 #include "draftfixture.h"
+#include "support/system.h"
 
 #include <QFileInfo>
 #include <QSqlQuery>
@@ -79,9 +80,7 @@ private Q_SLOTS:
         const auto names = QDir(m_dir->filePath(u"data"_s)).entryInfoList(QDir::Files);
         QVERIFY(names.size() >= 2); // with its log
         for (const auto &info : names)
-            QVERIFY2(
-                !(info.permissions() & (QFile::ReadGroup | QFile::ReadOther | QFile::WriteGroup | QFile::WriteOther)),
-                qPrintable(info.fileName()));
+            QVERIFY2(test::inheritsPrivacy(info.filePath()), qPrintable(info.fileName()));
     }
 
     void removedIsNotInTheBytes()

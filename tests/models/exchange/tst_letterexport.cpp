@@ -4,6 +4,7 @@
 #include "exchange/letterexport.h"
 
 #include "lettersamples.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -165,9 +166,7 @@ private Q_SLOTS:
     void othersCannotReadIt()
     {
         QVERIFY(!run(exportOf(mixed())).error);
-        const auto others
-            = QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ReadOther | QFileDevice::WriteOther;
-        QCOMPARE(QFile::permissions(path()) & others, QFileDevice::Permissions());
+        QVERIFY(test::isPrivate(path()));
     }
 
     void aFullDisk_data()

@@ -5,6 +5,7 @@
 
 #include "exchange/jsonobject.h"
 #include "exchange/letterline.h"
+#include "support/system.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -102,7 +103,7 @@ void JournalExportTest::everyEntryWithAllItsFacts()
     QCOMPARE(lines()[3],
              "{\"end\":{\"entries\":2,\"alerts\":0,\"sha256\":\""
                  + QCryptographicHash::hash(before, QCryptographicHash::Sha256).toHex() + "\"}}");
-    QVERIFY((QFile::permissions(target()) & (QFile::ReadGroup | QFile::ReadOther)) == 0);
+    QVERIFY(test::isPrivate(target()));
 }
 
 void JournalExportTest::bytesThatAreNoText()

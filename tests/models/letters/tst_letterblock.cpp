@@ -7,6 +7,7 @@
 #include "brokers/blocks/spillfile.h"
 #include "support/scale.h"
 #include "support/seed.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -228,7 +229,8 @@ void LetterBlockTest::spills()
     QVERIFY(spill->failure().isEmpty());
     QVERIFY(spill->size() > 500'000);
     QVERIFY(entries.front().block().memory() < 500'000);
-    QVERIFY(QDir(dir.path()).isEmpty(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot)); // it has no name
+    if (!test::isWindows) // see tst_platform
+        QVERIFY(QDir(dir.path()).isEmpty(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot)); // it has no name
     spill.reset(); // what is still looked at stays
     for (size_t i = 0; i < all.size(); ++i)
         compare(entries[i].letter(), all[i]);

@@ -5,6 +5,7 @@
 
 #include "models/exchange/lettersamples.h"
 #include "support/thawed.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -58,7 +59,7 @@ private Q_SLOTS:
             const auto opened = openPlan({.file = path()});
             QVERIFY(opened);
             if (plan.head.who.isEmpty())
-                plan.head.who = QFileInfo(path()).owner(); // is written down when nobody is named
+                plan.head.who = test::creatorOf(path()); // is written down when nobody is named
             QCOMPARE(test::difference(opened->head, plan.head), QString());
             QCOMPARE(opened->letters.size(), plan.letters.size());
             for (size_t i = 0; i < plan.letters.size(); ++i)
@@ -136,12 +137,11 @@ private Q_SLOTS:
     void onlyItsOwnerMayReadIt()
     {
         const auto only = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
-        const auto all = QFileDevice::ReadUser | QFileDevice::WriteUser;
         QVERIFY(!test::planOf(path(), {}, some(1)).isEmpty());
-        QCOMPARE(QFile::permissions(path()) & ~all, QFileDevice::Permissions(only));
+        QVERIFY(test::isPrivate(path()));
         QVERIFY(QFile::setPermissions(path(), only | QFileDevice::ReadGroup | QFileDevice::ReadOther));
         QVERIFY(!test::planOf(path(), {}, some(1)).isEmpty());
-        QCOMPARE(QFile::permissions(path()) & ~all, QFileDevice::Permissions(only));
+        QVERIFY(test::isPrivate(path()));
     }
 
     void whatIsThereStays()

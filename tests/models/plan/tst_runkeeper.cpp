@@ -6,6 +6,7 @@
 #include "plan/runkeeper.h"
 #include "support/thawed.h"
 #include "support/journalsteps.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -132,9 +133,8 @@ void RunKeeperTest::theFileIsForTheOwnerOnly()
 {
     QVERIFY(await(keep().begin(saved())));
     const QFileInfo file(QDir(folder()).filePath(files().value(0)));
-    const auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther;
-    QVERIFY(!(file.permissions() & others));
-    QVERIFY(!(QFileInfo(folder()).permissions() & (others | QFile::ExeGroup | QFile::ExeOther)));
+    QVERIFY(test::isPrivate(file.filePath()));
+    QVERIFY(test::isPrivate(folder()));
 }
 
 void RunKeeperTest::goesOnAfterADeath_data()

@@ -25,7 +25,7 @@ public:
     [[nodiscard]] static bool isPossible();
 
 private:
-    quint64 m_before = 0;
+    [[maybe_unused]] quint64 m_before = 0;
 };
 
 } // namespace dlo::test

@@ -95,6 +95,7 @@ void FidelityEzghTest::makeTheLetter(EzghPractice &practice, bool fifo)
 
 bool FidelityEzghTest::act(EzghPractice &practice, Way way, const DeadLetter &letter)
 {
+    m_journal.reset();
     m_dir = std::make_unique<QTemporaryDir>();
     m_journal = std::make_unique<Journal>(m_dir->filePath(u"journal.sqlite"_s));
     Redriver redriver({.broker = u"practice"_s}, *m_journal);

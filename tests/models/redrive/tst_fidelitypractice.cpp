@@ -198,6 +198,7 @@ void FidelityPracticeTest::isAsSaid()
 {
     QFETCH(Profile, profile);
     QFETCH(Way, way);
+    m_journal.reset();
     m_dir = std::make_unique<QTemporaryDir>();
     m_journal = std::make_unique<Journal>(m_dir->filePath(u"journal.sqlite"_s));
     m_practice = std::make_unique<practice::PracticeBroker>(

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journalfixture.h"
+#include "support/system.h"
 
 #include <QFileInfo>
 #include <QSignalSpy>
@@ -110,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(second.error().code, u"acknowledged"_s);
         const AlertRecord kept = await(window.alerts())->front();
         QCOMPARE(kept.acknowledgedAt, std::optional<EpochMs>(9));
-        QCOMPARE(kept.acknowledgedBy, QFileInfo(m_file).owner());
+        QCOMPARE(kept.acknowledgedBy, test::creatorOf(m_file));
         QCOMPARE(kept.note, u"told the team"_s);
         QVERIFY(!kept.endedAt);
         QVERIFY(await(window.endAlert(*id, 11)));

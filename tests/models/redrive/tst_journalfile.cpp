@@ -3,6 +3,7 @@
 
 #include "journalfixture.h"
 #include "support/journalsteps.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -47,16 +48,14 @@ void JournalFileTest::makesFolderAndFileForThisUserOnly()
         QVERIFY(!journal.openError());
         QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(1))));
         const auto owner = QFile::ReadOwner | QFile::WriteOwner;
-        const auto others = QFile::ReadGroup | QFile::WriteGroup | QFile::ExeGroup | QFile::ReadOther
-            | QFile::WriteOther | QFile::ExeOther;
         const QFileInfo folder(QFileInfo(m_file).absolutePath());
-        QVERIFY(!(folder.permissions() & others));
+        QVERIFY(test::isPrivate(folder.filePath()));
         const auto files = folder.dir().exists(folder.fileName())
             ? QDir(folder.filePath()).entryInfoList(QDir::Files | QDir::Hidden)
             : QFileInfoList();
         QVERIFY(files.size() >= 2); // the journal, its WAL, the lock
         for (const QFileInfo &file : files) {
-            QVERIFY2(!(file.permissions() & others), qPrintable(file.fileName()));
+            QVERIFY2(test::inheritsPrivacy(file.filePath()), qPrintable(file.fileName()));
             QVERIFY(file.permissions().testFlags(owner));
         }
     }
@@ -206,10 +205,8 @@ void JournalFileTest::unusableFile()
 
 void JournalFileTest::readOnlyFile()
 {
-#ifdef Q_OS_UNIX
-    if (::geteuid() == 0)
+    if (test::creatorOf(m_dir->path()) == "root"_L1)
         QSKIP("the superuser may write everything");
-#endif
     {
         Journal made(m_file);
         QVERIFY(await(made.ready()));

@@ -3,6 +3,7 @@
 
 #include "runnerfixture.h"
 #include "support/journalsteps.h"
+#include "support/system.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>
@@ -37,7 +38,7 @@ private Q_SLOTS:
         QCOMPARE(begun.name, u"Monday's"_s);
         QCOMPARE(begun.planFile, u"plan.jsonl"_s);
         QCOMPARE(begun.broker, origin.broker);
-        QCOMPARE(begun.who, QFileInfo(m_file).owner());
+        QCOMPARE(begun.who, test::creatorOf(m_file));
         QCOMPARE(begun.counts.of(RowState::NotStarted), 3);
         QVERIFY(begun.isWorkedOn);
         QVERIFY(begun.at > 0);
@@ -119,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(entries->size(), size_t(3));
         for (const JournalEntry &entry : *entries) {
             QCOMPARE(entry.run, id);
-            QCOMPARE(entry.who, QFileInfo(m_file).owner());
+            QCOMPARE(entry.who, test::creatorOf(m_file));
             QVERIFY(entry.newTransactionId.startsWith(u"dlq:"_s));
             QVERIFY(!entry.newMessageId.isEmpty());
         }

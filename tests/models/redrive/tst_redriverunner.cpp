@@ -177,7 +177,7 @@ void RedriveRunnerTest::notMoreAtOnce()
         QVERIFY(m_broker->pushes.waiting() + m_broker->removes.waiting() <= 5);
         if (!m_broker->removes.release())
             m_broker->pushes.release();
-        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        QCoreApplication::processEvents();
     }
     QCOMPARE(count(RowState::Done), 100);
 }

@@ -133,6 +133,7 @@ void RedriveSiblingsTest::runSaysWhatTheDryRunSays()
     QFETCH(const Profile, profile);
     QFETCH(const Way, way);
     QFETCH(const int, along);
+    m_journal.reset();
     m_dir = std::make_unique<QTemporaryDir>();
     m_journal = std::make_unique<Journal>(m_dir->filePath(u"journal.sqlite"_s));
     m_practice = std::make_unique<practice::PracticeBroker>(

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/profilestore.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -233,6 +234,7 @@ void ProfileStoreTest::anUnquotedAccountStillBinds()
 
 void ProfileStoreTest::aBrokenLinkIsNotAnEmptyList()
 {
+    DLO_SKIP_ON_WINDOWS("QFile::link() makes a shortcut");
     QVERIFY(QFile::link(m_dir->filePath(u"unmounted/connections.json"_s), m_file));
     QCOMPARE(ProfileStore(m_file).load().error_or(Error()).kind, ErrorKind::Unavailable);
 }

@@ -3,6 +3,7 @@
 
 #include "session/savedfixes.h"
 #include "support/await.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QSignalSpy>
@@ -62,7 +63,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path()));
         for (const SavedFix &each : {fix(u"a"_s), fix(u"b"_s, u"\"other\"\n"_s), fix(u"c"_s)})
             QVERIFY(await(first.save(each)));
-        QVERIFY(!QFile::permissions(path()).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+        QVERIFY(test::isPrivate(path()));
 
         SavedFixes second(path());
         const QSignalSpy changed(&second, &SavedFixes::changed);

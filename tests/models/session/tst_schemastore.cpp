@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/schemastore.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QSignalSpy>
@@ -40,8 +41,7 @@ void TestSchemaStore::attachesAndDetaches()
     QVERIFY(store.attach(u"one"_s, u"orders"_s, "false"));
     QCOMPARE(textOf(store, u"one"_s, u"orders"_s), QByteArray("false"));
     QCOMPARE(textOf(store, u"two"_s, u"orders"_s), QByteArray("true"));
-    const auto permissions = QFile::permissions(store.fileOf(u"one"_s, u"orders"_s));
-    QVERIFY(!(permissions & (QFile::ReadGroup | QFile::ReadOther)));
+    QVERIFY(test::isPrivate(store.fileOf(u"one"_s, u"orders"_s)));
     QVERIFY(store.detach(u"one"_s, u"orders"_s));
     QVERIFY(!store.has(u"one"_s, u"orders"_s) && store.has(u"two"_s, u"orders"_s));
     QVERIFY(store.detach(u"one"_s, u"orders"_s)); // nothing to do

@@ -4,6 +4,7 @@
 #include "storage/lockedfile.h"
 #include "storage/setaside.h"
 #include "storage/transaction.h"
+#include "support/system.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -56,7 +57,7 @@ private Q_SLOTS:
         QCOMPARE(database.value(u"SELECT n FROM t1"_s).value().toInt(), 42);
         QCOMPARE(database.value(u"SELECT count(*) FROM t3"_s).value().toInt(), 0);
         QCOMPARE(database.value(u"PRAGMA user_version"_s).value().toInt(), 3);
-        QVERIFY(!(QFile::permissions(m_file) & (QFile::ReadGroup | QFile::ReadOther)));
+        QVERIFY(test::isPrivate(m_file));
     }
 
     void failedMigrationChangesNothing()

@@ -8,6 +8,7 @@
 #include "support/heldtimeout.h"
 #include "support/rawserver.h"
 #include "watch/alertwatch.h"
+#include "support/system.h"
 
 #include <QFile>
 #include <QSignalSpy>
@@ -88,6 +89,7 @@ private Q_SLOTS:
     }
     void namesStayArguments()
     {
+        DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
         QFETCH(const QString, queue);
         const auto out = m_dir.filePath(u"out"_s);
         QFile::remove(out);
@@ -116,6 +118,7 @@ private Q_SLOTS:
     }
     void failures()
     {
+        DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
         QFETCH(const QByteArray, body);
         QFETCH(const QString, code);
         CommandRunner runner;
@@ -144,6 +147,7 @@ private Q_SLOTS:
 
     void fewAtOnceAndNotTooManyWait()
     {
+        DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
         CommandRunner runner;
         runner.setTimeLimit(60s);
         QSignalSpy ended(&runner, &CommandRunner::ended);
@@ -284,6 +288,7 @@ private Q_SLOTS:
 
     void asTheRuleSays()
     {
+        DLO_SKIP_ON_WINDOWS("Needs true and false");
         RawServer server;
         server.always({RawStep::read(), RawStep::write(RawServer::answer("ok")), RawStep::close()});
         const QTemporaryDir folder;

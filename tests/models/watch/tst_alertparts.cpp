@@ -2,13 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "watch/arrivalrate.h"
-#include "watch/autostart.h"
 #include "watch/lettersummary.h"
 
-#include <QFile>
-#include <QProcess>
-#include <QStandardPaths>
-#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -101,77 +96,6 @@ private Q_SLOTS:
              {.address = {.queue = u"a"_s}, .statedFailedAt = 500, .enqueuedAt = 1, .error = u"x"_s}}));
         QCOMPARE(all.at({u"a"_s, {}}).oldest, 300);
         QCOMPARE(all.at({u"a"_s, {}}).errors.at(0).newest, std::nullopt);
-    }
-
-    void autostartRoundTrip()
-    {
-        const QTemporaryDir dir;
-        const Autostart autostart(dir.filePath(u"config"_s));
-        QVERIFY(!autostart.isOn());
-        QVERIFY(autostart.switchOff()); // nothing to do
-        const auto program = u"/opt/my \"$tools\"/100% `x`\\y/dead-letter-office"_s;
-        QVERIFY(autostart.switchOn(program));
-        QVERIFY(autostart.isOn());
-        QFile file(dir.filePath(u"config/autostart/io.github.deadletteroffice.DeadLetterOffice.desktop"_s));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        const auto text = QString::fromUtf8(file.readAll());
-        QVERIFY(text.startsWith(u"[Desktop Entry]\nType=Application\n"_s));
-        QVERIFY2(
-            text.contains(
-                u"Exec=\"/opt/my \\\\\"\\\\$tools\\\\\"/100%% \\\\`x\\\\`\\\\\\\\y/dead-letter-office\" \"--tray\"\n"_s),
-            qPrintable(text));
-        QVERIFY(autostart.switchOff());
-        QVERIFY(!autostart.isOn() && !file.exists());
-    }
-
-    void autostartSwitchedOffByTheDesktop_data()
-    {
-        QTest::addColumn<QByteArray>("line");
-        QTest::newRow("hidden") << "Hidden = true\n"_ba;
-        QTest::newRow("GNOME") << "X-GNOME-Autostart-enabled=false\n"_ba;
-    }
-    void autostartSwitchedOffByTheDesktop()
-    {
-        QFETCH(const QByteArray, line);
-        const QTemporaryDir dir;
-        const Autostart autostart(dir.path());
-        QVERIFY(autostart.switchOn(u"/usr/bin/dead-letter-office"_s));
-        QFile file(autostart.file());
-        QVERIFY(file.open(QIODevice::Append));
-        file.write(line);
-        file.close();
-        QVERIFY(!autostart.isOn());
-        QVERIFY(autostart.switchOn(u"/usr/bin/dead-letter-office"_s));
-        QVERIFY(autostart.isOn());
-    }
-
-    void autostartRefuses()
-    {
-        QCOMPARE(Autostart::execLine({u"/a\nb"_s}), QString());
-        QCOMPARE(Autostart::execLine({u"/a=b"_s}), QString());
-        QCOMPARE(Autostart::execLine({}), QString());
-        QCOMPARE(Autostart::execLine({u"/a"_s, u"b=c d"_s}), u"\"/a\" \"b=c d\""_s);
-        const QTemporaryDir dir;
-        QFile blocker(dir.filePath(u"autostart"_s));
-        QVERIFY(blocker.open(QIODevice::WriteOnly));
-        const Autostart autostart(dir.path());
-        const auto done = autostart.switchOn(u"/usr/bin/dead-letter-office"_s);
-        QVERIFY(!done);
-        QCOMPARE(done.error().code, u"autostart-not-saved"_s);
-    }
-
-    void autostartEntryIsValid()
-    {
-        const auto validator = QStandardPaths::findExecutable(u"desktop-file-validate"_s);
-        if (validator.isEmpty())
-            QSKIP("desktop-file-validate is not installed");
-        const QTemporaryDir dir;
-        const Autostart autostart(dir.path());
-        QVERIFY(autostart.switchOn(u"/opt/my tools/100%/dead-letter-office"_s));
-        QProcess process;
-        process.start(validator, {autostart.file()});
-        QVERIFY(process.waitForFinished());
-        QVERIFY2(process.exitCode() == 0, process.readAllStandardOutput().constData());
     }
 };
 

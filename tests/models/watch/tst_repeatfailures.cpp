@@ -4,6 +4,7 @@
 #include "watchfixture.h"
 #include "support/journalsteps.h"
 #include "journal/journalworker.h"
+#include "support/system.h"
 
 #include <QSignalSpy>
 #include <QSemaphore>
@@ -282,6 +283,7 @@ void DiedAgainTest::isCountedInItsRun()
 
 void DiedAgainTest::whenTheJournalCannotBeWritten()
 {
+    DLO_SKIP_ON_WINDOWS("An open file cannot be renamed");
     QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}) > 0);
     beginByList();
     const QString aside = m_journal->file() + u"-moved"_s;

@@ -73,6 +73,7 @@ private:
 void DiedAgainPracticeTest::begin(Profile profile)
 {
     m_told.clear();
+    m_journal.reset();
     m_dir = std::make_unique<QTemporaryDir>();
     m_practice = std::make_unique<practice::PracticeBroker>(practice::Options{.profile = profile, .letters = 0});
     QVERIFY(m_practice->start());

@@ -5,6 +5,7 @@
 #include "lockablekeychain.h"
 #include "support/await.h"
 #include "watch/webhooksecrets.h"
+#include "support/system.h"
 
 #include <QDir>
 #include <QFile>
@@ -69,7 +70,7 @@ private Q_SLOTS:
         QVERIFY(setup.loaded);
         QTRY_VERIFY(!contentsOf(setup.path).contains("-secret"));
         QVERIFY(contentsOf(setup.path).contains("\"version\": 2"));
-        QCOMPARE(QFile::permissions(setup.path) & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
+        QVERIFY(test::isPrivate(setup.path));
         QCOMPARE(setup.keychain.entries.size(), 2);
 
         AlertRuleStore reopened(setup.path);

@@ -3,9 +3,10 @@
 
 #include "views/tray/alerttray.h"
 #include "views/tray/closingcontroller.h"
-#include "views/tray/desktopnotifier.h"
+#include "platform/linux/dbusnotifier.h"
 #include "watch/alertwatch.h"
 #include "windowfixture.h"
+#include "platform/notifier.h"
 
 #include <QDBusMessage>
 #include <QDBusServer>
@@ -88,7 +89,9 @@ private Q_SLOTS:
         QVERIFY(rules.load());
         AlertWatch watch(fixture.workspace, rules);
         AlertTray tray(watch, *fixture.window->findChild<ClosingController *>(), fixture.window.get());
-        tray.setSurroundings({.hasTray = [] { return false; }, .quit = {}, .sessionBus = [&bus] { return bus; }});
+        tray.setSurroundings({.hasTray = [] { return false; },
+                              .quit = {},
+                              .createNotifier = [&bus] { return std::make_unique<platform::DBusNotifier>(bus); }});
         QTRY_VERIFY(watch.isReady());
         AlertRule rule;
         rule.id = u"r"_s;
@@ -115,9 +118,9 @@ private Q_SLOTS:
 
     void reportsAMissingBus()
     {
-        DesktopNotifier notifier(QDBusConnection(u"not connected"_s));
-        const QSignalSpy failed(&notifier, &DesktopNotifier::failed);
-        notifier.show(u"title"_s, u"text"_s);
+        platform::DBusNotifier notifier(QDBusConnection(u"not connected"_s));
+        const QSignalSpy failed(&notifier, &platform::Notifier::failed);
+        notifier.show({.title = u"title"_s, .text = u"text"_s});
         QTRY_COMPARE(failed.size(), 1);
     }
 };

@@ -9,6 +9,7 @@
 #include "views/connections/connectionband.h"
 #include "views/trash/trashcontroller.h"
 #include "views/window/preferencesdialog.h"
+#include "platform/autostart.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -29,7 +30,7 @@ class TestPreferences : public QObject
 
     Preferences &preferences() { return *m_fixture->window->findChild<Preferences *>(); }
     TrashKeeper &trash() { return m_fixture->window->findChild<TrashController *>()->keeper(); }
-    Autostart autostart() { return Autostart(m_fixture->dir.filePath(u"config"_s)); }
+    platform::Autostart autostart() { return platform::Autostart(m_fixture->dir.filePath(u"config"_s)); }
     QString stored(const char *key) { return m_fixture->settings.value(key).toString(); }
     void choose(const char *box, const QString &text) { m_fixture->find<QComboBox>(box)->setCurrentText(text); }
     void openDialog()
@@ -131,8 +132,6 @@ private Q_SLOTS:
 
     void startsAtLogin()
     {
-        if (!Autostart::isSupported())
-            QSKIP("This system has no desktop entries");
         for (const bool on : {true, false}) {
             openDialog();
             auto *box = m_fixture->find<QCheckBox>("preferencesAtLogin");
@@ -146,17 +145,16 @@ private Q_SLOTS:
 
     void autostartIsNotOfferedInTheBuildTree()
     {
-        const Autostart inTree(m_fixture->dir.filePath(u"config"_s), Autostart::Location::BuildTree);
+        const platform::Autostart inTree(m_fixture->dir.filePath(u"config"_s),
+                                         platform::Autostart::Location::BuildTree);
         const PreferencesDialog dialog(preferences(), trash(), inTree, nullptr);
         QVERIFY(!dialog.findChild<QCheckBox *>(u"preferencesAtLogin"_s)->isEnabled());
         QVERIFY(!inTree.switchOn(u"/usr/bin/dead-letter-office"_s));
-        QVERIFY(!QFile::exists(inTree.file()));
+        QVERIFY(!QFile::exists(inTree.path()));
     }
 
     void aFailedAutostartSavesNothing()
     {
-        if (!Autostart::isSupported())
-            QSKIP("This system has no desktop entries");
         QFile inTheWay(m_fixture->dir.filePath(u"config"_s));
         QVERIFY(inTheWay.open(QIODevice::WriteOnly));
         openDialog();

@@ -20,7 +20,7 @@ namespace {
 
 ClientConfigResult importOf(const QByteArray &text)
 {
-    return kafka::descriptor().readClientConfig(text, QDir(u"/etc/app"_s));
+    return kafka::descriptor().readClientConfig(text, QDir(QDir::rootPath() + u"etc/app"_s));
 }
 
 BrokerEndpoint endpointAt(const QString &address, const QMap<QString, QString> &options = {})
@@ -157,7 +157,7 @@ private Q_SLOTS:
                                      "schema.registry.url=https://r1/x,https://r2\nbasic.auth.user.info=key:s:t\n");
         QVERIFY(config);
         QCOMPARE(config->notes, QStringList(u"Ignored: acks"_s));
-        QCOMPARE(config->caFile, u"/etc/app/ca.pem"_s);
+        QCOMPARE(config->caFile, QDir::rootPath() + u"etc/app/ca.pem"_s);
         const BrokerEndpoint endpoint{.url = config->url, .credential = config->credential, .options = config->options};
         const auto settings = kafka::settingsOf(endpoint).value();
         QCOMPARE(settings.bootstrap, QStringList({u"b1:9093"_s, u"b2:9093"_s}));
@@ -180,7 +180,7 @@ private Q_SLOTS:
                   .value();
         QCOMPARE(rd.url.toString(), u"kafkas:"_s);
         QCOMPARE(rd.credential.secret.reveal(), "a\\b");
-        QCOMPARE(rd.clientKeyFile, u"/k.pem"_s);
+        QCOMPARE(rd.clientKeyFile, QDir::rootPath() + u"k.pem"_s);
         const auto oidc
             = importOf("sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=https://idp/t\n"
                        "sasl.jaas.config=M required clientId=id clientSecret=s scope='a b' extension_x=\"1\";")

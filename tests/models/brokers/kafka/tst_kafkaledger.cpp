@@ -4,9 +4,9 @@
 #include "ledgerdesk.h"
 
 #include "brokers/kafka/ledgererrors.h"
-#include "core/platform.h"
 
 #include "support/faketransport.h"
+#include "platform/user.h"
 
 #include <QDateTime>
 #include <QTest>

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include <QProcess>
+
 #include "awsmachine.h"
 #include "support/await.h"
 #include "support/savedforms.h"
+#include "support/system.h"
 
 using namespace dlo;
 using namespace dlo::sqs;
@@ -213,7 +216,10 @@ void TestAwsCredentials::refusals_data()
     row("empty profile", "[profile x]\nregion=r", "x", "no-credentials");
     row("half", "[profile x]\naws_access_key_id=SECRETLOOKING", "x", "profile-incomplete");
     row("other half", "[profile x]\naws_secret_access_key=hush-hush", "x", "profile-incomplete");
-    row("process", "[profile x]\ncredential_process=/bin/true", "x", "credential-process-output");
+    row("process",
+        test::isWindows ? "[profile x]\ncredential_process=C:\\Windows\\System32\\cmd.exe /c exit"
+                        : "[profile x]\ncredential_process=/bin/true",
+        "x", "credential-process-output");
     row("process before keys of the config file",
         "[profile x]\ncredential_process=p\naws_access_key_id=A\naws_secret_access_key=hush", "x",
         "credential-process-start");
@@ -232,7 +238,7 @@ void TestAwsCredentials::refusals_data()
     row("role with two sources", "[profile x]\nrole_arn=a\nsource_profile=x\ncredential_source=Environment", "x",
         "profile-incomplete");
     row("unknown credential_source", "[profile x]\nrole_arn=a\ncredential_source=Moon", "x", "profile-incomplete");
-    row("unclosed quote in a command", "[profile x]\ncredential_process=p 'hush", "x", "profile-incomplete");
+    row("unclosed quote in a command", "[profile x]\ncredential_process=p \"hush", "x", "profile-incomplete");
     row("sso contradicts its session",
         "[profile x]\nsso_session=s\nsso_account_id=1\nsso_role_name=n\nsso_region=a\n[sso-session s]\nsso_region=b",
         "x", "profile-incomplete");
@@ -311,7 +317,7 @@ void TestAwsCredentials::savedAnotherWay()
     const QString said = await(machine.credentials()->keys()).error().serverText;
     QVERIFY2(said.contains(u"line 4, column 29: The text is not valid UTF-8") && !said.contains(u"hush"),
              qPrintable(said));
-    QVERIFY(AwsFile::read(u"/dev/null"_s, AwsFile::Kind::Config));
+    QVERIFY(AwsFile::read(QProcess::nullDevice(), AwsFile::Kind::Config));
 }
 
 //! Keys, then a role with them, then another with that one's.

@@ -5,6 +5,7 @@
 #include "brokers/sqs/awserrortext.h"
 #include "brokers/sqs/sqslink.h"
 #include "support/await.h"
+#include "support/system.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -96,7 +97,7 @@ void TestAwsSignIn::ssoTokenIsRefreshedAndStored()
              ssoEntry({{u"accessToken"_s, u"new"_s},
                        {u"refreshToken"_s, u"second"_s},
                        {u"expiresAt"_s, u"2026-09-21T15:13:20Z"_s}}));
-    QVERIFY(!QFile::permissions(path).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+    QVERIFY(test::isPrivate(path));
     QVERIFY(!shown.contains("hush") && !shown.contains("second"));
 }
 
@@ -146,6 +147,7 @@ void TestAwsSignIn::newerLoginIsNotOverwritten()
 
 void TestAwsSignIn::commandIsSplitWithoutAShell()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     Machine machine;
     machine.script(u"my tool"_s, "printf '[%s]' \"$@\" > arguments\n" + printsKeys("PROCESS"));
     machine.write(u"config"_s, "[default]\ncredential_process = \"my tool\" 'a b' c\\ d \"e\\\"\\f\" '' $HOME ~ ; > x");
@@ -176,6 +178,7 @@ void TestAwsSignIn::processFailures_data()
 
 void TestAwsSignIn::processFailures()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     QFETCH(const QByteArray, script);
     QFETCH(const QString, says);
     Machine machine;
@@ -192,6 +195,7 @@ void TestAwsSignIn::processFailures()
 
 void TestAwsSignIn::processIsRunAgainBeforeExpiry()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     Machine machine;
     machine.write(u"config"_s, "[default]\ncredential_process = tool");
     machine.script(u"tool"_s,
@@ -220,6 +224,7 @@ void TestAwsSignIn::failureIsNotCached()
 
 void TestAwsSignIn::processTimesOut()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     Machine machine;
     machine.script(u"tool"_s, "/bin/sleep 600");
     AwsProcess process(machine.environment);
@@ -230,6 +235,7 @@ void TestAwsSignIn::processTimesOut()
 
 void TestAwsSignIn::closeEndsTheProcess()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     Machine machine;
     machine.script(u"tool"_s, "/bin/sleep 600 & printf %s $! > child; wait");
     machine.write(u"config"_s, "[default]\ncredential_process = tool");
@@ -245,6 +251,7 @@ void TestAwsSignIn::closeEndsTheProcess()
 
 void TestAwsSignIn::recursionIsRefused()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     Machine machine;
     machine.script(u"tool"_s, "printf %s \"$DLO_AWS_PROFILE_CHAIN\" > chain\n" + printsKeys("PROCESS"));
     machine.write(u"config"_s, "[default]\ncredential_process = tool");
@@ -279,6 +286,7 @@ void TestAwsSignIn::precedence_data()
 
 void TestAwsSignIn::precedence()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     QFETCH(const Variables, variables);
     QFETCH(const QString, profile);
     QFETCH(const QByteArray, id);
@@ -317,6 +325,7 @@ void TestAwsSignIn::cliFailures_data()
 
 void TestAwsSignIn::cliFailures()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     QFETCH(const QByteArray, errors);
     Machine machine;
     if (!errors.isEmpty())

@@ -1,18 +1,15 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/tray/desktopnotifier.h"
-
-#include "views/tray/trayicon.h"
+#include "platform/linux/dbusnotifier.h"
 
 #include <QDBusMessage>
 #include <QDBusPendingCallWatcher>
 #include <QDBusPendingReply>
-#include <QGuiApplication>
 
 using namespace Qt::StringLiterals;
 
-namespace dlo {
+namespace dlo::platform {
 
 namespace {
 
@@ -21,31 +18,29 @@ constexpr auto notificationPath = "/org/freedesktop/Notifications"_L1;
 
 } // namespace
 
-DesktopNotifier::DesktopNotifier(const QDBusConnection &bus)
+DBusNotifier::DBusNotifier(const QDBusConnection &bus)
     : m_bus(bus)
 {
     // Naming the sender would make Qt look up its owner with a blocking call.
     m_bus.connect({}, notificationPath, notificationService, u"ActionInvoked"_s, this, SLOT(handleAction(uint)));
 }
 
-std::optional<QDBusConnection> DesktopNotifier::sessionBus()
+std::unique_ptr<Notifier> Notifier::create(const QString &plugin)
 {
-    const QString platform = QGuiApplication::platformName();
-    if (platform != "xcb"_L1 && !platform.startsWith("wayland"_L1))
-        return std::nullopt;
-    return QDBusConnection::sessionBus();
+    if (plugin != "xcb"_L1 && !plugin.startsWith("wayland"_L1))
+        return nullptr;
+    return std::make_unique<DBusNotifier>(QDBusConnection::sessionBus());
 }
 
-void DesktopNotifier::show(const QString &title, const QString &text)
+void DBusNotifier::show(const Notification &notification)
 {
     constexpr uint replacesNone = 0;
     constexpr int defaultTimeout = -1;
-    const QString entry = QGuiApplication::desktopFileName();
+    const QString &entry = notification.desktopEntry;
     auto call = QDBusMessage::createMethodCall(notificationService, notificationPath, notificationService, u"Notify"_s);
-    // Notification servers interpret markup.
-    call << tr("Dead Letter Office") << replacesNone << entry << TrayIcon::forDesktop(title)
-         << TrayIcon::forDesktop(text) << QStringList{u"default"_s, tr("Show")}
-         << QVariantMap{{u"desktop-entry"_s, entry}} << defaultTimeout;
+    call << notification.application << replacesNone << entry << notification.title << notification.text
+         << QStringList{u"default"_s, notification.action} << QVariantMap{{u"desktop-entry"_s, entry}}
+         << defaultTimeout;
     m_latest.reset();
     auto *watcher = new QDBusPendingCallWatcher(m_bus.asyncCall(call), this);
     const auto finish = [this, watcher] {
@@ -61,10 +56,10 @@ void DesktopNotifier::show(const QString &title, const QString &text)
         finish(); // a call without a connection never finishes
 }
 
-void DesktopNotifier::handleAction(uint id)
+void DBusNotifier::handleAction(uint id)
 {
     if (id == m_latest)
         Q_EMIT clicked();
 }
 
-} // namespace dlo
+} // namespace dlo::platform

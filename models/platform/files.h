@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QFile>
+
+#include <expected>
+#include <memory>
+
+namespace dlo::platform {
+
+//! Flushes \a file. When this returns true, its content is on disk.
+[[nodiscard]] bool syncFile(QFileDevice &file);
+//! Puts new and changed names in \a folder on disk. Some network file systems refuse, which is not an error.
+void syncFolder(const QString &folder);
+//! Changes when another file takes the name \a path; empty when there is no such file.
+[[nodiscard]] QByteArray fileIdentity(const QString &path);
+
+/*! Creates \a path for its owner only, and locks it until the result is destroyed or the process ends, however it ends.
+   Null: another process examined or removed the new file first, so try another name. The error is the system's text. */
+[[nodiscard]] std::expected<std::unique_ptr<QFile>, QString> createLocked(const QString &path);
+//! Whether a result of createLocked() for \a path still exists in any process. When in doubt, true.
+[[nodiscard]] bool isLocked(const QString &path);
+
+//! As QStorageInfo names it, except that a Windows network drive is "smbfs" whatever its server uses.
+[[nodiscard]] QByteArray fileSystemType(const QString &path);
+
+//! Opens \a file read-only. On Windows, it waits briefly for a process that is replacing the file.
+[[nodiscard]] bool openForReading(QFile &file);
+//! Whether \a file could not be opened for lack of permission.
+[[nodiscard]] bool wasAccessDenied(const QFile &file);
+//! Windows cannot replace an open file, so this waits briefly for readers such as a virus scanner.
+void waitUntilReplaceable(const QString &path);
+
+//! A file in \a folder that no other process can open, and that is gone when it is closed or the process is killed.
+[[nodiscard]] std::expected<std::unique_ptr<QFile>, QString> createScratchFile(const QString &folder);
+//! A read-only view that may outlive \a file. Unlike QFile::map() on Windows, it works on a file that grows.
+[[nodiscard]] std::expected<std::shared_ptr<const char>, QString> mapFile(QFile &file, qint64 offset, qint64 size);
+
+} // namespace dlo::platform

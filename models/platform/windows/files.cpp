@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "platform/files.h"
+
+#include "platform/privatefiles.h"
+#include "platform/windows/win32.h"
+
+#include <QDeadlineTimer>
+#include <QDir>
+#include <QStorageInfo>
+#include <QUuid>
+
+#include <fcntl.h>
+#include <io.h>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::platform {
+
+namespace {
+
+bool tryLockFile(HANDLE file, DWORD flags)
+{
+    OVERLAPPED start{};
+    return LockFileEx(file, flags | LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &start) != FALSE;
+}
+
+//! Windows has no way to wait for the end of a sharing violation.
+template <typename Attempt>
+void retryWhileInUse(const Attempt &isInUse)
+{
+    const QDeadlineTimer deadline(std::chrono::milliseconds(500));
+    while (isInUse() && !deadline.hasExpired())
+        Sleep(10);
+}
+
+} // namespace
+
+bool syncFile(QFileDevice &file)
+{
+    return file.flush() && FlushFileBuffers(handleOf(file.handle()));
+}
+
+void syncFolder(const QString &folder)
+{
+    if (const auto handle = openShared(folder, GENERIC_WRITE))
+        FlushFileBuffers(handle.get());
+}
+
+QByteArray fileIdentity(const QString &path)
+{
+    const auto file = openShared(path, FILE_READ_ATTRIBUTES);
+    BY_HANDLE_FILE_INFORMATION info{};
+    if (!file || !GetFileInformationByHandle(file.get(), &info))
+        return {};
+    return QByteArray::number(quint64(info.dwVolumeSerialNumber)) + ' '
+        + QByteArray::number(quint64(info.nFileIndexHigh) << 32 | info.nFileIndexLow);
+}
+
+//! Nobody can remove the file while QFile has it open.
+std::expected<std::unique_ptr<QFile>, QString> createLocked(const QString &path)
+{
+    auto file = std::make_unique<QFile>(path);
+    if (!file->open(QIODevice::ReadWrite | QIODevice::NewOnly))
+        return std::unexpected(file->errorString());
+    restrictToOwner(*file);
+    if (tryLockFile(handleOf(file->handle()), LOCKFILE_EXCLUSIVE_LOCK))
+        return file;
+    if (GetLastError() == ERROR_LOCK_VIOLATION)
+        return nullptr;
+    return std::unexpected(lastErrorText());
+}
+
+bool isLocked(const QString &path)
+{
+    const auto file = openShared(path, GENERIC_READ);
+    if (!file)
+        return GetLastError() != ERROR_FILE_NOT_FOUND && GetLastError() != ERROR_PATH_NOT_FOUND;
+    return !tryLockFile(file.get(), 0); // shared, so that two who ask at once do not take each other for the owner
+}
+
+QByteArray fileSystemType(const QString &path)
+{
+    const QStorageInfo storage(path);
+    const bool isRemote = extendedPath(path).startsWith(uR"(\\?\UNC)")
+        || GetDriveTypeW(wide(QDir::toNativeSeparators(storage.rootPath()))) == DRIVE_REMOTE;
+    return isRemote ? "smbfs" : storage.fileSystemType();
+}
+
+bool openForReading(QFile &file)
+{
+    retryWhileInUse([&file] {
+        return !file.open(QIODevice::ReadOnly) && file.errorString() == qt_error_string(ERROR_SHARING_VIOLATION);
+    });
+    return file.isOpen();
+}
+
+bool wasAccessDenied(const QFile &file)
+{
+    return file.errorString() == qt_error_string(ERROR_ACCESS_DENIED);
+}
+
+void waitUntilReplaceable(const QString &path)
+{
+    retryWhileInUse([name = extendedPath(path)] {
+        return !owned(CreateFileW(wide(name), DELETE, 0, nullptr, OPEN_EXISTING, 0, nullptr))
+            && GetLastError() == ERROR_SHARING_VIOLATION;
+    });
+}
+
+std::expected<std::unique_ptr<QFile>, QString> createScratchFile(const QString &folder)
+{
+    const QString path = extendedPath(folder + u"/letters-"_s + QUuid::createUuid().toString(QUuid::Id128));
+    auto handle = owned(CreateFileW(wide(path), GENERIC_READ | GENERIC_WRITE, 0, nullptr, CREATE_NEW,
+                                    FILE_FLAG_DELETE_ON_CLOSE, nullptr));
+    if (!handle)
+        return std::unexpected(lastErrorText());
+    auto file = std::make_unique<QFile>();
+    const int descriptor = _open_osfhandle(reinterpret_cast<intptr_t>(handle.release()), _O_NOINHERIT);
+    if (descriptor < 0 || !file->open(descriptor, QIODevice::ReadWrite, QFile::AutoCloseHandle))
+        return std::unexpected(qt_error_string(ERROR_TOO_MANY_OPEN_FILES));
+    return file;
+}
+
+std::expected<std::shared_ptr<const char>, QString> mapFile(QFile &file, qint64 offset, qint64 size)
+{
+    SYSTEM_INFO system{};
+    GetSystemInfo(&system);
+    const qint64 padding = offset % system.dwAllocationGranularity;
+    const qint64 start = offset - padding;
+    const auto mapping = owned(CreateFileMappingW(handleOf(file.handle()), nullptr, PAGE_READONLY, 0, 0, nullptr));
+    void *view = mapping
+        ? MapViewOfFile(mapping.get(), FILE_MAP_READ, DWORD(start >> 32), DWORD(start), SIZE_T(padding + size))
+        : nullptr;
+    if (view == nullptr)
+        return std::unexpected(lastErrorText());
+    return std::shared_ptr<const char>(static_cast<const char *>(view) + padding,
+                                       [view](const char *) { UnmapViewOfFile(view); });
+}
+
+} // namespace dlo::platform
