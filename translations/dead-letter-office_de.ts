@@ -17721,10 +17721,6 @@ Nicht verfügbar: %2</translation>
         <translation>Autostart:</translation>
     </message>
     <message>
-        <source>Not available on this system. Add Dead Letter Office with the --tray option to the login items in the system settings.</source>
-        <translation>Auf diesem System nicht verfügbar. Fügen Sie Dead Letter Office in den Systemeinstellungen mit der Option --tray zum Autostart hinzu.</translation>
-    </message>
-    <message>
         <source>Could not change the autostart setting: %1</source>
         <translation>Der Autostart konnte nicht geändert werden: %1</translation>
     </message>
