@@ -3,22 +3,29 @@
 
 #pragma once
 
+#include "platform/console.h"
+
 #include <QCoreApplication>
 
 #include <functional>
-#include <iostream>
 #include <string>
 #include <thread>
+#include <utility>
 
 namespace dlo::test {
 
 //! Calls \a handle on the main thread for each line of standard input, and quits the application after the last.
 [[nodiscard]] inline std::jthread readInputLines(std::function<void(const std::string &)> handle)
 {
-    std::cin.tie(nullptr);
     return std::jthread([handle = std::move(handle)] {
-        for (std::string line; std::getline(std::cin, line);)
-            QMetaObject::invokeMethod(QCoreApplication::instance(), [handle, line] { handle(line); });
+        std::string line;
+        for (char byte = 0; platform::readAll(0, &byte, 1) == 1;) { // std::cin would block while it holds a lock
+            if (byte == '\n')
+                QMetaObject::invokeMethod(QCoreApplication::instance(),
+                                          [handle, whole = std::exchange(line, {})] { handle(whole); });
+            else
+                line += byte;
+        }
         QMetaObject::invokeMethod(QCoreApplication::instance(), &QCoreApplication::quit);
     });
 }

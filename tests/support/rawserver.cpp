@@ -8,6 +8,7 @@
 #include <QSslServer>
 #include <QTcpServer>
 #include <QTcpSocket>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -29,8 +30,9 @@ public:
             run();
         });
         // Queued, or a flood would keep the event loop of Windows from delivering anything else.
-        QObject::connect(socket, &QTcpSocket::bytesWritten, &m_context, [this] { run(); }, Qt::QueuedConnection);
+        QObject::connect(socket, &QTcpSocket::bytesWritten, &m_flushing, [this] { run(); }, Qt::QueuedConnection);
         QObject::connect(socket, &QTcpSocket::disconnected, socket, [this] { ++m_server.m_gone; });
+        m_flushing.callOnTimeout(socket, &QTcpSocket::flush);
         m_received = socket->readAll();
         run();
     }
@@ -71,12 +73,17 @@ private:
             m_socket->write(m_server.m_responder(m_server.m_requests.back()));
             return true;
         case RawStep::Kind::Flood:
+            if (isWindows) // Wine may not report a reset until the next write
+                m_flushing.start(100);
             if (m_socket->bytesToWrite() == 0)
                 m_socket->write(step.bytes);
             return false;
         case RawStep::Kind::Wait:
             return false;
         case RawStep::Kind::Close:
+            // Wine never reports the end of a connection that was closed before the client wrote to it.
+            if (isWindows && m_step == 0 && m_received.isEmpty())
+                return false;
             m_socket->disconnectFromHost();
             return true;
         case RawStep::Kind::Abort:
@@ -109,7 +116,7 @@ private:
         return true;
     }
 
-    QObject m_context;
+    QTimer m_flushing;
     RawServer &m_server;
     QTcpSocket *m_socket;
     RawScript m_script;
@@ -133,8 +140,6 @@ bool RawRequest::has(const QByteArray &name) const
 RawServer::RawServer(const std::optional<QSslConfiguration> &tls)
     : m_tls(tls.has_value())
 {
-    if (isWindows) // Wine never reports the end of a connection that was closed before the client wrote to it
-        m_always = {RawStep::read(), RawStep::close()};
     if (tls) {
         auto server = std::make_unique<QSslServer>();
         server->setSslConfiguration(*tls);

@@ -14,6 +14,7 @@
 #include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
 #include "views/common/dialogparts.h"
+#include "core/typedvalue.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -336,7 +337,7 @@ AlertRule AlertRuleForm::rule() const
     rule.notify = m_notify->isChecked();
     const auto lines = m_arguments->toPlainText();
     rule.command = {.enabled = m_runs->isChecked(),
-                    .program = m_program->text(),
+                    .program = typedvalue::unwrapped(m_program->text()),
                     .arguments = lines.isEmpty() ? QStringList() : lines.split(u'\n')};
     rule.webhook = m_webhook->webhook();
     rule.onOutage = OutageActions(m_onOutage->currentData().toInt());

@@ -17,6 +17,7 @@
 #include "core/errorcode.h"
 #include "views/common/theme.h"
 #include "views/common/dialogparts.h"
+#include "core/typedvalue.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -301,7 +302,7 @@ const std::optional<ExportSurvey> &ExportDialog::survey() const
 
 QString ExportDialog::file() const
 {
-    const auto text = m_file->text().trimmed();
+    const auto text = typedvalue::unwrapped(m_file->text());
     return text.isEmpty() ? QString() : QDir(defaultFolder(m_settings)).absoluteFilePath(text);
 }
 
@@ -312,7 +313,7 @@ void ExportDialog::chooseFormat()
         = std::exchange(m_proposedName, proposedExportName(m_offer.head.query.queue, QDate::currentDate(), format()));
     const auto other = format() == ExportFormat::Csv ? ExportFormat::Letters : ExportFormat::Csv;
     const QString suffix = u'.' + exportSuffix(other);
-    const QString text = m_file->text();
+    const QString text = typedvalue::unwrapped(m_file->text());
     if (!before.isEmpty() && text.endsWith(before))
         m_file->setText(text.chopped(before.size()) + m_proposedName);
     else if (text.endsWith(suffix))

@@ -82,12 +82,19 @@ qint64 readConsole(HANDLE console, char *data, qint64 most)
 
 qint64 readPipe(HANDLE pipe, char *data, qint64 most)
 {
-    DWORD count = 0;
-    do { // an empty write to a pipe is not its end
-        if (!ReadFile(pipe, data, DWORD(std::min(most, largestTransfer)), &count, nullptr))
+    while (Interruption::signal() == 0) {
+        DWORD count = 0;
+        if (ReadFile(pipe, data, DWORD(std::min(most, largestTransfer)), &count, nullptr)) {
+            // An empty write is not the end of a pipe that is still connected.
+            if (count > 0 || !GetNamedPipeInfo(pipe, nullptr, nullptr, nullptr, nullptr))
+                return count;
+        } else if (GetLastError() == ERROR_NO_DATA) { // somebody else made the pipe non-blocking
+            Sleep(1);
+        } else {
             return lastErrno() == EPIPE || GetLastError() == ERROR_HANDLE_EOF ? 0 : -1;
-    } while (count == 0 && GetFileType(pipe) == FILE_TYPE_PIPE);
-    return count;
+        }
+    }
+    return 0;
 }
 
 //! A pipe cannot be read with a timeout, so another thread cancels the read.
@@ -144,6 +151,8 @@ int writeAll(int descriptor, QByteArrayView bytes)
     for (DWORD written = 0; !bytes.isEmpty(); bytes = bytes.sliced(written)) {
         if (!WriteFile(output, bytes.data(), DWORD(std::min(bytes.size(), largestTransfer)), &written, nullptr))
             return lastErrno();
+        if (written == 0) // a full, non-blocking pipe
+            Sleep(1);
     }
     return 0;
 }

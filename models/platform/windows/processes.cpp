@@ -84,9 +84,11 @@ int finishProcess(int exitCode)
 //! Never a batch file, whose arguments cmd.exe would interpret.
 QString programInPath(const QString &program)
 {
-    if (QFileInfo(program).fileName() != program)
-        return program;
-    const QString file = program.endsWith(".exe"_L1, Qt::CaseInsensitive) ? program : program + ".exe"_L1;
+    QString file = QString(program).remove(u'"'); // with quotes, Windows would take it for a command line
+    if (!file.endsWith(".exe"_L1, Qt::CaseInsensitive) && !file.endsWith(".com"_L1, Qt::CaseInsensitive))
+        file += ".exe"_L1;
+    if (QFileInfo(file).fileName() != file)
+        return file;
     const QString found = QStandardPaths::findExecutable(file);
     return found.isEmpty() ? QCoreApplication::applicationDirPath() + u'/' + file : found;
 }

@@ -231,7 +231,7 @@ private Q_SLOTS:
         // What it counts is what it writes, whatever becomes of the list meanwhile.
         m_session->letters().setFilter({});
         QTRY_COMPARE(m_table->model()->rowCount(), 200);
-        type(path());
+        type(u'"' + path() + u'"'); // as Explorer copies a path
         run();
         QCOMPARE(int(read(path()).size()), shown);
     }

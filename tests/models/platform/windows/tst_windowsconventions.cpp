@@ -9,6 +9,7 @@
 #include "support/await.h"
 
 #include <QDir>
+#include <QProcess>
 #include <QSettings>
 #include <QTest>
 #include <QUuid>
@@ -67,6 +68,15 @@ private Q_SLOTS:
         qputenv("LOCALAPPDATA", "D:\\c");
         QCOMPARE(platform::configFolder(), u"C:/a b/"_s + QCoreApplication::applicationName());
         QCOMPARE(platform::dataFolder(), u"D:/c/"_s + QCoreApplication::applicationName());
+    }
+
+    void aProgramIsNeverACommandLineOrBatchFile()
+    {
+        const QString shell = platform::programInPath(u"cmd"_s);
+        QCOMPARE(QProcess::execute(shell, {u"/c"_s, u"exit 3"_s}), 3);
+        constexpr int notStarted = -2;
+        QCOMPARE(QProcess::execute(platform::programInPath(shell + u" /c \"exit 3\""_s)), notStarted);
+        QCOMPARE(platform::programInPath(u"C:\\a.bat."_s), u"C:\\a.bat..exe"_s);
     }
 
     void commandsKeepBackslashesAndQuoteText()
