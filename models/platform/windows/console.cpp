@@ -46,6 +46,20 @@ int lastErrno()
     }
 }
 
+//! Calls ReadFile() or WriteFile() and waits, also on a pipe that the parent process opened for overlapped I/O.
+template <typename Call, typename Byte>
+bool transfer(Call call, HANDLE stream, Byte *data, qint64 size, DWORD &count)
+{
+    const auto most = DWORD(std::min(size, largestTransfer));
+    if (GetFileType(stream) != FILE_TYPE_PIPE)
+        return call(stream, data, most, &count, nullptr);
+    const auto finished = owned(CreateEventW(nullptr, TRUE, FALSE, nullptr));
+    OVERLAPPED state{};
+    state.hEvent = finished.get();
+    return call(stream, data, most, &count, &state)
+        || (GetLastError() == ERROR_IO_PENDING && GetOverlappedResult(stream, &state, &count, TRUE));
+}
+
 //! UTF-16 is shown correctly in every code page.
 int writeConsole(HANDLE console, QByteArrayView bytes)
 {
@@ -84,7 +98,7 @@ qint64 readPipe(HANDLE pipe, char *data, qint64 most)
 {
     while (Interruption::signal() == 0) {
         DWORD count = 0;
-        if (ReadFile(pipe, data, DWORD(std::min(most, largestTransfer)), &count, nullptr)) {
+        if (transfer(ReadFile, pipe, data, most, count)) {
             // An empty write is not the end of a pipe that is still connected.
             if (count > 0 || !GetNamedPipeInfo(pipe, nullptr, nullptr, nullptr, nullptr))
                 return count;
@@ -149,7 +163,7 @@ int writeAll(int descriptor, QByteArrayView bytes)
     if (isTerminal(descriptor))
         return writeConsole(output, bytes);
     for (DWORD written = 0; !bytes.isEmpty(); bytes = bytes.sliced(written)) {
-        if (!WriteFile(output, bytes.data(), DWORD(std::min(bytes.size(), largestTransfer)), &written, nullptr))
+        if (!transfer(WriteFile, output, bytes.data(), bytes.size(), written))
             return lastErrno();
         if (written == 0) // a full, non-blocking pipe
             Sleep(1);
