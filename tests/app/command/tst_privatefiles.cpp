@@ -89,6 +89,7 @@ private Q_SLOTS:
     void filesOfAnEarlierReleaseAreTightened()
     {
         m_program->save({{.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}});
+        QCOMPARE(::chmod(QFile::encodeName(own(u"config"_s, u"connections.json"_s)).constData(), 0644), 0);
         for (const QString &name : {u"alerts.json"_s, u"window.ini"_s, u"connections.json.unreadable-1"_s})
             write(own(u"config"_s, name), "{}");
         for (const QString &name : {u"group-notes.json"_s, u"plans/a.plan.jsonl"_s, u".hidden"_s})
