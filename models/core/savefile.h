@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! A QSaveFile that creates files for their owner only, and that a passing reader does not make fail.
+//! A QSaveFile that creates files for their owner only, and calls platform::waitUntilReplaceable().
 class SaveFile final : public QSaveFile
 {
 public:

@@ -26,11 +26,11 @@ void syncFolder(const QString &folder);
 //! As QStorageInfo names it, except that a Windows network drive is "smbfs" whatever its server uses.
 [[nodiscard]] QByteArray fileSystemType(const QString &path);
 
-//! Opens \a file read-only. On Windows, it waits briefly for a process that is replacing the file.
+//! Opens \a file read-only. On Windows, it waits briefly while the file is replaced, except on the GUI thread.
 [[nodiscard]] bool openForReading(QFile &file);
 //! Whether \a file could not be opened for lack of permission.
 [[nodiscard]] bool wasAccessDenied(const QFile &file);
-//! Windows cannot replace an open file, so this waits briefly for readers such as a virus scanner.
+//! Windows cannot replace an open file, so this waits briefly for its readers, except on the GUI thread.
 void waitUntilReplaceable(const QString &path);
 
 //! A file in \a folder that no other process can open, and that is gone when it is closed or the process is killed.

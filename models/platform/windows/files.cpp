@@ -6,9 +6,11 @@
 #include "platform/privatefiles.h"
 #include "platform/windows/win32.h"
 
+#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QStorageInfo>
+#include <QThread>
 #include <QUuid>
 
 #include <fcntl.h>
@@ -30,7 +32,10 @@ bool tryLockFile(HANDLE file, DWORD flags)
 template <typename Attempt>
 void retryWhileInUse(const Attempt &isInUse)
 {
-    const QDeadlineTimer deadline(std::chrono::milliseconds(500));
+    const QCoreApplication *application = QCoreApplication::instance();
+    const bool isGuiThread
+        = QThread::isMainThread() && application != nullptr && application->inherits("QGuiApplication");
+    const QDeadlineTimer deadline(std::chrono::milliseconds(isGuiThread ? 0 : 500));
     while (isInUse() && !deadline.hasExpired())
         Sleep(10);
 }
