@@ -3490,6 +3490,17 @@
     </message>
 </context>
 <context>
+    <name>SaveFile</name>
+    <message>
+        <source>A file name cannot contain &quot;%1&quot;</source>
+        <translation>Ein Dateiname darf „%1“ nicht enthalten</translation>
+    </message>
+    <message>
+        <source>The file is open in another program</source>
+        <translation>Die Datei ist in einem anderen Programm geöffnet</translation>
+    </message>
+</context>
+<context>
     <name>SchemaMatch</name>
     <message>
         <source>The payload was written with another schema than the queue&apos;s file. Its fingerprint is %1.</source>

@@ -32,6 +32,10 @@ void syncFolder(const QString &folder);
 [[nodiscard]] bool wasAccessDenied(const QFile &file);
 //! Windows cannot replace an open file, so this waits briefly for its readers, except on the GUI thread.
 void waitUntilReplaceable(const QString &path);
+//! Whether \a path cannot be replaced because it is open. Never on Linux.
+[[nodiscard]] bool isInUse(const QString &path);
+//! The printable characters that no file name can contain, apart from the separator.
+[[nodiscard]] QStringView reservedNameCharacters();
 
 //! A file in \a folder that no other process can open, and that is gone when it is closed or the process is killed.
 [[nodiscard]] std::expected<std::unique_ptr<QFile>, QString> createScratchFile(const QString &folder);

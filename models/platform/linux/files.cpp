@@ -88,6 +88,16 @@ bool wasAccessDenied(const QFile &file)
 
 void waitUntilReplaceable(const QString &) { }
 
+bool isInUse(const QString &)
+{
+    return false;
+}
+
+QStringView reservedNameCharacters()
+{
+    return {};
+}
+
 std::expected<std::unique_ptr<QFile>, QString> createScratchFile(const QString &folder)
 {
     auto file = std::make_unique<QTemporaryFile>(folder + u"/letters-XXXXXX"_s);

@@ -30,13 +30,13 @@ bool tryLockFile(HANDLE file, DWORD flags)
 
 //! Windows has no way to wait for the end of a sharing violation.
 template <typename Attempt>
-void retryWhileInUse(const Attempt &isInUse)
+void retryWhileInUse(const Attempt &isRefused)
 {
     const QCoreApplication *application = QCoreApplication::instance();
     const bool isGuiThread
         = QThread::isMainThread() && application != nullptr && application->inherits("QGuiApplication");
     const QDeadlineTimer deadline(std::chrono::milliseconds(isGuiThread ? 0 : 500));
-    while (isInUse() && !deadline.hasExpired())
+    while (isRefused() && !deadline.hasExpired())
         Sleep(10);
 }
 
@@ -108,10 +108,19 @@ bool wasAccessDenied(const QFile &file)
 
 void waitUntilReplaceable(const QString &path)
 {
-    retryWhileInUse([name = extendedPath(path)] {
-        return !owned(CreateFileW(wide(name), DELETE, 0, nullptr, OPEN_EXISTING, 0, nullptr))
-            && GetLastError() == ERROR_SHARING_VIOLATION;
-    });
+    retryWhileInUse([&path] { return isInUse(path); });
+}
+
+bool isInUse(const QString &path)
+{
+    const QString name = extendedPath(path);
+    return !owned(CreateFileW(wide(name), DELETE, 0, nullptr, OPEN_EXISTING, 0, nullptr))
+        && GetLastError() == ERROR_SHARING_VIOLATION;
+}
+
+QStringView reservedNameCharacters()
+{
+    return u"<>:\"|?*";
 }
 
 std::expected<std::unique_ptr<QFile>, QString> createScratchFile(const QString &folder)

@@ -7,10 +7,12 @@
 #include "platform/user.h"
 #include "session/secretstore.h"
 #include "support/await.h"
+#include "core/savefile.h"
 
 #include <QDir>
 #include <QProcess>
 #include <QSettings>
+#include <QTemporaryDir>
 #include <QTest>
 #include <QUuid>
 
@@ -68,6 +70,27 @@ private Q_SLOTS:
         qputenv("LOCALAPPDATA", "D:\\c");
         QCOMPARE(platform::configFolder(), u"C:/a b/"_s + QCoreApplication::applicationName());
         QCOMPARE(platform::dataFolder(), u"D:/c/"_s + QCoreApplication::applicationName());
+    }
+
+    void aFailedSaveNamesItsCause()
+    {
+        const QTemporaryDir folder;
+        const auto errorOf = [&folder](const QString &name) {
+            SaveFile file(folder.filePath(name));
+            return file.open(QIODevice::WriteOnly) && file.commit() ? QString() : file.errorString();
+        };
+        QCOMPARE(errorOf(u"orders 10:15.csv"_s), u"A file name cannot contain \":\""_s);
+        QCOMPARE(errorOf(u"why?.csv"_s), u"A file name cannot contain \"?\""_s);
+        QVERIFY(errorOf(u"missing/a.csv"_s).back().isLetter());
+
+        QFile spreadsheet(folder.filePath(u"a.csv"_s));
+        QVERIFY(spreadsheet.open(QIODevice::WriteOnly));
+        QCOMPARE(spreadsheet.write("kept"), 4);
+        QCOMPARE(errorOf(u"a.csv"_s), u"The file is open in another program"_s);
+        spreadsheet.close();
+        QCOMPARE(spreadsheet.size(), 4);
+        QCOMPARE(errorOf(u"a.csv"_s), QString());
+        QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList{u"a.csv"_s});
     }
 
     void aProgramIsNeverACommandLineOrBatchFile()
