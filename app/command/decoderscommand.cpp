@@ -71,7 +71,7 @@ void printChain(CommandOutput &out, const QString &queue, const ChainSettings &s
     }
     out.line(u"Decoders of %1: %2"_s.arg(queue, settings.steps.empty() ? u"none"_s : settings.stepNames().join(u' ')));
     if (settings.has(DecoderId::Codec))
-        out.line(u"Codec: %1 (in %2)"_s.arg(settings.codec.words.join(u' '), settings.codec.folder));
+        out.line(u"Codec: %1 (in %2)"_s.arg(settings.codec.text(), QDir::toNativeSeparators(settings.codec.folder)));
     if (settings.has(DecoderId::LocalSchema))
         out.line(u"Schema: %1 %2"_s.arg(settings.schema.file, settings.schema.type).trimmed());
 }

@@ -40,6 +40,12 @@ QString DisplayTime::zoneName()
     return name.contains(u' ') ? tr("local", "a time zone") : name;
 }
 
+QString DisplayTime::zoneName(const QDateTime &time)
+{
+    const QString name = time.timeZoneAbbreviation();
+    return name.contains(u' ') ? time.toOffsetFromUtc(time.offsetFromUtc()).timeZoneAbbreviation() : name;
+}
+
 QDateTime DisplayTime::at(qint64 epochMs)
 {
     return QDateTime::fromMSecsSinceEpoch(epochMs, timeZone());

@@ -27,7 +27,8 @@ public:
     static void setZone(Zone zone);
     [[nodiscard]] static Zone zone();
     [[nodiscard]] static QTimeZone timeZone();
-    [[nodiscard]] static QString zoneName(); //!< "UTC", or the local abbreviation of today, such as "CET"
+    [[nodiscard]] static QString zoneName(); //!< "UTC", today's abbreviation such as "CET", or else "local"
+    [[nodiscard]] static QString zoneName(const QDateTime &time); //!< its abbreviation, or else "UTC+01:00"
 
     [[nodiscard]] static QDateTime at(qint64 epochMs);
     [[nodiscard]] static QString dateTime(qint64 epochMs); //!< "2026-12-25 21:43:46"

@@ -55,12 +55,17 @@ QStringView trimmed(QStringView text)
     return text;
 }
 
-QString unwrapped(QStringView text)
+QString unquoted(QStringView text)
 {
     text = trimmed(text);
     while (text.size() >= 2 && encloses(text.front(), text.back()))
         text = trimmed(text.sliced(1, text.size() - 2));
-    return text.toString().removeIf(isInvisible);
+    return text.toString();
+}
+
+QString unwrapped(QStringView text)
+{
+    return unquoted(text).removeIf(isInvisible);
 }
 
 QString nameAmong(const QString &text, const QStringList &known)

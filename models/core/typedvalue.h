@@ -17,7 +17,9 @@ namespace dlo::typedvalue {
 [[nodiscard]] bool isInvisible(QChar c);
 //! Without white space and invisible characters at either end.
 [[nodiscard]] QStringView trimmed(QStringView text);
-//! Without any invisible character, surrounding white space, and enclosing quotes (typographic too) or <brackets>.
+//! trimmed(), and without enclosing quotes (typographic too) or <brackets>. What is inside stays, as a path needs.
+[[nodiscard]] QString unquoted(QStringView text);
+//! unquoted(), and without any invisible character.
 [[nodiscard]] QString unwrapped(QStringView text);
 
 /*! The one of \a known that \a text names. An exact match wins, because a real name may have spaces or quotes; else

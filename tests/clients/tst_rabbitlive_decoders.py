@@ -380,6 +380,7 @@ class Codecs(DecoderCase):
             f'"{sys.executable}" "{self.file("codec.py", CODEC)}" $HOME ; "two words"'
         )
         self.decoders("codec", "--codec", command)
+        self.assertIn('$HOME ; "two words"', self.program.run("decoders", DLQ).stdout)
         return sealed
 
     def check_copies(self, *numbers):

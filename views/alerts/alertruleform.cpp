@@ -337,7 +337,7 @@ AlertRule AlertRuleForm::rule() const
     rule.notify = m_notify->isChecked();
     const auto lines = m_arguments->toPlainText();
     rule.command = {.enabled = m_runs->isChecked(),
-                    .program = typedvalue::unwrapped(m_program->text()),
+                    .program = typedvalue::unquoted(m_program->text()),
                     .arguments = lines.isEmpty() ? QStringList() : lines.split(u'\n')};
     rule.webhook = m_webhook->webhook();
     rule.onOutage = OutageActions(m_onOutage->currentData().toInt());

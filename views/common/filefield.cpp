@@ -4,6 +4,7 @@
 #include "views/common/filefield.h"
 
 #include "views/common/fieldlimit.h"
+#include "core/typedvalue.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
@@ -40,7 +41,7 @@ FileField::FileField(const QString &objectName, const QString &accessibleName, c
 
 QString FileField::file() const
 {
-    return m_line->text().trimmed();
+    return typedvalue::unquoted(m_line->text());
 }
 
 void FileField::setFile(const QString &file)
@@ -53,7 +54,8 @@ void FileField::browse()
     auto *dialog = new QFileDialog(this, tr("Choose a file"), QFileInfo(file()).path(), m_filter);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &FileField::setFile);
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this](const QString &name) { setFile(QDir::toNativeSeparators(name)); });
     dialog->open();
 }
 

@@ -70,7 +70,7 @@ QString moment(EpochMs at, EpochMs now)
 {
     const QDateTime shown = DisplayTime::at(at);
     const bool today = shown.date() == DisplayTime::at(now).date();
-    return (today ? DisplayTime::time(at) : DisplayTime::dateTime(at)) + u' ' + shown.timeZoneAbbreviation();
+    return (today ? DisplayTime::time(at) : DisplayTime::dateTime(at)) + u' ' + DisplayTime::zoneName(shown);
 }
 
 QString length(EpochMs length)

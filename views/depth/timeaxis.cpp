@@ -3,6 +3,8 @@
 
 #include "views/depth/timeaxis.h"
 
+#include "core/displaytime.h"
+
 #include <QDateTime>
 #include <QLocale>
 
@@ -107,7 +109,7 @@ QList<TimeTick> clockTicks(const std::vector<Stretch> &parts, EpochMs step, cons
     }
     for (qsizetype i = 0; i < ticks.size() && parts.size() > 1; ++i) {
         if (local.count(local[i]) > 1)
-            ticks[i].label += u' ' + zone.abbreviation(QDateTime::fromMSecsSinceEpoch(ticks[i].at, QTimeZone::UTC));
+            ticks[i].label += u' ' + DisplayTime::zoneName(QDateTime::fromMSecsSinceEpoch(ticks[i].at, zone));
     }
     return ticks;
 }

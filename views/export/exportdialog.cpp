@@ -123,7 +123,7 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     const bool several = m_offer.selected.size() > 1;
     (several ? m_takeSelected : m_takeShown)->setChecked(true);
     m_asLetters->setChecked(true);
-    m_file->setText(QDir(defaultFolder(settings)).filePath(m_proposedName));
+    m_file->setText(QDir::toNativeSeparators(QDir(defaultFolder(settings)).filePath(m_proposedName)));
     surveyAll();
     reflect();
     (several ? m_takeSelected : m_takeShown)->setFocus();
@@ -302,7 +302,7 @@ const std::optional<ExportSurvey> &ExportDialog::survey() const
 
 QString ExportDialog::file() const
 {
-    const auto text = typedvalue::unwrapped(m_file->text());
+    const auto text = typedvalue::unquoted(m_file->text());
     return text.isEmpty() ? QString() : QDir(defaultFolder(m_settings)).absoluteFilePath(text);
 }
 
@@ -313,7 +313,7 @@ void ExportDialog::chooseFormat()
         = std::exchange(m_proposedName, proposedExportName(m_offer.head.query.queue, QDate::currentDate(), format()));
     const auto other = format() == ExportFormat::Csv ? ExportFormat::Letters : ExportFormat::Csv;
     const QString suffix = u'.' + exportSuffix(other);
-    const QString text = typedvalue::unwrapped(m_file->text());
+    const QString text = typedvalue::unquoted(m_file->text());
     if (!before.isEmpty() && text.endsWith(before))
         m_file->setText(text.chopped(before.size()) + m_proposedName);
     else if (text.endsWith(suffix))

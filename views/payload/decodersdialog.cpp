@@ -110,12 +110,7 @@ void DecodersDialog::load()
 {
     const auto chain = m_store->chainOf(m_queue->currentData().toString());
     m_settings = chain ? chain->settings() : ChainSettings{.steps = m_shown};
-    QStringList words = m_settings.codec.words;
-    for (QString &word : words) { // as QProcess::splitCommand() reads them
-        if (word.replace(u'"', uR"(""")"_s).contains(u' '))
-            word = u'"' + word + u'"';
-    }
-    m_command->setText(words.join(u' '));
+    m_command->setText(m_settings.codec.text());
     m_secret->setChecked(m_settings.codec.isSecret);
     m_schema->setFile(m_settings.schema.file);
     m_type->setText(m_settings.schema.type);

@@ -10,6 +10,7 @@
 #include "views/common/fieldlimit.h"
 #include "views/redrive/lookthrough.h"
 #include "views/text/planfiletexts.h"
+#include "core/typedvalue.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -108,7 +109,7 @@ void SavePlanDialog::build(const QString &folder)
 void SavePlanDialog::browse()
 {
     auto *dialog = saveFileDialog("savePlanFileDialog"_L1, tr("Save plan"), this);
-    dialog->selectFile(m_file->text());
+    dialog->selectFile(typedvalue::unquoted(m_file->text()));
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &name) {
         m_file->setText(QDir::toNativeSeparators(name));
         m_mayReplace = m_file->text();
@@ -120,7 +121,7 @@ QString SavePlanDialog::whyNot() const
 {
     if (fieldlimit::exceeds(m_name, mostPlanName))
         return fieldlimit::sentence(mostPlanName);
-    return m_file->text().trimmed().isEmpty() ? tr("Choose a file.") : QString();
+    return typedvalue::unquoted(m_file->text()).isEmpty() ? tr("Choose a file.") : QString();
 }
 
 void SavePlanDialog::reflectForm()
@@ -136,7 +137,8 @@ void SavePlanDialog::start()
 {
     if (isWorking() || !whyNot().isEmpty())
         return;
-    PlanWriting what{.file = QDir::home().absoluteFilePath(QDir::fromNativeSeparators(m_file->text().trimmed())),
+    PlanWriting what{.file
+                     = QDir::home().absoluteFilePath(QDir::fromNativeSeparators(typedvalue::unquoted(m_file->text()))),
                      .replace = m_replace->isChecked() || m_file->text() == m_mayReplace,
                      .decrypted = m_decrypted->isChecked(),
                      .plan = m_plan};

@@ -29,6 +29,16 @@ QString CodecCommand::findProgram() const
     return QStandardPaths::findExecutable(programPath(*this));
 }
 
+QString CodecCommand::text() const
+{
+    QStringList quoted = words;
+    for (QString &word : quoted) {
+        if (word.replace(u'"', uR"(""")"_s).contains(u' '))
+            word = u'"' + word + u'"';
+    }
+    return quoted.join(u' ');
+}
+
 CodecProcess::CodecProcess(CodecCommand command)
     : m_command(std::move(command))
 {

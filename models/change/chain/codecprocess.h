@@ -21,6 +21,8 @@ struct CodecCommand
 
     //! The executable file, in the folder or in PATH; empty if there is none.
     [[nodiscard]] QString findProgram() const;
+    //! The words, quoted for QProcess::splitCommand().
+    [[nodiscard]] QString text() const;
 };
 
 //! One process of a codec. It is started when needed, also after a failure. Blocks; belongs to one thread.

@@ -18,7 +18,7 @@ QString redriveTimesText(EpochMs first, EpochMs last)
     const auto format = isToday ? DisplayTime::minute : DisplayTime::dateAndMinute;
     QStringList ends{format(first), format(last)};
     ends.removeDuplicates();
-    return ends.join(QStringLiteral(" – ")) + u' ' + DisplayTime::at(last).timeZoneAbbreviation();
+    return ends.join(QStringLiteral(" – ")) + u' ' + DisplayTime::zoneName(DisplayTime::at(last));
 }
 
 } // namespace

@@ -118,6 +118,20 @@ private Q_SLOTS:
         QVERIFY(!ProxySettings::parse(u" "_s) && !ProxySettings::parse(u"ann:secret@proxy:3128"_s));
     }
 
+    void aPathKeepsItsInvisibleCharacters() { QCOMPARE(typedvalue::unquoted(u" \"/x\u200cy/z\" "), u"/x\u200cy/z"_s); }
+
+    void aLongZoneNameIsShownAsAnOffset()
+    {
+        const auto shown = [this](const QString &name) {
+            return DisplayTime::zoneName(m_now.toTimeZone(QTimeZone("Test/Zone", 3600, name, name)));
+        };
+        QCOMPARE(shown(u"CET"_s), u"CET"_s);
+        const QString offset = shown(u"W. Europe Standard Time"_s);
+        QCOMPARE(offset, u"UTC+01:00"_s);
+        QCOMPARE(typedvalue::moment(u"2026-01-05 10:00 "_s + offset, m_now).value().from,
+                 typedvalue::moment(u"2026-01-05 09:00 UTC"_s, m_now).value().from);
+    }
+
     void moments_data()
     {
         QTest::addColumn<QString>("from");

@@ -273,7 +273,7 @@ private:
     {
         find<QPushButton>("planSave")->click();
         find<QLineEdit>("savePlanName")->setText(u"mine"_s);
-        find<QLineEdit>("savePlanFile")->setText(file);
+        find<QLineEdit>("savePlanFile")->setText(u'"' + file + u'"'); // as Explorer's "Copy as path" gives it
         find<QPushButton>("savePlanSave")->click();
         QTRY_VERIFY2(banner().contains(u"Plan saved"_s), qPrintable(banner()));
         find<QPushButton>("fileWorkClose")->click();

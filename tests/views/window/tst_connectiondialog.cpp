@@ -312,6 +312,16 @@ private Q_SLOTS:
         QVERIFY(label("connectionProblem").contains(u"/no/such/<b>file</b>"_s));
     }
 
+    void aFileMayBeQuoted()
+    {
+        part<QLineEdit>("connectionUrl")->setText(u"https://broker.example"_s);
+        part<QLineEdit>("connectionCa")->setText(u"/no/such file"_s);
+        const QString plain = label("connectionProblem");
+        QVERIFY(plain.contains(u"/no/such file"_s));
+        part<QLineEdit>("connectionCa")->setText(u"\"/no/such file\""_s);
+        QCOMPARE(label("connectionProblem"), plain);
+    }
+
     void theTestSaysWhyItFailed()
     {
         part<QLineEdit>("connectionUrl")->setText(u"http://127.0.0.1:1"_s);
