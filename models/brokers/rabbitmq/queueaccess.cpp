@@ -413,8 +413,9 @@ QCoro::Task<Result<Reservation>> QueueAccess::reserve(std::shared_ptr<Claimant> 
     if (auto known = reserveAtOnce(*claimant, id))
         co_return *std::move(known);
     const auto self = shared_from_this();
+    const quint64 request = ++m_requests;
     co_await Turns::enter(m_turns);
-    auto reservation = co_await search(claimant, std::move(id));
+    auto reservation = co_await search(claimant, std::move(id), request);
     if (m_pass && (m_pass->isLost() || m_pass->terms().refusal))
         co_await endPass();
     startIdleTimer();
@@ -422,7 +423,7 @@ QCoro::Task<Result<Reservation>> QueueAccess::reserve(std::shared_ptr<Claimant> 
     co_return reservation;
 }
 
-QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> claimant, RowId id)
+QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> claimant, RowId id, quint64 request)
 {
     using namespace std::chrono_literals;
     if (auto known = reserveAtOnce(*claimant, id))
@@ -441,7 +442,8 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
     }
     const auto pass = m_pass;
     claimant->passes.insert(m_queue, pass);
-    for (bool recounted = false;;) {
+    // Messages that wait together share one count, so that an outdated plan does not take a round trip for each.
+    for (bool recounted = request <= m_countedRequests && m_absence && m_absence->has_value();;) {
         if (auto known = reserveAtOnce(*claimant, id))
             co_return *std::move(known);
         if (pass->stoppedAtLimit())
@@ -449,12 +451,12 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
         if (pass->isOverdue()) {
             if (isNew)
                 co_return passConflict(passerror::timeLimit);
-            co_return co_await search(claimant, id); // once: that pass is new
+            co_return co_await search(claimant, id, request); // once: that pass is new
         }
         const bool hasMore = pass->hasMore(id.fingerprint);
         if (!hasMore && std::exchange(recounted, true))
             break;
-        auto advancing = hasMore ? pass->step(m_context->services().limits().runBytes) : pass->recount();
+        auto advancing = hasMore ? pass->step(m_context->services().limits().runBytes) : recount(pass);
         const auto progress = co_await std::move(advancing);
         if (progress)
             continue;
@@ -476,11 +478,20 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
         // Another client may have returned it during the wait for statistics.
         if (const auto counted = co_await pass->recount();
             counted && pass->hasMore(id.fingerprint) && !pass->isOverdue())
-            co_return co_await search(claimant, id);
+            co_return co_await search(claimant, id, request);
     }
     if (pass->isLost())
         co_return Reservation::LeaseLost;
     co_return std::as_const(*m_absence);
+}
+
+QCoro::Task<Result<void>> QueueAccess::recount(std::shared_ptr<QueuePass> pass)
+{
+    const quint64 requests = m_requests;
+    auto counted = co_await pass->recount();
+    if (counted)
+        m_countedRequests = requests;
+    co_return counted;
 }
 
 //! \a pass has every ready message. Only the statistics show what another client holds after cancelling its consumer.

@@ -89,7 +89,8 @@ private:
     QCoro::Task<Result<Snapshot>> readOverHttp(QueueFacts facts);
     [[nodiscard]] qsizetype identicalAhead(RowId id) const;
     [[nodiscard]] std::optional<Result<Reservation>> reserveAtOnce(Claimant &claimant, const RowId &id);
-    QCoro::Task<Result<Reservation>> search(std::shared_ptr<Claimant> claimant, RowId id);
+    QCoro::Task<Result<Reservation>> search(std::shared_ptr<Claimant> claimant, RowId id, quint64 request);
+    QCoro::Task<Result<void>> recount(std::shared_ptr<QueuePass> pass);
     QCoro::Task<Result<Reservation>> confirmGone(std::shared_ptr<QueuePass> pass);
     QCoro::Task<qint64> countHeldByOthers(qint64 accounted, qint64 removed, bool hasConsumers);
     QCoro::Task<bool> pauseForStatistics();
@@ -106,6 +107,8 @@ private:
     quint64 m_settlements = 0;
     std::optional<Result<Reservation>> m_absence; //!< what confirmGone() found in m_pass
     QDeadlineTimer m_absenceExpiry;
+    quint64 m_requests = 0; //!< numbers the reservations that need a search
+    quint64 m_countedRequests = 0; //!< those that were made before the latest recount() began
     QTimer m_idle;
     int m_interruptions = 0;
     bool m_acceptsRisks = false;

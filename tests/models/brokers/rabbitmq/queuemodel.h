@@ -72,6 +72,7 @@ public:
     std::optional<QString> alarmReason;
     std::function<void()> onTake;
     std::function<void(rabbitmq::QueueFacts &)> onFacts; //!< makes the statistics stale
+    int countRequests = 0;
     bool mayDeclare = true;
     qint64 consumers = 0;
     qint64 heldByOthers = 0;
@@ -123,6 +124,7 @@ public:
     }
     QCoro::Task<Result<rabbitmq::QueueCounts>> counts(QString /*queue*/) override
     {
+        ++countRequests;
         if (!mayDeclare)
             co_return fail({.kind = ErrorKind::Forbidden});
         const bool countsUs = settings.type == rabbitmq::QueueType::Quorum && !held.empty();

@@ -371,6 +371,28 @@ private Q_SLOTS:
         QCOMPARE(await(m_passes->lease()->reserve(first)), Reservation::Gone);
     }
 
+    void messagesThatAreGoneShareACount()
+    {
+        m_queue->fill(50);
+        const auto planned = letters();
+        const auto returning = m_queue->ready.front();
+        m_queue->ready.clear();
+        m_queue->countRequests = 0;
+        // The others queue up while the first waits for the statistics.
+        m_queue->onFacts = [this, polls = 0](QueueFacts &) mutable { m_queue->heldByOthers = ++polls < 4 ? 1 : 0; };
+        const auto lease = m_passes->lease();
+        std::vector<QCoro::Task<Result<Reservation>>> waiting;
+        waiting.reserve(planned.size());
+        for (const DeadLetter &letter : planned)
+            waiting.push_back(lease->reserve(letter));
+        for (auto &each : waiting)
+            QCOMPARE(await(std::move(each)), Reservation::Gone);
+        QCOMPARE_LE(m_queue->countRequests, 4);
+
+        m_queue->ready.push_back(returning);
+        QCOMPARE(await(lease->reserve(planned.at(0))), Reservation::Held);
+    }
+
     void cachedErrorKeepsItsCode()
     {
         m_queue->fill(3);
