@@ -22,6 +22,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QSet>
 #include <QSpinBox>
 #include <QTimeEdit>
@@ -335,7 +336,9 @@ AlertRule AlertRuleForm::rule() const
     if (m_hasHours->isChecked())
         rule.quietHours = {.from = m_from->time(), .to = m_to->time()};
     rule.notify = m_notify->isChecked();
-    const auto lines = m_arguments->toPlainText();
+    // Explorer's "Copy as path" adds quotes. Any other quotes belong to the argument.
+    static const QRegularExpression copiedPath(uR"re((?m)^"((?:[A-Za-z]:|\\)\\[^"\n]*)"$)re"_s);
+    const QString lines = m_arguments->toPlainText().replace(copiedPath, u"\\1"_s);
     rule.command = {.enabled = m_runs->isChecked(),
                     .program = typedvalue::unquoted(m_program->text()),
                     .arguments = lines.isEmpty() ? QStringList() : lines.split(u'\n')};

@@ -88,7 +88,7 @@ private:
 
     QString takeFile(Keys keys)
     {
-        const QString name = take(keys);
+        const QString name = take(keys, &Property::path);
         return name.isEmpty() ? name : QDir::cleanPath(m_folder.absoluteFilePath(name));
     }
 

@@ -48,6 +48,12 @@ QString withoutJavaEscapes(QStringView text)
     return result;
 }
 
+QString asPath(QStringView value)
+{
+    static const QRegularExpression separator(uR"(\\(?!u[0-9a-fA-F]{4})[^ :=#!])"_s);
+    return value.toString().remove("\\\\"_L1).contains(separator) ? value.toString() : withoutJavaEscapes(value);
+}
+
 Property propertyOfLine(QStringView line, int number)
 {
     qsizetype end = 0;
@@ -56,7 +62,7 @@ Property propertyOfLine(QStringView line, int number)
     QStringView value = withoutIndent(line.sliced(end));
     if (value.startsWith(u'=') || value.startsWith(u':'))
         value = withoutIndent(value.sliced(1));
-    return {withoutJavaEscapes(line.first(end)), withoutJavaEscapes(value), value.toString(), number};
+    return {withoutJavaEscapes(line.first(end)), withoutJavaEscapes(value), value.toString(), asPath(value), number};
 }
 
 } // namespace

@@ -16,6 +16,7 @@ struct Property
     QString key = {};
     QString value = {};
     QString rawValue = {}; //!< with its backslashes, as librdkafka's tools read it
+    QString path = {}; //!< \c rawValue if that has single backslashes as separators, else \c value
     int line = 0;
 };
 

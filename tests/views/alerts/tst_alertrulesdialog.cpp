@@ -153,6 +153,21 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->rules.rules(), std::vector{rule}); // nothing else
     }
 
+    void onlyAWindowsPathLosesItsQuotes()
+    {
+        const QStringList typed{u"\"C:\\a b\\c.py\""_s, u"\"\\\\server\\c.py\""_s, u"\"two words\""_s};
+        AlertRule rule;
+        rule.id = rule.name = u"script"_s;
+        rule.command = {.enabled = true, .program = u"python"_s};
+        QVERIFY(m_fixture->rules.put(rule));
+        openDialog();
+        find<QPlainTextEdit>("alertArguments")->setPlainText(typed.join(u'\n'));
+        press("alertSave");
+        QTRY_VERIFY(!m_dialog);
+        const QStringList expected{u"C:\\a b\\c.py"_s, u"\\\\server\\c.py"_s, typed.last()};
+        QCOMPARE(m_fixture->rules.find(rule.id)->command.arguments, expected);
+    }
+
     void saysWhatIsWrongWhereItIs()
     {
         openDialog();

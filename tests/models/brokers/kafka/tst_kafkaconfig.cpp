@@ -127,6 +127,17 @@ private Q_SLOTS:
         QCOMPARE(found, QStringList({u"a|1|1"_s, u"b|xy|4"_s, u"c d|ä\t\\|6"_s, u"e||7"_s, u"f||8"_s}));
     }
 
+    void windowsPathsInBothSpellings()
+    {
+        const auto pathOf = [](const QString &value) { return kafka::parseProperties(u"a="_s + value).at(0).path; };
+        for (const QString &path : {u"C:\\users\\Zoë\\new.pem"_s, u"\\\\server\\tls\\ca.pem"_s, u"..\\ca.pem"_s}) {
+            QCOMPARE(pathOf(path), path);
+            QCOMPARE(pathOf(QString(path).replace(u"\\"_s, u"\\\\"_s)), path);
+        }
+        QCOMPARE(pathOf(u"C\\:/Zo\\u00eb\\ K/ca.pem"_s), u"C:/Zoë K/ca.pem"_s);
+        QVERIFY(importOf("security.protocol=ssl\nssl.ca.location=tls\\root.pem").value().caFile.endsWith(u"root.pem"));
+    }
+
     void savedAnotherWay()
     {
         const auto load = [](const QByteArray &bytes) {
