@@ -125,9 +125,8 @@ void UnfinishedDialog::showVerdict(Banner::Kind kind, const Verdict &verdict)
     if (m_batch->isRunning()) // its summary follows
         return;
     auto message = sentences::ofVerdict(verdict);
-    message.what = tr("%1: %2", "a dead letter, and what happened to it")
-                       .arg(entrytexts::letterName(verdict.letter, entrytexts::listedName(m_session, verdict.letter)),
-                            message.what);
+    message.what
+        = tr("%1: %2", "a dead letter, and what happened to it").arg(messageName(verdict.letter), message.what);
     m_banner->show(kind, message);
 }
 
@@ -148,10 +147,7 @@ void UnfinishedDialog::fill()
         const QSignalBlocker quiet(m_list);
         m_list->clear();
         for (const auto &entry : std::as_const(m_entries))
-            m_list->addItem(
-                tr("%1  %2: %3", "time, action, dead letter")
-                    .arg(sentences::localTime(entry.at), entrytexts::action(entry),
-                         entrytexts::letterName(entry.letter, entrytexts::listedName(m_session, entry.letter))));
+            m_list->addItem(rowText(entry));
         const auto same = std::ranges::find_if(m_entries, isChosen);
         const auto stay = same != m_entries.end() ? int(same - m_entries.begin()) : std::max(row, 0);
         m_list->setCurrentRow(std::min(stay, int(m_entries.size()) - 1), QItemSelectionModel::ClearAndSelect);
@@ -161,6 +157,43 @@ void UnfinishedDialog::fill()
     if (const auto entry = current(); entry && m_chosen == 0)
         m_chosen = entry->id;
     showCurrent();
+    loadNames(m_entries);
+}
+
+//! After a crash, the DLQ may not be listed, and the user needs the IDs to search the consumer's log.
+QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
+{
+    const QPointer self(this);
+    for (const JournalEntry &entry : std::as_const(entries)) {
+        if (m_names.contains(entry.letter))
+            continue;
+        m_names.insert(entry.letter, {});
+        const auto letter = co_await m_session->journal().kept(entry.id);
+        if (!self || !m_session)
+            co_return;
+        if (!letter)
+            continue;
+        m_names.insert(entry.letter, letter->name());
+        for (int row = 0; row < m_entries.size(); ++row) {
+            if (m_entries.at(row).letter != entry.letter)
+                continue;
+            m_list->item(row)->setText(rowText(m_entries.at(row)));
+            if (row == m_list->currentRow())
+                showCurrent();
+        }
+    }
+}
+
+QString UnfinishedDialog::messageName(const LetterKey &letter) const
+{
+    const QString name = m_names.value(letter);
+    return entrytexts::letterName(letter, name.isEmpty() ? entrytexts::listedName(m_session, letter) : name);
+}
+
+QString UnfinishedDialog::rowText(const JournalEntry &entry) const
+{
+    return tr("%1  %2: %3", "time, action, dead letter")
+        .arg(sentences::localTime(entry.at), entrytexts::action(entry), messageName(entry.letter));
 }
 
 //! Selects those of \a entries that are still listed, if there are any.
@@ -193,9 +226,8 @@ void UnfinishedDialog::showCurrent()
         updateButtons();
         return;
     }
-    QStringList lines{
-        tr("Action: %1").arg(entrytexts::action(*entry)),
-        tr("Message: %1").arg(entrytexts::letterName(entry->letter, entrytexts::listedName(m_session, entry->letter)))};
+    QStringList lines{tr("Action: %1").arg(entrytexts::action(*entry)),
+                      tr("Message: %1").arg(messageName(entry->letter))};
     if (!entry->to.queue.isEmpty())
         lines.append(tr("Destination: %1").arg(sentences::destination(entry->to)));
     if (m_session && entry->connection != m_session->profile().id)

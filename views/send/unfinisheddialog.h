@@ -48,12 +48,16 @@ private:
     [[nodiscard]] std::vector<JournalEntry> selected() const;
     void request(UnfinishedBatch::Mode mode);
     void fill();
+    QCoro::Task<> loadNames(QList<JournalEntry> entries);
+    [[nodiscard]] QString messageName(const LetterKey &letter) const;
+    [[nodiscard]] QString rowText(const JournalEntry &entry) const;
     void reselect(const std::vector<JournalEntry> &entries);
     void showCurrent();
     void updateButtons();
 
     QPointer<Session> m_session;
     QList<JournalEntry> m_entries; //!< as listed
+    QHash<LetterKey, QString> m_names; //!< from the trash; empty while it is being read
     qint64 m_chosen = 0; //!< the entry that a person chose or is shown first; it leaves the list while it is worked on
     Banner *m_banner;
     QListWidget *m_list;

@@ -55,6 +55,17 @@ private Q_SLOTS:
     }
     void cleanup() { end(); }
 
+    void anUnlistedMessageIsNamedByItsId()
+    {
+        m_letters[0].rowId = u"not-listed"_s;
+        m_letters[0].address.group.clear();
+        m_letters[0].messageId = u"order-4711"_s;
+        m_broker->setLetters(m_letters);
+        selectThreeUnfinished();
+        QCOMPARE(m_session->letters().store().find(m_letters[0].key()), -1);
+        QTRY_COMPARE(list()->findItems(u"order-4711"_s, Qt::MatchContains).size(), 1);
+    }
+
     void arrivedRemovesTheDeadLetters()
     {
         selectThreeUnfinished();
