@@ -81,8 +81,8 @@ private:
         case RawStep::Kind::Wait:
             return false;
         case RawStep::Kind::Close:
-            // Wine never reports the end of a connection that was closed before the client wrote to it.
-            if (isWindows && m_step == 0 && m_received.isEmpty())
+            // Wine loses the data or the end of a connection that was closed before the client wrote to it.
+            if (isWindows && !m_hasTakenRequest && m_received.isEmpty())
                 return false;
             m_socket->disconnectFromHost();
             return true;
@@ -112,6 +112,7 @@ private:
             return false;
         request.body = m_received.mid(end + 4, length);
         m_received.remove(0, end + 4 + length);
+        m_hasTakenRequest = true;
         m_server.m_requests.push_back(std::move(request));
         return true;
     }
@@ -122,6 +123,7 @@ private:
     RawScript m_script;
     int m_number;
     size_t m_step = 0;
+    bool m_hasTakenRequest = false;
     QByteArray m_received;
 };
 

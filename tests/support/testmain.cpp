@@ -4,6 +4,7 @@
 #include "support/testmain.h"
 
 #include "core/language.h"
+#include "platform/processes.h"
 
 #include <cstdio>
 #include <map>
@@ -74,7 +75,7 @@ int main(int argc, char **argv)
     qAddPreRoutine(dlo::language::installEnglishPlurals);
     const auto &tests = dlo::test::registry();
     if (const auto test = tests.find(argc > 1 ? argv[1] : ""); test != tests.end())
-        return test->second(argc - 1, argv + 1);
+        return dlo::platform::finishProcess(test->second(argc - 1, argv + 1));
     std::fprintf(stderr, "usage: %s TEST [ARGUMENT ...], where TEST is one of:\n", argv[0]);
     for (const auto &test : tests)
         std::fprintf(stderr, "  %s\n", test.first.c_str());
