@@ -18,6 +18,7 @@
 #include "views/window/preferences.h"
 #include "views/window/treelayoutguard.h"
 #include "windowchannel.h"
+#include "platform/autostart.h"
 #include "platform/console.h"
 #include "platform/desktop.h"
 #include "platform/privatefiles.h"
@@ -28,6 +29,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QIcon>
+#include <QSessionManager>
 #include <QSettings>
 #include <QTimer>
 
@@ -104,7 +106,9 @@ void releaseHeldMessages(dlo::Workspace &workspace)
 int showWindow(QApplication &app, const CommandLine &wanted, const dlo::EnvironmentCredential &environment)
 {
     const QString dataFolder = dlo::Application::userFolders().data;
-    if (!wanted.target.isEmpty() && dlo::WindowChannel::send(dataFolder, wanted.target))
+    const bool isRequested = wanted.open || !wanted.target.isEmpty() || wanted.mode == CommandLine::Mode::Practice;
+    const bool isPlainStart = !isRequested && !wanted.tray && !wanted.announce;
+    if ((isPlainStart || !wanted.target.isEmpty()) && dlo::WindowChannel::send(dataFolder, wanted.target))
         return 0;
     dlo::StartGuard guard(settingsFile());
     // QSettings would wait for the writer of a pipe that the guard could not move.
@@ -129,13 +133,18 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
     }
     if (wanted.mode == CommandLine::Mode::Practice)
         office.openPractice();
-    const bool isRequested = wanted.open || !wanted.target.isEmpty() || wanted.mode == CommandLine::Mode::Practice;
     if (wanted.tray)
         office.startInTray();
     else
         office.start(isRequested ? dlo::Application::Opening::AsRequested : dlo::Application::Opening::LastPlace);
     dlo::platform::claimLinks(u"dlo"_s, dlo::platform::windowProgram());
-    auto channel = std::make_unique<dlo::WindowChannel>(dataFolder);
+    dlo::platform::Autostart::ofUser().replaceMissingProgram(dlo::platform::windowProgram());
+    QObject::connect(&app, &QGuiApplication::commitDataRequest, &office, [&office](QSessionManager &session) {
+        if (!office.window().prepareForSignOut() && session.allowsInteraction())
+            session.cancel();
+    });
+    using Start = dlo::WindowChannel::Start;
+    auto channel = std::make_unique<dlo::WindowChannel>(dataFolder, wanted.tray ? Start::Tray : Start::Window);
     QObject::connect(channel.get(), &dlo::WindowChannel::received, &office.window(), &dlo::MainWindow::openLinkOrFile);
     if (!wanted.target.isEmpty())
         office.window().openLinkOrFile(wanted.target);

@@ -20,6 +20,7 @@ namespace {
 
 constexpr qint64 longestTarget = qint64(256) * 1024; // bytes, percent-encoded
 constexpr int answerMs = 5000;
+constexpr auto traySuffix = ".tray"_L1;
 
 QDir windowsFolder(const QString &dataFolder)
 {
@@ -28,7 +29,7 @@ QDir windowsFolder(const QString &dataFolder)
 
 } // namespace
 
-WindowChannel::WindowChannel(const QString &dataFolder, QObject *parent)
+WindowChannel::WindowChannel(const QString &dataFolder, Start start, QObject *parent)
     : QObject(parent)
     , m_server(new QLocalServer(this))
 {
@@ -36,7 +37,7 @@ WindowChannel::WindowChannel(const QString &dataFolder, QObject *parent)
     m_server->setSocketOptions(QLocalServer::UserAccessOption);
     connect(m_server, &QLocalServer::newConnection, this, &WindowChannel::accept);
     const QDir folder = windowsFolder(dataFolder);
-    QFile entry(folder.filePath(name));
+    QFile entry(folder.filePath(start == Start::Tray ? QString(name + traySuffix) : name));
     if (m_server->listen(name) && folder.mkpath(u"."_s) && entry.open(QIODevice::WriteOnly)) {
         m_entry = entry.fileName();
         entry.write(m_server->fullServerName().toUtf8());
@@ -69,6 +70,8 @@ bool WindowChannel::send(const QString &dataFolder, const QString &target)
 {
     const QFileInfoList entries = windowsFolder(dataFolder).entryInfoList(QDir::Files, QDir::Time);
     for (const QFileInfo &info : entries) {
+        if (target.isEmpty() && !info.fileName().endsWith(traySuffix))
+            continue;
         QFile entry(info.filePath());
         const QString name = entry.open(QIODevice::ReadOnly) ? QString::fromUtf8(entry.read(4096)) : QString();
         QLocalSocket socket;

@@ -15,11 +15,17 @@ class WindowChannel final : public QObject
 {
     Q_OBJECT
 public:
-    explicit WindowChannel(const QString &dataFolder, QObject *parent = nullptr);
+    enum class Start : std::uint8_t
+    {
+        Window,
+        Tray
+    };
+    WindowChannel(const QString &dataFolder, Start start, QObject *parent = nullptr);
     ~WindowChannel() override;
     Q_DISABLE_COPY_MOVE(WindowChannel)
 
     //! To the newest window that answers. It blocks, so it is for a process that has no window yet.
+    //! An empty \a target only asks for the window, and goes only to a process that was started in the tray.
     [[nodiscard]] static bool send(const QString &dataFolder, const QString &target);
 
 Q_SIGNALS:

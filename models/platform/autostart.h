@@ -3,10 +3,12 @@
 
 #pragma once
 
+#include <QFileInfo>
 #include <QString>
 
 #include <cstdint>
 #include <expected>
+#include <tuple>
 
 namespace dlo::platform {
 
@@ -35,8 +37,17 @@ public:
     //! Starts \a program with "--tray" from the next login on.
     [[nodiscard]] std::expected<void, QString> switchOn(const QString &program) const;
     [[nodiscard]] std::expected<void, QString> switchOff() const;
+    //! Keeps an enabled entry working after an upgrade into another folder.
+    void replaceMissingProgram(const QString &program) const
+    {
+        const QString stored = isOn() ? storedProgram() : QString();
+        if (QFileInfo(stored).isAbsolute() && !QFileInfo::exists(stored))
+            std::ignore = switchOn(program);
+    }
 
 private:
+    [[nodiscard]] QString storedProgram() const; //!< empty if the user has edited the command
+
     QString m_root;
     Location m_location;
 };

@@ -7,6 +7,7 @@ import os
 import random
 import shutil
 import signal
+import subprocess
 import unittest
 
 from accessibility import Gone
@@ -137,6 +138,17 @@ class Tray(StartCase):
         app.launch("--tray")
         app.attach()
         self.desktop.click(*app.wait(self.desktop.tray_icon, "the icon"))
+        app.wait_until_painted()
+        self.assert_practice_has(layout)
+
+    def test_a_second_start_shows_its_window(self):
+        app = self.application()
+        layout = self.store_layout()
+        self.desktop.start_tray()
+        app.launch("--tray")
+        app.attach()
+        app.wait(self.desktop.tray_icon, "the icon")
+        subprocess.run([app.path], env=app.env, check=True, timeout=120)
         app.wait_until_painted()
         self.assert_practice_has(layout)
 

@@ -46,6 +46,7 @@ public:
     [[nodiscard]] bool holdsBack();
     [[nodiscard]] bool isInTray() const { return m_tray != nullptr; }
     [[nodiscard]] TrayIcon *tray() const { return m_tray.get(); } //!< null: not in it
+    void showWindow(); //!< leaves the tray; does nothing outside it
 
 Q_SIGNALS:
     //! The person wants to close, and what was under way is brought to its end first; false: it has come to it.
@@ -71,7 +72,6 @@ private:
     void lookAt(Watched &watched);
     void noteExport(bool written);
     void endIfDone();
-    void showWindow();
     void quit();
     void eachRun(const std::function<void(RedriveRunner &)> &call);
 

@@ -326,12 +326,20 @@ void MainWindow::addSharing()
         connect(flow, &SessionController::notified, m_notice, &WindowNotice::showOutcome);
 }
 
-void MainWindow::openLinkOrFile(const QString &target)
+void MainWindow::bringToFront()
 {
+    m_closing->showWindow();
     setWindowState(windowState() & ~Qt::WindowMinimized);
     show();
     raise();
     activateWindow();
+}
+
+void MainWindow::openLinkOrFile(const QString &target)
+{
+    bringToFront();
+    if (target.isEmpty())
+        return;
     if (auto *dialog = qobject_cast<QDialog *>(QApplication::activeModalWidget()))
         connect(
             dialog, &QDialog::finished, this, [this, target] { openLinkOrFile(target); },
@@ -548,8 +556,22 @@ void MainWindow::showBrokerFeatures()
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     event->setAccepted(m_closeGuard->allowsClosing());
-    if (!event->isAccepted())
-        return;
+    if (event->isAccepted())
+        saveSettings();
+}
+
+bool MainWindow::prepareForSignOut()
+{
+    saveSettings();
+    m_settings.sync();
+    if (m_closeGuard->allowsClosing())
+        return true;
+    bringToFront();
+    return false;
+}
+
+void MainWindow::saveSettings()
+{
     m_layout->save();
     if (windowHandle()) // it has not only been in the tray
         m_lastPlace->save();

@@ -68,8 +68,10 @@ public:
     ~MainWindow() override;
 
     void showStartPage();
-    //! Comes to the front and opens a dlo:// link or a file, once no dialog is waiting for an answer.
+    //! Comes to the front and opens a dlo:// link or a file, if any, once no dialog is waiting for an answer.
     void openLinkOrFile(const QString &target);
+    //! The desktop may end the process without closing the window. False: work would be lost, and the user is asked.
+    [[nodiscard]] bool prepareForSignOut();
     //! Alerts get a pane beside depth and activity, their actions, and the tray. At most once, before the window is
     //! shown; \a watch outlives the window.
     void setAlerts(AlertWatch &watch);
@@ -97,6 +99,8 @@ protected:
 
 private:
     [[nodiscard]] QString dataFile(const QString &name) const;
+    void bringToFront();
+    void saveSettings();
     void addConnectionPanes();
     void addMessagePanes();
     void addCausesAndConsumerGroups();

@@ -4,6 +4,7 @@
 #include "platform/autostart.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QSaveFile>
 #include <QStandardPaths>
 
@@ -15,6 +16,8 @@ using namespace Qt::StringLiterals;
 namespace dlo::platform {
 
 namespace {
+
+constexpr qint64 largestEntry = qint64(64) * 1024;
 
 //! The Exec key has two layers: quotes, within which ", `, $ and \ are escaped; and above them the escapes of every
 //! string in the file, where \ is one again. % begins a field code and is doubled.
@@ -55,12 +58,24 @@ bool Autostart::isOn() const
     QFile entry(path());
     if (!QFileInfo(entry).isFile() || !entry.open(QIODevice::ReadOnly))
         return false;
-    constexpr qint64 enough = qint64(64) * 1024;
-    const auto lines = QString::fromUtf8(entry.read(enough)).split(u'\n');
+    const auto lines = QString::fromUtf8(entry.read(largestEntry)).split(u'\n');
     return std::ranges::none_of(lines, [](const QString &line) {
         const auto plain = line.simplified().remove(u' ').toLower();
         return plain == "hidden=true"_L1 || plain == "x-gnome-autostart-enabled=false"_L1;
     });
+}
+
+QString Autostart::storedProgram() const
+{
+    static const QRegularExpression command(uR"re(\nExec=("(.+)") "--tray"\n)re"_s);
+    static const QRegularExpression escaped(uR"(\\(.))"_s);
+    QFile entry(path());
+    if (!entry.open(QIODevice::ReadOnly))
+        return {};
+    const auto found = command.match(QString::fromUtf8(entry.read(largestEntry)));
+    QString program = found.captured(2);
+    program.replace(escaped, u"\\1"_s).replace("%%"_L1, "%"_L1).replace(escaped, u"\\1"_s);
+    return execWord(program) == found.captured(1) ? program : QString();
 }
 
 std::expected<void, QString> Autostart::switchOn(const QString &program) const

@@ -6,6 +6,7 @@
 #include "platform/windows/win32.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 #include <array>
 
@@ -52,6 +53,12 @@ bool Autostart::isOn() const
     RegGetValueW(HKEY_CURRENT_USER, wide(m_root + approvalKey), wide(startupName), RRF_RT_REG_BINARY, nullptr,
                  approval.data(), &size);
     return approval[0] % 2 == 0 && !readRegistry(m_root + runKey, startupName).isEmpty();
+}
+
+QString Autostart::storedProgram() const
+{
+    static const QRegularExpression command(uR"re(\A"([^"%]+)" --tray\z)re"_s);
+    return command.match(readRegistry(m_root + runKey, startupName)).captured(1);
 }
 
 std::expected<void, QString> Autostart::switchOn(const QString &program) const

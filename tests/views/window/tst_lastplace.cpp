@@ -83,6 +83,15 @@ private Q_SLOTS:
         QVERIFY(session()->writeLock().isLocked());
     }
 
+    void signingOutIsNoCrash()
+    {
+        connectTo();
+        QVERIFY(m_fixture->window->prepareForSignOut());
+        QVERIFY(m_fixture->workspace.close(m_id));
+        start();
+        QTRY_COMPARE(tree()->currentGroup(), u"billing"_s);
+    }
+
     void aCrashIsNotRepeated()
     {
         connectTo();

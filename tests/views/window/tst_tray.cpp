@@ -217,6 +217,16 @@ private Q_SLOTS:
         QVERIFY2(text("runCardText").contains(u"39"_s), qPrintable(text("runCardText")));
     }
 
+    void signingOutAsksAboutARun()
+    {
+        startRun();
+        goToTray();
+        QTRY_VERIFY(!question());
+        QVERIFY(!m_fixture->window->prepareForSignOut());
+        QVERIFY(window().isVisible() && !flow()->isInTray());
+        QVERIFY(question() && question()->isVisible());
+    }
+
     void haltIsToldAndResumed()
     {
         startRun();

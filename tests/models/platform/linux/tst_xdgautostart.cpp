@@ -58,6 +58,23 @@ private Q_SLOTS:
         QVERIFY(autostart.isOn());
     }
 
+    void onlyAMissingProgramIsReplaced()
+    {
+        const QTemporaryDir dir;
+        const Autostart autostart(dir.path());
+        const auto isReplaced = [&autostart] {
+            autostart.replaceMissingProgram(u"/new"_s);
+            QFile entry(autostart.path());
+            return entry.open(QIODevice::ReadOnly) && entry.readAll().contains("Exec=\"/new\"");
+        };
+        QVERIFY(!isReplaced());
+        QFile old(dir.filePath(u"my \"$tools\" 100% \\y"_s));
+        QVERIFY(old.open(QIODevice::WriteOnly) && autostart.switchOn(old.fileName()));
+        QVERIFY(!isReplaced());
+        QVERIFY(old.remove());
+        QVERIFY(isReplaced());
+    }
+
     void autostartRefuses()
     {
         const QTemporaryDir dir;

@@ -42,6 +42,19 @@ private Q_SLOTS:
         QVERIFY(!autostart.isOn());
     }
 
+    void autostartReplacesOnlyAMissingProgram()
+    {
+        const platform::Autostart autostart(u"Software\\Classes\\"_s + m_name);
+        const QString program = QCoreApplication::applicationFilePath();
+        autostart.replaceMissingProgram(program);
+        QVERIFY(!autostart.isOn());
+        QVERIFY(autostart.switchOn(u"C:/moved.exe"_s));
+        autostart.replaceMissingProgram(program);
+        autostart.replaceMissingProgram(platform::programInPath(u"cmd"_s));
+        QCOMPARE(m_classes.value(m_name + u"/Run/Dead Letter Office"_s).toString(),
+                 u'"' + QDir::toNativeSeparators(program) + u"\" --tray"_s);
+    }
+
     void linksAreClaimedOnlyFromAMissingProgram()
     {
         const QString command = m_name + u"/shell/open/command/."_s;
