@@ -4056,8 +4056,8 @@
         <translation>Die Datei konnte nicht geschrieben werden: %1. %2</translation>
     </message>
     <message>
-        <source>Choose another location or free up disk space.</source>
-        <translation>Wählen Sie einen anderen Speicherort oder geben Sie Speicherplatz frei.</translation>
+        <source>Choose another name or folder.</source>
+        <translation>Wählen Sie einen anderen Namen oder Ordner.</translation>
     </message>
     <message>
         <source>Split it into smaller plans.</source>
@@ -4314,12 +4314,12 @@
         <translation>%1 konnte nicht geschrieben werden: Abbruch nach %2 von %3. %4</translation>
     </message>
     <message>
-        <source>No partial file remains, and any existing file is unchanged. Choose a different location or free up space, then export again.</source>
-        <translation>Es bleibt keine unvollständige Datei zurück, und eine vorhandene Datei ist unverändert. Wählen Sie einen anderen Ort oder geben Sie Speicherplatz frei und exportieren Sie erneut.</translation>
+        <source>No partial file remains, and any existing file is unchanged. Choose another name or folder.</source>
+        <translation>Es bleibt keine unvollständige Datei zurück, und eine vorhandene Datei ist unverändert. Wählen Sie einen anderen Namen oder Ordner.</translation>
     </message>
     <message>
-        <source>No partial file remains. Choose a different location or free up space, then export again.</source>
-        <translation>Es bleibt keine unvollständige Datei zurück. Wählen Sie einen anderen Ort oder geben Sie Speicherplatz frei und exportieren Sie erneut.</translation>
+        <source>No partial file remains. Choose another name or folder.</source>
+        <translation>Es bleibt keine unvollständige Datei zurück. Wählen Sie einen anderen Namen oder Ordner.</translation>
     </message>
     <message>
         <source>%1 exported to %2 (%3).</source>
@@ -10169,6 +10169,10 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
 <context>
     <name>dlo::AlertsPane</name>
     <message>
+        <source>Another window monitors one of these connections. Its new alerts are listed there.</source>
+        <translation>Ein anderes Fenster überwacht eine dieser Verbindungen. Ihre neuen Alarme stehen dort.</translation>
+    </message>
+    <message>
         <source>&amp;Acknowledge…</source>
         <translation>Be&amp;stätigen…</translation>
     </message>
@@ -12022,8 +12026,8 @@ Nicht verfügbar: %2</translation>
         <translation>Das Diagramm konnte nicht in %1 gespeichert werden: %2</translation>
     </message>
     <message>
-        <source>Choose another folder or free up disk space.</source>
-        <translation>Wählen Sie einen anderen Ordner oder geben Sie Speicherplatz frei.</translation>
+        <source>Choose another name or folder.</source>
+        <translation>Wählen Sie einen anderen Namen oder Ordner.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln row(s) saved to %1.</source>

@@ -153,9 +153,22 @@ void AlertWatch::follow(Session *session)
 
 void AlertWatch::leave(Session *session)
 {
+    const bool wasElsewhere = isMonitoredElsewhere();
     m_readers.erase(session);
     std::erase_if(m_locks, [this](const auto &lock) {
         return std::ranges::none_of(m_readers, [&](const auto &each) { return each.first->broker() == lock.first; });
+    });
+    if (wasElsewhere)
+        Q_EMIT changed();
+}
+
+bool AlertWatch::isMonitoredElsewhere() const
+{
+    return std::ranges::any_of(m_readers, [this](const auto &each) {
+        const auto lock = m_locks.find(each.first->broker());
+        const auto applies
+            = [&each](const AlertRule &rule) { return alertrules::monitors(rule, each.first->profile().id); };
+        return lock != m_locks.end() && !lock->second && std::ranges::any_of(m_rules.rules(), applies);
     });
 }
 
@@ -165,7 +178,11 @@ void AlertWatch::take(const AlertReader &reader, const std::vector<AlertEngine::
     // Of that only the process hears that wrote it into the journal.
     const bool diedAgain
         = std::ranges::any_of(readings, [](const AlertEngine::Reading &each) { return each.diedAgain > 0; });
-    if (!isOurs(place.broker, m_locks, "alerts"_L1) && !diedAgain)
+    const bool wasElsewhere = isMonitoredElsewhere();
+    const bool isMonitoredHere = isOurs(place.broker, m_locks, "alerts"_L1);
+    if (wasElsewhere != isMonitoredElsewhere())
+        Q_EMIT changed();
+    if (!isMonitoredHere && !diedAgain)
         return;
     if (m_isReady)
         process(m_engine.take(place, m_clock(), readings, reader.gapLimit()));

@@ -43,6 +43,7 @@ public:
     //! Newest first; an alert whose id is negative is not in the journal yet, see idChanged().
     [[nodiscard]] std::vector<AlertRecord> alerts() const { return m_log.alerts(); }
     [[nodiscard]] int unacknowledged() const; //!< that last
+    [[nodiscard]] bool isMonitoredElsewhere() const; //!< another process evaluates the rules of an open connection
     //! With what the person says about it; it is not told again while it lasts.
     void acknowledge(qint64 id, const QString &note);
     //! Tells of a made-up alert as \a rule says, marked as a test; nothing of it is kept.
@@ -60,7 +61,7 @@ public:
 Q_SIGNALS:
     void raised(const dlo::AlertRecord &alert); //!< it is in the list; whether anybody is told is the rule's business
     void ended(const dlo::AlertRecord &alert);
-    void changed(); //!< alerts() did
+    void changed(); //!< alerts() or isMonitoredElsewhere() did
     void idChanged(qint64 id, qint64 journalId);
     //! The desktop is to show it. \a test: somebody tries out the rule.
     void notify(const dlo::AlertRecord &alert, bool test);

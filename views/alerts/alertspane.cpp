@@ -44,6 +44,9 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     : QWidget(parent)
     , m_watch(watch)
     , m_banner(hiddenBanner("alertsBanner", this))
+    , m_elsewhere(
+          new PlainLabel(tr("Another window monitors one of these connections. Its new alerts are listed there."),
+                         PlainLabel::Fit::Wrap, this))
     , m_table(new QTableView(this))
     , m_stack(new QStackedLayout)
     , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)")))
@@ -66,6 +69,7 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     column->setSpacing(4);
     column->addLayout(row);
     column->addWidget(m_banner);
+    column->addWidget(m_elsewhere);
     column->addLayout(m_stack, 1);
 
     connect(m_acknowledge, &QAction::triggered, this, &AlertsPane::askToAcknowledge);
@@ -79,6 +83,7 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
             Q_EMIT chartRequested(alert->connection, alert->queue, alert->group);
     });
     connect(&watch, &AlertWatch::changed, this, &AlertsPane::refill);
+    connect(&watch.rules(), &AlertRuleStore::changed, this, &AlertsPane::refill);
     connect(&watch, &AlertWatch::idChanged, this, [this](qint64 id, qint64 journalId) {
         m_model.changeId(id, journalId);
         std::ranges::replace(m_asked, id, journalId);
@@ -152,7 +157,9 @@ QWidget *AlertsPane::buildEmptyState()
 void AlertsPane::refill()
 {
     m_model.setAlerts(m_watch.alerts());
-    m_stack->setCurrentIndex(m_model.rowCount() == 0 ? 1 : 0);
+    const bool isElsewhere = m_watch.isMonitoredElsewhere();
+    m_elsewhere->setVisible(isElsewhere);
+    m_stack->setCurrentIndex(m_model.rowCount() == 0 && !isElsewhere ? 1 : 0);
     if (!m_table->currentIndex().isValid() && m_model.rowCount() > 0)
         m_table->setCurrentIndex(m_model.index(0, 0));
     reflect();

@@ -17,6 +17,7 @@ namespace dlo {
 class AcknowledgeDialog;
 class AlertWatch;
 class Banner;
+class PlainLabel;
 
 /*! The alerts, newest first: what they are about, whether they last, who has acknowledged them; and the ways on, to the
    letters and to the chart. Enter acknowledges. Decides nothing. objectName "alertsPane". */
@@ -47,6 +48,7 @@ private:
     AlertWatch &m_watch;
     AlertsModel m_model;
     Banner *m_banner;
+    PlainLabel *m_elsewhere;
     QTableView *m_table;
     QStackedLayout *m_stack;
     QAction *m_acknowledge;

@@ -71,9 +71,8 @@ sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
               .arg(file, number(outcome.written.letters), letters(target.letters), reason(error));
     return {after.trimmed(),
             target.replace
-                ? Tr::tr("No partial file remains, and any existing file is unchanged. Choose a different location or "
-                         "free up space, then export again.")
-                : Tr::tr("No partial file remains. Choose a different location or free up space, then export again.")};
+                ? Tr::tr("No partial file remains, and any existing file is unchanged. Choose another name or folder.")
+                : Tr::tr("No partial file remains. Choose another name or folder.")};
 }
 
 //! What is not in the file, or not as it was.

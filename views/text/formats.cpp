@@ -109,7 +109,8 @@ QString ago(EpochMs then, EpochMs now)
 
 QString localTime(EpochMs time)
 {
-    return DisplayTime::at(time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s);
+    const QDateTime shown = DisplayTime::at(time);
+    return shown.toString(u"yyyy-MM-dd HH:mm:ss.zzz ") + DisplayTime::zoneName(shown);
 }
 
 QString utcTime(EpochMs time)

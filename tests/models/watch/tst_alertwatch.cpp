@@ -372,8 +372,10 @@ private Q_SLOTS:
         other.open(letters(3));
         other.sample(10);
         QVERIFY(raised.isEmpty());
+        QVERIFY(other.alerts->isMonitoredElsewhere() && !world.alerts->isMonitoredElsewhere());
         QVERIFY(world.workspace.close(u"p1"_s));
         other.sample(10);
+        QVERIFY(!other.alerts->isMonitoredElsewhere());
         QCOMPARE(raised.size(), 1);
     }
 
