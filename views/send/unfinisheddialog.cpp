@@ -164,6 +164,7 @@ void UnfinishedDialog::fill()
 QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
 {
     const QPointer self(this);
+    const qsizetype known = m_names.size();
     for (const JournalEntry &entry : std::as_const(entries)) {
         if (m_names.contains(entry.letter))
             continue;
@@ -171,17 +172,14 @@ QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
         const auto letter = co_await m_session->journal().kept(entry.id);
         if (!self || !m_session)
             co_return;
-        if (!letter)
-            continue;
-        m_names.insert(entry.letter, letter->name());
-        for (int row = 0; row < m_entries.size(); ++row) {
-            if (m_entries.at(row).letter != entry.letter)
-                continue;
-            m_list->item(row)->setText(rowText(m_entries.at(row)));
-            if (row == m_list->currentRow())
-                showCurrent();
-        }
+        if (letter)
+            m_names.insert(entry.letter, letter->name());
     }
+    if (m_names.size() == known)
+        co_return;
+    for (int row = 0; row < m_entries.size(); ++row)
+        m_list->item(row)->setText(rowText(m_entries.at(row)));
+    showCurrent();
 }
 
 QString UnfinishedDialog::messageName(const LetterKey &letter) const
