@@ -87,14 +87,15 @@ QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
     for (DepthReading &reading : *readings) {
         if (current && reading.depth && depthIn(*current, reading.queue) == reading.depth)
             continue;
-        const HttpRequest request{.url = link->paths().queueStatus(reading.queue).value_or(QUrl())};
-        if (request.url.isEmpty())
-            continue;
-        if (hasFailed || recounted++ >= mostRecounted) {
+        if (hasFailed || recounted >= mostRecounted) {
             if (hasFailed || (current && current->complete))
                 reading.depth.reset();
             continue;
         }
+        const HttpRequest request{.url = link->paths().queueStatus(reading.queue).value_or(QUrl())};
+        if (request.url.isEmpty())
+            continue;
+        ++recounted;
         const auto depth = co_await link->get(std::nullopt, request, &readLiveDepth);
         if (isCancelled(depth))
             co_return fail(depth.error());
