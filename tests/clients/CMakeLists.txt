@@ -16,5 +16,6 @@ set_property(TEST tst_rabbitlive_pika tst_rabbitlivefault_pika tst_kafkalive_jav
 add_library(powercut MODULE ../support/powercut.cpp)
 target_compile_options(powercut PRIVATE -Wall -Wextra -Werror -fno-sanitize=all)
 set_property(TEST tst_rabbitlive_batches tst_kafkalive_origin APPEND PROPERTY ENVIRONMENT DLO_POWER_CUT=$<TARGET_FILE:powercut>)
-# The longest live tests start first.
-set_tests_properties(tst_rabbitlive_pika tst_rabbitlive_canary tst_kafkalive_origin PROPERTIES COST 100 TIMEOUT 1200)
+# The longest tests start first.
+set_tests_properties(tst_rabbitlive_pika tst_rabbitlive_canary tst_kafkalive_origin PROPERTIES COST 100 TIMEOUT 1800)
+set_tests_properties(tst_queen_newer tst_evidence tst_faultscript PROPERTIES COST 50)

@@ -16,4 +16,5 @@ foreach(label live slow)
         dlo_set_up_test(${name})
     endforeach()
 endforeach()
+set_tests_properties(tst_elasticmq tst_elasticmq_busy tst_elasticmq_remote PROPERTIES COST 50) # long, so they start early
 set_tests_properties(${slow} PROPERTIES RUN_SERIAL ON TIMEOUT 1200)

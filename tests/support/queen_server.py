@@ -82,6 +82,8 @@ class Server(LocalServer):
         executable = install(full_speed)
         if (folder / "server.json").exists():
             cls(folder).remove()
+        # Each of the default eight shards wakes every 3 ms, which is expensive in an unoptimised build.
+        defaults = {} if full_speed else {"QUEEN_V2_FUSION_SHARDS": "2"}
         server = cls._prepare(
             folder,
             ["port", "databasePort"],
@@ -89,7 +91,7 @@ class Server(LocalServer):
             databaseFolder=tempfile.mkdtemp(prefix="dlo-postgresql-"),
             encryptionKey=secrets.token_hex(32),
             tokenSecret=secrets.token_hex(32),
-            environment=environment or {},
+            environment=defaults | (environment or {}),
         )
         if owner:
             script = [sys.executable, "-B", str(Path(__file__).resolve())]
