@@ -4056,8 +4056,8 @@
         <translation>Die Datei konnte nicht geschrieben werden: %1. %2</translation>
     </message>
     <message>
-        <source>Choose another name or folder.</source>
-        <translation>Wählen Sie einen anderen Namen oder Ordner.</translation>
+        <source>Fix the cause, or save elsewhere.</source>
+        <translation>Beheben Sie die Ursache oder speichern Sie an einem anderen Ort.</translation>
     </message>
     <message>
         <source>Split it into smaller plans.</source>
@@ -4314,12 +4314,12 @@
         <translation>%1 konnte nicht geschrieben werden: Abbruch nach %2 von %3. %4</translation>
     </message>
     <message>
-        <source>No partial file remains, and any existing file is unchanged. Choose another name or folder.</source>
-        <translation>Es bleibt keine unvollständige Datei zurück, und eine vorhandene Datei ist unverändert. Wählen Sie einen anderen Namen oder Ordner.</translation>
+        <source>No partial file remains, and any existing file is unchanged. Fix the cause, or save elsewhere.</source>
+        <translation>Es bleibt keine unvollständige Datei zurück, und eine vorhandene Datei ist unverändert. Beheben Sie die Ursache oder speichern Sie an einem anderen Ort.</translation>
     </message>
     <message>
-        <source>No partial file remains. Choose another name or folder.</source>
-        <translation>Es bleibt keine unvollständige Datei zurück. Wählen Sie einen anderen Namen oder Ordner.</translation>
+        <source>No partial file remains. Fix the cause, or save elsewhere.</source>
+        <translation>Es bleibt keine unvollständige Datei zurück. Beheben Sie die Ursache oder speichern Sie an einem anderen Ort.</translation>
     </message>
     <message>
         <source>%1 exported to %2 (%3).</source>
@@ -12026,8 +12026,8 @@ Nicht verfügbar: %2</translation>
         <translation>Das Diagramm konnte nicht in %1 gespeichert werden: %2</translation>
     </message>
     <message>
-        <source>Choose another name or folder.</source>
-        <translation>Wählen Sie einen anderen Namen oder Ordner.</translation>
+        <source>Fix the cause, or save elsewhere.</source>
+        <translation>Beheben Sie die Ursache oder speichern Sie an einem anderen Ort.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln row(s) saved to %1.</source>

@@ -108,7 +108,7 @@ void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
         else
             Q_EMIT failed(
                 {tr("Could not save the chart to %1: %2").arg(visible(QDir::toNativeSeparators(file)), visible(error)),
-                 tr("Choose another name or folder.")});
+                 tr("Fix the cause, or save elsewhere.")});
     });
 }
 
@@ -124,7 +124,7 @@ QCoro::Task<void> DepthSaver::exportCsv(QString file, Figures figures)
         Q_EMIT saved({tr("%Ln row(s) saved to %1.", nullptr, int(*rows)).arg(shown), {}});
     else if (rows.error().kind != ErrorKind::Cancelled)
         Q_EMIT failed({tr("Could not save the data to %1: %2").arg(shown, visible(rows.error().serverText)),
-                       tr("Choose another name or folder.")});
+                       tr("Fix the cause, or save elsewhere.")});
 }
 
 } // namespace dlo

@@ -69,10 +69,11 @@ sentences::Message ofError(const ExportOutcome &outcome, const Target &target)
         ? Tr::tr("Could not write %1. %2").arg(file, reason(error))
         : Tr::tr("Could not write %1: failed after %2 of %3. %4")
               .arg(file, number(outcome.written.letters), letters(target.letters), reason(error));
-    return {after.trimmed(),
-            target.replace
-                ? Tr::tr("No partial file remains, and any existing file is unchanged. Choose another name or folder.")
-                : Tr::tr("No partial file remains. Choose another name or folder.")};
+    return {
+        after.trimmed(),
+        target.replace
+            ? Tr::tr("No partial file remains, and any existing file is unchanged. Fix the cause, or save elsewhere.")
+            : Tr::tr("No partial file remains. Fix the cause, or save elsewhere.")};
 }
 
 //! What is not in the file, or not as it was.

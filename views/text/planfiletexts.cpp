@@ -133,7 +133,7 @@ sentences::Message ofWritten(const PlanWritten &written)
                 Tr::tr("Open the plan again.")};
     case ErrorCode::FileNotWritten:
         return {Tr::tr("Could not write the file: %1. %2").arg(visible(written.error->serverText), nothing),
-                Tr::tr("Choose another name or folder.")};
+                Tr::tr("Fix the cause, or save elsewhere.")};
     case ErrorCode::HeadTooLarge:
         return {Tr::tr("The payload change exceeds the limit of %1. %2")
                     .arg(sentences::size(planfile::longestHead), nothing),
