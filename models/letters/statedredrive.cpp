@@ -20,7 +20,7 @@ std::optional<StatedRedrive> StatedRedrive::of(const DeadLetter &letter, const M
         if (masks.masksHeader(header))
             return QString();
         const auto value = headerValue(letter.headers, header);
-        return value ? QString::fromUtf8(value->left(longestStatedText)) : otherwise.left(longest);
+        return value ? QString::fromUtf8(value->left(longestStatedText)) : otherwise.left(longestStatedText);
     };
     // Without headers, the transaction ID shows it: "fix-" is this program's republish and "dlq:" a broker's replay.
     const bool isByBroker = letter.transactionId.startsWith("dlq:"_L1);
