@@ -19,10 +19,9 @@ namespace dlo::test {
 class RawServer::Connection
 {
 public:
-    Connection(RawServer &server, QTcpSocket *socket, RawScript script, int number)
+    Connection(RawServer &server, QTcpSocket *socket, int number)
         : m_server(server)
         , m_socket(socket)
-        , m_script(std::move(script))
         , m_number(number)
     {
         QObject::connect(socket, &QTcpSocket::readyRead, socket, [this] {
@@ -34,6 +33,9 @@ public:
         QObject::connect(socket, &QTcpSocket::disconnected, socket, [this] { ++m_server.m_gone; });
         m_flushing.callOnTimeout(socket, &QTcpSocket::flush);
         m_received = socket->readAll();
+        const RawScript &next = server.m_scripts.empty() ? server.m_always : server.m_scripts.front();
+        if (next.empty() || next.front().kind != RawStep::Kind::Read)
+            takeScript();
         run();
     }
     ~Connection() { m_socket->disconnect(); }
@@ -53,8 +55,20 @@ public:
     }
 
 private:
+    void takeScript()
+    {
+        m_hasScript = true;
+        m_script = m_server.m_always;
+        if (!m_server.m_scripts.empty()) {
+            m_script = std::move(m_server.m_scripts.front());
+            m_server.m_scripts.pop_front();
+        }
+    }
+
     void run()
     {
+        if (!m_hasScript && !m_received.isEmpty())
+            takeScript();
         while (m_step < m_script.size() && m_socket->state() == QAbstractSocket::ConnectedState
                && carryOut(m_script[m_step]))
             ++m_step;
@@ -123,6 +137,7 @@ private:
     RawScript m_script;
     int m_number;
     size_t m_step = 0;
+    bool m_hasScript = false;
     bool m_hasTakenRequest = false;
     QByteArray m_received;
 };
@@ -209,14 +224,8 @@ QByteArray RawServer::answer(const QByteArray &body, const QByteArray &status, c
 
 void RawServer::accept()
 {
-    while (QTcpSocket *socket = m_server->nextPendingConnection()) {
-        RawScript script = m_always;
-        if (!m_scripts.empty()) {
-            script = std::move(m_scripts.front());
-            m_scripts.pop_front();
-        }
-        m_open.push_back(std::make_unique<Connection>(*this, socket, std::move(script), m_connections++));
-    }
+    while (QTcpSocket *socket = m_server->nextPendingConnection())
+        m_open.push_back(std::make_unique<Connection>(*this, socket, m_connections++));
 }
 
 } // namespace dlo::test

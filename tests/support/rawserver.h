@@ -63,7 +63,10 @@ using RawScript = std::vector<RawStep>;
 /*! An HTTP server on loopback that does exactly what a script says, byte for byte. Each connection takes the next
    script of then(); when there is none left, that of always() (by default: the connection is closed at once). A
    connection whose script has ended stays open. Everything happens in the thread of the test, between its event loop
-   turns. */
+   turns.
+
+   A script that begins with read() is taken only when data arrives, because QNetworkAccessManager opens spare
+   connections and uses them later or never. */
 class RawServer : public QObject
 {
     Q_OBJECT
