@@ -65,7 +65,8 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
     std::optional<qint64> below;
     qsizetype listed = 0;
     do {
-        const auto page = co_await archive.trash(query, below, std::min(limit - listed, JournalArchive::pageSize));
+        const auto page = co_await archive.trash(query, below, std::min(limit - listed, JournalArchive::pageSize), {},
+                                                 JournalArchive::pageTime);
         if (!page)
             co_return out.fail(page.error(), context->journalFile());
         QList<QStringList> rows;

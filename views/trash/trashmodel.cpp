@@ -71,7 +71,7 @@ QCoro::Task<void> TrashModel::search(std::stop_token stop)
     for (qsizetype wanted = atOnce; wanted > 0;) {
         if (!m_archive)
             co_return;
-        auto page = co_await m_archive->trash(m_query, m_next, wanted, stop);
+        auto page = co_await m_archive->trash(m_query, m_next, wanted, stop, JournalArchive::pageTime);
         if (!self || stop.stop_requested())
             co_return;
         if (!page) {

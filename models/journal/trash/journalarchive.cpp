@@ -12,7 +12,6 @@
 #include "journal/trash/trashfile.h"
 
 #include <QCoroFuture>
-#include <QDeadlineTimer>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -27,7 +26,6 @@ namespace dlo {
 
 namespace {
 
-constexpr std::chrono::milliseconds pageTime{150}; // then what was found so far is shown
 constexpr int emptiedAtOnce = 100;
 
 Error stopped()
@@ -55,12 +53,11 @@ JournalArchive::JournalArchive(Journal &journal, QObject *parent)
 }
 
 QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::optional<qint64> below, qsizetype most,
-                                                     std::stop_token stop)
+                                                     std::stop_token stop, QDeadlineTimer deadline)
 {
     const QPointer self(this);
     const auto journal = m_journal;
     const auto words = std::make_shared<const TrashWords>(query.words);
-    const QDeadlineTimer enough(pageTime);
     TrashPage found{.next = below};
     do {
         if (stop.stop_requested())
@@ -77,7 +74,7 @@ QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::opti
         found.next = part->next;
         if (part->reached != 0)
             found.reached = part->reached;
-    } while (found.next && qsizetype(found.letters.size()) < most && !enough.hasExpired());
+    } while (found.next && qsizetype(found.letters.size()) < most && !deadline.hasExpired());
     if (stop.stop_requested())
         co_return fail(stopped());
     co_return found;

@@ -10,6 +10,7 @@
 #include "journal/journal.h"
 
 #include <QCoroTask>
+#include <QDeadlineTimer>
 #include <QObject>
 #include <QPointer>
 
@@ -30,10 +31,12 @@ public:
     explicit JournalArchive(Journal &journal, QObject *parent = nullptr);
 
     //! At most \a most letters in entries below \a below (nothing: from the newest); to be asked again with
-    //! TrashPage::next until that is nothing.
+    //! TrashPage::next until that is nothing. After \a deadline, the page ends with what has been found so far.
     QCoro::Task<Result<TrashPage>> trash(TrashQuery query, std::optional<qint64> below = std::nullopt,
-                                         qsizetype most = pageSize, std::stop_token stop = {});
+                                         qsizetype most = pageSize, std::stop_token stop = {},
+                                         QDeadlineTimer deadline = QDeadlineTimer::Forever);
     static constexpr qsizetype pageSize = 500;
+    static constexpr std::chrono::milliseconds pageTime{150}; //!< for callers that show results as they arrive
     //! How much is kept. \a told, from time to time: how much was counted so far.
     QCoro::Task<Result<TrashSurvey>> survey(std::stop_token stop = {},
                                             std::function<void(const TrashSurvey &)> told = {});

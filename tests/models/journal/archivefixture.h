@@ -60,7 +60,7 @@ protected:
         std::vector<TrashedLetter> all;
         std::optional<qint64> below;
         do {
-            auto page = await(m_archive->trash(query, below, most));
+            auto page = await(m_archive->trash(query, below, most, {}, JournalArchive::pageTime));
             if (!page)
                 return {};
             std::ranges::move(page->letters, std::back_inserter(all));

@@ -22,6 +22,7 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase() { tearDown(); }
     void theFirstPageIsFull();
+    void searchContinuesAfterItsDeadline();
     void searchLeavesTheLoopAlone();
     void whatIsSentDoesNotWait();
     void countLeavesTheLoopAlone();
@@ -52,15 +53,19 @@ void TrashLargeTest::initTestCase()
 
 void TrashLargeTest::theFirstPageIsFull()
 {
-    // A slow machine gets the page in parts, because a request returns what it has after a while.
-    qsizetype missing = JournalArchive::pageSize;
-    for (std::optional<qint64> below; missing > 0;) {
-        const auto page = await(m_archive->trash({}, below, missing));
-        QVERIFY(page && page->next);
-        missing -= std::ssize(page->letters);
-        below = page->next;
-    }
-    QCOMPARE(missing, 0);
+    const auto page = await(m_archive->trash({}));
+    QVERIFY(page && page->next);
+    QCOMPARE(std::ssize(page->letters), JournalArchive::pageSize);
+}
+
+void TrashLargeTest::searchContinuesAfterItsDeadline()
+{
+    const TrashQuery query{.words = u"needle"_s};
+    const auto first = await(m_archive->trash(query, std::nullopt, 1, {}, QDeadlineTimer(0)));
+    QVERIFY(first && first->next && first->letters.empty());
+    const auto rest = await(m_archive->trash(query, first->next), 60'000);
+    QVERIFY(rest && !rest->next);
+    QCOMPARE(idsOf(rest->letters), std::vector<qint64>{1});
 }
 
 void TrashLargeTest::searchLeavesTheLoopAlone()
