@@ -152,8 +152,9 @@ void TestQueenLifetime::destroyedWhileReading()
     holdWorkersFor(queen.client());
     std::optional<Result<LetterPage>> page;
     queen.client().letters({}, {}).then([&page](auto result) { page = std::move(result); });
-    QObject::connect(&queen.client(), &Broker::exchanged, this, [&queen] {
-        QMetaObject::invokeMethod(qApp, [&queen] { queen.destroyClient(); }, Qt::QueuedConnection);
+    QObject context;
+    QObject::connect(&queen.client(), &Broker::exchanged, &context, [&] {
+        QMetaObject::invokeMethod(&context, [&queen] { queen.destroyClient(); }, Qt::QueuedConnection);
     });
     QTRY_VERIFY(page.has_value());
     QVERIFY(!*page);
@@ -169,9 +170,10 @@ void TestQueenLifetime::destroyedWhileProbing()
     holdWorkersFor(queen.client());
     std::optional<Result<BrokerInfo>> info;
     queen.client().probe().then([&info](auto result) { info = std::move(result); });
-    QObject::connect(&queen.client(), &Broker::exchanged, this, [&queen](const HttpExchange &exchange) {
+    QObject context;
+    QObject::connect(&queen.client(), &Broker::exchanged, &context, [&](const HttpExchange &exchange) {
         if (exchange.url.path().endsWith("/dlq"_L1))
-            QMetaObject::invokeMethod(qApp, [&queen] { queen.destroyClient(); }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(&context, [&queen] { queen.destroyClient(); }, Qt::QueuedConnection);
     });
     QTRY_VERIFY(info.has_value());
     QVERIFY(!*info);

@@ -191,8 +191,9 @@ void TestEzghLifetime::destroyedWhileReading()
     test::holdWorkersFor(ezgh.client());
     std::optional<Result<LetterPage>> page;
     ezgh.client().letters({.queue = u"dead"_s}, {}).then([&page](auto result) { page = std::move(result); });
-    QObject::connect(&ezgh.client(), &Broker::exchanged, this, [&ezgh] {
-        QMetaObject::invokeMethod(qApp, [&ezgh] { ezgh.destroyClient(); }, Qt::QueuedConnection);
+    QObject context;
+    QObject::connect(&ezgh.client(), &Broker::exchanged, &context, [&] {
+        QMetaObject::invokeMethod(&context, [&ezgh] { ezgh.destroyClient(); }, Qt::QueuedConnection);
     });
     QTRY_VERIFY(page.has_value());
     QVERIFY(!*page);

@@ -96,9 +96,10 @@ void TestSqsLifetime::destroyedAtEachAnswer()
         StubbedSqs sqs(15);
         const auto ends = std::make_shared<Ends>();
         int answers = 0;
-        connect(sqs.client.get(), &Broker::exchanged, this, [&] {
+        QObject context;
+        connect(sqs.client.get(), &Broker::exchanged, &context, [&] {
             if (++answers == at)
-                QMetaObject::invokeMethod(qApp, [&] { sqs.client.reset(); }, Qt::QueuedConnection);
+                QMetaObject::invokeMethod(&context, [&] { sqs.client.reset(); }, Qt::QueuedConnection);
         });
         const int calls = callAll(*sqs.client, ends);
         QTRY_COMPARE(ends->all, calls);
