@@ -54,11 +54,21 @@ QCoro::Task<> PlanTrial::warn(preflightoutput::Skipping skipping)
         co_await warnOfRewriting(&m_context, m_broker, m_trial.plan());
 }
 
+void PlanTrial::showNotes()
+{
+    for (const Finding &finding : m_trial.report().findings) {
+        if (finding.isNote())
+            preflightoutput::show(m_context.out(), finding);
+    }
+}
+
 QCoro::Task<ExitCode> PlanTrial::run()
 {
     connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
     co_await begin()->runToEnd();
     co_await warn(preflightoutput::Skipping::Possible);
+    if (m_context.out().isJson()) // as text, the notes are part of the report
+        showNotes();
     PreflightReport report = m_trial.report();
     for (PreflightReport::Sample &sample : report.samples) {
         for (QByteArray *payload : {&sample.before, &sample.after}) {
@@ -99,10 +109,7 @@ QCoro::Task<std::expected<QSet<quint32>, ExitCode>> PlanTrial::rowsOf(QStringLis
 QCoro::Task<> PlanTrial::showFindings(preflightoutput::Skipping skipping)
 {
     co_await warn(skipping);
-    for (const Finding &finding : m_trial.report().findings) {
-        if (finding.isNote())
-            preflightoutput::show(m_context.out(), finding);
-    }
+    showNotes();
     if (m_trial.haltReason() != HaltReason::None)
         m_context.out().warn(
             u"preflight-incomplete"_s,

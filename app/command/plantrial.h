@@ -33,6 +33,7 @@ public:
 
 private:
     QCoro::Task<> warn(preflightoutput::Skipping skipping);
+    void showNotes();
     void onProgress(const QList<qsizetype> &rows);
 
     CommandContext &m_context;

@@ -3,6 +3,7 @@
 
 #include "app/command/redrivefixture.h"
 
+#include <QJsonArray>
 #include <QStandardPaths>
 #include <QTcpSocket>
 
@@ -90,6 +91,32 @@ private Q_SLOTS:
         QVERIFY(
             taken.bind(QHostAddress(QHostAddress::LocalHost), quint16(profile.url.port()), QTcpSocket::ShareAddress));
         QCOMPARE(m_program->run(words).code, 3);
+    }
+
+    void dryRunPrintsEachNoteOnce()
+    {
+        bury(2);
+        QCOMPARE(plan(u"republish"_s).code, 0);
+        const QStringList dryRun{u"redrive"_s, m_plan, u"--dry-run"_s};
+        const Ended json = run(dryRun + QStringList{u"--json"_s});
+        const Ended text = run(dryRun + QStringList{u"--verbose"_s});
+        QJsonArray expected;
+        const QJsonArray findings = object(json.lines().constLast())["preflight"_L1]["findings"_L1].toArray();
+        for (const auto &each : findings) {
+            const QJsonObject finding = each.toObject();
+            if (finding["level"_L1].toString() != "info"_L1)
+                continue;
+            expected += QJsonObject{{u"code"_s, finding["code"_L1]}, {u"message"_s, finding["text"_L1]}};
+            QCOMPARE(QByteArray(text.out + text.error).count(finding["text"_L1].toString().toUtf8()), 1);
+        }
+        QJsonArray printed;
+        for (const QByteArray &line : json.errorLines()) {
+            if (const QJsonValue note = object(line)["note"_L1]; note.isObject())
+                printed += note;
+        }
+        QVERIFY(!expected.isEmpty());
+        QCOMPARE(printed, expected);
+        QVERIFY(!run(dryRun + QStringList{u"--json"_s, u"--quiet"_s}).error.contains("{\"note\""));
     }
 
     void replays()
