@@ -41,7 +41,9 @@ class VerificationWatchTest : public QObject, protected WatchFixture
         info.capabilities.reading = ReadEffect::Received;
         m_broker->setInfo(info);
         m_broker->setQueues(
-            {work, {.name = u"orders"_s, .deadLetters = 1, .sources = {u"work"_s}, .retentionSeconds = retention}});
+            {work,
+             {.name = u"emails"_s, .deadLetters = 0, .sources = {u"mailer"_s}},
+             {.name = u"orders"_s, .deadLetters = 1, .sources = {u"work"_s}, .retentionSeconds = retention}});
         m_session->catalogue().refresh();
         QTRY_VERIFY(std::ranges::contains(m_session->queues(), u"work"_s, &Queue::name));
         const JournalEntry entry{
@@ -152,6 +154,7 @@ private Q_SLOTS:
         QTest::newRow("Check now") << std::optional<LetterQuery>() << true;
         row("its DLQ", {.queue = u"orders"_s}, true);
         row("all DLQs", {}, true);
+        row("another DLQ", {.queue = u"emails"_s}, false);
         row("one group", {.queue = u"orders"_s, .group = u"audit"_s}, false);
         row("a range", {.queue = u"orders"_s, .range = {.until = 1}}, false);
     }
@@ -169,6 +172,50 @@ private Q_SLOTS:
             follower().verification().checkNow(latest().id());
         QTRY_VERIFY(follower().isIdle());
         QCOMPARE(latest().checkedAt.has_value(), holds);
+    }
+
+    void anIncompleteListIsNoEvidence_data() { anIncompleteReadCannotTell_data(); }
+    void anIncompleteListIsNoEvidence()
+    {
+        QFETCH(const std::optional<LetterPage>, page);
+        sendFromADlq(work(0));
+        QTRY_COMPARE(reason(), u"dlq-not-read"_s);
+        m_broker->pages.alwaysAnswer(page ? Result<LetterPage>(*page) : fail({.kind = ErrorKind::Unavailable}));
+        readList({.queue = u"orders"_s});
+        QCOMPARE(latest().verification.state(), Verification::State::CannotTell);
+        QVERIFY(!latest().checkedAt);
+
+        m_broker->pages.alwaysAnswer(LetterPage());
+        readList({.queue = u"orders"_s});
+        QTRY_COMPARE(latest().verification.state(), Verification::State::Held);
+    }
+
+    void aCopyInItsDestinationHasNotFailed_data()
+    {
+        QTest::addColumn<bool>("isDlq");
+        QTest::newRow("a live queue") << false;
+        QTest::newRow("another DLQ") << true;
+    }
+    void aCopyInItsDestinationHasNotFailed()
+    {
+        QFETCH(const bool, isDlq);
+        Queue destination = work(1);
+        destination.marked = isDlq;
+        sendFromADlq(destination);
+        QTRY_COMPARE(reason(), u"no-consumer"_s);
+        DeadLetter copy = dead(5, u"dlq:1"_s);
+        copy.address = {.queue = u"work"_s};
+        m_broker->setLetters({copy});
+        readList({.queue = u"work"_s, .whateverItDoes = true});
+        QCOMPARE(m_session->letters().total(), 1);
+        QCOMPARE(latest().run.diedAgain, 0);
+        QCOMPARE(latest().verification.state(), Verification::State::Waiting);
+
+        copy.address.queue = u"orders"_s;
+        m_broker->setLetters({copy});
+        readList({.queue = u"orders"_s});
+        QTRY_COMPARE(latest().run.diedAgain, 1);
+        QCOMPARE(latest().verification.state(), Verification::State::FailedAgain);
     }
 
     void aListWhileTheCopyWaitsIsNoEvidence()
