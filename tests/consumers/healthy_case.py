@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A correct redrive on a healthy system gives no warning, and each harm that is added to it gives one."""
 
+import contextlib
 import json
 import time
 
@@ -30,16 +31,28 @@ def warnings_in(result):
 
 class HealthyCase(ProgramCase):
     cause = ("--filter", '$.cause = "timeout"')
+    burst = None  # the first and the last second in which a message can have failed
+
+    @contextlib.contextmanager
+    def failing(self):
+        """Encloses the calls that make dead letters."""
+        first = self.burst[0] if self.burst else int(time.time())
+        yield
+        self.burst = (first, int(time.time()))
+
+    def age_failures(self):
+        """On a slow machine the failures take four seconds or more, and then count as still occurring.
+
+        By the manual's rule, that ends before they are as old as their burst was long.
+        """
+        first, last = self.burst
+        if last - first >= 3:
+            self.wait_for(lambda: time.time() - last >= last - first, "older failures")
 
     def plan_cause(self, action="republish"):
-        """On a slow machine the failures take seconds, and their burst is not over at once."""
+        self.age_failures()
         options = ("plan.jsonl", "--overwrite", "--json", "--action", action)
-        deadline = time.monotonic() + 60
-        while True:
-            planned = self.command("plan", self.dlq, *options, *self.cause)
-            if "still-occurring" not in self.warnings():
-                return planned
-            self.assertLess(time.monotonic(), deadline, "the burst is never over")
+        return self.command("plan", self.dlq, *options, *self.cause)
 
     def execute(self, mode, *options):
         return self.command("redrive", "plan.jsonl", mode, "--json", *options)
@@ -56,6 +69,10 @@ class HealthyCase(ProgramCase):
         self.assertEqual(warnings_in(preview), [])
         findings = records(preview.stdout)[-1]["preflight"]["findings"]
         self.assertEqual({each["level"] for each in findings}, {"info"})
+        notes = [line["note"] for line in records(preview.stderr) if "note" in line]
+        self.assertLessEqual(
+            {each["code"] for each in findings}, {each["code"] for each in notes}
+        )
         run = self.execute("--run")
         self.assertEqual(warnings_in(run), [])
         self.assertEqual(records(run.stdout)[-1]["sum"]["done"], count or len(REDRIVEN))
