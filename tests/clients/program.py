@@ -51,7 +51,7 @@ class Program:
 
     def save_connection(self, **connection):
         folder = self.home / ".config/dead-letter-office/dead-letter-office"
-        folder.mkdir(parents=True)
+        folder.mkdir(parents=True, exist_ok=True)
         stored = {"version": 1, "connections": [connection]}
         (folder / "connections.json").write_text(json.dumps(stored))
 

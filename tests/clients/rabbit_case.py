@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from unittest import mock
 
 import pika
+from holding_relay import HoldingRelay
 from program import Program
 from rabbit_vhost import Vhost, message
 
@@ -78,16 +79,26 @@ class RabbitCase(unittest.TestCase):
         self.program = Program(self)
         self.rabbit = self.enterContext(Vhost())
         self.program.env["DLO_PASSWORD"] = self.rabbit.password
+        self.connect_to(self.rabbit.url)
+
+    def connect_to(self, url):
         self.program.save_connection(
             id="rabbit",
             name="rabbit",
             kind="rabbitmq",
-            url=self.rabbit.url,
+            url=url,
             credential="user-login",
             user=self.rabbit.user,
             environment="development",
             options={"managementUrl": self.rabbit.management_url},
         )
+
+    def hold_publish_of(self, body):
+        """Connects through a relay that holds this publish and all later ones. Call it before plan()."""
+        port = self.rabbit.server.settings["amqpPort"]
+        relay = self.enterContext(HoldingRelay(port, body))
+        self.connect_to(self.rabbit.url.replace(f":{port}/", f":{relay.port}/"))
+        return relay
 
     def fail_in_orders(self, messages, kind="classic"):
         self.rabbit.declare_dlq("orders", "orders.dlq", kind)

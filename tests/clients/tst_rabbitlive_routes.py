@@ -158,15 +158,21 @@ class RoutesTest(RabbitCase):
         self.rabbit.reject_all("orders", "orders.dlq")
         full = {"x-max-length": 0, "x-overflow": "reject-publish"}
         self.rabbit.declare_queue("audit", arguments=full)
-        self.plan("--rate", "5")
+        relay = self.hold_publish_of(b'{"n":5}')
+        self.plan()
         run = self.program.start("redrive", "plan.jsonl", "--run", "--json")
-        wait_for(lambda: self.rabbit.ready("orders"), "the first copy")
-        self.rabbit.bind("audit", "events", "order.*")
-        output = run.communicate()[0]
-        reported = output.count('"outcome":"done"') + output.count(
-            '"outcome":"unknown"'
+        wait_for(
+            lambda: relay.reached.is_set() and self.rabbit.ready("orders"),
+            "the first copies",
         )
-        self.assertEqual(self.rabbit.total("orders"), reported)
+        self.rabbit.bind("audit", "events", "order.*")
+        relay.release()
+        output = run.communicate()[0]
+        done, unknown = (
+            output.count(f'"outcome":"{outcome}"') for outcome in ("done", "unknown")
+        )
+        self.assertTrue(done and unknown, output)
+        self.assertEqual(self.rabbit.total("orders"), done + unknown)
 
     def test_two_dead_letters_of_one_message_get_a_warning(self):
         self.fail_in_orders([message("m", {"try": n}, message_id="a") for n in (0, 1)])

@@ -44,15 +44,19 @@ class FaultTest(RabbitCase):
     def test_crash_during_a_run(self):
         count = 100
         self.fail_in_orders(numbered(count), "quorum")
+        relay = self.hold_publish_of(b'{"n":20}')
         self.plan()
         with ThreadPoolExecutor() as background:
-            # At this rate, the run outlasts the wait for its first copies.
-            run = background.submit(self.execute, "--rate", "1", exit_codes=(3, 6, 7))
+            run = background.submit(self.execute, exit_codes=(3, 6, 7))
             wait_for(
-                lambda: run.done() or self.rabbit.ready("orders") >= 3,
+                lambda: (
+                    run.done()
+                    or (relay.reached.is_set() and self.rabbit.ready("orders") >= 3)
+                ),
                 "the first copies",
             )
             self.rabbit.server.stop(kill=True)
+            relay.release()
             try:
                 summary = run.result()["sum"]
             finally:
@@ -66,11 +70,9 @@ class FaultTest(RabbitCase):
                 "journal", "--unfinished", "--json", exit_codes=(0, 7)
             ).stdout
         )
-        if unknown:
-            self.program.run("resolve", "--all", "--as", "not-sent", exit_codes=(0, 6))
-        self.program.run(
-            "resume", str(summary["run"]), "--rate", "0", exit_codes=(0, 6)
-        )
+        self.assertTrue(unknown)  # the held publish, at least
+        self.program.run("resolve", "--all", "--as", "not-sent", exit_codes=(0, 6))
+        self.program.run("resume", str(summary["run"]), exit_codes=(0, 6))
         if self.remaining():
             self.plan()
             self.execute(exit_codes=(0, 6))

@@ -231,8 +231,8 @@ private Q_SLOTS:
     void nobodyReads()
     {
         bury(letters);
-        QCOMPARE(plan(u"republish"_s, {u"--rate=2"_s}).code, 0);
-        const auto process = m_program->start(redriveWords() + m_url, [](QProcess &each) {
+        QCOMPARE(plan(u"republish"_s).code, 0);
+        const auto process = m_program->start(endlessRun(m_plan), [](QProcess &each) {
             each.setChildProcessModifier([] {
                 std::array<int, 2> ends{};
                 if (::pipe(ends.data()) == 0 && ::dup2(ends[1], STDOUT_FILENO) >= 0) {
