@@ -6,7 +6,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from rabbit_case import RabbitCase, bodies, numbered, records
-from rabbit_vhost import wait_for
+from rabbit_vhost import message, wait_for
 
 
 class FaultTest(RabbitCase):
@@ -40,6 +40,27 @@ class FaultTest(RabbitCase):
         self.assertEqual((self.remaining("orders"), self.remaining()), ([], bodies(5)))
         self.redrive()
         self.assertCountEqual(self.rabbit.bodies("orders"), bodies(5))
+
+    def test_restart_prevents_the_verification_of_transient_copies(self):
+        user = {"password": self.rabbit.password, "tags": "monitoring"}
+        self.rabbit.server.api("PUT", f"users/{self.rabbit.user}", user)
+        runs = {}
+        for queue, mode in (("transient", 1), ("persistent", 2)):
+            dlq = f"{queue}.dlq"
+            self.rabbit.declare_dlq(queue, dlq)
+            self.rabbit.dead_letter(queue, dlq, [message(queue, delivery_mode=mode)])
+            runs[queue] = str(self.redrive(queue=dlq)["sum"]["run"])
+        self.rabbit.restart()
+        self.assertEqual([len(self.rabbit.take(queue)) for queue in runs], [0, 1])
+
+        def verify(queue, code):
+            self.rabbit.await_statistics(queue)
+            words = ("verify", runs[queue], "--json", "--wait", "60")
+            output = self.program.run(*words, exit_codes=(code,)).stdout
+            return records(output)[-1]["verification"]
+
+        self.assertEqual(verify("transient", 13)["reason"], "broker-restarted")
+        self.assertEqual(verify("persistent", 0)["state"], "held")
 
     def test_crash_during_a_run(self):
         count = 100

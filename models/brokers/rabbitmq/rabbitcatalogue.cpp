@@ -160,8 +160,9 @@ QCoro::Task<std::optional<EpochMs>> RabbitCatalogue::startedAt()
     if (!tags.contains(u"monitoring") && !tags.contains(u"administrator"))
         co_return std::nullopt;
     const auto uptime = (co_await api->uptime()).value_or(std::nullopt);
-    co_return uptime.transform(
-        [](qint64 ms) { return QDateTime::currentMSecsSinceEpoch() - ms - EpochMs(statisticsLag / 1ms); });
+    // The uptime is as old as the statistics, so this is the latest time at which the node can have started. An earlier
+    // one would hide a restart that closely follows a redrive.
+    co_return uptime.transform([](qint64 ms) { return QDateTime::currentMSecsSinceEpoch() - ms; });
 }
 
 QCoro::Task<Result<std::vector<PastDepth>>> RabbitCatalogue::pastDepth(QString queue)
