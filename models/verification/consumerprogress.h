@@ -7,6 +7,8 @@
 #include "verification/destinationcopies.h"
 #include "verification/verification.h"
 
+#include <expected>
+
 // Whether the consumers of a queue have passed the copies in it. Reason::None means that they have. Pure, any thread.
 namespace dlo::consumerprogress {
 
