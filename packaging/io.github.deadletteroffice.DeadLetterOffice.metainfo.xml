@@ -25,6 +25,12 @@
     <binary>dead-letter-office</binary>
   </provides>
   <releases>
+    <release version="0.3.0" date="2027-01-01">
+      <description>
+        <p>A dry run with --json prints its notes. Verification notices a RabbitMQ restart that closely follows a redrive.</p>
+        <p>Two releases were numbered 0.2.0. The manual's page on upgrading has the steps for each.</p>
+      </description>
+    </release>
     <release version="0.2.0" date="2026-12-27">
       <description>
         <p>Adds RabbitMQ and Kafka, failure reasons from headers, saved fixes, masking and alerts to Slack, Teams and PagerDuty.</p>
