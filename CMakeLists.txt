@@ -26,6 +26,7 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and the scan reads each fi
 if(BUILD_SHARED_LIBS)
     # For development: the tests share one copy of the code, and are not linked again when it changes.
     set(CMAKE_LINK_DEPENDS_NO_SHARED ON)
+    set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib) # each library is looked for in every folder of the run path
     set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
     string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,-Bsymbolic-functions") # fewer symbols to look up when a process starts
     string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,--no-allow-shlib-undefined") # else what is missing shows when it is called
@@ -181,6 +182,7 @@ endfunction()
 function(dlo_add_library)
     cmake_parse_arguments(ARG "" "NAME;ROOT" "SOURCES;LINK;OPTIMISE" ${ARGN})
     add_library(dlo_${ARG_NAME} ${ARG_SOURCES})
+    set_property(GLOBAL APPEND PROPERTY DLO_LIBRARIES dlo_${ARG_NAME})
     target_include_directories(dlo_${ARG_NAME} PUBLIC ${ARG_ROOT})
     target_link_libraries(dlo_${ARG_NAME} PUBLIC ${ARG_LINK} PRIVATE dlo_options)
     dlo_use_precompiled(dlo_${ARG_NAME})

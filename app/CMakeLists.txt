@@ -38,3 +38,15 @@ foreach(program IN LISTS programs)
     target_link_libraries(${program} PRIVATE dlo_app dlo_translations dlo_options)
     dlo_use_precompiled(${program})
 endforeach()
+
+# The tests start the program thousands of times, and loading our shared libraries is a fifth of each start. So it links
+# their objects instead, and the linker drops the libraries themselves as unused.
+if(BUILD_SHARED_LIBS)
+    get_property(libraries GLOBAL PROPERTY DLO_LIBRARIES)
+    foreach(library IN LISTS libraries)
+        target_sources(dead-letter-office PRIVATE $<TARGET_OBJECTS:${library}>)
+        get_target_property(dependencies ${library} LINK_LIBRARIES)
+        target_link_libraries(dead-letter-office PRIVATE ${dependencies})
+    endforeach()
+    target_link_options(dead-letter-office PRIVATE LINKER:--as-needed)
+endif()
