@@ -62,6 +62,7 @@ def install(full_speed: bool = False) -> Path:
                 *("cargo", "install", "--quiet", "--locked", f"queen-engine@{VERSION}"),
                 *("--profile", profile, "--root", str(root)),
                 *("--config", "profile.dev.debug=0"),
+                *("--config", "profile.dev.debug-assertions=false"),
             )
     return root / "bin/queen"
 
