@@ -68,6 +68,7 @@ public:
     //! All records of a few short ranges. Overlapping calls may share their requests.
     virtual QCoro::Task<Result<std::vector<Record>>> fetchFew(QString topic, std::vector<OffsetRange> ranges);
     //! Idempotent, with acks=all. Returns after the delivery report. Error::mayHaveHappened: possibly persisted.
+    //! The records of a refused batch are sent again singly, so later ones can overtake them. See ProduceOrder.
     virtual QCoro::Task<Result<Produced>> produce(QString topic, Record record) = 0;
 
     //! Pending calls return Cancelled at once, and so do later ones.

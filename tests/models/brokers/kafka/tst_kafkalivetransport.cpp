@@ -187,10 +187,14 @@ private Q_SLOTS:
         std::vector<QCoro::Task<Result<Produced>>> pending;
         for (const QByteArray &value : values)
             pending.push_back(m_transport->produce(small, {.value = value}));
-        QCOMPARE(transportOutcome(std::move(pending[0])), u"ok"_s);
+        const Produced first = transportValue(std::move(pending[0]));
         QCOMPARE(transportOutcome(std::move(pending[1])), errors::recordTooLarge);
-        QCOMPARE(transportOutcome(std::move(pending[2])), u"ok"_s);
-        QCOMPARE(m_server->values(small), (QByteArrayList{values[0], values[2]}));
+        const Produced third = transportValue(std::move(pending[2]));
+        // The order depends on which records shared the refused batch. tst_kafkalive_origin checks that of a redrive.
+        const QByteArrayList stored = m_server->values(small);
+        QCOMPARE(stored.size(), 2);
+        QCOMPARE(stored.value(first.offset), values[0]);
+        QCOMPARE(stored.value(third.offset), values[2]);
     }
 
     void partitionsAsJavaDoes()
