@@ -5,12 +5,12 @@
 import base64
 import json
 import os
-import secrets
 import unittest
 from pathlib import Path
 
 from kafka_server import Server
 from program import Program
+from unique_name import unique_name
 
 
 def decoded(text):
@@ -21,7 +21,7 @@ class JavaClientCase(unittest.TestCase):
     def setUp(self):
         self.kafka = Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
         # Sorts before the topics of other tests: a listing samples headers in that order, for a limited time.
-        self.prefix = f"a{secrets.token_hex(4)}-"
+        self.prefix = f"a{unique_name()}-"
         self.addCleanup(self.call, "cleanUp")
         self.program = Program(self)
         self.program.save_connection(

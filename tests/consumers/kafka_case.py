@@ -5,11 +5,11 @@
 import base64
 import json
 import os
-import secrets
 from pathlib import Path
 
 from consumer_case import ProgramCase
 from kafka_server import Server
+from unique_name import unique_name
 
 
 def spring_headers(topic, partition, offset):
@@ -39,7 +39,7 @@ class KafkaCase(ProgramCase):
         super().setUp()
         self.kafka = self.server or Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
         # Sorts before the topics of other tests: a listing samples headers in that order, for a limited time.
-        self.prefix = f"a{secrets.token_hex(4)}-"
+        self.prefix = f"a{unique_name()}-"
         self.addCleanup(self.call, "cleanUp")
         self.connection = ("--url", f"kafka://{self.kafka.bootstrap}")
         self.source, self.dlq = self.prefix + "payments", self.prefix + "payments-dlt"

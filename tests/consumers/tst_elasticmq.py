@@ -4,7 +4,6 @@
 
 import json
 import os
-import secrets
 import tempfile
 import unittest
 from unittest import mock
@@ -16,6 +15,7 @@ from healthy_case import ORDERS, REDRIVEN, HealthyCase, body, error_of
 from java_program import JavaProgram
 from local_server import HOST, free_ports
 from program import Program
+from unique_name import unique_name
 
 
 def setUpModule():
@@ -55,7 +55,7 @@ class SqsCase(ProgramCase):
         self.enterContext(mock.patch.dict(os.environ, self.program.env, clear=True))
         self.sqs = boto3.Session().resource("sqs", endpoint_url=self.url)
         self.addCleanup(self.sqs.meta.client.close)
-        name = f"orders-{secrets.token_hex(4)}"
+        name = f"orders-{unique_name()}"
         self.source, self.dlq = name + self.suffix, f"{name}-dlq{self.suffix}"
         self.dead = self.create(self.dlq)
         self.queue = self.create(
@@ -211,10 +211,13 @@ class Evidence(EvidenceChecks, SqsCase):
         self.republish()
         self.park_copy()
         self.dlo("list", self.dlq)
-        self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+        run = self.last_run()
+        self.assertIsNone(run["diedAgainCheckedAtMs"])
+        self.assertEqual(run["verification"]["queue"], f"{self.source}-parked")
         self.create(f"{self.source}-parked").purge()
         self.dlo("list", self.dlq)
-        self.assertIsNotNone(self.last_run()["diedAgainCheckedAtMs"])
+        run = self.last_run()
+        self.assertIsNotNone(run["diedAgainCheckedAtMs"], run["verification"])
 
     def test_parked_canary_pauses_the_run(self):
         parked = self.create(f"{self.source}-parked")

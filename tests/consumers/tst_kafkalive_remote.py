@@ -5,12 +5,12 @@
 import base64
 import json
 import os
-import secrets
 import unittest
 from pathlib import Path
 
 from kafka_server import Server
 from remote_case import COUNT, RemoteCase, body
+from unique_name import unique_name
 
 
 def encoded(text):
@@ -21,7 +21,7 @@ class Remote(RemoteCase):
     def setUp(self):
         super().setUp()
         self.kafka = Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
-        self.prefix = f"r{secrets.token_hex(4)}-"
+        self.prefix = f"r{unique_name()}-"
         self.addCleanup(self.call, "cleanUp")
         port = self.far(self.kafka.settings["plaintextPort"])
         self.connection = ("--url", f"kafka://127.0.0.1:{port}")

@@ -5,7 +5,6 @@
 import base64
 import os
 import re
-import secrets
 import unittest
 from pathlib import Path
 
@@ -13,6 +12,7 @@ from encrypted_job import EncryptedJob
 from handover_job import HandOverJob
 from kafka_server import Server
 from main_job import RARE_POLLS, Letter, order, repaired
+from unique_name import unique_name
 from waiting import wait_for
 
 RECORDS = 27
@@ -107,7 +107,7 @@ class KafkaTest(EncryptedJob, HandOverJob):
 
     def create_topics(self):
         self.kafka = Server(Path(os.environ["DLO_TEST_KAFKA"]).parent)
-        self.prefix = f"a{secrets.token_hex(4)}-"
+        self.prefix = f"a{unique_name()}-"
         self.addCleanup(self.call, "cleanUp")
         self.source, self.dlq = f"{self.prefix}orders", f"{self.prefix}orders-dlt"
         for topic in (self.source, self.dlq):

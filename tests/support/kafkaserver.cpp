@@ -77,7 +77,7 @@ kafka::Record recordFromJson(const QJsonValue &entry)
 } // namespace
 
 KafkaServer::KafkaServer()
-    : m_prefix(u"t%1-"_s.arg(QRandomGenerator::system()->generate(), 8, 16, '0'_L1))
+    : m_prefix(u"t%1-"_s.arg(QRandomGenerator::system()->bounded(100'000'000), 8, 10, '0'_L1))
 {
     QFile file(qEnvironmentVariable("DLO_TEST_KAFKA"));
     if (!file.exists() || !file.open(QIODevice::ReadOnly)) {

@@ -37,7 +37,7 @@ public:
     Q_DISABLE_COPY_MOVE(KafkaServer)
 
     [[nodiscard]] bool isRunning() const { return !m_settings.isEmpty(); }
-    [[nodiscard]] QString prefix() const { return m_prefix; } //!< like "t1a2b3c4d-"
+    [[nodiscard]] QString prefix() const { return m_prefix; } //!< like "t12345678-"
     [[nodiscard]] QString name(const QString &suffix) const { return m_prefix + suffix; }
     [[nodiscard]] QString user() const { return setting(u"user"); } //!< has every permission
     [[nodiscard]] QString password() const { return setting(u"password"); }
