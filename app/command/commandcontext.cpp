@@ -471,9 +471,9 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
             m_out.warn(u"url-note"_s, note);
         co_return std::unexpected(m_out.fail(info.error()));
     }
-    if (profile.temporary && info->accountIsCluster && !info->account.isEmpty()) {
+    if (profile.temporary && !info->isAccount && !info->identity.isEmpty()) {
         // Only now is it known which saved connections lead to the same cluster.
-        profile.options.insert(accountOption, info->account);
+        profile.options.insert(accountOption, info->identity.toString());
         connection->lock = lockOf(profile);
     }
     if (!connection->lock)
@@ -482,7 +482,7 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
         const auto message = sentences::ofLimitation(*outage);
         m_out.warn(outage->effect.code, message.what + u' ' + message.next);
     }
-    if (const auto bound = bindAccount(connection->profile, info->account); !bound)
+    if (const auto bound = bindAccount(connection->profile, info->identity.toString()); !bound)
         co_return std::unexpected(m_out.fail(bound.error()));
     co_return connection;
 }
@@ -494,7 +494,7 @@ Result<void> CommandContext::bindAccount(ConnectionProfile &profile, const QStri
         return {};
     profile.options.insert(accountOption, account);
     auto bound = loadProfiles().and_then([&] { return m_profiles->bindAccount(profile.id, account); });
-    if (bound || isAccountError(bound.error()))
+    if (bound || isIdentityError(bound.error()))
         return bound;
     m_out.warn(u"account-not-saved"_s,
                u"Could not bind connection \"%1\" to account %2, so a change of account "

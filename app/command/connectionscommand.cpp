@@ -128,7 +128,7 @@ QCoro::Task<ExitCode> testConnection(CommandContext *context)
                        .text("name", profile->name)
                        .text("kind", profile->kind)
                        .text("version", info.version)
-                       .text("account", info.account)
+                       .text("account", info.identity.toString())
                        .text("credentialSource", info.credentialSource)
                        .texts("limitations", limitations)
                        .take());
@@ -136,7 +136,7 @@ QCoro::Task<ExitCode> testConnection(CommandContext *context)
     }
     out.line(u"Connected to %1."_s.arg(sentences::generation(info)));
     for (const auto &[label, value] : {std::pair{u"Version: "_s, info.version},
-                                       {info.accountIsCluster ? u"Cluster ID: "_s : u"Account: "_s, info.account},
+                                       {!info.isAccount ? u"Cluster ID: "_s : u"Account: "_s, info.identity.toString()},
                                        {u"Credentials: "_s, info.credentialSource}}) {
         if (!value.isEmpty())
             out.line(label + value);

@@ -80,11 +80,11 @@ CommandOption readAnywayOption()
 ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan)
 {
     const BrokerInfo &info = connection.broker->info();
-    if (!plan.account.isEmpty() && plan.account != info.account)
-        return context.out().fail(
-            ExitCode::Refused,
-            u"The plan is for account \"%1\", not \"%2\". Nothing was sent."_s.arg(plan.account, info.account),
-            {.code = codeName(VerdictCode::OtherAccount)});
+    if (info.identity.contradicts(plan.account))
+        return context.out().fail(ExitCode::Refused,
+                                  u"The plan is for account \"%1\", not \"%2\". Nothing was sent."_s.arg(
+                                      plan.account, info.identity.toString()),
+                                  {.code = codeName(VerdictCode::OtherAccount)});
     const Permission able
         = preconditions::ability(info.capabilities, plan.action, plan.to.has_value(), plan.removeOriginal);
     if (able.reason == Reason::NotInThisVersion && plan.action == RedriveAction::Replay && plan.to)

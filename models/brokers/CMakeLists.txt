@@ -2,6 +2,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         broker.cpp
         broker.h
+        brokeridentity.cpp brokeridentity.h
         finding.cpp finding.h
         findingtypes.h
         kafka/kafkafindings.h

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokeridentity.h"
 #include "brokers/copyrules.h"
 #include "brokers/headerrules.h"
 #include "core/error.h"
@@ -194,9 +195,9 @@ struct BrokerInfo
     QString product = {}; //!< "Queen"
     QString generation = {}; //!< "C++ 0.15", "1.4", "1.6", "2.x": the name of the behaviour, not of the build
     QString version = {}; //!< what the server says of itself; empty when it says nothing trustworthy
-    //! The account that the credential belongs to, where accounts share an address. Empty: the broker has none.
-    QString account = {};
-    bool accountIsCluster = false; //!< \c account is the ID of a cluster
+    //! The cluster or, where accounts share an address, the account. Empty: the broker does not tell this user.
+    BrokerIdentity identity = {};
+    bool isAccount = false; //!< \c identity is an account, not a cluster
     //! Where an ambient credential was found, such as "sso (work)". Not translated. Empty for an entered credential.
     QString credentialSource = {};
     bool throughProxy = false;

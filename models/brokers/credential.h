@@ -6,6 +6,7 @@
 #include "core/proxysettings.h"
 #include "core/secret.h"
 
+#include <QMap>
 #include <QString>
 
 #include <cstdint>
@@ -42,6 +43,7 @@ struct Credential
     Secret secret = {}; //!< token, key or password
     ProxyPassword proxyPassword = {}; //!< for the connection's proxy, whatever the kind
     Secret registryPassword = {}; //!< password or token of the connection's Schema Registry
+    QMap<QString, Secret> named = {}; //!< further secrets, such as header values and key store passwords
 };
 
 } // namespace dlo

@@ -77,9 +77,10 @@ Error unknownAccountError(const QString &bound)
             .component = Component::Program};
 }
 
-bool isAccountError(const Error &error)
+bool isIdentityError(const Error &error)
 {
-    return error.code == ErrorCode::OtherAccount || error.code == ErrorCode::AccountUnknown;
+    return error.code == ErrorCode::OtherAccount || error.code == ErrorCode::AccountUnknown
+        || error.code == ErrorCode::OtherCluster || error.code == ErrorCode::KafkaOtherCluster;
 }
 
 } // namespace dlo

@@ -11,7 +11,7 @@
 // The entries of BrokerEndpoint::options that several kinds of broker share. Pure; any thread.
 namespace dlo {
 
-//! The account that the connection is bound to (BrokerInfo::account). The broker refuses to work under another one.
+//! The BrokerIdentity that the connection is bound to. The client refuses to work with another broker.
 inline constexpr QLatin1StringView accountOption("account");
 //! Queues that the user entered, separated by spaces. Broker::queues() returns these when it cannot list.
 inline constexpr QLatin1StringView queuesOption("queues");
@@ -38,7 +38,7 @@ void setEnteredQueues(QMap<QString, QString> &options, const QStringList &queues
 [[nodiscard]] Error otherAccountError(const QString &bound, const QString &actual);
 //! Rejected "account-unknown"; serverText is the account.
 [[nodiscard]] Error unknownAccountError(const QString &bound);
-//! One of these two. It affects every request of the connection, not one queue or message.
-[[nodiscard]] bool isAccountError(const Error &error);
+//! The address leads to another account or cluster. That affects every request, not one queue or message.
+[[nodiscard]] bool isIdentityError(const Error &error);
 
 } // namespace dlo

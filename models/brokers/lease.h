@@ -13,6 +13,8 @@
 
 namespace dlo {
 
+class TransactionalSender;
+
 enum class Reservation : std::uint8_t
 {
     Held, //!< settle() will reach the letter
@@ -46,6 +48,8 @@ public:
     virtual QCoro::Task<Result<RemoveReceipt>> settleAs(DeadLetter letter, Handling handling);
     //! What settleAs() recorded, here or on another computer. Open if the broker records nothing.
     virtual QCoro::Task<Result<Handling>> markOf(LetterKey letter);
+    //! Null unless the broker can publish and settle in one transaction. It lives as long as the lease.
+    [[nodiscard]] virtual TransactionalSender *transactionalSender() { return nullptr; }
 };
 
 //! Conflict "lease-lost". Nothing was settled.

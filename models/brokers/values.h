@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <stop_token>
 #include <vector>
 
 namespace dlo {
@@ -371,6 +372,8 @@ struct PushItem
     RouteChoice route = {};
     //! The caller counts it as one request and expects no order among its pushes, so it need not wait for a batch.
     bool isIndependent = false;
+    //! After a stop request, a push that still waits in the client fails with withdrawnError().
+    std::stop_token withdrawal = {};
 };
 
 enum class PushStatus : std::uint8_t

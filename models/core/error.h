@@ -90,4 +90,16 @@ struct Error
     return {.kind = ErrorKind::Cancelled, .code = QStringLiteral("closed")};
 }
 
+//! Of a queued call that was given up before any of it was sent.
+[[nodiscard]] inline Error withdrawnError()
+{
+    return {.kind = ErrorKind::Cancelled, .code = ErrorCode::Withdrawn, .component = Component::Program};
+}
+
+//! The connection broke, stayed silent or could not be made.
+[[nodiscard]] inline bool isLinkError(const Error &error)
+{
+    return error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout;
+}
+
 } // namespace dlo

@@ -151,7 +151,9 @@ enum class ErrorCode : std::uint8_t
     Decompression,
     EndlessPages,
     Html,
+    KafkaOtherCluster,
     OtherAccount,
+    OtherCluster,
     Proxy,
     ProxyAuthentication,
     ProxyNotFound,
@@ -159,6 +161,8 @@ enum class ErrorCode : std::uint8_t
     ProxyTimeout,
     ProxyTunnel,
     RedirectRefused,
+    SecretCommand,
+    SignInRequired,
     TlsFile,
     TooManyRedirects,
     WrongMember,
@@ -197,6 +201,7 @@ enum class ErrorCode : std::uint8_t
     RunNotKept,
     Settled,
     UnknownQueue,
+    Withdrawn,
     Other, //!< a broker's own code, or none
 };
 Q_ENUM_NS(ErrorCode)

@@ -28,6 +28,12 @@ struct TlsOptions
     QString clientKeyFile = {};
     Secret clientKeyPassphrase = {};
     ProxyOptions proxy = {};
+    Secret trustStorePassword = {}; //!< if \c caFile is a JKS or PKCS #12 store
+    Secret keyStorePassword = {}; //!< if \c clientCertificateFile is one
+    //! PEM text in place of the three files.
+    QByteArray caPem = {};
+    QByteArray clientCertificatePem = {};
+    Secret clientKeyPem = {};
 };
 
 /*! The only class that sees QNetworkAccessManager and QNetworkReply.

@@ -49,6 +49,7 @@ struct ProxyOptions
     QString setting = {}; //!< see ProxySettings::parse()
     //! Called before each request through a proxy that has a user but no password.
     ProxyPassword password = {};
+    QString addressMap = {}; //!< see AddressMap::parse()
 };
 
 } // namespace dlo

@@ -58,7 +58,7 @@ HaltReason haltFor(const Verdict &verdict)
         return HaltReason::None;
     if (isJournalTrouble(verdict.error->code))
         return HaltReason::Journal;
-    if (isAccountError(*verdict.error))
+    if (isIdentityError(*verdict.error))
         return HaltReason::OtherAccount;
     if (verdict.error->code == leaseLostError().code)
         return HaltReason::LeaseLost;

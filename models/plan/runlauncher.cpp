@@ -22,7 +22,7 @@ void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, co
     head.program = QCoreApplication::applicationVersion();
     head.madeAt = QDateTime::currentMSecsSinceEpoch();
     head.broker = broker;
-    head.account = info.account;
+    head.account = info.identity.toString();
     head.source = {.connection = connection,
                    .address = addressWithoutSecrets(url),
                    .product = info.product,

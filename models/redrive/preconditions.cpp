@@ -56,7 +56,7 @@ Permission ability(const Capabilities &can, RedriveAction action, bool elsewhere
 VerdictCode refusal(const RedriveRequest &request, const Broker &broker)
 {
     const BrokerInfo &info = broker.info();
-    if (!request.account.isEmpty() && request.account != info.account)
+    if (info.identity.contradicts(request.account))
         return VerdictCode::OtherAccount;
     if (isOfAll(request.action)
         || !ability(info.capabilities, request.action, request.to.has_value(), request.removeOriginal))
@@ -99,7 +99,7 @@ bool isDoubtResolvable(const Capabilities &can, RedriveAction action)
 JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
 {
     JournalEntry entry;
-    entry.account = info.account;
+    entry.account = info.identity.toString();
     entry.action = request.action;
     entry.letter = request.letter.key();
     entry.to = request.destination();

@@ -182,7 +182,7 @@ VerdictCode Redriver::foreign(const JournalEntry &entry) const
 {
     if (entry.broker != m_origin.broker)
         return VerdictCode::OtherBroker;
-    const bool otherAccount = m_broker && !entry.account.isEmpty() && entry.account != m_broker->info().account;
+    const bool otherAccount = m_broker && m_broker->info().identity.contradicts(entry.account);
     return otherAccount ? VerdictCode::OtherAccount : VerdictCode::None;
 }
 
@@ -296,8 +296,10 @@ QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveReq
         co_return refused(verdict, VerdictCode::NoDestination);
     if (std::ranges::contains(m_busy, all.address.queue, &LetterKey::queue))
         co_return refused(verdict, VerdictCode::Busy);
-    JournalEntry entry = m_origin.stamp(
-        {.account = m_broker->info().account, .action = verdict.action, .letter = verdict.letter, .to = verdict.to});
+    JournalEntry entry = m_origin.stamp({.account = m_broker->info().identity.toString(),
+                                         .action = verdict.action,
+                                         .letter = verdict.letter,
+                                         .to = verdict.to});
     entry.reason = reason;
     const auto action = std::make_shared<Action>(Action{.request = {.action = verdict.action, .letter = all},
                                                         .move = move,

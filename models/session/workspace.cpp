@@ -100,14 +100,14 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
 //! At the first successful connection. If the file cannot be written, the binding still holds for this session.
 void Workspace::bindAccount(Session *session)
 {
-    const QString account = session->info().account;
+    const QString account = session->info().identity.toString();
     if (session->state() != Session::State::Ready || account.isEmpty()
         || !session->profile().options.value(accountOption).isEmpty())
         return;
     ConnectionProfile profile = session->profile();
     profile.options.insert(accountOption, account);
     const auto bound = profile.temporary ? m_profiles.put(profile) : m_profiles.bindAccount(profile.id, account);
-    if (!bound && isAccountError(bound.error()))
+    if (!bound && isIdentityError(bound.error()))
         closeNow(profile.id);
     else
         session->setProfile(profile);

@@ -41,7 +41,7 @@ public:
     QByteArrayList deadPayloads() override
     {
         std::map<std::pair<int, qint64>, Handling> states;
-        const auto stored = m_marks->logMarks(broker->info().account);
+        const auto stored = m_marks->logMarks(broker->info().identity.toString());
         const LogMarks::Changes changes = await(stored->changes(0)).value();
         for (const LogMark &mark : changes.marks)
             states[{mark.partition, mark.offset}] = mark.handling;

@@ -171,8 +171,8 @@ QString ConnectionBand::text() const
     case Session::State::Ready:
         if (const QString generation = sentences::generation(m_session->info()); !generation.isEmpty())
             parts << generation;
-        if (const QString &account = m_session->info().account; !account.isEmpty())
-            parts << (m_session->info().accountIsCluster ? tr("cluster %1") : tr("account %1")).arg(visible(account));
+        if (const QString &account = m_session->info().identity.toString(); !account.isEmpty())
+            parts << (!m_session->info().isAccount ? tr("cluster %1") : tr("account %1")).arg(visible(account));
         if (const QString &source = m_session->info().credentialSource; !source.isEmpty())
             parts << visible(source);
         break;

@@ -245,8 +245,8 @@ QString ConnectionDialog::findings(const BrokerInfo &info)
     QString text = tr("Connected to %1.").arg(sentences::generation(info));
     if (!info.version.isEmpty())
         text += u' ' + tr("Version: %1.").arg(info.version);
-    if (!info.account.isEmpty())
-        text += u' ' + (info.accountIsCluster ? tr("Cluster ID: %1.") : tr("Account: %1.")).arg(info.account);
+    if (!info.identity.isEmpty())
+        text += u' ' + (!info.isAccount ? tr("Cluster ID: %1.") : tr("Account: %1.")).arg(info.identity.toString());
     if (!info.credentialSource.isEmpty())
         text += u'\n' + tr("Credentials: %1").arg(info.credentialSource);
     for (const Limitation &limitation : info.limitations) {

@@ -56,8 +56,9 @@ PlanReview::PlanReview(SavedPlan given, bool isFromFile, Session *session, QWidg
 { }
 
 PlanReview::PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window)
-    : PlanReview({.head = {.account = session->info().account, .action = action}, .letters = std::move(letters)}, false,
-                 session, window)
+    : PlanReview(
+          {.head = {.account = session->info().identity.toString(), .action = action}, .letters = std::move(letters)},
+          false, session, window)
 {
     buildFields(nullptr);
     connectFields();
@@ -70,7 +71,7 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
 {
     const PlanHead &head = plan.head;
     if (head.broker != session->broker() || head.account.isEmpty())
-        m_given.head.account = session->info().account;
+        m_given.head.account = session->info().identity.toString();
     buildFields(nullptr);
     m_preflight->setPolicy(head.sideEffects);
     m_preflight->setChoices(head.copy);
@@ -93,9 +94,11 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
 
 PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
                        QWidget *window)
-    : PlanReview({.head = {.name = fix.name, .account = session->info().account, .action = RedriveAction::Republish},
-                  .letters = std::move(similar)},
-                 false, session, window)
+    : PlanReview(
+          {.head
+           = {.name = fix.name, .account = session->info().identity.toString(), .action = RedriveAction::Republish},
+           .letters = std::move(similar)},
+          false, session, window)
 {
     buildFields(new FixForm(fix, store, m_dialog));
     m_form->setChange(fix.change);

@@ -401,7 +401,7 @@ void MessageReview::recheck()
     if (m_plan.action != RedriveAction::Remove)
         showDestination();
     auto plan = RedrivePlan::of(request());
-    plan.account = m_session->info().account;
+    plan.account = m_session->info().identity.toString();
     // A refused message can be sent again from its result, and the effects shown here must hold for that too.
     plan.knowsSentBefore = m_hasForeignCopy ? m_sentBefore->isWanted() : m_plan.action != RedriveAction::Remove;
     m_dialog->preflight().check(std::move(plan));

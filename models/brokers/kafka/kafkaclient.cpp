@@ -81,8 +81,7 @@ QCoro::Task<Result<BrokerInfo>> KafkaClient::probe()
     if (!bound.isEmpty() && bound != cluster->clusterId)
         co_return fail(adapter::rejected(clienterror::otherCluster, bound + u'\n' + cluster->clusterId));
     BrokerInfo found{.product = u"Kafka"_s,
-                     .account = cluster->clusterId,
-                     .accountIsCluster = true,
+                     .identity = {.id = cluster->clusterId},
                      .capabilities = kafkaCapabilities(m_keepsTimestamps)};
     if (m_hasProxy)
         found.limitations.push_back({.effect = adapter::rejected(clienterror::proxyBypassed)});

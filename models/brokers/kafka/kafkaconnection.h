@@ -42,7 +42,7 @@ public:
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll
 
     //! Empty until the client's probe has succeeded.
-    [[nodiscard]] const QString &clusterId() const { return info.get().account; }
+    [[nodiscard]] const QString &clusterId() const { return info.get().identity.id; }
     [[nodiscard]] FailureRules failureRules() const;
     [[nodiscard]] bool isClosed() const { return m_closed; }
 

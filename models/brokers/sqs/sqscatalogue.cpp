@@ -28,7 +28,7 @@ bool isOfOneQueue(const Error &error)
 {
     return error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden
         || error.kind == ErrorKind::RateLimited || error.kind == ErrorKind::Unavailable
-        || (error.kind == ErrorKind::Rejected && !isAccountError(error));
+        || (error.kind == ErrorKind::Rejected && !isIdentityError(error));
 }
 
 //! The credential may not make the call, or the server does not have it.

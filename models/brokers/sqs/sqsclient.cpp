@@ -111,7 +111,8 @@ QCoro::Task<Result<BrokerInfo>> SqsClient::probe()
         co_return fail(identity.error());
     BrokerInfo info{.product = u"Amazon SQS"_s,
                     .generation = link->isAws() ? QString::fromLatin1(link->region()) : u"JSON 1.0"_s,
-                    .account = identity->account,
+                    .identity = {.id = identity->account},
+                    .isAccount = true,
                     .credentialSource = link->credentials().sourceName(),
                     .capabilities = sqsCapabilities()};
     if (!identity->mayListQueues) {

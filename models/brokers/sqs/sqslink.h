@@ -53,7 +53,7 @@ struct Call
    errorOf(); Auth "clock-skew". A server may repeat what it was sent, so every error is redacted.
 
     The link is bound to one account: that of the option "account", else the first that identify() finds. From then on
-   the account of every new access key is checked before a call is signed with it (isAccountError()).
+   the account of every new access key is checked before a call is signed with it (isIdentityError()).
 
     GUI thread; made by std::make_shared: what runs keeps it alive. */
 class SqsLink : public std::enable_shared_from_this<SqsLink>

@@ -281,7 +281,7 @@ QCoro::Task<bool> Preflight::prepare()
     }
     m_due = *due;
     m_known = *std::move(known);
-    m_context->report.findings.addIf(plan().account.isEmpty() && !broker()->info().account.isEmpty(),
+    m_context->report.findings.addIf(plan().account.isEmpty() && !broker()->info().identity.isEmpty(),
                                      finding::accountUnchecked);
     co_return true;
 }

@@ -539,7 +539,7 @@ private Q_SLOTS:
         FakeBroker broker;
         const auto signIn = [&broker](const QString &account) {
             auto info = broker.info();
-            info.account = account;
+            info.identity.id = account;
             broker.setInfo(info);
         };
         broker.setLetters({sampleLetter(1)});

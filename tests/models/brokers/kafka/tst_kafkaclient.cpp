@@ -64,7 +64,7 @@ private Q_SLOTS:
 
     void anotherClusterIsRefused()
     {
-        QCOMPARE(await(m_client->probe()).value().account, u"fake-cluster"_s);
+        QCOMPARE(await(m_client->probe()).value().identity.id, u"fake-cluster"_s);
         m_fake->state().cluster.clusterId = u"other"_s;
         QCOMPARE(await(m_client->probe()).error().code, u"kafka-other-cluster"_s);
         connectWith({{accountOption, u"fake-cluster"_s}});

@@ -153,7 +153,7 @@ private Q_SLOTS:
         if (!mayList)
             sqs.stub.denied = {u"ListQueues"_s};
         const SwitchableLogin unbound(sqs.stub, {{queuesOption, entered}});
-        QCOMPARE(await(unbound.client->probe()).value().account, account);
+        QCOMPARE(await(unbound.client->probe()).value().identity.id, account);
 
         const SwitchableLogin bound(sqs.stub, {{queuesOption, entered}, {accountOption, otherAccount}});
         const QString refusal = account.isEmpty() ? u"account-unknown"_s : u"other-account"_s;

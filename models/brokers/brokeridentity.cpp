@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/brokeridentity.h"
+
+#include <QUrl>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+constexpr auto composedIdentity = "cluster:"_L1;
+constexpr qsizetype storedMembers = 8;
+
+} // namespace
+
+BrokerIdentity BrokerIdentity::fromString(const QString &stored)
+{
+    QStringList parts = stored.mid(composedIdentity.size()).split(u'/');
+    if (!stored.startsWith(composedIdentity) || parts.size() < 2)
+        return {.id = stored};
+    for (QString &part : parts)
+        part = QUrl::fromPercentEncoding(part.toUtf8());
+    return {.id = parts.at(0), .name = parts.at(1), .members = parts.mid(2)};
+}
+
+QString BrokerIdentity::toString() const
+{
+    if (name.isEmpty() && members.isEmpty())
+        return id;
+    QStringList parts = QStringList{id, name} + members.mid(0, storedMembers);
+    for (QString &part : parts)
+        part = QString::fromLatin1(QUrl::toPercentEncoding(part, "@"));
+    return composedIdentity + parts.join(u'/');
+}
+
+QString BrokerIdentity::label() const
+{
+    if (!name.isEmpty())
+        return name;
+    return members.isEmpty() ? id : members.constFirst();
+}
+
+BrokerIdentity::Match BrokerIdentity::compare(const BrokerIdentity &other) const
+{
+    if (!id.isEmpty() && !other.id.isEmpty())
+        return id == other.id ? Match::Same : Match::Different;
+    const bool hasNames = !name.isEmpty() && !other.name.isEmpty();
+    if (hasNames && name != other.name)
+        return Match::Different;
+    if (members.isEmpty() || other.members.isEmpty())
+        return hasNames ? Match::Same : Match::Unknown;
+    return std::ranges::find_first_of(members, other.members) != members.end() ? Match::Same : Match::Different;
+}
+
+bool BrokerIdentity::contradicts(const QString &stored) const
+{
+    if (stored.isEmpty())
+        return false;
+    // A broker that is known by an ID alone reports it to every user.
+    return stored.startsWith(composedIdentity) ? compare(fromString(stored)) == Match::Different : stored != id;
+}
+
+Error otherClusterError(const BrokerIdentity &expected, const BrokerIdentity &actual)
+{
+    const auto text = expected.label() == actual.label() ? &BrokerIdentity::toString : &BrokerIdentity::label;
+    return {.kind = ErrorKind::Rejected,
+            .code = ErrorCode::OtherCluster,
+            .serverText = (expected.*text)() + u'\n' + (actual.*text)(),
+            .component = Component::Program};
+}
+
+} // namespace dlo
