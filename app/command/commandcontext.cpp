@@ -3,12 +3,14 @@
 
 #include "command/commandcontext.h"
 
+#include "brokers/signin/signinoptions.h"
 #include "command/acceptedmapping.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
 #include "command/meantqueue.h"
+#include "command/namedsecretsources.h"
 #include "command/origin.h"
 #include "command/readwarnings.h"
 #include "core/wakeup.h"
@@ -84,6 +86,18 @@ QString keychainFailure(const Result<Secret> &read)
     if (read || read.error().kind != ErrorKind::Unavailable)
         return {};
     return sentences::ofError(read.error()).what + u' ';
+}
+
+//! A secret command gives a password if there is a username, and otherwise a token where the broker takes one.
+void chooseLoginForCommand(ConnectionProfile &profile, const EnvironmentCredential &environment)
+{
+    const BrokerDescriptor &broker = descriptorFor(profile.kind);
+    const QList<CredentialKind> kinds = broker.credentialKinds();
+    const QString user = environment.user(broker.credentialType(CredentialKind::UserLogin).userVariable);
+    if (!user.isEmpty() && kinds.contains(CredentialKind::UserLogin))
+        profile.user = user;
+    const auto token = std::ranges::find_if(kinds, [](auto kind) { return needsSecret(kind) && !hasUser(kind); });
+    profile.credentialKind = profile.user.isEmpty() && token != kinds.end() ? *token : CredentialKind::UserLogin;
 }
 
 //! Opening a missing or empty journal would write to it.
@@ -298,6 +312,8 @@ std::expected<ConnectionProfile, ExitCode> CommandContext::chosen()
     auto profile = connectionchoice::choose(m_arguments, *saved, m_clientConfig.value_or(ClientConfig()));
     if (!profile)
         return std::unexpected(m_out.fail(ExitCode::Usage, profile.error(), {.code = u"connection"_s}));
+    if (profile->temporary && signin::commandGivesCredential(profile->options))
+        chooseLoginForCommand(*profile, m_environment);
     return connectionchoice::withKeyIdentity(*std::move(profile), m_environment);
 }
 
@@ -338,6 +354,11 @@ QCoro::Task<std::expected<Credential, ExitCode>> CommandContext::credentialFor(C
                                                                                Credentials which)
 {
     const BrokerDescriptor &broker = descriptorFor(profile.kind);
+    if (signin::commandGivesCredential(profile.options)) {
+        if (hasUser(profile.credentialKind) && profile.user.isEmpty())
+            co_return std::unexpected(m_out.failUsage(u"The secret command gives the password. Set DLO_USER too."_s));
+        co_return Credential{.kind = profile.credentialKind, .user = profile.user};
+    }
     if (which == Credentials::OfEnvironment) {
         const auto given = m_environment.forKind(profile.credentialKind, profile.user, broker);
         if (!given)
@@ -424,9 +445,13 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
 {
     if (const auto keys = loadKeys(); !keys)
         co_return std::unexpected(keys.error());
-    const auto credential = co_await credentialFor(profile, which);
+    auto credential = co_await credentialFor(profile, which);
     if (!credential)
         co_return std::unexpected(credential.error());
+    const auto named = co_await namedSecretsFor(this, profile, which);
+    if (!named)
+        co_return std::unexpected(named.error());
+    credential->named = *named;
     if (const auto &loaded = loadProfiles(); !loaded)
         m_out.warn(loaded.error().code,
                    u"Cannot read the saved connections, so nothing can be sent. %1"_s.arg(loaded.error().serverText));

@@ -120,7 +120,7 @@ ExitCode CommandOutput::fail(const Error &error, const QString &journal)
     });
     const bool isElsewhere = !std::ranges::contains(
         std::array{Component::Broker, Component::Program, Component::Journal}, error.component);
-    if (!isJson() && !message.next.isEmpty() && (isExplained || isElsewhere))
+    if (!isJson() && !message.next.isEmpty() && (isExplained || isElsewhere || error.code == ErrorCode::SignInRequired))
         note(message.next);
     return code;
 }

@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/failurerules.h"
+#include "brokers/signin/signinoptions.h"
 #include "core/typedvalue.h"
 #include "session/brokerkey.h"
 
@@ -186,7 +187,9 @@ ConnectionProfile withKeyIdentity(ConnectionProfile profile, const EnvironmentCr
     QCryptographicHash hash(QCryptographicHash::Sha256);
     hash.addData(broker.addressKey(profile.url).toUtf8());
     const auto given = environment.forKind(broker.credentialKinds().constFirst(), {}, broker);
-    if (given && *given)
+    if (signin::commandGivesCredential(profile.options))
+        hash.addData(profile.options.value(signin::commandOption).toUtf8());
+    else if (given && *given)
         hash.addData((*given)->secret.reveal());
     // 32 bits tell accounts apart, and are too few to reveal a key.
     profile.id = "key-"_L1 + QString::fromLatin1(hash.result().first(4).toHex());

@@ -4,9 +4,11 @@
 #include "command/connectionedits.h"
 
 #include "brokers/descriptor.h"
+#include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
+#include "command/namedsecretsources.h"
 #include "core/tlsfiles.h"
 #include "core/typedtime.h"
 #include "core/typedvalue.h"
@@ -47,7 +49,7 @@ std::vector<SecretSlot> secretSlots(const ConnectionProfile &profile, const Clie
 {
     const BrokerDescriptor &broker = descriptorFor(profile.kind);
     std::vector<SecretSlot> used;
-    if (needsSecret(profile.credentialKind)) {
+    if (signin::needsStoredSecret(profile.credentialKind, profile.options)) {
         const bool sameLogin
             = config.credential.kind == profile.credentialKind && config.credential.user == profile.user;
         used.push_back({profile.id, broker.credentialType(profile.credentialKind).secretVariable,
@@ -58,6 +60,9 @@ std::vector<SecretSlot> secretSlots(const ConnectionProfile &profile, const Clie
     if (broker.needsRegistryPassword(profile.options))
         used.push_back({ProxyPasswords::keychainEntry(profile.id, ProxyPasswords::Service::Registry),
                         EnvironmentCredential::registryPasswordVariable, config.credential.registryPassword});
+    for (const QString &name : namedsecrets::namesIn(profile.options))
+        used.push_back({namedsecrets::keychainEntry(profile.id, name), namedsecrets::variable(name),
+                        config.credential.named.value(name)});
     return used;
 }
 
@@ -92,6 +97,8 @@ std::expected<CredentialKind, QString> newCredentialKind(const CommandContext &c
         if (arguments.has(u"user"_s) ? hasUser(kind) : type.needsClientCertificate && arguments.has(u"cert-file"_s))
             return kind;
     }
+    if (signin::commandGivesCredential(profile.options))
+        return profile.credentialKind;
     const bool isAmbient = profile.credentialKind == CredentialKind::Ambient && !arguments.has(u"secret-stdin"_s);
     if (isAmbient && !arguments.has(u"save-secrets"_s))
         return CredentialKind::Ambient;
@@ -146,6 +153,11 @@ std::expected<ConnectionProfile, QString> completed(const CommandContext &contex
     profile.samplePace = pollSeconds(arguments.value(u"poll"_s)).value_or(broker.defaultPollSeconds());
     if (const auto linked = connectionlinks::apply(arguments, profile.options); !linked)
         return std::unexpected(linked.error());
+    if (const QString problem = signin::problemOfSaved(broker, *kind, profile.options); !problem.isEmpty())
+        return std::unexpected(problem);
+    QStringList tlsSecrets = givenNamedSecrets(context, profile).keys();
+    tlsSecrets.removeIf([](const QString &name) { return !namedsecrets::tlsNames().contains(name); });
+    namedsecrets::setTlsNames(profile.options, tlsSecrets);
     // Later commands run in other folders.
     QList<QString *> files{&profile.caFile, &profile.clientCertificateFile, &profile.clientKeyFile};
     for (auto option = profile.options.begin(); option != profile.options.end(); ++option) {
@@ -173,7 +185,7 @@ ExitCode checkNewProfile(CommandContext &context, const ConnectionProfile &profi
         if (!file.isEmpty() && (!QFileInfo(file).isFile() || file.startsWith("/dev/"_L1)))
             return commandfiles::fail(context, {.cause = FileFault::Cause::NotRegular, .file = file});
     }
-    const auto tls = loadTls(profile.endpoint({}).tls);
+    const auto tls = loadTls(profile.endpoint({.named = givenNamedSecrets(context, profile)}).tls);
     return tls ? ExitCode::Done : context.out().fail(tls.error());
 }
 
@@ -190,6 +202,8 @@ std::expected<std::vector<SecretSlot>, ExitCode> newSecrets(CommandContext &cont
             each.secret = given;
     }
     if (context.arguments().has(u"secret-stdin"_s)) {
+        if (signin::commandGivesCredential(profile.options))
+            return std::unexpected(out.failUsage(u"--secret-stdin cannot be used with a secret command."_s));
         if (!needsSecret(profile.credentialKind))
             return std::unexpected(out.failUsage(u"The credential type \"%1\" has no secret."_s.arg(type.name)));
         if (platform::isTerminal(0))
@@ -200,7 +214,7 @@ std::expected<std::vector<SecretSlot>, ExitCode> newSecrets(CommandContext &cont
             return std::unexpected(bytes.error());
         secrets.front().secret = Secret(*bytes);
     }
-    if (needsSecret(profile.credentialKind) && !secrets.front().secret.isEmpty()) {
+    if (signin::needsStoredSecret(profile.credentialKind, profile.options) && !secrets.front().secret.isEmpty()) {
         const auto typed
             = typedCredential(profile.credentialKind, profile.user, secrets.front().secret.reveal().toByteArray());
         if (!typed)
@@ -385,9 +399,11 @@ QCoro::Task<std::expected<Edited, ExitCode>> remove(CommandContext *context, QSt
         out.warn(u"protection-removed"_s,
                  u"The %1 setting of \"%2\" no longer protects its broker."_s.arg(protection, profile->name));
     // All three, because it may have had another login before.
-    const QStringList entries{profile->id, ProxyPasswords::keychainEntry(profile->id),
-                              ProxyPasswords::keychainEntry(profile->id, ProxyPasswords::Service::Registry)};
-    for (const QString &entry : entries) {
+    QStringList entries{profile->id, ProxyPasswords::keychainEntry(profile->id),
+                        ProxyPasswords::keychainEntry(profile->id, ProxyPasswords::Service::Registry)};
+    for (const QString &secret : namedsecrets::namesIn(profile->options))
+        entries << namedsecrets::keychainEntry(profile->id, secret);
+    for (const QString &entry : std::as_const(entries)) {
         const auto removed = co_await context->removeSecret(entry);
         if (removed)
             continue;

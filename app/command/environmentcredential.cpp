@@ -4,9 +4,12 @@
 #include "command/environmentcredential.h"
 
 #include "brokers/descriptor.h"
+#include "brokers/signin/namedsecrets.h"
 #include "brokers/typedcredential.h"
 #include "core/typedvalue.h"
 #include "platform/processes.h"
+
+#include <QProcessEnvironment>
 
 using namespace Qt::StringLiterals;
 
@@ -33,8 +36,15 @@ EnvironmentCredential EnvironmentCredential::take(const BrokerDescriptors &broke
                 result.m_users.insert(type.userVariable, QString::fromUtf8(user));
         }
     }
-    for (const char *variable : {proxyPasswordVariable, registryPasswordVariable, decryptionKeysVariable}) {
-        if (const QByteArray password = taken(variable); !password.isEmpty())
+    QByteArrayList variables{proxyPasswordVariable, registryPasswordVariable, decryptionKeysVariable};
+    for (const QString &name : namedsecrets::tlsNames())
+        variables << namedsecrets::variable(name);
+    for (const QString &name : QProcessEnvironment::systemEnvironment().keys()) {
+        if (name.startsWith(namedsecrets::headerVariablePrefix))
+            variables << name.toLatin1();
+    }
+    for (const QByteArray &variable : std::as_const(variables)) {
+        if (const QByteArray password = taken(variable.constData()); !password.isEmpty())
             result.m_secrets.insert(variable, Secret(password));
     }
     return result;

@@ -34,6 +34,12 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         hiddensecrets.cpp hiddensecrets.h
         jsonread.cpp jsonread.h
         moves.h
+        signin/commandwords.cpp signin/commandwords.h
+        signin/httpsignin.cpp signin/httpsignin.h
+        signin/namedsecrets.cpp signin/namedsecrets.h
+        signin/secretcommand.cpp signin/secretcommand.h
+        signin/secretprocess.cpp signin/secretprocess.h
+        signin/signinoptions.cpp signin/signinoptions.h
         slice.h
         queueroles.cpp queueroles.h
         values.cpp values.h

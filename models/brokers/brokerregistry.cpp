@@ -13,6 +13,7 @@
 #include "brokers/queen/queendescriptor.h"
 #include "brokers/rabbitmq/rabbitdescriptor.h"
 #include "brokers/rabbitmq/rabbitdump.h"
+#include "brokers/signin/signinoptions.h"
 #include "brokers/sqs/sqsdescriptor.h"
 #include "brokers/sqs/sqsdump.h"
 #include "core/typedvalue.h"
@@ -92,6 +93,11 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
     const BrokerDescriptor &descriptor = descriptorFor(endpoint.kind);
     if (descriptor.id() != endpoint.kind)
         return fail({.kind = ErrorKind::Rejected, .code = u"unknown-kind"_s, .component = Component::Program});
+    if (const QString why = signin::problem(descriptor, endpoint.credential.kind, endpoint.options); !why.isEmpty())
+        return fail({.kind = ErrorKind::Rejected,
+                     .code = ErrorCode::BadOption,
+                     .serverText = why,
+                     .component = Component::Program});
     if (!descriptor.accepts(endpoint.url))
         return fail({.kind = ErrorKind::Rejected, .code = u"bad-url"_s, .component = Component::Program});
     auto broker = descriptor.create(endpoint);

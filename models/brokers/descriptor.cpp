@@ -3,6 +3,8 @@
 
 #include "brokers/descriptor.h"
 
+#include "brokers/signin/signinoptions.h"
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -80,7 +82,9 @@ CredentialKind BrokerDescriptor::impliedCredential(const QMap<QString, QString> 
 QString BrokerDescriptor::exposure(const BrokerEndpoint &endpoint) const
 {
     const auto schemes = addressFormat().schemes;
-    if (!UrlInput{.url = endpoint.url}.exposesCredential(endpoint.credential.kind, schemes))
+    const auto kind
+        = signin::headerNames(endpoint.options).isEmpty() ? endpoint.credential.kind : CredentialKind::Token;
+    if (!UrlInput{.url = endpoint.url}.exposesCredential(kind, schemes))
         return {};
     const auto better = std::ranges::find(schemes, true, &UrlScheme::encrypted);
     return unencryptedWarning(endpoint.url.scheme(), better == schemes.end() ? u"TLS"_s : better->name + "://"_L1);

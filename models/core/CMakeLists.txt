@@ -26,6 +26,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         redactor.h
         redirectpolicy.cpp
         redirectpolicy.h
+        signindemand.cpp
+        signindemand.h
         result.h
         savefile.cpp
         savefile.h

@@ -45,9 +45,26 @@ Redactor::Redactor(const HttpRequest &request)
         if (colon >= 0 && plain.size() - colon - 1 >= shortestPart)
             add(Secret(plain.sliced(colon + 1)));
     }
+    for (const auto &[name, value] : request.secretHeaders) {
+        for (const Secret &part : partsOf(value))
+            add(part);
+    }
     add(request.secretBody);
     if (request.url.password().size() >= shortestPart)
         add(Secret(request.url.password(QUrl::FullyDecoded).toUtf8()));
+}
+
+std::vector<Secret> Redactor::partsOf(const Secret &value)
+{
+    constexpr qsizetype shortestToken = 8; // other cookies hold settings, such as "true"
+    std::vector<Secret> parts;
+    for (const QByteArray &cookie : value.reveal().toByteArray().split(';')) {
+        for (const char separator : {' ', '='}) {
+            if (const qsizetype at = cookie.indexOf(separator); at > 0 && cookie.size() - at > shortestToken)
+                parts.emplace_back(cookie.sliced(at + 1));
+        }
+    }
+    return parts;
 }
 
 void Redactor::add(Secret secret)

@@ -19,6 +19,9 @@ class Redactor
 public:
     explicit Redactor(const HttpRequest &request);
 
+    //! What a server may quote of a header value: the token after a scheme, or the value of one cookie.
+    [[nodiscard]] static std::vector<Secret> partsOf(const Secret &value);
+
     [[nodiscard]] QByteArray bytes(QByteArray text) const;
     [[nodiscard]] QString text(const QString &text) const;
     [[nodiscard]] QUrl url(QUrl url) const;

@@ -4,6 +4,7 @@
 #include "core/redirectpolicy.h"
 
 #include "core/errorcode.h"
+#include "core/signindemand.h"
 
 #include <algorithm>
 
@@ -51,6 +52,8 @@ Result<std::optional<HttpRequest>> redirected(const HttpRequest &request, const 
     const QByteArray location = response.header("location").trimmed();
     if (!isFollowed(request, response.status) || location.isEmpty())
         return std::nullopt;
+    if (const auto demand = signInRedirect(request, response))
+        return fail(*demand);
     QUrl target = request.url.resolved(QUrl::fromEncoded(location));
     if ((target.scheme() != "http"_L1 && target.scheme() != "https"_L1) || target.host().isEmpty())
         return refuse(ErrorKind::Rejected, codeName(ErrorCode::RedirectRefused), response.status, target);

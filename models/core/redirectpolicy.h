@@ -18,9 +18,9 @@ inline constexpr int maxRedirects = 5;
 
 /*! What to send after \a response to \a request, which was itself reached by \a followed redirects: nothing when the
    response is the answer (no redirect, a verb other than GET or HEAD, no Location). To another origin go neither secret
-   headers nor cookies nor a body, and no credentials are taken from a Location. Errors: Tls "redirect-to-http",
-   Rejected "redirect-refused" (another scheme than http and https), Rejected "too-many-redirects"; each with the place
-   it pointed to, without its query, as serverText. */
+   headers nor cookies nor a body, and no credentials are taken from a Location. Errors: signInRedirect(), Tls
+   "redirect-to-http", Rejected "redirect-refused" (another scheme than http and https), Rejected "too-many-redirects";
+   each with the place it pointed to, without its query, as serverText. */
 [[nodiscard]] Result<std::optional<HttpRequest>> redirected(const HttpRequest &request, const HttpResponse &response,
                                                             int followed);
 

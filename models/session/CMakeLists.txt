@@ -60,6 +60,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         writelock.h
         proxypasswords.cpp
         proxypasswords.h
+        namedsecretstore.cpp
+        namedsecretstore.h
         queuenotes.cpp
         queuenotes.h
         reopening.cpp

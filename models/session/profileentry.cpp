@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "brokers/signin/namedsecrets.h"
 #include "session/linktemplate.h"
 #include "core/nearestname.h"
 #include "storage/settingsobject.h"
@@ -92,6 +93,7 @@ QStringList knownOptions(const QJsonObject &entry)
     QStringList keys{accountOption,    queuesOption,         deadLetterQueuesOption,
                      liveQueuesOption, failureMappingOption, keepFailureDataOption,
                      linksOption};
+    keys += namedsecrets::tlsOption;
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {
         keys += option.key;

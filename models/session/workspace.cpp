@@ -3,6 +3,8 @@
 
 #include "session/workspace.h"
 
+#include "brokers/signin/signinoptions.h"
+#include "session/namedsecretstore.h"
 #include "session/spellingwatch.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/descriptor.h"
@@ -39,6 +41,12 @@ bool sameWay(const ConnectionProfile &one, const ConnectionProfile &other)
         && one.credentialKind == other.credentialKind && one.user == other.user && one.caFile == other.caFile
         && one.clientCertificateFile == other.clientCertificateFile && one.clientKeyFile == other.clientKeyFile
         && one.proxy == other.proxy;
+}
+
+ConnectionProfile storedProfile(const ProfileStore &profiles, const QString &id)
+{
+    const ConnectionProfile *found = profiles.find(id);
+    return found ? *found : ConnectionProfile();
 }
 
 } // namespace
@@ -139,8 +147,8 @@ void Workspace::open(const QString &profileId)
     const ConnectionProfile *profile = m_profiles.find(profileId);
     if (profile == nullptr)
         return;
-    if (!needsSecret(profile->credentialKind))
-        open(profileId, {.kind = profile->credentialKind}, false);
+    if (!signin::needsStoredSecret(profile->credentialKind, profile->options))
+        open(profileId, {.kind = profile->credentialKind, .user = profile->user}, false);
     else
         openWithKeptSecret(profileId, profile->credentialKind, profile->user);
 }
@@ -189,6 +197,19 @@ void Workspace::openSession(const QString &profileId, Credential credential)
     const ConnectionProfile *profile = m_profiles.find(profileId);
     if (profile == nullptr)
         return;
+    if (credential.named.size() < namedsecrets::namesIn(profile->options).size()) {
+        QCoro::connect(NamedSecretStore::of(*this).read(*profile, credential.named), this,
+                       [this, profileId, credential](const Result<NamedSecrets> &named) {
+                           if (!named) {
+                               Q_EMIT secretNeeded(profileId, named.error());
+                               return;
+                           }
+                           Credential complete = credential;
+                           complete.named = *named;
+                           openSession(profileId, complete);
+                       });
+        return;
+    }
     credential.proxyPassword = m_proxyPasswords.of(*profile);
     const QPointer<Session> session(sessionFor(*profile));
     if (session && m_current == nullptr)
@@ -281,8 +302,10 @@ Result<void> Workspace::save(const ConnectionProfile &profile, const std::option
         if (auto free = refuseWhileBusy(profile.id); !free)
             return free;
     }
+    const ConnectionProfile before = storedProfile(m_profiles, profile.id);
     if (auto saved = m_profiles.put(profile); !saved)
         return saved;
+    NamedSecretStore::of(*this).removeUnused(before, profile.options);
     if (newSecret && remember)
         keepSecret(profile.id, *secret);
     const ConnectionProfile *kept = m_profiles.find(profile.id);
@@ -299,8 +322,10 @@ Result<void> Workspace::remove(const QString &profileId)
 {
     if (auto free = refuseWhileBusy(profileId); !free)
         return free;
+    const ConnectionProfile before = storedProfile(m_profiles, profileId);
     if (auto removed = m_profiles.remove(profileId); !removed)
         return removed;
+    NamedSecretStore::of(*this).removeUnused(before, {});
     closeNow(profileId);
     QCoro::connect(m_secrets.remove(profileId), this, [this](const Result<void> &removed) {
         if (!removed && !isNoKeychain(removed.error())) // without a keychain there is nothing to remove
@@ -313,6 +338,10 @@ Result<void> Workspace::remove(const QString &profileId)
 
 QCoro::Task<Result<BrokerInfo>> Workspace::test(ConnectionProfile profile, Credential credential)
 {
+    const auto named = co_await NamedSecretStore::of(*this).read(profile, credential.named);
+    if (!named)
+        co_return fail(named.error());
+    credential.named = *named;
     auto made = makeBroker(profile, credential, m_journal);
     if (!made)
         co_return fail(made.error());

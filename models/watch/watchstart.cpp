@@ -4,6 +4,7 @@
 #include "watch/watchstart.h"
 
 #include "alerts/alertrulestore.h"
+#include "brokers/signin/signinoptions.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
@@ -86,7 +87,7 @@ QCoro::Task<void> WatchStart::retryOne(ConnectionProfile profile)
         co_return;
     }
     const bool isAuth = failure->kind == ErrorKind::Auth;
-    const bool hasSecret = needsSecret(profile.credentialKind);
+    const bool hasSecret = signin::needsStoredSecret(profile.credentialKind, profile.options);
     if (isAuth && !m_attempts[profile.id].backOff.isDue(hasSecret ? keychainRetryTicks : ambientRetryTicks))
         co_return;
     if (isAuth && hasSecret) {
@@ -107,7 +108,7 @@ QCoro::Task<void> WatchStart::open(ConnectionProfile profile)
     const QPointer<Session> before(m_workspace.session(profile.id));
     const bool wasOpen = !before.isNull();
     Credential credential{.kind = profile.credentialKind, .user = profile.user};
-    if (needsSecret(profile.credentialKind)) {
+    if (signin::needsStoredSecret(profile.credentialKind, profile.options)) {
         const auto secret = co_await m_workspace.secrets().read(profile.id);
         if (!self)
             co_return;

@@ -41,7 +41,7 @@ const QList<std::pair<QString, QString>> limitRows{
     {u"Connections and other settin"_s, u"storage/lockedfile.h:largestSettings"_s},
     {u"Alert rules"_s, u"alerts/alertrule.h:mostRules alerts/alertrulestore.h:largestFile"_s},
     {u"AWS config or credentials fi"_s, u"brokers/sqs/awsfile.h:largest"_s},
-    {u"Output of an AWS `credential"_s, u"brokers/sqs/awsprocess.cpp:longestProcessOutput"_s},
+    {u"Output of an AWS `credential"_s, u"brokers/signin/secretprocess.h:longestOutput"_s},
     {u"Kafka client properties file"_s, u"brokers/clientconfig.cpp:mostBytes"_s},
     {u"CA"_s, u"core/tlsfiles.cpp:largestTlsFile"_s},
     {u"Secret on standard input"_s, u"../app/command/connectionedits.cpp:longestSecret"_s},

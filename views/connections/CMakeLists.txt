@@ -32,6 +32,10 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         queuedialog.h
         queuemarkcontroller.cpp
         queuemarkcontroller.h
+        secretfields.cpp
+        secretfields.h
+        signinform.cpp
+        signinform.h
         startpage.cpp
         startpage.h
         treerowdelegate.cpp

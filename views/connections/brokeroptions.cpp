@@ -4,6 +4,7 @@
 #include "views/connections/brokeroptions.h"
 
 #include "brokers/endpointoptions.h"
+#include "brokers/signin/signinoptions.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 
@@ -48,6 +49,8 @@ BrokerOptions::BrokerOptions(const BrokerDescriptor &broker, QFormLayout *genera
     , m_advanced(advanced)
 {
     for (const BrokerOption &option : broker.options()) {
+        if (signin::isSetting(option.key)) // SignInForm has them
+            continue;
         QWidget *field = addRow(option);
         field->setObjectName(broker.id() + u'.' + option.key);
         const QString caption = QString(option.label).remove(u'&').remove(u':');

@@ -4,6 +4,7 @@
 #include "views/connections/connectioncontroller.h"
 
 #include "redrive/redriverunner.h"
+#include "session/namedsecretstore.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/text/visibletext.h"
@@ -309,7 +310,11 @@ void ConnectionController::askSecret(const QString &profileId, const std::option
     connect(m_credentialDialog, &CredentialDialog::confirmed, this,
             [this](const QString &id, const Credential &credential, bool remember) {
                 Q_EMIT attempted();
-                m_workspace.open(id, credential, remember);
+                NamedSecretStore::of(m_workspace).set(id, credential.named, remember);
+                if (credential.secret.isEmpty())
+                    m_workspace.open(id);
+                else
+                    m_workspace.open(id, credential, remember);
             });
     // A closed one lives until the event loop turns.
     connect(m_credentialDialog, &QDialog::finished, this, [this] {

@@ -4,6 +4,7 @@
 #include "views/connections/connectiondialog.h"
 
 #include "brokers/descriptor.h"
+#include "session/namedsecretstore.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
@@ -206,7 +207,7 @@ void ConnectionDialog::reflect()
     const QString problem = m_form->problem();
     showLine(m_problem, problem);
     // The keychain gives a saved secret only to a connection that is opened.
-    const bool secretMissing = needsSecret(m_form->profile().credentialKind) && !m_form->secretTyped();
+    const bool secretMissing = m_form->asksForSecret() && !m_form->secretTyped();
     m_test->setEnabled(problem.isEmpty() && !secretMissing && !m_testing);
     m_test->setToolTip(secretMissing ? tr("Enter the password, token or key to test the connection")
                                      : tr("Test the connection and list the available operations"));
@@ -288,8 +289,10 @@ void ConnectionDialog::save()
     const bool hadRegistryLogin = before && descriptorFor(before->kind).needsRegistryPassword(before->options);
     const bool hasRegistryLogin = descriptorFor(profile.kind).needsRegistryPassword(profile.options);
     const Secret registryPassword = hasRegistryLogin ? m_form->credential().registryPassword : Secret();
+    const NamedSecrets named = m_form->credential().named;
     // An open session would keep the old password.
-    Result<void> result = registryPassword.isEmpty() ? Result<void>() : m_workspace.close(profile.id);
+    Result<void> result
+        = registryPassword.isEmpty() && named.isEmpty() ? Result<void>() : m_workspace.close(profile.id);
     if (result)
         result = m_workspace.save(profile, secret, m_form->remember());
     if (!result) {
@@ -297,6 +300,7 @@ void ConnectionDialog::save()
         return;
     }
     saveProxyPassword(profile.id, hadProxyLogin);
+    NamedSecretStore::of(m_workspace).set(profile.id, named, true);
     if (!registryPassword.isEmpty())
         m_workspace.registryPasswords().set(profile.id, registryPassword);
     else if (hadRegistryLogin && !hasRegistryLogin)

@@ -5,12 +5,15 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
 #include "core/typedvalue.h"
 #include "core/workerresult.h"
 #include "session/profilecheck.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
+#include "views/connections/secretfields.h"
+#include "views/connections/signinform.h"
 #include "views/text/sentences.h"
 #include "views/connections/brokeroptions.h"
 #include "views/connections/failureoptionsform.h"
@@ -97,6 +100,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_pace(new QSpinBox(this))
     , m_paceCost(elidedLabel("connectionPaceCost", this))
     , m_proxy(new ProxyForm(this))
+    , m_signIn(new SignInForm(this))
     , m_failures(new FailureOptionsForm(this))
     , m_links(new LinkTemplatesForm(this))
 {
@@ -132,6 +136,7 @@ void ConnectionForm::build()
     tabs->setUsesScrollButtons(false); // the form is at least as wide as its tabs
     tabs->addTab(generalPage(), tr("General"));
     tabs->addTab(networkPage(), tr("Network"));
+    tabs->addTab(m_signIn, tr("Sign-in"));
     tabs->addTab(m_failures, tr("Failure reasons"));
     tabs->addTab(m_links, tr("Links"));
     tabs->addTab(m_advanced->parentWidget(), tr("Advanced"));
@@ -188,6 +193,7 @@ QWidget *ConnectionForm::networkPage()
     files->addRow(tr("Client &certificate:"), m_clientCertificate);
     files->addRow(tr("C&lient key:"), m_clientKey);
     files->addRow(QString(), m_tlsNote);
+    m_tlsSecrets = new SecretFields(files, m_clientKey);
     column->addWidget(tls);
     column->addStretch(1);
     return page;
@@ -217,6 +223,8 @@ void ConnectionForm::connectFields()
     connect(m_broker, &QComboBox::currentIndexChanged, this, &ConnectionForm::offerCredentials);
     connect(m_broker, &QComboBox::currentIndexChanged, this, &ConnectionForm::proposePace);
     connect(m_proxy, &ProxyForm::changed, this, &ConnectionForm::reflect);
+    connect(m_signIn, &SignInForm::changed, this, &ConnectionForm::reflect);
+    connect(m_tlsSecrets, &SecretFields::changed, this, &ConnectionForm::reflect);
     connect(m_links, &LinkTemplatesForm::changed, this, &ConnectionForm::reflect);
     connect(m_failures, &FailureOptionsForm::changed, this, &ConnectionForm::reflect);
     for (QComboBox *box : {m_broker, m_credential, m_environment})
@@ -240,6 +248,9 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     brokerOptions.remove(liveQueuesOption);
     m_failures->takeFrom(brokerOptions);
     m_links->takeFrom(brokerOptions);
+    m_signIn->takeFrom(brokerOptions);
+    brokerOptions.remove(namedsecrets::tlsOption);
+    m_importedSecrets.reset();
     options().setOptions(brokerOptions);
     m_proxy->setSetting(profile.proxy);
     m_user->setText(profile.user);
@@ -290,6 +301,9 @@ void ConnectionForm::apply(const ClientConfig &config)
     m_credential->setCurrentIndex(qMax(0, m_credential->findData(int(config.credential.kind))));
     m_user->setText(config.credential.user);
     m_secret->setText(QString::fromUtf8(config.credential.secret.reveal()));
+    m_signIn->clearCommand(); // its secret is not meant for the address in the file
+    m_importedSecrets = config.credential.named.keys();
+    m_tlsSecrets->setValues(config.credential.named);
     m_ca->setFile(config.caFile);
     m_clientCertificate->setFile(config.clientCertificateFile);
     m_clientKey->setFile(config.clientKeyFile);
@@ -310,6 +324,29 @@ void ConnectionForm::offerCredentials()
     for (const CredentialKind kind : broker().credentialKinds())
         m_credential->addItem(broker().credentialType(kind).name, int(kind));
     m_credential->setCurrentIndex(qMax(0, m_credential->findText(before)));
+}
+
+//! A row for each secret that the files may need. A saved one goes when its file is replaced.
+void ConnectionForm::offerTlsSecrets()
+{
+    using namespace namedsecrets;
+    const bool isSameIdentity = m_clientCertificate->file() == m_profile.clientCertificateFile
+        && m_clientKey->file() == m_profile.clientKeyFile;
+    QStringList saved
+        = m_importedSecrets || broker().id() != m_profile.kind ? QStringList() : namesIn(m_profile.options);
+    saved.removeIf([&](const QString &name) {
+        return name == trustStorePassword ? m_ca->file() != m_profile.caFile : !isSameIdentity;
+    });
+    QStringList wanted = m_importedSecrets.value_or(saved);
+    if (!m_ca->file().isEmpty())
+        wanted << trustStorePassword;
+    if (!m_clientCertificate->file().isEmpty() && m_clientKey->file().isEmpty())
+        wanted << keyStorePassword;
+    if (!m_clientCertificate->file().isEmpty() || !m_clientKey->file().isEmpty() || wanted.contains(keyPem))
+        wanted << keyPassword;
+    QStringList names = tlsNames();
+    names.removeIf([&wanted](const QString &name) { return !wanted.contains(name); });
+    m_tlsSecrets->setNames(names, saved);
 }
 
 const BrokerDescriptor &ConnectionForm::broker() const
@@ -348,6 +385,8 @@ ConnectionProfile ConnectionForm::profile() const
     profile.options.insert(address().options);
     profile.options.insert(m_failures->options());
     profile.options.insert(m_links->options());
+    profile.options.insert(m_signIn->options());
+    namedsecrets::setTlsNames(profile.options, m_tlsSecrets->available());
     profile.proxy = m_proxy->setting();
     profile.caFile = m_ca->file();
     profile.clientCertificateFile = m_clientCertificate->file();
@@ -364,23 +403,32 @@ Credential ConnectionForm::credential() const
         = typedCredential(kind(), m_user->text(), m_secret->text().toUtf8()).value_or(Credential{.kind = kind()});
     if (const QLineEdit *password = options().registryPassword())
         typed.registryPassword = typedvalue::password(password->text().toUtf8());
+    typed.named = m_tlsSecrets->entered();
+    typed.named.insert(m_signIn->headerValues().entered());
     return typed;
+}
+
+bool ConnectionForm::asksForSecret() const
+{
+    return signin::needsStoredSecret(kind(), m_signIn->options());
 }
 
 bool ConnectionForm::secretTyped() const
 {
-    return needsSecret(kind()) && !m_secret->text().isEmpty();
+    return asksForSecret() && !m_secret->text().isEmpty();
 }
 
 bool ConnectionForm::remember() const
 {
-    return needsSecret(kind()) && m_remember->isChecked();
+    return asksForSecret() && m_remember->isChecked();
 }
 
 void ConnectionForm::clearSecret()
 {
     m_secret->clear();
     m_proxy->clearPassword();
+    m_tlsSecrets->setValues({});
+    m_signIn->headerValues().setValues({});
     if (QLineEdit *password = options().registryPassword())
         password->clear();
 }
@@ -448,7 +496,8 @@ QString ConnectionForm::problem() const
     if (const auto typed = typedCredential(kind(), m_user->text(), m_secret->text().toUtf8()); !typed)
         return typed.error();
     for (const QString &problem :
-         {options().problem(), m_proxy->problem(), m_failures->problem(), m_links->problem()}) {
+         {options().problem(), m_proxy->problem(), m_failures->problem(), m_links->problem(), m_tlsSecrets->problem(),
+          signin::problemOfSaved(broker(), kind(), m_signIn->options()), m_signIn->headerValues().problem()}) {
         if (!problem.isEmpty())
             return problem;
     }
@@ -466,17 +515,19 @@ void ConnectionForm::reflect()
     for (BrokerOptions *each : m_options)
         each->setShown(each == &options(), kind());
     m_tabs->setTabVisible(m_tabs->indexOf(m_advanced->parentWidget()), options().hasAdvanced());
+    m_tabs->setTabVisible(m_tabs->indexOf(m_signIn), m_signIn->offerFor(broker()));
+    offerTlsSecrets();
     m_import->setText(tr("Import %1…").arg(broker().clientConfigName()));
     m_import->setVisible(!broker().clientConfigName().isEmpty());
     m_form->setRowVisible(m_user, hasUser(kind()));
-    m_form->setRowVisible(m_secret, needsSecret(kind()));
-    m_form->setRowVisible(m_remember, needsSecret(kind()));
+    m_form->setRowVisible(m_secret, asksForSecret());
+    m_form->setRowVisible(m_remember, asksForSecret());
     for (const auto &[field, label] :
          {std::pair{m_url, format.label}, {m_user, type.userLabel}, {m_secret, type.secretLabel}})
         static_cast<QLabel *>(m_form->labelForField(field))->setText(label);
     QString urlNote = urlProblem();
     if (urlNote.isEmpty())
-        urlNote = broker().exposure({.url = input.url, .credential = {.kind = kind()}, .options = options().options()});
+        urlNote = broker().exposure({.url = input.url, .credential = {.kind = kind()}, .options = profile().options});
     if (!m_addressNote.isEmpty())
         urlNote = (m_addressNote + u' ' + urlNote).trimmed();
     m_urlNote->setText(urlNote);

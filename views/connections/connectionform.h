@@ -26,6 +26,8 @@ class FileField;
 class BrokerOptions;
 class PlainLabel;
 class ProxyForm;
+class SecretFields;
+class SignInForm;
 struct UrlInput;
 
 /*! The fields of a connection, and what is wrong with them, said beside the field. A user and password pasted as part
@@ -40,6 +42,8 @@ public:
     //! As typed; id and temporary are those of setProfile().
     [[nodiscard]] ConnectionProfile profile() const;
     [[nodiscard]] Credential credential() const;
+    //! The credential has a password or token, and no command gives it.
+    [[nodiscard]] bool asksForSecret() const;
     [[nodiscard]] bool secretTyped() const;
     [[nodiscard]] bool remember() const;
     //! Why it cannot be used as it is; empty when it can. Shown beside the fields.
@@ -64,6 +68,7 @@ private:
     void urlEdited(const QString &text);
     void tidyAddress();
     void offerCredentials();
+    void offerTlsSecrets();
     [[nodiscard]] const BrokerDescriptor &broker() const;
     [[nodiscard]] BrokerOptions &options() const;
     [[nodiscard]] UrlInput address() const;
@@ -92,8 +97,11 @@ private:
     QSpinBox *m_pace;
     PlainLabel *m_paceCost;
     ProxyForm *m_proxy;
+    SignInForm *m_signIn;
     FailureOptionsForm *m_failures;
     LinkTemplatesForm *m_links;
+    SecretFields *m_tlsSecrets = nullptr;
+    std::optional<QStringList> m_importedSecrets; //!< their names; they replace the saved ones
     int m_proposedPace = 0;
     QFormLayout *m_form = nullptr;
     QTabWidget *m_tabs = nullptr;

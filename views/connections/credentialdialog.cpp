@@ -4,9 +4,11 @@
 #include "views/connections/credentialdialog.h"
 
 #include "brokers/descriptor.h"
+#include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
+#include "views/connections/secretfields.h"
 #include "views/text/componentsentences.h"
 #include "views/text/visibletext.h"
 #include "views/common/dialogparts.h"
@@ -50,17 +52,30 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
 
     auto *form = new QFormLayout;
     const CredentialType type = descriptorFor(profile.kind).credentialType(profile.credentialKind);
-    const bool login = hasUser(profile.credentialKind);
+    const QStringList names = namedsecrets::namesIn(profile.options);
+    const bool isOfGateway = reason && reason->code == ErrorCode::SignInRequired;
+    m_isSecretOptional = isOfGateway || !names.isEmpty() || profile.options.contains(signin::commandOption);
+    const bool asksForSecret
+        = !m_isSecretOptional || signin::needsStoredSecret(profile.credentialKind, profile.options);
+    const bool login = asksForSecret && hasUser(profile.credentialKind);
     m_user->setVisible(login);
     if (login)
         form->addRow(type.userLabel, m_user);
-    form->addRow(type.secretLabel, m_secret);
-    form->addRow(QString(), m_remember);
+    m_secret->setVisible(asksForSecret);
+    if (asksForSecret)
+        form->addRow(type.secretLabel, m_secret);
+    m_named = new SecretFields(form, m_secret);
+    m_named->setNames(names, names);
+    connect(m_named, &SecretFields::changed, this, &CredentialDialog::reflect);
+    if (asksForSecret || !names.isEmpty())
+        form->addRow(QString(), m_remember);
+    else
+        m_remember->hide();
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_confirm = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_confirm->setObjectName(u"credentialConfirm"_s);
     m_confirm->setDefault(true);
-    m_confirm->setEnabled(false);
+    m_confirm->setEnabled(m_isSecretOptional);
     for (QLineEdit *edit : {m_user, m_secret}) {
         fieldlimit::guard(edit);
         connect(edit, &QLineEdit::textChanged, this, &CredentialDialog::reflect);
@@ -72,7 +87,8 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
     column->addLayout(form);
     column->addWidget(m_problem);
     column->addWidget(buttons);
-    (login && profile.user.isEmpty() ? m_user : m_secret)->setFocus();
+    if (asksForSecret)
+        (login && profile.user.isEmpty() ? m_user : m_secret)->setFocus();
 }
 
 QString CredentialDialog::why(const std::optional<Error> &reason) const
@@ -95,23 +111,26 @@ QString CredentialDialog::why(const std::optional<Error> &reason) const
             text += u"\n\n"_s + tr("Broker response: %1").arg(visible(reason->serverText.simplified()));
         return text;
     }
-    return sentences::ofError(*reason).what;
+    const sentences::Message message = sentences::ofError(*reason);
+    return reason->kind == ErrorKind::Auth ? QString(message.what + u"\n\n"_s + message.next).trimmed() : message.what;
 }
 
 void CredentialDialog::reflect()
 {
     const bool tooLong = fieldlimit::exceeds(m_user) || fieldlimit::exceeds(m_secret);
     const auto typed = typedCredential(m_profile.credentialKind, m_user->text(), m_secret->text().toUtf8());
-    m_problem->setText(tooLong ? fieldlimit::sentence() : typed.error_or(QString()));
-    m_problem->setVisible(tooLong || !typed);
-    m_confirm->setEnabled(!m_secret->text().isEmpty() && !tooLong && typed);
+    const QString problem = tooLong ? fieldlimit::sentence() : typed.error_or(m_named->problem());
+    showLine(m_problem, problem);
+    m_confirm->setEnabled((m_isSecretOptional || !m_secret->text().isEmpty()) && problem.isEmpty());
 }
 
 void CredentialDialog::confirm()
 {
-    const auto credential = typedCredential(m_profile.credentialKind, m_user->text(), m_secret->text().toUtf8());
+    auto credential = typedCredential(m_profile.credentialKind, m_user->text(), m_secret->text().toUtf8());
     if (!m_confirm->isEnabled() || !credential)
         return;
+    credential->named = m_named->entered();
+    m_named->setValues({});
     m_secret->clear();
     Q_EMIT confirmed(m_profile.id, *credential, m_remember->isChecked() && m_remember->isEnabled());
     accept();

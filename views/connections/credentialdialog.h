@@ -16,6 +16,7 @@ class QPushButton;
 namespace dlo {
 
 class PlainLabel;
+class SecretFields;
 
 /*! Asks for the secret of one connection, and says why it has to: there is no keychain, nothing was saved, or the
    broker did not take it. The secret goes into memory and, if wished, into the keychain; never into a file. Opened with
@@ -29,6 +30,7 @@ public:
     [[nodiscard]] QString profileId() const { return m_profile.id; }
 
 Q_SIGNALS:
+    //! A secret that was left empty stays as it is.
     void confirmed(const QString &profileId, const dlo::Credential &credential, bool remember);
 
 private:
@@ -42,6 +44,8 @@ private:
     QCheckBox *m_remember;
     PlainLabel *m_problem;
     QPushButton *m_confirm;
+    SecretFields *m_named = nullptr;
+    bool m_isSecretOptional = false; //!< something else may be what is missing
 };
 
 } // namespace dlo

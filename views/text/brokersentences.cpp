@@ -97,6 +97,15 @@ std::optional<Message> ofSharedCode(const Error &error)
         return Message{Tr::tr("The maximum receive count must be between 1 and 1,000."), {}};
     case ErrorCode::UnknownQueue:
         return Message{Tr::tr("The broker has no such queue."), Tr::tr("Check the name, or refresh.")};
+    case ErrorCode::SignInRequired: {
+        const QString what
+            = Tr::tr("A gateway asks for a sign-in at %1. The sign-in is missing or has expired.").arg(said);
+        return Message{error.mayHaveHappened ? Tr::tr("%1 It is unknown whether the request took effect.").arg(what)
+                                             : what,
+                       Tr::tr("Sign in again, and renew the connection's token or secret header.")};
+    }
+    case ErrorCode::SecretCommand:
+        return Message{said, Tr::tr("Run the command in a terminal. It may need you to sign in first.")};
     case ErrorCode::BadToken:
         return Message{said, {}};
     case ErrorCode::BadOption:

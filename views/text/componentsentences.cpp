@@ -139,7 +139,7 @@ Message ofPassword(SecretOperation operation, const Error &error)
 
 bool isBrokerFailure(const Error &error)
 {
-    return error.component == Component::Broker && !isProxyError(error);
+    return error.component == Component::Broker && !isProxyError(error) && error.code != ErrorCode::SignInRequired;
 }
 
 } // namespace dlo::sentences

@@ -265,7 +265,8 @@ QString EzghClient::curl(CurlOf what, const DeadLetter &letter) const
     const auto &routes = m_ezgh->link.routes();
     const auto command = [&](const Route &route, const Ids &ids, const QByteArray &body) {
         const auto url = m_ezgh->link.paths().to(route, ids);
-        return url ? curlCommand(route.verb, *url, m_ezgh->link.hasKey(), body) : QString();
+        return url ? curlCommand(route.verb, *url, m_ezgh->link.hasKey(), body).append(m_ezgh->link.curlOptions())
+                   : QString();
     };
     switch (what) {
     case CurlOf::Read:

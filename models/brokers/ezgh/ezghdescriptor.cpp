@@ -6,6 +6,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/ezgh/ezghclient.h"
 #include "brokers/ezgh/ezghpreview.h"
+#include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
 #include "core/errorcode.h"
 
@@ -44,24 +45,25 @@ public:
     std::vector<BrokerOption> options() const override
     {
         using enum BrokerOption::Type;
-        return {{.key = queuesOption,
-                 .type = Queues,
-                 .label = tr("Queue &IDs:"),
-                 .help = tr("IDs of DLQs and their source queues, separated by spaces or commas"),
-                 .placeholder = tr("Only needed if queues cannot be listed")},
-                {.type = Note,
-                 .label = tr("Reading and redrive are documented for this broker; the operations below are not. Enable "
-                             "only those that you know work.")},
-                {u"confirmed.send"_s, Flag, tr("Sen&d messages")},
-                {u"confirmed.receive"_s, Flag, tr("Receive &messages")},
-                {u"confirmed.delete"_s, Flag, tr("Delete messa&ges")},
-                {u"confirmed.purge"_s, Flag, tr("Purge &queues")},
-                {.key = u"overrides"_s,
-                 .type = Settings,
-                 .label = tr("Overrides:"),
-                 .placeholder
-                 = tr("Route and field overrides, one per line, such as route.purge = POST /queues/{queue}/purge"),
-                 .validate = validateOverride}};
+        return signin::withHttpSettings(
+            {{.key = queuesOption,
+              .type = Queues,
+              .label = tr("Queue &IDs:"),
+              .help = tr("IDs of DLQs and their source queues, separated by spaces or commas"),
+              .placeholder = tr("Only needed if queues cannot be listed")},
+             {.type = Note,
+              .label = tr("Reading and redrive are documented for this broker; the operations below are not. Enable "
+                          "only those that you know work.")},
+             {u"confirmed.send"_s, Flag, tr("Sen&d messages")},
+             {u"confirmed.receive"_s, Flag, tr("Receive &messages")},
+             {u"confirmed.delete"_s, Flag, tr("Delete messa&ges")},
+             {u"confirmed.purge"_s, Flag, tr("Purge &queues")},
+             {.key = u"overrides"_s,
+              .type = Settings,
+              .label = tr("Overrides:"),
+              .placeholder
+              = tr("Route and field overrides, one per line, such as route.purge = POST /queues/{queue}/purge"),
+              .validate = validateOverride}});
     }
 
     std::optional<Explanation> explain(const Error &error, Escape /*escape*/) const override

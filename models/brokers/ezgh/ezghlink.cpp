@@ -37,16 +37,22 @@ EzghLink::EzghLink(const BrokerEndpoint &endpoint, EzghRoutes routes)
     : m_routes(std::move(routes))
     , m_paths(endpoint.url)
 {
-    const auto key = keyOf(endpoint.credential);
-    if (!key.isEmpty()) {
-        m_bearer = Secret("Bearer " + key.reveal().toByteArray());
-        m_hidden.addCredential(key);
-    }
+    BrokerEndpoint withKey = endpoint;
+    withKey.credential.secret = keyOf(endpoint.credential);
+    m_signIn = std::make_shared<HttpSignIn>(withKey);
+    m_hasKey = !withKey.credential.secret.isEmpty() || m_signIn->credentialCommand();
     m_clock.now = [] {
         return std::chrono::duration_cast<std::chrono::milliseconds>(
             std::chrono::steady_clock::now().time_since_epoch());
     };
     m_clock.wait = [this](std::chrono::milliseconds duration) { return m_http.wait(duration); };
+}
+
+void EzghLink::close()
+{
+    const auto signIn = m_signIn; // a resumed caller may destroy this object
+    m_http.close();
+    signIn->close();
 }
 
 QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query query, QByteArray body, Intent intent)
@@ -64,13 +70,11 @@ QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query que
                         .idempotent = !change};
     if (!request.body.isNull())
         request.headers.emplace_back("Content-Type", "application/json");
-    if (!m_bearer.isEmpty())
-        request.secretHeaders.emplace_back("Authorization", m_bearer);
     if (m_patience)
         request.timeout = std::min(request.timeout, *m_patience);
-    auto response = accepted(co_await m_http.send(std::move(request)), intent);
+    auto response = accepted(co_await m_signIn->send(&m_http, std::move(request), HttpSignIn::Scheme::Bearer), intent);
     if (!response)
-        co_return fail(m_hidden.redacted(response.error()));
+        co_return fail(m_signIn->hidden()->redacted(response.error()));
     co_return response;
 }
 

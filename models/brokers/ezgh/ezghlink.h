@@ -6,7 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/ezgh/ezgherrors.h"
 #include "brokers/ezgh/ezghpaths.h"
-#include "brokers/hiddensecrets.h"
+#include "brokers/signin/httpsignin.h"
 
 #include <QCoroTask>
 
@@ -35,11 +35,12 @@ public:
     [[nodiscard]] HttpClient &http() { return m_http; }
     [[nodiscard]] const EzghRoutes &routes() const { return m_routes; }
     [[nodiscard]] const Paths &paths() const { return m_paths; }
-    [[nodiscard]] bool hasKey() const { return !m_bearer.isEmpty(); }
+    [[nodiscard]] bool hasKey() const { return m_hasKey; }
+    [[nodiscard]] QString curlOptions() const { return m_signIn->curlOptions(HttpSignIn::Scheme::Bearer); }
     [[nodiscard]] Clock &clock() { return m_clock; }
 
     //! Every waiting call returns Cancelled.
-    void close() { m_http.close(); }
+    void close();
     [[nodiscard]] bool isClosed() const { return m_http.isClosed(); }
     //! No answer is waited for longer than this, whatever the request. For tests.
     void setPatience(std::chrono::milliseconds patience) { m_patience = patience; }
@@ -53,8 +54,8 @@ private:
     HttpClient m_http;
     EzghRoutes m_routes;
     Paths m_paths;
-    Secret m_bearer;
-    HiddenSecrets m_hidden;
+    std::shared_ptr<HttpSignIn> m_signIn;
+    bool m_hasKey = false;
     Clock m_clock;
     std::optional<std::chrono::milliseconds> m_patience;
 };

@@ -14,6 +14,7 @@
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/kafka/rdtransport.h"
 #include "brokers/kafka/topicroles.h"
+#include "brokers/signin/signinoptions.h"
 #include "core/accessmanager.h"
 #include "brokers/kafka/kafkapartitioner.h"
 #include "core/errorcode.h"
@@ -122,6 +123,7 @@ public:
     std::vector<BrokerOption> options() const override
     {
         std::vector<BrokerOption> all = loginOptions();
+        all.push_back(signin::commandSetting());
         for (const auto &more : {topicOptions(), registryOptions(), rareOptions()}) {
             for (BrokerOption each : more) {
                 each.advanced = true;

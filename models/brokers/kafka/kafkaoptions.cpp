@@ -6,6 +6,7 @@
 #include "brokers/adaptererrors.h"
 #include "brokers/kafka/kafkaaddress.h"
 #include "brokers/kafka/kafkaerrortext.h"
+#include "brokers/signin/secretcommand.h"
 #include "brokers/typedcredential.h"
 #include "brokers/urlinput.h"
 #include "core/errorcode.h"
@@ -103,6 +104,7 @@ Result<KafkaSettings> settingsOf(const BrokerEndpoint &endpoint)
                          .tls = endpoint.tls,
                          .sasl = *mode,
                          .credential = endpoint.credential,
+                         .secretCommand = SecretCommand::of(endpoint),
                          .tokenUrl = serviceUrlOf(options.value(option::tokenUrl)),
                          .scope = options.value(option::scope),
                          .extensions = *extensions,

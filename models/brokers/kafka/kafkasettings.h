@@ -12,6 +12,10 @@
 
 #include <chrono>
 
+namespace dlo {
+class SecretCommand;
+}
+
 namespace dlo::kafka {
 
 enum class SaslMode : std::uint8_t
@@ -36,6 +40,7 @@ struct KafkaSettings
     SaslMode sasl = SaslMode::None;
     //! User and password; Token: the token; Oidc: client ID and secret; MskIam: AccessKey or Ambient.
     Credential credential = {};
+    std::shared_ptr<SecretCommand> secretCommand = {}; //!< gives the credential's secret; only for the GUI thread
     QUrl tokenUrl = {}; //!< Oidc; https, or http on loopback
     QString scope = {}; //!< Oidc
     QMap<QString, QString> extensions = {}; //!< SASL extensions of Token and Oidc, such as logicalCluster

@@ -5,6 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "brokers/kafka/rderrors.h"
+#include "brokers/signin/secretcommand.h"
 #include "core/accessmanager.h"
 
 #include <QTimeZone>
@@ -67,6 +68,8 @@ void OAuthTokens::close()
 {
     const auto self = shared_from_this();
     m_http.close();
+    if (m_settings.secretCommand)
+        m_settings.secretCommand->close();
     if (m_aws)
         m_aws->close();
 }
@@ -88,11 +91,44 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::token()
     co_return Result<OAuthToken>(renewal->result);
 }
 
+void OAuthTokens::forget(const Secret &refused)
+{
+    m_token.reset();
+    if (m_settings.secretCommand)
+        m_settings.secretCommand->reject(refused);
+}
+
+//! The command prints the token or the password itself, or the OIDC client secret.
+QCoro::Task<Result<OAuthToken>> OAuthTokens::requestWithCommand()
+{
+    Result<OAuthToken> issued;
+    for (int tries = 0; tries < 2; ++tries) {
+        const auto printed = co_await m_settings.secretCommand->get();
+        if (!printed)
+            co_return fail(printed.error());
+        if (m_settings.sasl != SaslMode::Oidc) {
+            issued = lasting(printed->secret, 24h);
+            issued->renewAt = std::min(issued->renewAt, printed->renewAt);
+            break;
+        }
+        if (std::exchange(m_settings.credential.secret, printed->secret).reveal() != printed->secret.reveal())
+            m_hidden->addCredential(printed->secret);
+        else if (tries > 0)
+            break;
+        issued = co_await request();
+        if (issued || issued.error().kind != ErrorKind::Auth)
+            break;
+        m_settings.secretCommand->reject(printed->secret);
+    }
+    co_return issued;
+}
+
 QCoro::Task<> OAuthTokens::renew()
 {
     const auto self = shared_from_this();
     const auto renewal = m_renewal;
-    renewal->result = co_await request();
+    auto requesting = m_settings.secretCommand ? requestWithCommand() : request();
+    renewal->result = co_await std::move(requesting);
     if (renewal->result) {
         m_token = *renewal->result;
         m_hidden->addSession(m_token->value);

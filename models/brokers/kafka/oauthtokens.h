@@ -21,7 +21,8 @@ struct OAuthToken
 //! The region in the host name of an MSK broker; empty for other hosts.
 [[nodiscard]] QString mskRegion(const QString &address);
 
-//! The token for SASL OAUTHBEARER, renewed before it expires. GUI thread; made by std::make_shared.
+//! The token for SASL OAUTHBEARER or the password from a command, renewed before it expires. GUI thread; made by
+//! std::make_shared.
 class OAuthTokens : public std::enable_shared_from_this<OAuthTokens>
 {
 public:
@@ -30,7 +31,7 @@ public:
     //! Concurrent calls share one request. A failure is not cached.
     [[nodiscard]] QCoro::Task<Result<OAuthToken>> token();
     //! The broker refused the token, so the next call gets a new one.
-    void forget() { m_token.reset(); }
+    void forget(const Secret &refused = {});
     void close();
 
 private:
@@ -41,6 +42,7 @@ private:
     };
     QCoro::Task<> renew();
     [[nodiscard]] QCoro::Task<Result<OAuthToken>> request();
+    [[nodiscard]] QCoro::Task<Result<OAuthToken>> requestWithCommand();
     [[nodiscard]] QCoro::Task<Result<OAuthToken>> requestOidc();
     [[nodiscard]] QCoro::Task<Result<OAuthToken>> presign();
     [[nodiscard]] OAuthToken lasting(Secret value, std::chrono::milliseconds lifetime) const;

@@ -150,6 +150,11 @@ int rdVerify(rd_kafka_t *, const char *address, int32_t, int *reason, int, const
     return 0;
 }
 
+bool rdTakesPassword(SaslMode mode)
+{
+    return mode == SaslMode::Plain || mode == SaslMode::ScramSha256 || mode == SaslMode::ScramSha512;
+}
+
 std::unexpected<Error> rdBadSettings(const char *reason)
 {
     return fail(transportError(ErrorKind::Rejected, errors::badSettings, QString::fromUtf8(reason)));
@@ -233,6 +238,11 @@ void RdClient::noteDescribed(const QString &topic)
 void RdContext::setToken(OAuthToken token)
 {
     const std::scoped_lock lock(m_mutex);
+    if (m_token && rdTakesPassword(settings.sasl) && m_token->value.reveal() != token.value.reveal()) {
+        ++m_generation; // a client keeps the password that it was made with
+        m_admins.clear();
+        m_consumers.clear();
+    }
     m_token = std::move(token);
 }
 
@@ -241,14 +251,17 @@ Result<void> RdContext::authorize(RdClient &client)
     std::unique_lock lock(m_mutex);
     const auto token = m_token;
     lock.unlock();
-    return token ? client.useToken(*token, settings.extensions) : Result<void>();
+    return token && !rdTakesPassword(settings.sasl) ? client.useToken(*token, settings.extensions) : Result<void>();
 }
 
 Result<std::shared_ptr<RdClient>> RdContext::newClient(RdRole role)
 {
     if (calls->isClosed())
         return fail(closedError());
-    auto client = RdClient::create(settings, role);
+    KafkaSettings current = settings;
+    if (const std::scoped_lock lock(m_mutex); m_token && rdTakesPassword(settings.sasl))
+        current.credential.secret = m_token->value;
+    auto client = RdClient::create(current, role);
     if (client)
         (*client)->generation = m_generation;
     return client;

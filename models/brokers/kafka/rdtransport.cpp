@@ -22,23 +22,30 @@ struct RdCaller
 {
     std::shared_ptr<RdContext> context;
     std::shared_ptr<HiddenSecrets> hidden;
-    std::shared_ptr<OAuthTokens> tokens; //!< null without OAUTHBEARER
+    std::shared_ptr<OAuthTokens> tokens; //!< null without OAUTHBEARER or a secret command
 };
 
 template <typename T, typename Start>
-QCoro::Task<Result<T>> rdCall(RdCaller caller, Start start)
+QCoro::Task<Result<T>> rdCall(RdCaller caller, Start start, bool isRepeat = false)
 {
+    Secret used;
     // Each call brings a fresh token, so that librdkafka never has to wait for the GUI thread.
     if (caller.tokens && !caller.context->calls->isClosed()) {
         auto token = co_await caller.tokens->token();
         if (!token)
             co_return fail(caller.hidden->redacted(token.error()));
+        used = token->value;
         caller.context->setToken(std::move(*token));
     }
+    // A repeated record could be overtaken by later ones.
+    const bool mayRepeat = !isRepeat && caller.context->settings.secretCommand && !std::is_same_v<T, Produced>;
+    const auto again = mayRepeat ? std::optional(start) : std::nullopt;
     auto result = co_await PendingCalls::await<T>(caller.context->calls, std::move(start));
     if (!result) {
         if (caller.tokens && result.error().code == errors::loginRefused)
-            caller.tokens->forget();
+            caller.tokens->forget(used);
+        if (again && result.error().code == errors::loginRefused)
+            co_return co_await rdCall<T>(caller, *again, true);
         result.error() = caller.hidden->redacted(result.error());
     }
     co_return result;
@@ -150,7 +157,8 @@ public:
     {
         const KafkaSettings &settings = m_caller.context->settings;
         m_caller.hidden->addCredential(settings.credential.secret);
-        if (settings.sasl == SaslMode::Token || settings.sasl == SaslMode::Oidc || settings.sasl == SaslMode::MskIam)
+        if (settings.sasl == SaslMode::Token || settings.sasl == SaslMode::Oidc || settings.sasl == SaslMode::MskIam
+            || settings.secretCommand)
             m_caller.tokens = std::make_shared<OAuthTokens>(settings, m_caller.hidden);
         m_sweep.callOnTimeout([this] { m_caller.context->dropIdle(); });
         m_sweep.start(std::chrono::minutes(1));

@@ -9,6 +9,7 @@
 
 #include <QNetworkCookie>
 
+#include <QRegularExpression>
 #include <array>
 
 using namespace Qt::StringLiterals;
@@ -57,15 +58,20 @@ Error authError(const QString &code, const HttpResponse &response)
 
 } // namespace
 
-QueenAuth::QueenAuth(HttpClient *http, Credential credential)
-    : m_http(http)
-    , m_credential(std::move(credential))
+bool asksForBasic(const HttpResponse &response)
 {
-    m_hidden->addCredential(m_credential.secret);
-    const bool bearer = m_credential.kind == CredentialKind::Token || m_credential.kind == CredentialKind::ApiKey;
-    if (bearer && !m_credential.secret.isEmpty())
-        setBearer(m_credential.secret.reveal());
+    static const QRegularExpression scheme(u"(^|,)\\s*basic\\b"_s, QRegularExpression::CaseInsensitiveOption);
+    return response.status == 401 && std::ranges::any_of(response.headers, [](const auto &field) {
+               return field.first.compare("www-authenticate", Qt::CaseInsensitive) == 0
+                   && QString::fromLatin1(field.second).contains(scheme);
+           });
 }
+
+QueenAuth::QueenAuth(HttpClient *http, const BrokerEndpoint &endpoint)
+    : m_http(http)
+    , m_credential(endpoint.credential)
+    , m_signIn(std::make_shared<HttpSignIn>(endpoint))
+{ }
 
 QueenAuth::~QueenAuth()
 {
@@ -76,6 +82,8 @@ QueenAuth::~QueenAuth()
 void QueenAuth::setDoor(Door door, QUrl login, QUrl sessionToken)
 {
     m_door = door;
+    if (door == Door::Basic)
+        m_header.clear();
     m_login = std::move(login);
     m_sessionToken = std::move(sessionToken);
 }
@@ -95,27 +103,45 @@ void QueenAuth::setCookie(QByteArrayView name, QByteArrayView value)
     ++m_session;
 }
 
-void QueenAuth::apply(HttpRequest &request) const
+HttpSignIn::Scheme QueenAuth::scheme() const
+{
+    if (m_credential.kind == CredentialKind::Token || m_credential.kind == CredentialKind::ApiKey)
+        return HttpSignIn::Scheme::Bearer;
+    return m_door == Door::Basic ? HttpSignIn::Scheme::Basic : HttpSignIn::Scheme::None;
+}
+
+QCoro::Task<Result<HttpResponse>> QueenAuth::sendWithoutCredential(HttpRequest request)
+{
+    if (m_credential.kind == CredentialKind::None)
+        return send(std::move(request));
+    // A 401 is then expected, and says nothing about a header.
+    return m_signIn->send(
+        m_http, std::move(request), HttpSignIn::Scheme::None,
+        [](const Result<HttpResponse> &response) { return !response && HttpSignIn::isRejection(response); });
+}
+
+QCoro::Task<Result<HttpResponse>> QueenAuth::send(HttpRequest request)
 {
     if (!m_header.isEmpty())
         request.secretHeaders.emplace_back(m_header, m_value);
     // The CSRF check of the 2.x proxy refuses a write that has a cookie and no origin.
     if (m_header == "Cookie" && m_door == Door::RustProxy && request.verb != "GET")
         request.headers.emplace_back("Origin", m_login.toEncoded(QUrl::RemoveUserInfo | QUrl::RemovePath));
+    return m_signIn->send(m_http, std::move(request), scheme());
 }
 
-HttpRequest QueenAuth::loginRequest() const
+HttpRequest QueenAuth::loginRequest(const Secret &password) const
 {
     const bool isForm = m_door == Door::RustProxy;
     QByteArray body;
     if (isForm) {
         body = "email=" + QUrl::toPercentEncoding(m_credential.user)
-            + "&password=" + QByteArrayView(m_credential.secret.reveal()).toByteArray().toPercentEncoding();
+            + "&password=" + password.reveal().toByteArray().toPercentEncoding();
     } else {
         body = "{";
         jsonwrite::appendMember(body, "username", m_credential.user);
         body += R"(,"password":)";
-        jsonwrite::appendString(body, m_credential.secret.reveal());
+        jsonwrite::appendString(body, password.reveal());
         body += '}';
     }
     return {.verb = "POST",
@@ -128,11 +154,13 @@ HttpRequest QueenAuth::loginRequest() const
 
 void QueenAuth::close()
 {
+    const auto signIn = m_signIn;
     // Only when one of those who waited for a login closes us: the others are resumed now, while their owner lives.
     if (const auto login = m_waking) {
         login->result = fail(Error{.kind = ErrorKind::Cancelled, .code = u"closed"_s});
         wake(*login);
     }
+    signIn->close();
 }
 
 void QueenAuth::wake(Login &login)
@@ -181,20 +209,41 @@ QCoro::Task<> QueenAuth::run(std::shared_ptr<Login> login)
         m_waking.reset();
 }
 
+//! Twice if the password is refused and the secret command then prints another.
+QCoro::Task<Result<HttpResponse>> QueenAuth::sendLogin()
+{
+    Result<HttpResponse> response;
+    Secret refused;
+    for (int tries = 0; tries < 2; ++tries) {
+        const auto password = co_await m_signIn->credentialSecret(refused);
+        if (!password)
+            co_return fail(password.error());
+        if (tries > 0 && password->reveal() == refused.reveal())
+            break;
+        response = co_await m_signIn->send(m_http, loginRequest(*password), HttpSignIn::Scheme::None);
+        if (!response || response->status != 401 || asksForBasic(*response))
+            break;
+        refused = *password;
+    }
+    co_return response;
+}
+
 QCoro::Task<Result<void>> QueenAuth::logInAlone()
 {
     m_header.clear();
     m_value = Secret();
-    const auto response = co_await m_http->send(loginRequest());
+    const auto response = co_await sendLogin();
     if (!response)
         co_return fail(response.error());
+    if (asksForBasic(*response))
+        co_return fail(authError(noLoginHere, *response));
     if (response->status == 401 || response->status == 400 || response->status == 403)
         co_return fail(authError(u"login-refused"_s, *response));
     if (response->status != 200 && response->status != 204 && response->status != 303) {
         auto error = errorOf(*response, Intent::Read);
         // A broker without users has no such route: the credential is of the wrong kind.
         if (error.kind == ErrorKind::RouteMissing)
-            error = authError(u"no-login-here"_s, *response);
+            error = authError(noLoginHere, *response);
         co_return fail(error);
     }
     const auto cookie = sessionCookie(*response, m_door == Door::NodeProxy ? "token" : "queen_session");
@@ -204,9 +253,8 @@ QCoro::Task<Result<void>> QueenAuth::logInAlone()
     if (m_door == Door::NodeProxy)
         co_return Result<void>();
     // A bearer is what the other routes are documented with; the cookie alone works too (queen-http.md 5.4).
-    HttpRequest ask{.url = m_sessionToken, .secretAnswer = true};
-    apply(ask);
-    const auto session = co_await m_http->send(ask);
+    const HttpRequest ask{.url = m_sessionToken, .secretAnswer = true};
+    const auto session = co_await send(ask);
     if (!session && session.error().kind == ErrorKind::Cancelled)
         co_return fail(session.error());
     if (const auto token = session ? tokenIn(*session) : QByteArray(); !token.isEmpty()) {

@@ -3,8 +3,7 @@
 
 #pragma once
 
-#include "brokers/credential.h"
-#include "brokers/hiddensecrets.h"
+#include "brokers/signin/httpsignin.h"
 #include "core/httpclient.h"
 #include "core/wakeup.h"
 
@@ -16,36 +15,49 @@
 
 namespace dlo::queen {
 
+inline constexpr QLatin1StringView noLoginHere("no-login-here");
+
 //! Which login a user and password go to.
 enum class Door : std::uint8_t
 {
     RustProxy, //!< POST /auth/login, queen-http.md 5.4
     NodeProxy, //!< POST /api/login, 5.3
+    Basic, //!< HTTP Basic with each request, for a gateway
 };
+
+[[nodiscard]] bool asksForBasic(const HttpResponse &response);
 
 /*! Proves to the broker who asks: a token or an API key as it is, or a session that is made with user and password.
    Belongs to one QueenLink, which closes the HttpClient first. GUI thread. */
 class QueenAuth
 {
 public:
-    QueenAuth(HttpClient *http, Credential credential);
+    QueenAuth(HttpClient *http, const BrokerEndpoint &endpoint);
     ~QueenAuth();
     Q_DISABLE_COPY_MOVE(QueenAuth)
 
     [[nodiscard]] const Credential &credential() const { return m_credential; }
-    [[nodiscard]] bool logsIn() const { return m_credential.kind == CredentialKind::UserLogin; }
+    [[nodiscard]] bool logsIn() const
+    {
+        return m_credential.kind == CredentialKind::UserLogin && m_door != Door::Basic;
+    }
     //! Counts the logins, so that a caller sees whether the one it used has been replaced.
     [[nodiscard]] quint64 session() const { return m_session; }
 
     void setDoor(Door door, QUrl login, QUrl sessionToken);
-    //! Error Auth ("login-refused", "no-session") or what the network said. Who asks while one is under way shares it.
+    //! Error Auth ("login-refused", "no-session", "no-login-here") or what the network said. Who asks while one is
+    //! under way shares it.
     QCoro::Task<Result<void>> logIn();
-    //! Waits for a login that is under way; afterwards apply() adds the session it made, if it made one.
+    //! Waits for a login that is under way; afterwards send() adds the session it made, if it made one.
     QCoro::Task<Result<void>> loginUnderWay();
     //! After the HttpClient was closed: nobody waits any more.
     void close();
-    //! Adds what proves who asks. Without a session yet, nothing.
-    void apply(HttpRequest &request) const;
+    //! With the credential or the current session, and with the secret headers.
+    QCoro::Task<Result<HttpResponse>> send(HttpRequest request);
+    //! With the secret headers only.
+    QCoro::Task<Result<HttpResponse>> sendWithoutCredential(HttpRequest request);
+    [[nodiscard]] bool usesToken() const { return m_credential.kind != CredentialKind::None && m_door != Door::Basic; }
+    [[nodiscard]] QString curlOptions() const { return m_signIn->curlOptions(scheme()); }
     //! One more, such as the password in an address.
     void hide(Secret secret) { m_hidden->addCredential(std::move(secret)); }
     //! The credential's secret and those of the last sessions, for whoever shows what a server said.
@@ -62,7 +74,9 @@ private:
     QCoro::Task<> run(std::shared_ptr<Login> login);
     static void wake(Login &login);
     QCoro::Task<Result<void>> logInAlone();
-    [[nodiscard]] HttpRequest loginRequest() const;
+    QCoro::Task<Result<HttpResponse>> sendLogin();
+    [[nodiscard]] HttpRequest loginRequest(const Secret &password) const;
+    [[nodiscard]] HttpSignIn::Scheme scheme() const;
     void setBearer(QByteArrayView token);
     void setCookie(QByteArrayView name, QByteArrayView value);
 
@@ -73,7 +87,8 @@ private:
     QUrl m_sessionToken;
     QByteArray m_header;
     Secret m_value;
-    std::shared_ptr<HiddenSecrets> m_hidden = std::make_shared<HiddenSecrets>();
+    std::shared_ptr<HttpSignIn> m_signIn;
+    std::shared_ptr<HiddenSecrets> m_hidden = m_signIn->hidden();
     std::shared_ptr<Login> m_underWay;
     std::shared_ptr<Login> m_waking;
     quint64 m_session = 0;

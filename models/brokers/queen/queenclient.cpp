@@ -347,9 +347,9 @@ Broker::Normaliser QueenClient::normaliser() const
 
 QString QueenClient::curl(CurlOf what, const DeadLetter &letter) const
 {
-    const bool token = m_link.auth().credential().kind != CredentialKind::None;
+    const bool token = m_link.auth().usesToken();
     const auto command = [&](const QByteArray &verb, const QUrl &url, const QByteArray &body = {}) {
-        return curlCommand(verb, url, token, body, scopeHeaders(m_link.options()));
+        return curlCommand(verb, url, token, body, scopeHeaders(m_link.options())).append(m_link.auth().curlOptions());
     };
     const auto message = m_link.paths().message(letter);
     switch (what) {

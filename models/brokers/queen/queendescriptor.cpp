@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenclient.h"
+#include "brokers/signin/signinoptions.h"
 #include "core/accessmanager.h"
 #include "brokers/queen/queenoptions.h"
 #include "core/errorcode.h"
@@ -106,25 +107,26 @@ public:
         const auto checkAge = [](const QString &value) {
             return problemUnless(u"[0-9]{1,10}", value, tr("Enter a number of seconds, or 0 for no limit."));
         };
-        return {{.key = clusterOption,
-                 .label = tr("Cl&uster:"),
-                 .help = tr("For a proxy that serves several clusters. Leave it empty with an API key."),
-                 .placeholder = tr("The address's own cluster"),
-                 .validate = checkCluster,
-                 .advanced = true},
-                {.key = tenantOption,
-                 .label = tr("Te&nant:"),
-                 .help = tr("For a direct connection to a broker with QUEEN_TENANCY_HEADER enabled."),
-                 .placeholder = tr("The default tenant"),
-                 .validate = checkTenant,
-                 .advanced = true},
-                {.key = maxAgeOption,
-                 .label = tr("Assumed &retention (seconds):"),
-                 .help = tr(
-                     "The broker's QUEEN_DLQ_MAX_AGE_S, for expiry warnings on Queen 2.7 and later. 0 means no limit."),
-                 .defaultValue = QString::number(defaultMaxAge.count()),
-                 .validate = checkAge,
-                 .advanced = true}};
+        return signin::withHttpSettings(
+            {{.key = clusterOption,
+              .label = tr("Cl&uster:"),
+              .help = tr("For a proxy that serves several clusters. Leave it empty with an API key."),
+              .placeholder = tr("The address's own cluster"),
+              .validate = checkCluster,
+              .advanced = true},
+             {.key = tenantOption,
+              .label = tr("Te&nant:"),
+              .help = tr("For a direct connection to a broker with QUEEN_TENANCY_HEADER enabled."),
+              .placeholder = tr("The default tenant"),
+              .validate = checkTenant,
+              .advanced = true},
+             {.key = maxAgeOption,
+              .label = tr("Assumed &retention (seconds):"),
+              .help
+              = tr("The broker's QUEEN_DLQ_MAX_AGE_S, for expiry warnings on Queen 2.7 and later. 0 means no limit."),
+              .defaultValue = QString::number(defaultMaxAge.count()),
+              .validate = checkAge,
+              .advanced = true}});
     }
 
     QList<CredentialKind> credentialKinds() const override
@@ -155,7 +157,7 @@ public:
     std::optional<Explanation> explain(const Error &error, Escape escape) const override
     {
         const auto checkName = tr("Check the destination.");
-        if (error.code == "no-login-here"_L1)
+        if (error.code == noLoginHere)
             return Explanation{tr("This address has no password login. Only Queen's proxy has one."),
                                tr("Use a token or no authentication, or enter the proxy's address.")};
         if (error.code == "tenant-ignored"_L1)

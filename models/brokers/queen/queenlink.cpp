@@ -28,7 +28,7 @@ HttpRequest changeRequest(const QByteArray &verb, const QUrl &url, QByteArray bo
 }
 
 QueenLink::QueenLink(const BrokerEndpoint &endpoint)
-    : m_auth(&m_http, endpoint.credential)
+    : m_auth(&m_http, endpoint)
     , m_paths(endpoint.url)
     , m_options(endpoint.options)
 {
@@ -84,9 +84,7 @@ QCoro::Task<Result<HttpResponse>> QueenLink::sendAuthenticated(HttpRequest reque
     if (m_patience)
         request.timeout = std::min(request.timeout, *m_patience);
     const auto session = m_auth.session();
-    auto withCredential = request;
-    m_auth.apply(withCredential);
-    auto response = co_await m_http.send(std::move(withCredential));
+    auto response = co_await m_auth.send(request);
     if (!response || response->status != 401 || !m_auth.logsIn())
         co_return response;
     // Somebody else may have logged in again meanwhile.
@@ -98,8 +96,7 @@ QCoro::Task<Result<HttpResponse>> QueenLink::sendAuthenticated(HttpRequest reque
             co_return fail(std::move(again).error());
         }
     }
-    m_auth.apply(request);
-    co_return co_await m_http.send(std::move(request));
+    co_return co_await m_auth.send(std::move(request));
 }
 
 QCoro::Task<Result<QByteArray>> QueenLink::fetch(std::optional<Ability> ability, HttpRequest request)

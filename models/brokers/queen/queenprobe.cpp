@@ -33,26 +33,42 @@ struct Front
     Health health = {};
     bool proxy = false;
 };
+//! A gateway may leave /health open and ask for HTTP Basic only on the API.
+QCoro::Task<Result<void>> logInAt(QueenLink *link, Door door)
+{
+    link->chooseDoor(door);
+    if (door == Door::Basic)
+        co_return Result<void>();
+    const auto in = co_await link->auth().logIn();
+    if (in || in.error().code != noLoginHere)
+        co_return in;
+    const auto bare = co_await link->auth().sendWithoutCredential(get(link->paths().route("/api/v1/resources/queues")));
+    if (!bare && bare.error().kind == ErrorKind::Cancelled)
+        co_return fail(bare.error());
+    if (!bare || !asksForBasic(*bare))
+        co_return in;
+    link->chooseDoor(Door::Basic);
+    co_return Result<void>();
+}
+
 QCoro::Task<Result<Front>> knock(QueenLink *link)
 {
     const auto url = link->paths().route("/health");
-    const auto bare = co_await link->http().send(get(url));
-    if (!bare)
-        co_return fail(bare.error());
+    const auto bare = co_await link->auth().sendWithoutCredential(get(url));
+    const bool gateway = bare ? asksForBasic(*bare) : bare.error().code == ErrorCode::SignInRequired;
     Front front;
-    front.proxy = bare->status == 401 || bare->status == 403 || bare->status == 421;
-    auto health = readHealth(*bare);
-    if (!front.proxy && !health)
+    front.proxy = !gateway && bare && (bare->status == 401 || bare->status == 403 || bare->status == 421);
+    auto health = bare.and_then(readHealth);
+    if (!health && ((!front.proxy && !gateway) || link->auth().credential().kind == CredentialKind::None))
         co_return fail(health.error());
-    if (front.proxy && link->auth().credential().kind == CredentialKind::None)
-        co_return fail(errorOf(*bare, Intent::Read));
+
     const bool node = health && !health->generation;
-    if (link->auth().logsIn()) {
-        link->chooseDoor(node ? Door::NodeProxy : Door::RustProxy);
-        if (const auto in = co_await link->auth().logIn(); !in)
+    if (link->auth().credential().kind == CredentialKind::UserLogin) {
+        const Door own = node ? Door::NodeProxy : Door::RustProxy;
+        if (const auto in = co_await logInAt(link, gateway ? Door::Basic : own); !in)
             co_return fail(in.error());
     }
-    if (front.proxy) {
+    if (!health) {
         const auto again = co_await link->send(get(url));
         if (!again)
             co_return fail(again.error());

@@ -4,6 +4,7 @@
 #include "brokers/rabbitmq/amqpconnection.h"
 
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/signin/secretcommand.h"
 #include "platform/sockets.h"
 
 #include <QUrl>
@@ -73,6 +74,41 @@ AmqpConnection::~AmqpConnection()
 }
 
 Result<void> AmqpConnection::open(QByteArrayView purpose)
+{
+    if (m_settings.passwordCommand.expired())
+        return openOnce(purpose);
+    drop();
+    auto opened = fetchPassword({}).and_then([&](bool) { return openOnce(purpose); });
+    if (!opened && opened.error().code == amqperror::loginRefused)
+        opened = fetchPassword(m_settings.password).and_then([&](bool isNew) {
+            return isNew ? openOnce(purpose) : opened;
+        });
+    if (!opened)
+        m_failure = opened.error();
+    return opened;
+}
+
+Result<bool> AmqpConnection::fetchPassword(const Secret &rejected)
+{
+    const auto value = SecretCommand::getBlocking(m_settings.passwordCommand, rejected, m_control.isClosing);
+    if (!value)
+        return fail(value.error());
+    m_tokenRenewAt = value->renewAt;
+    return std::exchange(m_settings.password, value->secret).reveal() != value->secret.reveal();
+}
+
+//! The broker refuses an open connection once its OAuth token has expired. A failure shows at the next read.
+void AmqpConnection::renewToken()
+{
+    if (!m_tokenRenewAt || QDateTime::currentMSecsSinceEpoch() < *m_tokenRenewAt || isClosing()
+        || !fetchPassword({}).value_or(false))
+        return;
+    amqp_connection_update_secret_t method{.new_secret = bytesOfView(m_settings.password.reveal()),
+                                           .reason = bytesOfView("token renewed")};
+    guarded([&] { return amqp_send_method(m_state, 0, AMQP_CONNECTION_UPDATE_SECRET_METHOD, &method); });
+}
+
+Result<void> AmqpConnection::openOnce(QByteArrayView purpose)
 {
     drop();
     if (m_settings.vhost.toUtf8().size() > maxNameBytes)
@@ -255,6 +291,8 @@ Result<void> AmqpConnection::write(quint16 channel, const std::function<int()> &
 {
     if (const auto failure = failureOf(channel))
         return fail(*failure);
+    if (channel != 0)
+        renewToken();
     const int status = guarded(writer);
     if (status == AMQP_STATUS_OK)
         return {};

@@ -106,6 +106,10 @@ private:
         quint64 size = 0;
     };
 
+    Result<void> openOnce(QByteArrayView purpose);
+    //! From the secret command. True: it differs from the last one.
+    Result<bool> fetchPassword(const Secret &rejected);
+    void renewToken();
     Result<void> connectSocket();
     Result<void> logIn(QByteArrayView purpose);
     bool readFrame(std::optional<AmqpEvent> &event);
@@ -124,6 +128,7 @@ private:
     std::map<quint16, std::optional<Error>> m_channels; //!< with an error: closed by the broker
     std::map<quint16, Content> m_incomplete;
     std::optional<quint16> m_releasable;
+    std::optional<qint64> m_tokenRenewAt; //!< epoch milliseconds
 };
 
 } // namespace dlo::rabbitmq

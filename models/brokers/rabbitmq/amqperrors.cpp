@@ -25,7 +25,7 @@ Error errorOfReply(int replyCode, QByteArrayView replyText)
     case AMQP_CONNECTION_FORCED:
         return error(ErrorKind::Unavailable, amqperror::connectionForced);
     case AMQP_ACCESS_REFUSED:
-        if (replyText.contains("Login was refused"))
+        if (replyText.contains("Login was refused") || replyText.contains("token has expired"))
             return error(ErrorKind::Auth, amqperror::loginRefused);
         if (replyText.endsWith("in exclusive use"))
             return error(ErrorKind::Conflict, amqperror::queueLocked);

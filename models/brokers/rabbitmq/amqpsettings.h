@@ -10,6 +10,10 @@
 
 #include <chrono>
 
+namespace dlo {
+class SecretCommand;
+}
+
 namespace dlo::rabbitmq {
 
 struct AmqpSettings
@@ -21,6 +25,7 @@ struct AmqpSettings
     QString vhost = QStringLiteral("/");
     QString user = {}; //!< empty: SASL EXTERNAL, with the client certificate
     Secret password = {};
+    std::weak_ptr<SecretCommand> passwordCommand = {}; //!< if there is one, it replaces \c password
     std::chrono::milliseconds timeout = std::chrono::seconds(30); //!< of silence while a response is due
 };
 

@@ -401,6 +401,27 @@ Result<bool> parseRouted(const QByteArray &body)
     });
 }
 
+QByteArray onlyOfVhost(const QByteArray &body, const QString &vhost)
+{
+    const auto json = JsonAnswer::read(body);
+    if (!json)
+        return body;
+    const bool isPage = json->root().isObject();
+    const JsonMembers page(isPage ? json->root() : JsonValue());
+    std::vector<JsonValue> entries = (isPage ? loose(page, "items") : json->root()).elements();
+    const auto isForeign
+        = [&vhost](const JsonValue &entry) { return JsonMembers(entry).text("vhost").value_or(vhost) != vhost; };
+    if (std::erase_if(entries, isForeign) == 0)
+        return body;
+    QByteArrayList texts;
+    for (const JsonValue &entry : entries)
+        texts << entry.raw().toByteArray();
+    QByteArray list = '[' + texts.join(',') + ']';
+    if (!isPage)
+        return list;
+    return "{\"page_count\":" + loose(page, "page_count").raw().toByteArray() + ",\"items\":" + list + '}';
+}
+
 Error refusalOf(const HttpResponse &response, bool idempotent, QLatin1StringView missing)
 {
     Error error = errorOf(response, idempotent);

@@ -49,6 +49,9 @@ void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
 [[nodiscard]] Result<std::vector<PastDepth>> parseSamples(const QByteArray &body);
 [[nodiscard]] Result<bool> parseRouted(const QByteArray &body);
 
+//! A list, or a page of one, without the entries of other vhosts.
+[[nodiscard]] QByteArray onlyOfVhost(const QByteArray &body, const QString &vhost);
+
 //! The error that an unsuccessful \a response stands for. \a missing is the code for a 404 from the API itself.
 [[nodiscard]] Error refusalOf(const HttpResponse &response, bool idempotent, QLatin1StringView missing);
 

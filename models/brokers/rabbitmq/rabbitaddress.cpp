@@ -140,7 +140,7 @@ bool mayBeSameVhost(const BrokerEndpoint &one, const BrokerEndpoint &other)
     return vhostOf(one.url) == vhostOf(other.url) && hostsOf(one).intersects(hostsOf(other));
 }
 
-AmqpSettings amqpSettingsOf(const BrokerEndpoint &endpoint)
+AmqpSettings amqpSettingsOf(const BrokerEndpoint &endpoint, const std::shared_ptr<SecretCommand> &command)
 {
     const bool hasLogin = endpoint.credential.kind == CredentialKind::UserLogin;
     return {.host = endpoint.url.host(QUrl::FullyEncoded),
@@ -149,7 +149,8 @@ AmqpSettings amqpSettingsOf(const BrokerEndpoint &endpoint)
             .tls = endpoint.tls,
             .vhost = vhostOf(endpoint.url),
             .user = hasLogin ? endpoint.credential.user : QString(),
-            .password = hasLogin ? endpoint.credential.secret : Secret()};
+            .password = hasLogin ? endpoint.credential.secret : Secret(),
+            .passwordCommand = command};
 }
 
 QString managementUrlProblem(const QString &text)
@@ -173,14 +174,15 @@ QUrl managementUrlOf(const BrokerEndpoint &endpoint)
     return url;
 }
 
-ManagementSettings managementSettingsOf(const BrokerEndpoint &endpoint)
+ManagementSettings managementSettingsOf(const BrokerEndpoint &endpoint, const std::shared_ptr<HttpSignIn> &signIn)
 {
     const AmqpSettings amqp = amqpSettingsOf(endpoint);
     return {.url = managementUrlOf(endpoint),
             .vhost = amqp.vhost,
             .user = amqp.user,
             .password = amqp.password,
-            .tls = amqp.tls};
+            .tls = amqp.tls,
+            .signIn = signIn};
 }
 
 std::optional<Error> managementRefusal(const BrokerEndpoint &endpoint)

@@ -23,13 +23,15 @@ inline constexpr QLatin1StringView managementUrlOption("managementUrl");
 [[nodiscard]] QString rabbitAddressKey(const QUrl &url);
 //! The same vhost, and a host in common for AMQP or the management API, whatever the schemes and ports.
 [[nodiscard]] bool mayBeSameVhost(const BrokerEndpoint &one, const BrokerEndpoint &other);
-[[nodiscard]] AmqpSettings amqpSettingsOf(const BrokerEndpoint &endpoint);
+[[nodiscard]] AmqpSettings amqpSettingsOf(const BrokerEndpoint &endpoint,
+                                          const std::shared_ptr<SecretCommand> &command = {});
 
 //! What is wrong with a value of managementUrlOption. Empty: nothing.
 [[nodiscard]] QString managementUrlProblem(const QString &text);
 //! Without "/api" and without a final slash. By default the same host, on port 15672, or 15671 with TLS.
 [[nodiscard]] QUrl managementUrlOf(const BrokerEndpoint &endpoint);
-[[nodiscard]] ManagementSettings managementSettingsOf(const BrokerEndpoint &endpoint);
+[[nodiscard]] ManagementSettings managementSettingsOf(const BrokerEndpoint &endpoint,
+                                                      const std::shared_ptr<HttpSignIn> &signIn = {});
 //! Why the management API must not be asked at all.
 [[nodiscard]] std::optional<Error> managementRefusal(const BrokerEndpoint &endpoint);
 //! The management URL is the default although the AMQP port is not, so it may well belong to another broker.

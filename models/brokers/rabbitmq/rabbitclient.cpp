@@ -29,9 +29,10 @@ namespace {
 //! A firewall that drops one of the two ports delays every connection by this much.
 constexpr std::chrono::seconds probeTimeout{10};
 
-std::shared_ptr<RabbitManagement> makeProbeApi(const BrokerEndpoint &endpoint)
+std::shared_ptr<RabbitManagement> makeProbeApi(const BrokerEndpoint &endpoint,
+                                               const std::shared_ptr<HttpSignIn> &signIn)
 {
-    ManagementSettings settings = managementSettingsOf(endpoint);
+    ManagementSettings settings = managementSettingsOf(endpoint, signIn);
     settings.timeout = probeTimeout;
     return std::make_shared<RabbitManagement>(std::move(settings));
 }
@@ -43,7 +44,7 @@ RabbitClient::RabbitClient(const BrokerEndpoint &endpoint, QObject *parent)
     , m_endpoint(endpoint)
     , m_rabbit(std::make_shared<RabbitConnection>(this, endpoint))
     , m_passes(std::make_shared<RabbitPasses>(m_rabbit))
-    , m_probeApi(makeProbeApi(endpoint))
+    , m_probeApi(makeProbeApi(endpoint, m_rabbit->signIn))
 {
     m_rabbit->setPorts(std::nullopt, managementRefusal(endpoint));
     for (const auto &api : {m_rabbit->management, m_probeApi})

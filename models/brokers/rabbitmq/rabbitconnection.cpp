@@ -7,6 +7,7 @@
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 #include "brokers/rabbitmq/amqperrors.h"
 #include "brokers/rabbitmq/passrules.h"
+#include "brokers/signin/httpsignin.h"
 
 #include <utility>
 
@@ -17,9 +18,10 @@ constexpr std::chrono::seconds connectionProof{1};
 }
 
 RabbitConnection::RabbitConnection(Broker *client, const BrokerEndpoint &endpoint)
-    : settings(amqpSettingsOf(endpoint))
+    : signIn(std::make_shared<HttpSignIn>(endpoint))
+    , settings(amqpSettingsOf(endpoint, signIn->credentialCommand()))
     , publisher(std::make_shared<AmqpPublisher>(settings))
-    , management(std::make_shared<RabbitManagement>(managementSettingsOf(endpoint)))
+    , management(std::make_shared<RabbitManagement>(managementSettingsOf(endpoint, signIn)))
     , marks(endpoint.marks)
     , info(client)
     , user(settings.user)
@@ -178,6 +180,7 @@ void RabbitConnection::close()
     }
     publisher->close();
     management->close();
+    signIn->close();
 }
 
 } // namespace dlo::rabbitmq

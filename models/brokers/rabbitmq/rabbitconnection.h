@@ -26,6 +26,7 @@ public:
     ~RabbitConnection();
     Q_DISABLE_COPY_MOVE(RabbitConnection)
 
+    const std::shared_ptr<HttpSignIn> signIn; //!< its secret command also serves AMQP
     const AmqpSettings settings;
     const std::shared_ptr<AmqpPublisher> publisher;
     const std::shared_ptr<RabbitManagement> management;

@@ -11,6 +11,7 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbiterrortext.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
+#include "brokers/signin/signinoptions.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -68,17 +69,17 @@ public:
 
     std::vector<BrokerOption> options() const override
     {
-        return {{.key = managementUrlOption,
-                 .label = tr("&Management URL:"),
-                 .help = tr("The address of the management UI, including any path prefix"),
-                 .placeholder = tr("Same host, port 15672 (TLS: 15671)"),
-                 .onlyWith = CredentialKind::UserLogin,
-                 .validate = managementUrlProblem},
-                {.key = queuesOption,
-                 .type = BrokerOption::Type::Queues,
-                 .label = tr("&Queues:"),
-                 .help = tr("Names, separated by spaces or commas"),
-                 .placeholder = tr("Only needed if queues cannot be listed")}};
+        return signin::withHttpSettings({{.key = managementUrlOption,
+                                          .label = tr("&Management URL:"),
+                                          .help = tr("The address of the management UI, including any path prefix"),
+                                          .placeholder = tr("Same host, port 15672 (TLS: 15671)"),
+                                          .onlyWith = CredentialKind::UserLogin,
+                                          .validate = managementUrlProblem},
+                                         {.key = queuesOption,
+                                          .type = BrokerOption::Type::Queues,
+                                          .label = tr("&Queues:"),
+                                          .help = tr("Names, separated by spaces or commas"),
+                                          .placeholder = tr("Only needed if queues cannot be listed")}});
     }
 
     std::vector<ListColumn> listColumns() const override

@@ -231,6 +231,10 @@ private:
         if (is(managementcode::notManagementApi))
             return Text{tr("The server at the management URL is not RabbitMQ's management API."),
                         tr("Check the port and the path prefix, and that the plugin rabbitmq_management is enabled.")};
+        if (is(managementcode::slashDecoded))
+            return Text{tr("A gateway decodes the slash in the vhost or queue name, so the management API cannot be "
+                           "asked to do this."),
+                        tr("Use a management URL without the gateway, or have the gateway pass the path unchanged.")};
         if (is(managementcode::badName))
             return Text{tr("The management API cannot address an empty name, “.” or “..”."), tr("Check the name.")};
         if (is(managementcode::inexactHeader))

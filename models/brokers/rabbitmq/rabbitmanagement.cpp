@@ -6,6 +6,7 @@
 #include "brokers/adaptererrors.h"
 #include "brokers/rabbitmq/managementmessages.h"
 #include "brokers/rabbitmq/managementwire.h"
+#include "brokers/signin/httpsignin.h"
 #include "core/offload.h"
 
 #include <QLocale>
@@ -26,6 +27,7 @@ struct ManagementCall
     QLatin1StringView missing = managementcode::noSuchVhost;
     QByteArray verb = "GET";
     QByteArray body = {};
+    QString allVhosts = {}; //!< of a list: the path of the same list for all vhosts
 };
 
 constexpr qsizetype smallManagementResponse = qsizetype(16) * 1024;
@@ -49,6 +51,12 @@ EpochMs serverClockLead(const HttpResponse &response)
     return std::abs(lead) > 5000 ? lead : 0;
 }
 
+bool isLoginRejected(const Result<HttpResponse> &response)
+{
+    return HttpSignIn::isRejection(response)
+        && (!response || management::refusalOf(*response, true, {}).kind == ErrorKind::Auth);
+}
+
 } // namespace
 
 //! Pending calls share it, so they never touch the RabbitManagement.
@@ -59,11 +67,15 @@ struct RabbitManagement::State
     ManagementSettings settings;
     HttpClient http;
     Result<void> usable;
+    std::optional<bool> decodesSlashes; //!< a gateway does, as nginx with a path in proxy_pass
 
     [[nodiscard]] Result<HttpRequest> requestOf(const ManagementCall &call) const;
     //! Also an unsuccessful response.
     static QCoro::Task<Result<HttpResponse>> exchange(Shared state, ManagementCall call);
+    //! exchange(), unless a gateway would change the path. A list may then include other vhosts.
+    static QCoro::Task<Result<HttpResponse>> exchangeIntact(Shared state, ManagementCall call);
     static QCoro::Task<Result<HttpResponse>> send(Shared state, ManagementCall call);
+    static QCoro::Task<Result<std::vector<QueueFacts>>> queues(Shared state, QString namePart);
     template <typename T>
     static QCoro::Task<Result<T>> fetch(Shared state, ManagementCall call, Result<T> (*parse)(const QByteArray &));
     template <typename Work>
@@ -85,18 +97,12 @@ Result<HttpRequest> RabbitManagement::State::requestOf(const ManagementCall &cal
     }
     if (!call.query.isEmpty())
         url += '?' + call.query;
-    const QByteArray password = settings.password.reveal().toByteArray();
-    const Secret login(settings.user.isEmpty()
-                           ? QByteArray("Bearer " + password)
-                           : QByteArray("Basic " + QByteArray(settings.user.toUtf8() + ':' + password).toBase64()));
     // No Accept header: the server refuses a purge that asks for JSON.
     HttpRequest request{.verb = call.verb,
                         .url = QUrl::fromEncoded(url, QUrl::StrictMode),
                         .body = call.body,
                         .timeout = settings.timeout,
                         .idempotent = call.verb == "GET"};
-    if (!settings.user.isEmpty() || !password.isEmpty())
-        request.secretHeaders.emplace_back("Authorization", login);
     if (!call.body.isEmpty())
         request.headers.emplace_back("Content-Type", "application/json");
     return request;
@@ -107,14 +113,49 @@ QCoro::Task<Result<HttpResponse>> RabbitManagement::State::exchange(Shared state
     auto request = state->requestOf(call);
     if (!request)
         co_return fail(request.error());
-    co_return co_await state->http.send(std::move(*request));
+    const auto scheme = state->settings.user.isEmpty() ? HttpSignIn::Scheme::Bearer : HttpSignIn::Scheme::Basic;
+    co_return co_await state->settings.signIn->send(&state->http, std::move(*request), scheme, isLoginRejected);
+}
+
+QCoro::Task<Result<HttpResponse>> RabbitManagement::State::exchangeIntact(Shared state, ManagementCall call)
+{
+    const QStringList withSlash = call.path.filter(u"/");
+    if (withSlash.isEmpty())
+        co_return co_await exchange(state, call);
+    std::optional<Result<HttpResponse>> response;
+    if (!state->decodesSlashes.has_value()) {
+        // Without the default vhost, a read fails or returns a list, so it can be tried first to save a request.
+        // Anything else could reach another queue.
+        if (call.verb == "GET" && withSlash.size() == 1 && state->settings.vhost == u'/') {
+            response = co_await exchange(state, call);
+            if (!*response
+                || ((*response)->status == 200 && (!call.allVhosts.isEmpty() || (*response)->body.startsWith('{'))))
+                co_return *std::move(response);
+        }
+        const ManagementCall test{.path = {u"whoami/"_s}};
+        const auto tested = co_await exchange(state, test);
+        if (!tested)
+            co_return tested;
+        if (tested->status == 401 || tested->status == 429 || tested->status >= 500)
+            co_return fail(state->settings.signIn->hidden()->redacted(management::refusalOf(*tested, true, {})));
+        state->decodesSlashes = tested->status == 200 && management::parseUser(tested->body);
+    }
+    if (*state->decodesSlashes) {
+        if (call.allVhosts.isEmpty())
+            co_return fail({.kind = ErrorKind::RouteMissing, .code = managementcode::slashDecoded});
+        call.path = {call.allVhosts};
+    } else if (response) {
+        co_return *std::move(response);
+    }
+    co_return co_await exchange(state, call);
 }
 
 QCoro::Task<Result<HttpResponse>> RabbitManagement::State::send(Shared state, ManagementCall call)
 {
-    auto response = co_await exchange(state, call);
+    auto response = co_await exchangeIntact(state, call);
     if (response && response->status / 100 != 2)
-        co_return fail(management::refusalOf(*response, call.verb == "GET", call.missing));
+        co_return fail(state->settings.signIn->hidden()->redacted(
+            management::refusalOf(*response, call.verb == "GET", call.missing)));
     co_return response;
 }
 
@@ -125,7 +166,12 @@ QCoro::Task<Result<T>> RabbitManagement::State::fetch(Shared state, ManagementCa
     auto response = co_await send(state, call);
     if (!response)
         co_return fail(response.error());
-    auto parsed = co_await offload(std::move(response->body), parse, smallManagementResponse);
+    const bool mayHaveOthers
+        = !call.allVhosts.isEmpty() && state->settings.vhost.contains(u'/') && state->decodesSlashes.value_or(true);
+    const auto read = [parse, mayHaveOthers, vhost = state->settings.vhost](const QByteArray &body) {
+        return parse(mayHaveOthers ? management::onlyOfVhost(body, vhost) : body);
+    };
+    auto parsed = co_await offload(std::move(response->body), read, smallManagementResponse);
     if (!parsed && call.verb != "GET")
         co_return fail(adapter::unknownOutcome(parsed.error(), response->status));
     if (state->http.isClosed() && call.verb == "GET")
@@ -146,11 +192,12 @@ QCoro::Task<std::invoke_result_t<Work>> RabbitManagement::State::compute(Shared 
 QCoro::Task<Result<std::vector<ExchangeFacts>>> RabbitManagement::State::exchanges(Shared state)
 {
     const ManagementCall call{.path = {u"exchanges"_s, state->settings.vhost},
-                              .query = "disable_stats=true&columns=name,type,internal,arguments,policy"};
+                              .query = "disable_stats=true&columns=name,type,internal,arguments,policy,vhost",
+                              .allVhosts = u"exchanges"_s};
     auto list = co_await fetch(state, call, management::parseExchanges);
     if (!list || std::ranges::all_of(*list, &ExchangeFacts::alternateKnown))
         co_return list;
-    const ManagementCall policies{.path = {u"policies"_s, state->settings.vhost}};
+    const ManagementCall policies{.path = {u"policies"_s, state->settings.vhost}, .allVhosts = u"policies"_s};
     const auto alternates = co_await fetch(state, policies, management::parseAlternates);
     if (!alternates && alternates.error().kind != ErrorKind::Forbidden)
         co_return fail(alternates.error());
@@ -167,7 +214,8 @@ QCoro::Task<Result<std::vector<ExchangeFacts>>> RabbitManagement::State::exchang
 QCoro::Task<Result<std::vector<Binding>>> RabbitManagement::State::bindings(Shared state)
 {
     ManagementCall call{.path = {u"bindings"_s, state->settings.vhost},
-                        .query = "columns=source,destination,destination_type,routing_key,arguments"};
+                        .query = "columns=source,destination,destination_type,routing_key,arguments,vhost",
+                        .allVhosts = u"bindings"_s};
     return fetch(std::move(state), std::move(call), management::parseBindings);
 }
 
@@ -176,11 +224,11 @@ QCoro::Task<std::vector<QueueFacts>> RabbitManagement::State::withPolicies(Share
 {
     if (std::ranges::all_of(queues, &QueueFacts::policyKnown))
         co_return queues;
-    ManagementCall call{.path = {u"policies"_s, state->settings.vhost}};
+    ManagementCall call{.path = {u"policies"_s, state->settings.vhost}, .allVhosts = u"policies"_s};
     const auto ofUsers = co_await fetch(state, call, management::parsePolicies);
     if (!ofUsers)
         co_return queues;
-    call.path.first() = u"operator-policies"_s;
+    call.path.first() = call.allVhosts = u"operator-policies"_s;
     const auto ofOperators = co_await fetch(state, call, management::parsePolicies);
     auto matching = QtConcurrent::run([all = std::move(queues), ofUsers, ofOperators] mutable {
         for (QueueFacts &queue : all)
@@ -194,6 +242,9 @@ RabbitManagement::RabbitManagement(ManagementSettings settings)
     : m_state(std::make_shared<State>())
 {
     m_state->usable = m_state->http.setTls(settings.tls);
+    if (!settings.signIn)
+        settings.signIn = std::make_shared<HttpSignIn>(
+            BrokerEndpoint{.credential = {CredentialKind::UserLogin, settings.user, settings.password}});
     m_state->settings = std::move(settings);
 }
 
@@ -250,25 +301,34 @@ QCoro::Task<Result<QStringList>> RabbitManagement::vhosts()
 QCoro::Task<Result<std::optional<QString>>> RabbitManagement::alarm()
 {
     const ManagementCall call{.path = {u"health"_s, u"checks"_s, u"alarms"_s}};
+    const auto hidden = m_state->settings.signIn->hidden();
     const auto response = co_await State::exchange(m_state, call);
     if (!response)
         co_return fail(response.error());
     const auto parsed = management::parseAlarm(response->body);
     if (response->status == 200 || (response->status == 503 && parsed && parsed->has_value()))
         co_return parsed;
-    co_return fail(management::refusalOf(*response, true, managementcode::notManagementApi));
+    co_return fail(hidden->redacted(management::refusalOf(*response, true, managementcode::notManagementApi)));
 }
 
 QCoro::Task<Result<std::vector<QueueFacts>>> RabbitManagement::queues()
 {
-    const auto state = m_state;
+    return State::queues(m_state, {});
+}
+
+QCoro::Task<Result<std::vector<QueueFacts>>> RabbitManagement::State::queues(Shared state, QString namePart)
+{
+    constexpr qint64 mostPages = 2000;
+    const QByteArray filter
+        = namePart.isEmpty() ? QByteArray() : QByteArray("&name=" + QUrl::toPercentEncoding(namePart));
     std::vector<QueueFacts> all;
     QSet<QString> names;
     for (qint64 number = 1;; ++number) {
         const ManagementCall call{.path = {u"queues"_s, state->settings.vhost},
                                   .query = "page=" + QByteArray::number(number)
-                                      + "&page_size=500&sort=name&enable_queue_totals=true&columns="
-                                      + management::queueColumns.toByteArray()};
+                                      + "&page_size=500&sort=name&enable_queue_totals=true&columns=vhost,"
+                                      + management::queueColumns.toByteArray() + filter,
+                                  .allVhosts = u"queues"_s};
         auto page = co_await State::fetch(state, call, management::parseQueuePage);
         // Queues that come and go meanwhile shift the pages: the last one may vanish, and a queue may appear twice.
         if (!page && number > 1 && page.error().serverText.startsWith("Page out of range"_L1))
@@ -282,7 +342,8 @@ QCoro::Task<Result<std::vector<QueueFacts>>> RabbitManagement::queues()
                 all.push_back(std::move(facts));
             }
         }
-        if (number >= page->pageCount || all.size() == before)
+        // A page may have had only the queues of other vhosts.
+        if (number >= page->pageCount || (all.size() == before && (!page->queues.empty() || number >= mostPages)))
             break;
     }
     co_return co_await State::withPolicies(state, std::move(all));
@@ -291,10 +352,18 @@ QCoro::Task<Result<std::vector<QueueFacts>>> RabbitManagement::queues()
 QCoro::Task<Result<QueueFacts>> RabbitManagement::queue(QString name)
 {
     const auto state = m_state;
-    const ManagementCall call{.path = {u"queues"_s, state->settings.vhost, std::move(name)},
+    const ManagementCall call{.path = {u"queues"_s, state->settings.vhost, name},
                               .query = "enable_queue_totals=true&columns=" + management::queueColumns.toByteArray(),
                               .missing = managementcode::noSuchQueue};
     const auto found = co_await State::fetch(state, call, management::parseQueue);
+    if (!found && found.error().code == managementcode::slashDecoded) {
+        const auto listed = co_await State::queues(state, name);
+        if (!listed)
+            co_return fail(listed.error());
+        if (const auto entry = std::ranges::find(*listed, name, &QueueFacts::name); entry != listed->end())
+            co_return *entry;
+        co_return fail({.kind = ErrorKind::NotFound, .code = managementcode::noSuchQueue, .serverText = name});
+    }
     if (!found)
         co_return found;
     const std::vector one{*found};
@@ -304,7 +373,9 @@ QCoro::Task<Result<QueueFacts>> RabbitManagement::queue(QString name)
 QCoro::Task<Result<Topology>> RabbitManagement::topology()
 {
     const auto state = m_state;
-    const ManagementCall call{.path = {u"queues"_s, state->settings.vhost}, .query = "disable_stats=true&columns=name"};
+    const ManagementCall call{.path = {u"queues"_s, state->settings.vhost},
+                              .query = "disable_stats=true&columns=name,vhost",
+                              .allVhosts = u"queues"_s};
     auto readingExchanges = State::exchanges(state);
     auto readingBindings = State::bindings(state);
     auto names = co_await State::fetch(state, call, management::parseNames);
@@ -324,9 +395,11 @@ QCoro::Task<Result<Topology>> RabbitManagement::topology()
 
 QCoro::Task<Result<QStringList>> RabbitManagement::clientProtocols()
 {
-    return State::fetch(
-        m_state, {.path = {u"vhosts"_s, m_state->settings.vhost, u"connections"_s}, .query = "columns=name,protocol"},
-        management::parseProtocols);
+    return State::fetch(m_state,
+                        {.path = {u"vhosts"_s, m_state->settings.vhost, u"connections"_s},
+                         .query = "columns=name,protocol,vhost",
+                         .allVhosts = u"connections"_s},
+                        management::parseProtocols);
 }
 
 QCoro::Task<Result<std::vector<PastDepth>>> RabbitManagement::depthSamples(QString queue)
@@ -335,6 +408,8 @@ QCoro::Task<Result<std::vector<PastDepth>>> RabbitManagement::depthSamples(QStri
                               .query = "lengths_age=3600&lengths_incr=60&columns=messages_details",
                               .missing = managementcode::noSuchQueue};
     const auto response = co_await State::send(m_state, call);
+    if (!response && response.error().code == managementcode::slashDecoded)
+        co_return std::vector<PastDepth>();
     if (!response)
         co_return fail(response.error());
     auto samples = management::parseSamples(response->body);

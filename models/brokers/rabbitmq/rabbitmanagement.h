@@ -13,6 +13,10 @@
 
 #include <memory>
 
+namespace dlo {
+class HttpSignIn;
+}
+
 namespace dlo::rabbitmq {
 
 struct ManagementSettings
@@ -23,6 +27,7 @@ struct ManagementSettings
     Secret password = {};
     TlsOptions tls = {};
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
+    std::shared_ptr<HttpSignIn> signIn = {}; //!< of the whole connection; null: only \c user and \c password are sent
 };
 
 //! Values of Error::code, besides those of HttpClient and jsonread. serverText is the server's reason.
@@ -35,12 +40,13 @@ inline constexpr QLatin1StringView noSuchExchange("no-such-exchange"); //!< NotF
 inline constexpr QLatin1StringView lavinMq("lavinmq"); //!< Malformed: the server is LavinMQ
 inline constexpr QLatin1StringView notManagementApi("not-management-api"); //!< RouteMissing: wrong port or prefix
 inline constexpr QLatin1StringView badName("name-not-in-url"); //!< Rejected: "", "." and ".." cannot be in a path
+inline constexpr QLatin1StringView slashDecoded("slash-decoded"); //!< RouteMissing: a gateway turns %2F into "/"
 inline constexpr QLatin1StringView publishRefused("publish-refused"); //!< Rejected: a nack, as from a full queue
 inline constexpr QLatin1StringView unroutable("unroutable"); //!< Rejected
 inline constexpr QLatin1StringView inexactHeader("inexact-header"); //!< Rejected; serverText is the header's name
 } // namespace managementcode
 
-//! The management HTTP API of one vhost. GUI thread; large responses are parsed on a worker. Nothing is retried.
+//! The management HTTP API of one vhost. GUI thread; large responses are parsed on a worker.
 class RabbitManagement
 {
 public:

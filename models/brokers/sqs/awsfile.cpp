@@ -3,6 +3,7 @@
 
 #include "brokers/sqs/awsfile.h"
 
+#include "brokers/signin/commandwords.h"
 #include "core/userfile.h"
 
 #include <QFileInfo>
@@ -113,34 +114,6 @@ AwsSection withNestedSettings(const AwsSection &section)
 }
 
 } // namespace
-
-QByteArrayList shellWords(const QByteArray &text)
-{
-    QByteArrayList words;
-    bool inWord = false;
-    bool escaped = false;
-    char quote = 0;
-    for (const char c : text) {
-        if (!escaped && quote == 0 && (c == ' ' || c == '\t' || c == '\n')) {
-            inWord = false;
-            continue;
-        }
-        if (!std::exchange(inWord, true))
-            words.emplace_back();
-        if (std::exchange(escaped, false)) {
-            if (quote == '"' && c != '"' && c != '\\')
-                words.last() += '\\';
-            words.last() += c;
-        } else if (c == '\\' && quote != '\'') {
-            escaped = true;
-        } else if (quote == 0 ? c == '"' || c == '\'' : c == quote) {
-            quote = quote == 0 ? c : '\0';
-        } else {
-            words.last() += c;
-        }
-    }
-    return quote == 0 && !escaped ? words : QByteArrayList();
-}
 
 AwsFile AwsFile::parse(QByteArrayView text, Kind kind)
 {

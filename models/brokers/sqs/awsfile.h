@@ -40,7 +40,4 @@ struct AwsFile
     static constexpr qint64 largest = qint64(1024) * 1024;
 };
 
-//! Splits as Python's shlex.split() does, without any expansion. Empty if a quote or an escape is not finished.
-[[nodiscard]] QByteArrayList shellWords(const QByteArray &text);
-
 } // namespace dlo::sqs

@@ -3,14 +3,10 @@
 
 #include "brokers/sqs/awsprocess.h"
 
-#include "platform/privatefiles.h"
-#include "platform/processes.h"
+#include "brokers/signin/commandwords.h"
 
-#include <QCoreApplication>
 #include <QDir>
-#include <QProcess>
 #include <QStandardPaths>
-#include <QTimer>
 
 #include <utility>
 
@@ -20,23 +16,9 @@ namespace dlo::sqs {
 
 namespace {
 
-constexpr qsizetype longestProcessOutput = qsizetype(64) * 1024;
-constexpr qsizetype shownProcessErrors = 1500;
-
 Error processError(const QString &code, const AwsSource &source, const QString &detail = {})
 {
     return signInError(code, source.setting() + u'\n' + detail);
-}
-
-//! As the AWS CLI splits a credential_process: on Windows, a backslash belongs to the path.
-QStringList commandWords(const QByteArray &command)
-{
-    if (auto native = platform::splitNativeCommand(QString::fromUtf8(command)))
-        return *std::move(native);
-    QStringList words;
-    for (const QByteArray &word : shellWords(command))
-        words << QString::fromUtf8(word);
-    return words;
 }
 
 //! This process's environment, with the AWS variables of \a variables in place of its own.
@@ -57,13 +39,6 @@ QProcessEnvironment childEnvironment(const QMap<QString, QString> &variables)
 AwsProcess::AwsProcess(AwsEnvironment environment)
     : m_environment(std::move(environment))
 { }
-
-void AwsProcess::close()
-{
-    m_closed = true;
-    if (const auto ended = m_ended)
-        ended->open();
-}
 
 QString AwsProcess::findProgram(const QString &name) const
 {
@@ -119,7 +94,8 @@ Error AwsProcess::failureOf(const AwsSource &source, const Outcome &outcome)
     case Ending::Succeeded:
         return processError(u"credential-process-output"_s, source);
     case Ending::TooMuchOutput:
-        return processError(u"credential-process-output"_s, source, u"%1 KiB"_s.arg(longestProcessOutput / 1024));
+        return processError(u"credential-process-output"_s, source,
+                            u"%1 KiB"_s.arg(SecretProcess::longestOutput / 1024));
     case Ending::Failed:
         break;
     }
@@ -139,7 +115,8 @@ QCoro::Task<Result<ExpiringKeys>> AwsProcess::keys(AwsSource source, QString pro
     const auto command = commandFor(source, profile, chosen);
     if (!command)
         co_return fail(lastResort ? signInError(u"no-credentials"_s) : command.error());
-    const Outcome outcome = co_await run(*command);
+    const SecretProcess::Command call{command->program, command->arguments, childEnvironment(command->variables)};
+    const Outcome outcome = co_await m_process.run(call);
     if (outcome.ending == Ending::Succeeded) {
         if (auto read = tokens::readProcessOutput(outcome.output))
             co_return std::move(*read);
@@ -147,70 +124,6 @@ QCoro::Task<Result<ExpiringKeys>> AwsProcess::keys(AwsSource source, QString pro
     if (lastResort && outcome.ending == Ending::Failed)
         co_return fail(signInError(u"no-credentials"_s, outcome.errors));
     co_return fail(failureOf(source, outcome));
-}
-
-QCoro::Task<AwsProcess::Outcome> AwsProcess::run(Command command)
-{
-    Outcome outcome;
-    if (m_closed)
-        co_return outcome;
-    const auto ended = m_ended = std::make_shared<Wakeup>();
-    const auto end = [&outcome, ended](Ending ending) {
-        outcome.ending = ending;
-        std::shared_ptr(ended)->open(); // a copy, because resuming destroys this lambda
-    };
-    QByteArray output;
-    QByteArray errors;
-    // Deleted later, because this coroutine resumes inside its signals.
-    auto *process = new QProcess(QCoreApplication::instance());
-    auto *limit = new QTimer(process);
-    QObject::connect(process, &QProcess::readyReadStandardOutput, limit, [process, &output, end] {
-        output += process->readAllStandardOutput();
-        if (output.size() > longestProcessOutput)
-            end(Ending::TooMuchOutput);
-    });
-    QObject::connect(process, &QProcess::readyReadStandardError, limit, [process, &errors] {
-        errors = (errors + process->readAllStandardError()).right(longestProcessOutput);
-    });
-    QObject::connect(process, &QProcess::errorOccurred, limit, [&errors, &command, end](QProcess::ProcessError error) {
-        if (error == QProcess::FailedToStart) {
-            errors = command.program.toUtf8();
-            end(Ending::NotStarted);
-        }
-    });
-    QObject::connect(process, &QProcess::finished, limit, [end](int code, QProcess::ExitStatus status) {
-        end(code == 0 && status == QProcess::NormalExit ? Ending::Succeeded : Ending::Failed);
-    });
-    QObject::connect(limit, &QTimer::timeout, limit, [end] { end(Ending::TimedOut); });
-    process->setProcessEnvironment(childEnvironment(command.variables));
-    process->setStandardInputFile(QProcess::nullDevice());
-    platform::restoreFileDefaults(*process);
-    platform::detachFromTerminal(*process);
-    limit->start(m_timeout);
-    process->start(command.program, command.arguments, QIODevice::ReadOnly);
-    co_await *ended;
-
-    m_ended.reset();
-    limit->stop();
-    limit->disconnect(limit);
-    process->disconnect(limit);
-    if (process->state() == QProcess::NotRunning) {
-        process->deleteLater();
-    } else {
-        QObject::connect(process, &QProcess::stateChanged, process, [process](QProcess::ProcessState state) {
-            if (state == QProcess::NotRunning)
-                process->deleteLater();
-        });
-        platform::killDetached(*process);
-        if (outcome.ending == Ending::Cancelled)
-            process->waitForFinished(1000); // returns at once after a kill; the event loop may not run again
-    }
-    outcome.output = Secret(std::move(output));
-    // A usage text has its message at the start, and a traceback at the end.
-    const QString text = QString::fromLocal8Bit(errors).trimmed();
-    constexpr qsizetype half = shownProcessErrors / 2;
-    outcome.errors = text.size() > shownProcessErrors ? text.left(half) + u" … "_s + text.right(half) : text;
-    co_return outcome;
 }
 
 } // namespace dlo::sqs

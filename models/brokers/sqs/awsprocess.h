@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "brokers/signin/secretprocess.h"
 #include "brokers/sqs/awstokens.h"
-#include "core/wakeup.h"
 
 #include <QCoroTask>
 
@@ -13,9 +13,7 @@
 
 namespace dlo::sqs {
 
-/*! Gets keys from another program: a profile's credential_process, or "aws configure export-credentials". It runs
-   without a shell, standard input or terminal, so a prompt fails instead of hanging. Its standard output is never
-   shown.
+/*! Gets keys from another program: a profile's credential_process, or "aws configure export-credentials".
 
     Errors are Auth, with AwsSource::setting() in the first line of serverText and details in the rest:
    "credential-process-start", "credential-process-failed" (its standard error), "credential-process-timeout",
@@ -31,8 +29,8 @@ public:
     //! \a profile is the selected one, and \a chosen tells that the connection names it.
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> keys(AwsSource source, QString profile, bool chosen);
     //! Kills the program. The current run and all later ones return Cancelled.
-    void close();
-    void setTimeout(std::chrono::milliseconds timeout) { m_timeout = timeout; }
+    void close() { m_process.close(); }
+    void setTimeout(std::chrono::milliseconds timeout) { m_process.setTimeout(timeout); }
 
 private:
     struct Command
@@ -41,30 +39,15 @@ private:
         QStringList arguments = {};
         QMap<QString, QString> variables = {};
     };
-    enum class Ending : std::uint8_t
-    {
-        Succeeded,
-        Failed,
-        NotStarted,
-        TimedOut,
-        TooMuchOutput,
-        Cancelled
-    };
-    struct Outcome
-    {
-        Ending ending = Ending::Cancelled;
-        Secret output = {};
-        QString errors = {};
-    };
+    using Ending = SecretProcess::Ending;
+    using Outcome = SecretProcess::Outcome;
+
     [[nodiscard]] Result<Command> commandFor(const AwsSource &source, const QString &profile, bool chosen) const;
     [[nodiscard]] QString findProgram(const QString &name) const;
-    [[nodiscard]] QCoro::Task<Outcome> run(Command command);
     [[nodiscard]] static Error failureOf(const AwsSource &source, const Outcome &outcome);
 
     AwsEnvironment m_environment;
-    std::chrono::milliseconds m_timeout = std::chrono::minutes(2); //!< leaves time to sign in with a browser
-    std::shared_ptr<Wakeup> m_ended;
-    bool m_closed = false;
+    SecretProcess m_process;
 };
 
 } // namespace dlo::sqs
