@@ -7,6 +7,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/failurerules.h"
 #include "brokers/signin/signinoptions.h"
+#include "core/addressmap.h"
 #include "core/typedvalue.h"
 #include "session/brokerkey.h"
 
@@ -47,7 +48,10 @@ QString optionProblem(const BrokerDescriptor &broker, const QString &key, const 
 {
     if (key == failureMappingOption)
         return FailureRules::mappingProblem(value);
-    QStringList keys{deadLetterQueuesOption, liveQueuesOption, failureMappingOption, keepFailureDataOption};
+    if (key == addressMapOption)
+        return AddressMap::problem(value);
+    QStringList keys{deadLetterQueuesOption, liveQueuesOption, failureMappingOption, keepFailureDataOption,
+                     addressMapOption};
     for (const BrokerOption &option : broker.options()) {
         if (option.type == BrokerOption::Type::Settings && option.validate
             && option.validate(key + u'=' + value).isEmpty())

@@ -332,6 +332,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/rderrors.h
         kafka/rdfetcher.cpp
         kafka/rdfetcher.h
+        kafka/rdgate.cpp kafka/rdgate.h
+        kafka/clusterwatch.cpp kafka/clusterwatch.h
         kafka/rdproducer.cpp
         kafka/rdproducer.h
         kafka/kafkatransport.cpp kafka/topicbatch.h

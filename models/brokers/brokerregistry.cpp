@@ -16,6 +16,7 @@
 #include "brokers/signin/signinoptions.h"
 #include "brokers/sqs/sqsdescriptor.h"
 #include "brokers/sqs/sqsdump.h"
+#include "core/proxyrules.h"
 #include "core/typedvalue.h"
 
 #include <algorithm>
@@ -100,7 +101,11 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
                      .component = Component::Program});
     if (!descriptor.accepts(endpoint.url))
         return fail({.kind = ErrorKind::Rejected, .code = u"bad-url"_s, .component = Component::Program});
-    auto broker = descriptor.create(endpoint);
+    BrokerEndpoint routed = endpoint;
+    routed.tls.proxy.addressMap = endpoint.options.value(addressMapOption, endpoint.tls.proxy.addressMap);
+    if (const auto rules = ProxyRules::parse(routed.tls.proxy); !rules)
+        return fail(rules.error());
+    auto broker = descriptor.create(routed);
     if (broker) {
         (*broker)->setFailureRules(FailureRules::fromOptions(endpoint.options));
         (*broker)->setDeadLetterMarks(deadLetterMarks(endpoint.options));

@@ -45,6 +45,14 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         proxyresolver.h
         proxysettings.cpp
         proxysettings.h
+        proxyrules.cpp
+        proxyrules.h
+        proxytunnel.cpp
+        proxytunnel.h
+        addressmap.cpp
+        addressmap.h
+        dialer.cpp
+        dialer.h
         tlssessions.cpp
         tlssessions.h
         registeredschema.h

@@ -183,7 +183,7 @@ void HttpClient::Private::dispatch(HttpTransfer &transfer, Origin origin, const 
         else if (resumes && error->kind == ErrorKind::Tls)
             offered->suspend(transfer.request().url);
     });
-    transfer.start(managerFor(transfer, origin, proxy), rules, proxy);
+    transfer.start(managerFor(transfer, origin, proxy), rules, proxy, proxies.addressMap());
 }
 
 void HttpClient::Private::ended(const std::shared_ptr<HttpTransfer> &transfer)

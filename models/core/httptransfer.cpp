@@ -4,6 +4,7 @@
 #include "core/httptransfer.h"
 
 #include "core/accessmanager.h"
+#include "core/addressmap.h"
 #include "core/gzipinflater.h"
 #include "core/logging.h"
 #include "core/networkerror.h"
@@ -85,8 +86,11 @@ HttpTransfer::~HttpTransfer()
 }
 
 void HttpTransfer::start(QNetworkAccessManager &manager, const std::optional<QSslConfiguration> &tls,
-                         const QNetworkProxy &proxy)
+                         const QNetworkProxy &proxy, const AddressMap &map)
 {
+    m_target = map.target(m_request.url);
+    if (m_target != m_request.url)
+        m_mapping = map.describe(HostPort::of(m_request.url));
     useProxy(proxy);
     if (!m_request.idempotent) // the manager is ours alone
         connect(&manager, &QNetworkAccessManager::proxyAuthenticationRequired, this,
@@ -140,7 +144,7 @@ void HttpTransfer::cancel()
 
 QNetworkRequest HttpTransfer::networkRequest(const std::optional<QSslConfiguration> &tls) const
 {
-    QNetworkRequest request(m_request.url);
+    QNetworkRequest request(m_target);
     if (tls)
         request.setSslConfiguration(*tls);
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
@@ -157,6 +161,10 @@ QNetworkRequest HttpTransfer::networkRequest(const std::optional<QSslConfigurati
     request.setHttp1Configuration(http1);
 
     QHttpHeaders headers;
+    if (m_target != m_request.url) {
+        request.setPeerVerifyName(m_request.url.host()); // Qt sends it as SNI too
+        headers.append(QHttpHeaders::WellKnownHeader::Host, m_request.url.authority(QUrl::FullyEncoded));
+    }
     headers.append(QHttpHeaders::WellKnownHeader::UserAgent, "DeadLetterOffice/" DLO_VERSION);
     // Without this Qt tells the language of the desktop; it cannot be told to leave the field out.
     headers.append(QHttpHeaders::WellKnownHeader::AcceptLanguage, "*");
@@ -416,6 +424,8 @@ Error HttpTransfer::failed(int status) const
         error.serverText = m_tlsRefusal;
     } else if (isProxyError(error)) {
         error.serverText = (m_proxyName + ": "_L1 + error.serverText).left(Error::maxServerText);
+    } else if (!m_mapping.isEmpty()) {
+        error.serverText = (m_mapping + ": "_L1 + error.serverText).left(Error::maxServerText);
     }
     return error;
 }

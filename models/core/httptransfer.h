@@ -25,6 +25,7 @@ class QNetworkReply;
 
 namespace dlo {
 
+class AddressMap;
 class GzipInflater;
 class UploadDevice;
 
@@ -41,7 +42,8 @@ public:
 
     //! Sends through \a manager, which was made for \a proxy. May end at once. The timeout has been running since
     //! construction.
-    void start(QNetworkAccessManager &manager, const std::optional<QSslConfiguration> &tls, const QNetworkProxy &proxy);
+    void start(QNetworkAccessManager &manager, const std::optional<QSslConfiguration> &tls, const QNetworkProxy &proxy,
+               const AddressMap &map);
     //! Instead of start(): ends as if \a proxy had rejected its login.
     void rejectLogin(const QNetworkProxy &proxy);
     void cancel();
@@ -101,6 +103,8 @@ private:
     QPointer<UploadDevice> m_upload;
     ProxyRoute m_route = ProxyRoute::Direct;
     QString m_proxyName;
+    QUrl m_target; //!< the URL after the address map
+    QString m_mapping; //!< for error texts; empty if the address is not mapped
     bool m_sent = false;
     bool m_encrypted = false;
     bool m_proxyChallenged = false;

@@ -5,7 +5,6 @@
 
 #include "core/accessmanager.h"
 #include "core/workerresult.h"
-#include "core/errorcode.h"
 
 #include <QPointer>
 
@@ -18,7 +17,6 @@ namespace dlo {
 namespace {
 
 constexpr std::chrono::minutes systemProxyLifetime{5};
-constexpr std::chrono::minutes rejectedLoginPause{15};
 
 } // namespace
 
@@ -28,25 +26,19 @@ ProxyResolver::ProxyResolver(Lookup lookup)
 
 Result<void> ProxyResolver::setOptions(const ProxyOptions &options)
 {
-    const auto settings = ProxySettings::parse(options.setting);
-    if (!settings)
-        return fail({.kind = ErrorKind::Rejected, .code = ErrorCode::BadProxy, .component = Component::Program});
-    m_settings = *settings;
-    m_password = options.password;
-    return {};
+    return ProxyRules::parse(options).transform([this](ProxyRules rules) { m_rules = std::move(rules); });
 }
 
 void ProxyResolver::resolve(const QUrl &url, Receiver receiver)
 {
-    if (m_settings.isManual()) {
-        const auto type
-            = m_settings.mode == ProxySettings::Mode::Http ? QNetworkProxy::HttpProxy : QNetworkProxy::Socks5Proxy;
-        addingPassword(std::move(receiver))(QNetworkProxy(type, m_settings.host, m_settings.port, m_settings.user));
-    } else if (m_settings.mode == ProxySettings::Mode::None || isLoopback(url.host())) {
+    const HostPort server = HostPort::of(url);
+    const bool isDirect = m_rules.settings.mode == ProxySettings::Mode::None || m_rules.map.bypassesProxy(server);
+    if (!isDirect && m_rules.settings.isManual())
+        addingPassword(std::move(receiver))(m_rules.manualProxy());
+    else if (isDirect || isLoopback(m_rules.map.target(server).host))
         receiver(QNetworkProxy(QNetworkProxy::NoProxy));
-    } else {
-        resolveSystem(originOf(url), addingPassword(std::move(receiver)));
-    }
+    else
+        resolveSystem(originOf(m_rules.map.target(url)), addingPassword(std::move(receiver)));
 }
 
 void ProxyResolver::resolveSystem(const QUrl &origin, Receiver receiver)
@@ -79,7 +71,8 @@ void ProxyResolver::deliver(const QUrl &origin, const QList<QNetworkProxy> &foun
 
 ProxyResolver::Receiver ProxyResolver::addingPassword(Receiver receiver)
 {
-    return [self = QPointer(this), password = m_password, receiver = std::move(receiver)](const QNetworkProxy &proxy) {
+    return [self = QPointer(this), password = m_rules.password,
+            receiver = std::move(receiver)](const QNetworkProxy &proxy) {
         if (!password || proxy.user().isEmpty() || !proxy.password().isEmpty())
             return receiver(proxy);
         password([self, proxy, receiver](const Secret &secret) {
@@ -89,19 +82,6 @@ ProxyResolver::Receiver ProxyResolver::addingPassword(Receiver receiver)
                 receiver(complete);
         });
     };
-}
-
-void ProxyResolver::noteRejected(const QNetworkProxy &proxy)
-{
-    if (proxy.user().isEmpty() || isRejected(proxy))
-        return;
-    m_rejected = proxy;
-    m_rejectedUntil.setRemainingTime(rejectedLoginPause);
-}
-
-bool ProxyResolver::isRejected(const QNetworkProxy &proxy) const
-{
-    return !m_rejectedUntil.hasExpired() && proxy == m_rejected;
 }
 
 } // namespace dlo

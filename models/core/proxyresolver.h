@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/proxysettings.h"
+#include "core/proxyrules.h"
 #include "core/result.h"
 
 #include <QDeadlineTimer>
@@ -27,14 +27,15 @@ public:
     //! \a lookup runs on a worker.
     explicit ProxyResolver(Lookup lookup = &QNetworkProxyFactory::systemProxyForQuery);
 
-    //! Rejected "bad-proxy", and nothing changes, if the setting is invalid.
+    //! Fails like ProxyRules::parse(), and then changes nothing.
     [[nodiscard]] Result<void> setOptions(const ProxyOptions &options);
     //! Calls \a receiver once, now or later, unless this object is destroyed first. NoProxy: connect directly.
     void resolve(const QUrl &url, Receiver receiver);
 
-    //! Polling with an outdated password would lock the user's account, so a rejected login is not retried for a while.
-    void noteRejected(const QNetworkProxy &proxy);
-    [[nodiscard]] bool isRejected(const QNetworkProxy &proxy) const;
+    [[nodiscard]] const AddressMap &addressMap() const { return m_rules.map; }
+
+    void noteRejected(const QNetworkProxy &proxy) { m_rejected.note(proxy); }
+    [[nodiscard]] bool isRejected(const QNetworkProxy &proxy) const { return m_rejected.matches(proxy); }
 
 private:
     struct SystemProxy
@@ -49,11 +50,9 @@ private:
     [[nodiscard]] Receiver addingPassword(Receiver receiver);
 
     Lookup m_lookup;
-    ProxySettings m_settings;
-    ProxyPassword m_password;
+    ProxyRules m_rules;
     QHash<QUrl, SystemProxy> m_system;
-    QNetworkProxy m_rejected;
-    QDeadlineTimer m_rejectedUntil;
+    RejectedProxyLogin m_rejected;
 };
 
 } // namespace dlo

@@ -4,18 +4,27 @@
 #pragma once
 
 #include <QByteArrayView>
+#include <QStringList>
 
 #include <array>
 #include <chrono>
+#include <expected>
 #include <memory>
 #include <mutex>
 
+struct addrinfo;
 struct timeval;
 
 namespace dlo::platform {
 
 //! For libraries that take a timeval, which only system headers define.
 [[nodiscard]] std::shared_ptr<const timeval> toTimeval(std::chrono::microseconds time);
+
+//! The IP addresses of \a host, at least one, or the system's reason. Blocks.
+[[nodiscard]] std::expected<QStringList, QString> lookUpHost(const QString &host);
+//! For libraries that take a replacement for getaddrinfo(), with its return value. Fails unless \a ip is an IP address.
+[[nodiscard]] int makeAddressInfo(const QString &ip, quint16 port, addrinfo **result);
+void freeAddressInfo(addrinfo *info);
 
 /*! Windows adds a public CA to its store only when it first meets it. This shows it the rejected certificate \a der,
    so that the next connection finds the CA. It grants no trust by itself. May block for seconds. */

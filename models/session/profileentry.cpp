@@ -7,6 +7,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/signin/namedsecrets.h"
 #include "session/linktemplate.h"
+#include "core/addressmap.h"
 #include "core/nearestname.h"
 #include "storage/settingsobject.h"
 #include "brokers/failures/failurerules.h"
@@ -92,7 +93,7 @@ QStringList knownOptions(const QJsonObject &entry)
 {
     QStringList keys{accountOption,    queuesOption,         deadLetterQueuesOption,
                      liveQueuesOption, failureMappingOption, keepFailureDataOption,
-                     linksOption};
+                     linksOption,      addressMapOption};
     keys += namedsecrets::tlsOption;
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {
@@ -152,8 +153,9 @@ ConnectionProfile read(const QJsonObject &entry)
         = std::clamp(entry["samplePace"_L1].toInt(profile.samplePace), 1, ConnectionProfile::slowestSamplePace);
     const QJsonObject options = entry["options"_L1].toObject();
     for (auto option = options.begin(); option != options.end(); ++option) {
-        // An empty account would accept any account.
-        const bool isBinding = option.key() == accountOption && !option.value().isNull();
+        // An empty account would accept any account, and an empty map would lead to other servers.
+        const bool isBinding
+            = (option.key() == accountOption || option.key() == addressMapOption) && !option.value().isNull();
         profile.options.insert(option.key(), option.value().toString(isBinding ? u"invalid"_s : QString()));
     }
     return withoutSecrets(profile);
@@ -189,8 +191,8 @@ bool hasMisspeltGuard(const QStringList &names, const QStringList &known)
     static const QRegularExpression words(
         u"read.?only|writ(e|able)|^(is.?)?(lock|prod(uction)?$|protect|safe)|^ro$|dry.?run|account|ledger"_s,
         QRegularExpression::CaseInsensitiveOption);
-    static const QStringList guards{u"readOnly"_s, u"environment"_s, accountOption, u"ledgerTopic"_s,
-                                    u"options"_s,  u"tenant"_s,      u"cluster"_s,  u"proxy"_s};
+    static const QStringList guards{u"readOnly"_s, u"environment"_s, accountOption, u"ledgerTopic"_s, u"options"_s,
+                                    u"tenant"_s,   u"cluster"_s,     u"proxy"_s,    addressMapOption};
     return std::ranges::any_of(names, [&known](const QString &name) {
         return !known.contains(name) && (name.contains(words) || !nearestName(name, guards).isEmpty());
     });

@@ -11,7 +11,9 @@ from pathlib import Path
 from encrypted_job import EncryptedJob
 from handover_job import HandOverJob
 from kafka_server import Server
+from local_server import HOST, free_ports
 from main_job import RARE_POLLS, Letter, order, repaired
+from ssh_tunnel import ssh_tunnel
 from unique_name import unique_name
 from waiting import wait_for
 
@@ -70,6 +72,27 @@ class KafkaTest(EncryptedJob, HandOverJob):
         self.open = [each for each in self.open if each not in self.removed]
         self.check_counts(self.similar())
         self.check_copies()
+        app.quit()
+
+    def test_forwarded_port_needs_one_click(self):
+        self.seed_payloads([order(0), order(1)])
+        settings, local = self.kafka.settings, f"{HOST}:{free_ports(1)[0]}"
+        forward = f"{local}:{HOST}:{settings['misadvertisedPort']}"
+        self.enterContext(ssh_tunnel("-L", forward))
+        self.application().start()
+        app = self.app
+        app.click("New connection…", "push button")
+        form = app.dialog("New connection")
+        self.enter("URL", f"kafka://{local}", form)
+        app.click("Test", "push button", form)
+        app.click("Add to the address map and test again", "push button", form)
+        app.find_text("Connected to Kafka", form)
+        mapping = app.find("Address map", "text", form).text()
+        self.assertEqual(mapping, f"{HOST}:{settings['closedPort']}={local}")
+        app.click("Save and connect", "push button", form)
+        app.wait_until_closed(form)
+        self.show_dlq()
+        app.wait_equal(self.list.row_count, 2)
         app.quit()
 
     def test_hand_over(self):

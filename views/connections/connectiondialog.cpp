@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "session/namedsecretstore.h"
+#include "core/addressmap.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
@@ -121,6 +122,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     , m_banner(hiddenBanner("connectionBanner", this))
     , m_result(wrappedLabel("connectionTestResult", this))
     , m_problem(wrappedLabel("connectionProblem", this))
+    , m_addMapping(plainButton("connectionAddMapping", tr("Add to the address map and test again"), this))
 {
     setObjectName(u"connectionDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -130,9 +132,15 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     m_result->setContentsMargins(style::paneMargins);
     m_result->setAutoFillBackground(true);
     m_result->hide();
+    m_addMapping->hide();
+    connect(m_addMapping, &QPushButton::clicked, this, [this] {
+        m_form->addMapping(m_mapping);
+        m_test->click();
+    });
     m_form->setProfile(profile);
     connect(m_form, &ConnectionForm::changed, this, [this] {
         m_banner->dismiss(); // what was wrong was the attempt to save what stood there before
+        m_addMapping->hide();
         if (m_outcome == colours::State::Success) // these settings have not been tested
             showOutcome(colours::State::Info, m_result->fullText());
         reflect();
@@ -158,6 +166,7 @@ void ConnectionDialog::showOutcome(colours::State state, const QString &text)
     m_result->setPalette(coloured);
     m_result->setText(text);
     m_result->show();
+    m_addMapping->hide();
 }
 
 void ConnectionDialog::build()
@@ -166,6 +175,7 @@ void ConnectionDialog::build()
     auto *inside = innerColumn(content, style::gap);
     inside->addWidget(m_form, 1);
     inside->addWidget(m_result);
+    inside->addWidget(m_addMapping, 0, Qt::AlignLeading);
     // A small screen at 200 % has less height than the form wants.
     auto *scroll = new FormScroll(this);
     scroll->setWidgetResizable(true);
@@ -237,6 +247,9 @@ void ConnectionDialog::showResult(const Result<BrokerInfo> &result)
     } else {
         const sentences::Message message = sentences::ofError(result.error());
         showOutcome(colours::State::Error, message.next.isEmpty() ? message.what : message.what + u'\n' + message.next);
+        Error error = result.error();
+        m_mapping = takeSuggestedMapping(error);
+        m_addMapping->setVisible(!m_mapping.isEmpty());
     }
     reflect();
 }

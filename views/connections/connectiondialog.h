@@ -51,6 +51,8 @@ private:
     Banner *m_banner;
     PlainLabel *m_result;
     PlainLabel *m_problem;
+    QPushButton *m_addMapping;
+    QString m_mapping; //!< what the last test suggested for the address map
     QPushButton *m_test = nullptr;
     QPushButton *m_save = nullptr;
     colours::State m_outcome = colours::State::Info;

@@ -246,6 +246,7 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     auto brokerOptions = profile.options;
     brokerOptions.remove(deadLetterQueuesOption); // ProfileStore::put() keeps the current marks
     brokerOptions.remove(liveQueuesOption);
+    m_proxy->takeFrom(brokerOptions);
     m_failures->takeFrom(brokerOptions);
     m_links->takeFrom(brokerOptions);
     m_signIn->takeFrom(brokerOptions);
@@ -266,6 +267,12 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     if (QLineEdit *password = options().registryPassword(); password && broker().needsRegistryPassword(profile.options))
         password->setPlaceholderText(m_secret->placeholderText());
     reflect();
+}
+
+void ConnectionForm::addMapping(const QString &entries)
+{
+    m_tabs->setCurrentWidget(m_proxy->parentWidget());
+    m_proxy->addMapping(entries);
 }
 
 void ConnectionForm::chooseClientConfig()
@@ -383,6 +390,7 @@ ConnectionProfile ConnectionForm::profile() const
     profile.user = credential().user;
     profile.options = options().options();
     profile.options.insert(address().options);
+    profile.options.insert(m_proxy->options());
     profile.options.insert(m_failures->options());
     profile.options.insert(m_links->options());
     profile.options.insert(m_signIn->options());

@@ -49,6 +49,8 @@ public:
     //! Why it cannot be used as it is; empty when it can. Shown beside the fields.
     [[nodiscard]] QString problem() const;
     [[nodiscard]] const ProxyForm &proxy() const { return *m_proxy; }
+    //! Appends \a entries to the address map, and shows it.
+    void addMapping(const QString &entries);
     void clearSecret();
     //! Fills the form from the broker's client configuration file, later.
     void importClientConfig(const QString &file);

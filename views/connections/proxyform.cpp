@@ -3,6 +3,7 @@
 
 #include "views/connections/proxyform.h"
 
+#include "core/addressmap.h"
 #include "core/typedvalue.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
@@ -27,7 +28,7 @@ constexpr int usualSocksPort = 1080;
 } // namespace
 
 ProxyForm::ProxyForm(QWidget *parent)
-    : QGroupBox(tr("Proxy"), parent)
+    : QGroupBox(tr("Proxy and forwarded ports"), parent)
     , m_form(new QFormLayout(this))
     , m_mode(new QComboBox(this))
     , m_host(new QLineEdit(this))
@@ -35,6 +36,7 @@ ProxyForm::ProxyForm(QWidget *parent)
     , m_user(new QLineEdit(this))
     , m_password(new QLineEdit(this))
     , m_note(new PlainLabel(PlainLabel::Fit::Wrap, this))
+    , m_addressMap(new QLineEdit(this))
 {
     const auto add = [this](const QString &label, QWidget *field, const QString &name, const QString &accessibleName) {
         field->setObjectName(name);
@@ -47,6 +49,10 @@ ProxyForm::ProxyForm(QWidget *parent)
     add(tr("Use&rname:"), m_user, u"connectionProxyUser"_s, tr("Proxy username"));
     add(tr("&Password:"), m_password, u"connectionProxyPassword"_s, tr("Proxy password"));
     m_form->addRow(m_note);
+    add(tr("A&ddress map:"), m_addressMap, u"connectionAddressMap"_s, tr("Address map"));
+    m_addressMap->setPlaceholderText(u"broker.example.com:9094=localhost:19094, …"_s);
+    m_addressMap->setToolTip(
+        tr("Where to connect in place of a real address. Certificates are checked against the real name."));
     m_mode->addItem(tr("System proxy"), int(ProxyMode::System));
     m_mode->addItem(tr("No proxy"), int(ProxyMode::None));
     m_mode->addItem(u"HTTP"_s, int(ProxyMode::Http));
@@ -59,7 +65,7 @@ ProxyForm::ProxyForm(QWidget *parent)
 
     connect(m_host, &QLineEdit::textChanged, this, &ProxyForm::hostEdited);
     connect(m_host, &QLineEdit::editingFinished, this, &ProxyForm::splitUrl);
-    for (QLineEdit *edit : {m_host, m_user, m_password}) {
+    for (QLineEdit *edit : {m_host, m_user, m_password, m_addressMap}) {
         fieldlimit::guard(edit);
         connect(edit, &QLineEdit::textChanged, this, &ProxyForm::reflect);
     }
@@ -101,8 +107,32 @@ void ProxyForm::clearPassword()
     m_password->clear();
 }
 
+void ProxyForm::takeFrom(QMap<QString, QString> &options)
+{
+    m_addressMap->setText(options.take(addressMapOption).simplified());
+}
+
+QMap<QString, QString> ProxyForm::options() const
+{
+    QMap<QString, QString> result;
+    if (const QString text = m_addressMap->text().simplified(); !text.isEmpty())
+        result.insert(addressMapOption, text);
+    return result;
+}
+
+void ProxyForm::addMapping(const QString &entries)
+{
+    const QString present = m_addressMap->text().trimmed();
+    m_addressMap->setText(present.isEmpty() ? entries : QString(present + u',' + entries));
+    m_addressMap->setFocus();
+}
+
 QString ProxyForm::problem() const
 {
+    if (fieldlimit::exceeds(m_addressMap))
+        return fieldlimit::sentence();
+    if (const auto map = AddressMap::parse(m_addressMap->text()); !map)
+        return map.error();
     const ProxySettings typed = settings();
     if (!typed.isManual())
         return {};

@@ -6,6 +6,7 @@
 #include "core/proxysettings.h"
 
 #include <QGroupBox>
+#include <QMap>
 
 class QComboBox;
 class QFormLayout;
@@ -16,7 +17,7 @@ namespace dlo {
 
 class PlainLabel;
 
-//! The proxy section of the connection form.
+//! The section of the connection form for the proxy and the address map.
 class ProxyForm final : public QGroupBox
 {
     Q_OBJECT
@@ -30,6 +31,11 @@ public:
     //! Empty: none was typed.
     [[nodiscard]] Secret password() const;
     void clearPassword();
+    //! Shows addressMapOption and removes it from \a options.
+    void takeFrom(QMap<QString, QString> &options);
+    [[nodiscard]] QMap<QString, QString> options() const;
+    //! Appends \a entries to the address map, and gives it the focus.
+    void addMapping(const QString &entries);
     //! Why it cannot be used; empty when it can.
     [[nodiscard]] QString problem() const;
 
@@ -49,6 +55,7 @@ private:
     QLineEdit *m_user;
     QLineEdit *m_password;
     PlainLabel *m_note;
+    QLineEdit *m_addressMap;
     qsizetype m_hostLength = 0;
 };
 

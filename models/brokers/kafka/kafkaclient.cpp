@@ -12,6 +12,7 @@
 #include "brokers/kafka/kafkaoptions.h"
 #include "brokers/kafka/kafkareader.h"
 #include "brokers/kafka/kafkasender.h"
+#include "brokers/kafka/transporterrors.h"
 #include "brokers/sourceresolver.h"
 #include "core/errorcode.h"
 #include "brokers/kafka/kafkacopy.h"
@@ -49,9 +50,10 @@ KafkaClient::KafkaClient(const BrokerEndpoint &endpoint, std::shared_ptr<Transpo
     , m_catalogue(std::make_shared<KafkaCatalogue>(m_kafka, endpoint.options))
     , m_copyFinder(makeCopyFinder(m_kafka))
     , m_boundCluster(endpoint.options.value(accountOption))
-    , m_hasProxy(ProxySettings::parse(endpoint.tls.proxy.setting).value_or(ProxySettings()).isManual())
     , m_keepsTimestamps(endpoint.options.value(keepTimestampsOption) == "yes"_L1)
 {
+    if (!m_boundCluster.isEmpty())
+        m_kafka->transport->expectCluster(m_boundCluster);
     m_kafka->partitioner
         = Partitioner(std::max<qsizetype>(partitionerNames().indexOf(endpoint.options.value(partitionerOption)), 0));
     m_kafka->ledgerTopic = endpoint.options.value(ledgerTopicOption);
@@ -79,12 +81,10 @@ QCoro::Task<Result<BrokerInfo>> KafkaClient::probe()
         co_return fail(cluster.error());
     const QString bound = m_boundCluster.isEmpty() ? kafka->clusterId() : m_boundCluster;
     if (!bound.isEmpty() && bound != cluster->clusterId)
-        co_return fail(adapter::rejected(clienterror::otherCluster, bound + u'\n' + cluster->clusterId));
+        co_return fail(adapter::rejected(errors::otherCluster, bound + u'\n' + cluster->clusterId));
     BrokerInfo found{.product = u"Kafka"_s,
                      .identity = {.id = cluster->clusterId},
                      .capabilities = kafkaCapabilities(m_keepsTimestamps)};
-    if (m_hasProxy)
-        found.limitations.push_back({.effect = adapter::rejected(clienterror::proxyBypassed)});
     const bool changed = !info().product.isEmpty() && found.capabilities.abilities != info().capabilities.abilities;
     kafka->info.edit() = found;
     if (changed)

@@ -11,7 +11,7 @@ namespace dlo::kafka {
 class KafkaCatalogue;
 
 /*! One Kafka cluster. Of a letter: Address::queue is the dead-letter topic and Address::partitionId its partition
-   there, sourceQueue and Address::partition are where it failed, and rowId is a RowId. BrokerInfo::account is the
+   there, sourceQueue and Address::partition are where it failed, and rowId is a RowId. BrokerInfo::identity is the
    cluster ID. */
 class KafkaClient final : public Broker, public Reopener
 {
@@ -53,7 +53,6 @@ private:
     const std::shared_ptr<KafkaCatalogue> m_catalogue;
     const std::unique_ptr<CopyFinder> m_copyFinder;
     const QString m_boundCluster;
-    const bool m_hasProxy;
     const bool m_keepsTimestamps;
 };
 

@@ -7,6 +7,7 @@
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/topiclog.h"
 #include "brokers/kafka/transporterrors.h"
+#include "core/addressmap.h"
 
 #include <algorithm>
 #include <array>
@@ -31,13 +32,10 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
     {clienterror::badTopicName, QT_TRANSLATE_NOOP("KafkaErrorText", "This is not a topic name."),
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "A topic name has up to 249 characters: A–Z, a–z, 0–9, hyphens, underscores or periods.")},
-    {clienterror::otherCluster,
+    {errors::otherCluster,
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "This connection is bound to cluster %1, but its address leads to cluster %2."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Check the bootstrap servers, or edit the connection and rebind it.")},
-    {clienterror::proxyBypassed,
-     QT_TRANSLATE_NOOP("KafkaErrorText", "Kafka brokers are reached directly, not through the proxy."),
-     QT_TRANSLATE_NOOP("KafkaErrorText", "The proxy applies only to token requests and the Schema Registry.")},
     {errors::badSettings, QT_TRANSLATE_NOOP("KafkaErrorText", "The Kafka client rejected the connection settings."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Edit the connection to correct it.")},
     {errors::hostNotFound, QT_TRANSLATE_NOOP("KafkaErrorText", "The host name of the bootstrap server was not found."),
@@ -47,9 +45,8 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
     {errors::advertisedListener,
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "The bootstrap server responds, but the address that it advertises, %1, cannot be reached."),
-     QT_TRANSLATE_NOOP(
-         "KafkaErrorText",
-         "Make that address reachable from this computer, or correct advertised.listeners on the broker.")},
+     QT_TRANSLATE_NOOP("KafkaErrorText",
+                       "Check your tunnel, proxy and address map, or correct advertised.listeners on the broker.")},
     {errors::wrongProtocol, QT_TRANSLATE_NOOP("KafkaErrorText", "The server closed the connection without a response."),
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "Check the port. If the listener uses TLS, start the address with kafkas://.")},
@@ -61,7 +58,8 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
      QT_TRANSLATE_NOOP("KafkaErrorText", "Set the cluster's CA certificate on the Network tab, or with --ca-file.")},
     {errors::tlsHostName, QT_TRANSLATE_NOOP("KafkaErrorText", "The broker's certificate is for another host name."),
      QT_TRANSLATE_NOOP("KafkaErrorText",
-                       "Use a name from the certificate, as the bootstrap server and in advertised.listeners.")},
+                       "Use a name from the certificate, as the bootstrap server and in advertised.listeners. For a "
+                       "forwarded port, keep the real name and use the address map.")},
     {errors::saslRequired,
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "The broker closed the connection, probably because it requires a SASL login."),
@@ -185,16 +183,33 @@ std::optional<BrokerDescriptor::Explanation> explainKafkaError(const Error &erro
         return std::nullopt;
     QString what = QCoreApplication::translate("KafkaErrorText", found->what);
     QString next = QCoreApplication::translate("KafkaErrorText", found->next);
-    const QString first = escape(error.serverText.section(u'\n', 0, 0));
-    const int named = int(what.contains("%1"_L1)) + int(what.contains("%2"_L1));
-    if (named == 2)
-        what = what.arg(first, escape(error.serverText.section(u'\n', 1, 1)));
-    else if (named == 1)
+    Error bare = error;
+    const QString mapping = takeSuggestedMapping(bare);
+    const auto line = [&](int number) { return escape(bare.serverText.section(u'\n', number, number)); };
+    const QString first = line(0);
+    int named = int(what.contains("%1"_L1)) + int(what.contains("%2"_L1));
+    if (error.code == errors::otherCluster && !line(2).isEmpty()) {
+        what = QCoreApplication::translate(
+                   "KafkaErrorText",
+                   "Cluster %1 advertises the address %3, which leads to cluster %2 from this computer.")
+                   .arg(first, line(1), line(2));
+        next = QCoreApplication::translate("KafkaErrorText", "Check your forwarded ports and the address map.");
+        named = 3;
+    } else if (named == 2) {
+        what = what.arg(first, line(1));
+    } else if (named == 1) {
         what = what.arg(first);
-    if (const QString details = error.serverText.section(u'\n', named).simplified(); !details.isEmpty())
+    }
+    if (const QString details = bare.serverText.section(u'\n', named).simplified(); !details.isEmpty())
         what += " ("_L1 + escape(details) + u')';
     if (next.contains("%1"_L1))
         next = next.arg(first);
+    if (!mapping.isEmpty())
+        next += u' '
+            + QCoreApplication::translate(
+                  "KafkaErrorText",
+                  "With one forwarded port for each broker, add this to the address map (option addressMap): %1")
+                  .arg(escape(mapping));
     return BrokerDescriptor::Explanation{what, next};
 }
 

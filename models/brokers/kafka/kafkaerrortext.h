@@ -11,8 +11,6 @@ namespace dlo::kafka {
 namespace clienterror {
 inline constexpr QLatin1StringView noTokenUrl("kafka-no-token-url");
 inline constexpr QLatin1StringView badTopicName("kafka-bad-topic-name");
-inline constexpr QLatin1StringView otherCluster("kafka-other-cluster"); //!< serverText: bound and actual ID, one a line
-inline constexpr QLatin1StringView proxyBypassed("kafka-proxy-bypassed"); //!< a Limitation
 } // namespace clienterror
 
 [[nodiscard]] QString topicNameRule();

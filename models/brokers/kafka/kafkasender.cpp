@@ -19,8 +19,19 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
         co_return fail(record.error());
     const QString &topic = item.to.queue;
     ProduceOrder &order = kafka->produceOrder;
+    record->withdrawal = item.withdrawal;
+    const auto outage = order.outage();
+    const auto noteFailure = [&outage](Error error) {
+        error.mayHaveHappened = false; // for the sends that still wait
+        if (isLinkError(error) || isIdentityError(error))
+            *outage = std::move(error);
+    };
+    const auto obstacle = [&] { return item.withdrawal.stop_requested() ? std::optional(withdrawnError()) : *outage; };
+    if (const auto error = obstacle())
+        co_return fail(*error);
     const auto found = co_await findDestination(kafka, item.to);
     if (!found) {
+        noteFailure(found.error());
         if (found.error().kind == ErrorKind::Rejected) // the user may add partitions and retry at once
             kafka->forget(topic);
         co_return fail(found.error());
@@ -28,11 +39,21 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
     if (const auto &key = record->key; key && record->partition < 0)
         record->partition = partitionOfKey(kafka->partitioner, *key, found->partitions);
     co_await Turns::enter(order.turns);
-    const TopicConfig config = (co_await kafka->config(topic)).value_or(TopicConfig());
+    Result<TopicConfig> described;
+    if (!obstacle())
+        described = co_await kafka->config(topic);
+    if (!described)
+        noteFailure(described.error());
+    const TopicConfig config = described.value_or(TopicConfig());
     constexpr qint64 defaultLimit = 16'384; // the Java producer's batch size, which any usable topic accepts
     const qint64 limit = sizeLimitOf(config) > 0 ? sizeLimitOf(config) : defaultLimit;
     const qint64 bytes = !record->key && isCompacted(config) ? limit : batchSizeOf(*record); // it would fail its batch
     const quint64 number = co_await order.admit(bytes, limit);
+    if (const auto error = obstacle()) {
+        order.release(bytes);
+        Turns::leave(order.turns);
+        co_return fail(*error);
+    }
     // Every client can read gzip, so zstd comes last.
     Result<Produced> produced;
     for (const Compression compression : {Compression::None, Compression::Gzip, Compression::Zstd}) {
@@ -45,6 +66,8 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
             break;
     }
     const bool isInOrder = !produced || order.noteStored(topic, produced->partition, number);
+    if (!produced)
+        noteFailure(produced.error());
     order.release(bytes);
     if (!produced) {
         kafka->forget(topic);

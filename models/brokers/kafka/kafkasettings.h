@@ -36,7 +36,7 @@ struct KafkaSettings
 {
     QStringList bootstrap = {}; //!< host:port
     bool encrypted = false;
-    TlsOptions tls = {}; //!< the proxy is only for token requests
+    TlsOptions tls = {};
     SaslMode sasl = SaslMode::None;
     //! User and password; Token: the token; Oidc: client ID and secret; MskIam: AccessKey or Ambient.
     Credential credential = {};

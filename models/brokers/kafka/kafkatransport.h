@@ -45,6 +45,8 @@ public:
     Q_DISABLE_COPY_MOVE(Transport)
     virtual ~Transport() = default;
 
+    //! Calls that reach another cluster fail with "kafka-other-cluster". By default, the first one seen is expected.
+    virtual void expectCluster(const QString & /*clusterId*/) { }
     //! Signs in, and checks that an advertised listener can be reached.
     virtual QCoro::Task<Result<ClusterInfo>> cluster() = 0;
     //! All topics that the user may describe. TopicRef::id may be left empty; describe() has it.
@@ -69,6 +71,7 @@ public:
     virtual QCoro::Task<Result<std::vector<Record>>> fetchFew(QString topic, std::vector<OffsetRange> ranges);
     //! Idempotent, with acks=all. Returns after the delivery report. Error::mayHaveHappened: possibly persisted.
     //! The records of a refused batch are sent again singly, so later ones can overtake them. See ProduceOrder.
+    //! A timeout, or another cluster, fails all pending records together.
     virtual QCoro::Task<Result<Produced>> produce(QString topic, Record record) = 0;
 
     //! Pending calls return Cancelled at once, and so do later ones.

@@ -37,6 +37,7 @@ struct Record
     std::optional<QByteArray> value = std::nullopt;
     std::vector<RecordHeader> headers = {};
     Compression compression = Compression::None; //!< to produce
+    std::stop_token withdrawal = {}; //!< to produce: see PushItem
 
     bool operator==(const Record &) const = default;
 };

@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/ledgertopic.h"
 
+#include "brokers/endpointoptions.h"
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/ledgerrecord.h"
 
@@ -45,7 +46,8 @@ std::unexpected<Error> LedgerTopic::failure(ErrorKind kind, const QString &code,
 
 std::unexpected<Error> LedgerTopic::failure(const Error &cause) const
 {
-    if (cause.kind == ErrorKind::Cancelled || cause.kind == ErrorKind::Auth || cause.kind == ErrorKind::Tls)
+    if (cause.kind == ErrorKind::Cancelled || cause.kind == ErrorKind::Auth || cause.kind == ErrorKind::Tls
+        || isIdentityError(cause) || isProxyError(cause))
         return fail(cause); // of the connection, not of the ledger
     auto result
         = failure(cause.kind, cause.kind == ErrorKind::Forbidden ? ledgererror::denied : ledgererror::unreachable,

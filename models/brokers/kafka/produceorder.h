@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/error.h"
 #include "core/turns.h"
 
 #include <QHash>
@@ -43,7 +44,16 @@ public:
         return latest == number;
     }
 
+    //! Shared by the sends that have started so far. Set once one of them has lost the cluster.
+    [[nodiscard]] std::shared_ptr<std::optional<Error>> outage()
+    {
+        if (!m_outage || m_outage->has_value())
+            m_outage = std::make_shared<std::optional<Error>>();
+        return m_outage;
+    }
+
 private:
+    std::shared_ptr<std::optional<Error>> m_outage;
     qint64 m_bytes = 0;
     quint64 m_latest = 0;
     std::shared_ptr<Wakeup> m_room;

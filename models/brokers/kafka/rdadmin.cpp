@@ -3,6 +3,8 @@
 
 #include "brokers/kafka/rdadmin.h"
 
+#include "core/accessmanager.h"
+
 #include <QtEndian>
 
 #include <algorithm>
@@ -107,7 +109,7 @@ bool RdAdmin::isTransient(const Error &error)
 bool RdAdmin::isClientSuspect(const Error &error)
 {
     return isTransient(error) || error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout
-        || error.kind == ErrorKind::Tls || error.kind == ErrorKind::Auth;
+        || error.kind == ErrorKind::Tls || error.kind == ErrorKind::Auth || error.code == errors::otherCluster;
 }
 
 template <typename Request>
@@ -131,7 +133,7 @@ Result<RdEvent> RdAdmin::askAnyBroker(const Request &request)
         const auto sentAt = m_wait.elapsed();
         const RdQueue queue = send(request, broker);
         do {
-            auto event = poll(queue, broker ? rdPollMs : 2);
+            auto event = poll(queue, broker ? rdPollMs : rdConnectPollMs);
             if (event && *event)
                 m_context.noteRoundTrip(std::chrono::floor<std::chrono::milliseconds>(m_wait.elapsed() - sentAt));
             if (!event || *event)
@@ -143,6 +145,8 @@ Result<RdEvent> RdAdmin::askAnyBroker(const Request &request)
 Result<RdEvent> RdAdmin::poll(const RdQueue &queue, int timeoutMs)
 {
     RdEvent event(rd_kafka_queue_poll(queue.get(), timeoutMs));
+    if (const auto other = m_client.health().otherCluster())
+        return fail(*other);
     if (!event) {
         if (const auto interruption = m_wait.interruption(m_client))
             return fail(*interruption);
@@ -177,9 +181,36 @@ Result<ClusterInfo> RdAdmin::cluster()
         return fail(event.error());
     const auto *result = rd_kafka_event_DescribeCluster_result(event->get());
     ClusterInfo info{.clusterId = QString::fromUtf8(rd_kafka_DescribeCluster_result_cluster_id(result))};
-    for (const auto *node : rdArray(rd_kafka_DescribeCluster_result_nodes, result))
-        info.brokers << QString::fromUtf8(rd_kafka_Node_host(node)) + u':' + QString::number(rd_kafka_Node_port(node));
-    return info;
+    std::map<int, HostPort> brokers;
+    for (const auto *node : rdArray(rd_kafka_DescribeCluster_result_nodes, result)) {
+        const HostPort address = HostPort::of(QString::fromUtf8(rd_kafka_Node_host(node)), rd_kafka_Node_port(node));
+        brokers[rd_kafka_Node_id(node)] = address;
+        info.brokers << address.toString();
+    }
+    return reachUnmapped(brokers).transform([&info] { return info; });
+}
+
+Result<void> RdAdmin::reachUnmapped(const std::map<int, HostPort> &brokers)
+{
+    const AddressMap &map = m_context.dialer.addressMap();
+    if (std::ranges::none_of(brokers, [&map](const auto &broker) {
+            return map.contains(broker.second) && isLoopback(map.target(broker.second).host);
+        }))
+        return {};
+    std::vector<std::pair<HostPort, RdQueue>> asked;
+    for (const auto &[id, address] : brokers) {
+        if (!map.contains(address))
+            asked.emplace_back(address, send(rd_kafka_DescribeCluster, id));
+    }
+    for (const auto &[address, queue] : asked) {
+        for (bool hasResponded = false; !hasResponded;) {
+            const auto event = poll(queue, rdPollMs);
+            if (const auto failure = event ? m_client.health().failureOf(address) : event.error())
+                return fail(*failure);
+            hasResponded = *event != nullptr;
+        }
+    }
+    return {};
 }
 
 Result<std::vector<TopicInfo>> RdAdmin::topics()

@@ -36,6 +36,8 @@ public:
                 return fail(authorized.error());
             RdAdmin admin(context, **client, wait);
             auto result = job(admin);
+            if (const auto other = (*client)->health().otherCluster())
+                result = fail(*other);
             if (result || !isClientSuspect(result.error()))
                 return result;
             context.retireAdmin(*client);
@@ -98,6 +100,8 @@ private:
     //! A null event: nothing yet.
     [[nodiscard]] Result<RdEvent> poll(const RdQueue &queue, int timeoutMs);
     [[nodiscard]] Result<RdEvent> receive(const RdQueue &queue);
+    //! Once one broker is behind a forwarded port, the others probably need one too. Tries those, by their IDs.
+    [[nodiscard]] Result<void> reachUnmapped(const std::map<int, HostPort> &brokers);
     [[nodiscard]] Error explained(rd_kafka_resp_err_t code, const char *text = nullptr) const;
     [[nodiscard]] Error offsetError(rd_kafka_resp_err_t code) const;
     [[nodiscard]] Result<Offsets> listOffsets(const Topics &topics, qint64 time);

@@ -22,11 +22,10 @@ namespace {
 
 using RdProperties = std::vector<std::pair<const char *, QByteArray>>;
 
-RdProperties rdCommonProperties(const KafkaSettings &settings)
+RdProperties rdCommonProperties(const KafkaSettings &settings, const QStringList &bootstrap)
 {
     const QByteArray protocol = settings.encrypted ? "ssl" : "plaintext";
-    const qint64 timeout = settings.timeout.count();
-    return {{"bootstrap.servers", settings.bootstrap.join(u',').toUtf8()},
+    return {{"bootstrap.servers", bootstrap.join(u',').toUtf8()},
             {"client.id", settings.clientId.toUtf8()},
             {"security.protocol", settings.sasl == SaslMode::None ? protocol : QByteArray("sasl_" + protocol)},
             {"allow.auto.create.topics", "false"},
@@ -34,18 +33,18 @@ RdProperties rdCommonProperties(const KafkaSettings &settings)
             {"enable.metrics.push", "false"},
             {"socket.nagle.disable", "true"},
             {"socket.keepalive.enable", "true"},
-            // Shorter than a call, so that the call can name the broker that does not answer.
-            {"socket.connection.setup.timeout.ms", QByteArray::number(std::max<qint64>(timeout * 2 / 3, 1000))},
-            // Each lookup shuffles a host's addresses, so the list must outlast one attempt for each of them.
-            {"broker.address.ttl", "30000"},
+            {"socket.connection.setup.timeout.ms", QByteArray::number(qint64(connectTimeout(settings).count()))},
+            {"broker.address.ttl", "0"}, // every attempt passes RdGate
             {"reconnect.backoff.ms", "20"},
             {"reconnect.backoff.max.ms", "1000"},
-            {"debug", "broker,feature"}, // for BrokerHealth
+            {"debug", "broker,feature,metadata"}, // for BrokerHealth
             {"log.thread.name", "false"}};
 }
 
 RdProperties rdConsumerProperties(RdRole role)
 {
+    if (role == RdRole::ClusterCheck) // connects, and asks for the brokers, without a request
+        return {{"enable.sparse.connections", "false"}};
     if (role == RdRole::Admin)
         return {{"topic.blacklist", ".*"}};
     return {{"isolation.level", "read_committed"},
@@ -129,13 +128,25 @@ Result<RdProperties> rdTlsProperties(const KafkaSettings &settings)
 
 void rdLog(const rd_kafka_t *handle, int level, const char *facility, const char *line)
 {
-    if (auto *health = handle != nullptr ? static_cast<BrokerHealth *>(rd_kafka_opaque(handle)) : nullptr)
-        health->noteLog(level, facility, line);
+    if (auto *client = handle != nullptr ? static_cast<RdClient *>(rd_kafka_opaque(handle)) : nullptr)
+        client->health().noteLog(level, facility, line);
+}
+
+//! librdkafka keeps the broker's own name for SNI and the certificate check. Without a host, it gives a result back.
+int rdResolve(const char *host, const char *port, const addrinfo *, addrinfo **result, void *client)
+{
+    if (host == nullptr) {
+        platform::freeAddressInfo(*result);
+        return 0;
+    }
+    const HostPort broker = HostPort::of(QString::fromUtf8(host), QByteArrayView(port).toUShort());
+    const HostPort address = static_cast<RdClient *>(client)->gate().admit(broker).value_or(HostPort());
+    return platform::makeAddressInfo(address.host, address.port, result);
 }
 
 //! Keeps OpenSSL's verdict, and notes its reason.
 int rdVerify(rd_kafka_t *, const char *address, int32_t, int *reason, int, const char *der, size_t size, char *, size_t,
-             void *health)
+             void *client)
 {
     if (*reason == X509_V_OK)
         return 1;
@@ -145,7 +156,7 @@ int rdVerify(rd_kafka_t *, const char *address, int32_t, int *reason, int, const
     const QString broker = QString::fromUtf8(address);
     const QString text = broker + u": "_s + QString::fromUtf8(X509_verify_cert_error_string(*reason)) + u'\n'
         + describeRefusal({}, QSslCertificate(QByteArray(der, qsizetype(size)), QSsl::Der));
-    static_cast<BrokerHealth *>(health)->noteCertificate(
+    static_cast<RdClient *>(client)->health().noteRefusal(
         broker, transportError(ErrorKind::Tls, isName ? errors::tlsHostName : errors::tlsUntrusted, text));
     return 0;
 }
@@ -162,13 +173,15 @@ std::unexpected<Error> rdBadSettings(const char *reason)
 
 } // namespace
 
-RdClient::RdClient(const KafkaSettings &settings)
-    : m_health(settings)
+RdClient::RdClient(RdContext &context, RdRole role)
+    : m_health(context.settings, context.cluster)
+    , m_gate(context.weak_from_this(), role, m_health)
 { }
 
-Result<std::shared_ptr<RdClient>> RdClient::create(const KafkaSettings &settings, RdRole role)
+Result<std::shared_ptr<RdClient>> RdClient::create(RdContext &context, RdRole role, const QStringList &bootstrap)
 {
-    if (settings.bootstrap.isEmpty())
+    const KafkaSettings settings = context.currentSettings();
+    if (bootstrap.isEmpty())
         return rdBadSettings("no bootstrap server");
     const auto tls = rdTlsProperties(settings);
     if (!tls)
@@ -177,7 +190,7 @@ Result<std::shared_ptr<RdClient>> RdClient::create(const KafkaSettings &settings
     const auto type = role == RdRole::Producer ? RD_KAFKA_PRODUCER : RD_KAFKA_CONSUMER;
     RdOwned<rd_kafka_conf_t, rd_kafka_conf_destroy> conf(rd_kafka_conf_new());
     for (const RdProperties &properties :
-         {rdCommonProperties(settings), rdSaslProperties(settings), *tls,
+         {rdCommonProperties(settings, bootstrap), rdSaslProperties(settings), *tls,
           type == RD_KAFKA_PRODUCER ? rdProducerProperties(settings) : rdConsumerProperties(role)}) {
         for (const auto &[name, value] : properties) {
             if (rd_kafka_conf_set(conf.get(), name, value.constData(), reason.data(), reason.size())
@@ -186,9 +199,12 @@ Result<std::shared_ptr<RdClient>> RdClient::create(const KafkaSettings &settings
         }
     }
     // rd_kafka_destroy() joins threads, so it never runs on the thread that happens to drop the client.
-    std::shared_ptr<RdClient> client(new RdClient(settings),
-                                     [](RdClient *dropped) { runBlocking([dropped] { delete dropped; }); });
-    rd_kafka_conf_set_opaque(conf.get(), &client->m_health);
+    std::shared_ptr<RdClient> client(new RdClient(context, role), [](RdClient *dropped) {
+        dropped->m_gate.close();
+        runBlocking([dropped] { delete dropped; });
+    });
+    rd_kafka_conf_set_opaque(conf.get(), client.get());
+    rd_kafka_conf_set_resolve_cb(conf.get(), rdResolve);
     rd_kafka_conf_set_log_cb(conf.get(), rdLog);
     if (settings.encrypted)
         rd_kafka_conf_set_ssl_cert_verify_cb(conf.get(), rdVerify);
@@ -254,14 +270,19 @@ Result<void> RdContext::authorize(RdClient &client)
     return token && !rdTakesPassword(settings.sasl) ? client.useToken(*token, settings.extensions) : Result<void>();
 }
 
+KafkaSettings RdContext::currentSettings()
+{
+    KafkaSettings current = settings;
+    if (const std::scoped_lock lock(m_mutex); m_token && rdTakesPassword(settings.sasl))
+        current.credential.secret = m_token->value;
+    return current;
+}
+
 Result<std::shared_ptr<RdClient>> RdContext::newClient(RdRole role)
 {
     if (calls->isClosed())
         return fail(closedError());
-    KafkaSettings current = settings;
-    if (const std::scoped_lock lock(m_mutex); m_token && rdTakesPassword(settings.sasl))
-        current.credential.secret = m_token->value;
-    auto client = RdClient::create(current, role);
+    auto client = RdClient::create(*this, role, settings.bootstrap);
     if (client)
         (*client)->generation = m_generation;
     return client;
@@ -306,7 +327,7 @@ Result<std::shared_ptr<RdClient>> RdContext::admin(RdRole role)
     const std::scoped_lock creating(m_creatingAdmin);
     std::unique_lock lock(m_mutex);
     m_wasAdminUsed = true;
-    if (m_admins.contains(role))
+    if (m_admins.contains(role) && !m_admins[role]->health().otherCluster())
         return m_admins[role];
     lock.unlock();
     auto client = newClient(role);
@@ -321,11 +342,13 @@ void RdContext::retireAdmin(const std::shared_ptr<RdClient> &client)
     const std::scoped_lock lock(m_mutex);
     if (std::ranges::contains(m_admins | std::views::values, client))
         m_admins.clear();
+    std::erase_if(m_consumers, [](const auto &idle) { return idle->health().hasLostConnection(); });
 }
 
 Result<std::shared_ptr<RdClient>> RdContext::takeConsumer()
 {
     std::unique_lock lock(m_mutex);
+    std::erase_if(m_consumers, [](const auto &idle) { return idle->health().otherCluster().has_value(); });
     if (m_consumers.empty()) {
         lock.unlock();
         return newClient(RdRole::Consumer);

@@ -5,7 +5,7 @@
 
 #include "brokers/kafka/oauthtokens.h"
 #include "brokers/kafka/rdcalls.h"
-#include "brokers/kafka/rderrors.h"
+#include "brokers/kafka/rdgate.h"
 #include "brokers/kafka/kafkavalues.h"
 
 #include <QDeadlineTimer>
@@ -26,6 +26,14 @@ using RdTopic = RdOwned<rd_kafka_topic_t, rd_kafka_topic_destroy>;
 
 //! How often a waiting thread checks for close() and for an outage.
 inline constexpr int rdPollMs = 20;
+//! The same while it waits for a client's first response, for which there is no event.
+inline constexpr int rdConnectPollMs = 2;
+
+//! Shorter than a call, so that the call can name the broker that does not answer.
+[[nodiscard]] inline std::chrono::milliseconds connectTimeout(const KafkaSettings &settings)
+{
+    return std::max<std::chrono::milliseconds>(settings.timeout * 2 / 3, std::chrono::seconds(1));
+}
 
 /*! librdkafka 2.8 corrupts its cache when it sees a new ID for a cached topic (its issue 4964). So a client that caches
     nothing describes a topic first, and the others are replaced if the topic has changed. */
@@ -34,17 +42,21 @@ enum class RdRole : std::uint8_t
     Admin, //!< caches no topics, and therefore cannot reach a partition's leader
     Consumer,
     Producer,
+    ClusterCheck, //!< only reads the cluster ID at one address; see RdGate
 };
 
 //! One rd_kafka_t. Any thread but the GUI thread, which may only drop it.
 class RdClient
 {
 public:
-    [[nodiscard]] static Result<std::shared_ptr<RdClient>> create(const KafkaSettings &settings, RdRole role);
-    explicit RdClient(const KafkaSettings &settings);
+    [[nodiscard]] static Result<std::shared_ptr<RdClient>> create(RdContext &context, RdRole role,
+                                                                  const QStringList &bootstrap);
+    RdClient(RdContext &context, RdRole role);
 
     [[nodiscard]] rd_kafka_t *handle() const { return m_handle.get(); }
     [[nodiscard]] const BrokerHealth &health() const { return m_health; }
+    [[nodiscard]] BrokerHealth &health() { return m_health; }
+    [[nodiscard]] RdGate &gate() { return m_gate; }
     [[nodiscard]] Result<void> useToken(const OAuthToken &token, const QMap<QString, QString> &extensions);
 
     //! It has described the topic in the last few seconds, so it knows the leaders.
@@ -55,6 +67,7 @@ public:
 
 private:
     BrokerHealth m_health;
+    RdGate m_gate;
     std::atomic<EpochMs> m_tokenRenewAt = 0;
     mutable std::mutex m_mutex;
     QHash<QString, QDeadlineTimer> m_described;
@@ -62,7 +75,7 @@ private:
 };
 
 //! What the threads of one transport share: its settings, its token and its idle clients. Any thread.
-class RdContext
+class RdContext : public std::enable_shared_from_this<RdContext>
 {
 public:
     explicit RdContext(KafkaSettings given)
@@ -71,8 +84,14 @@ public:
 
     const KafkaSettings settings;
     const std::shared_ptr<PendingCalls> calls = std::make_shared<PendingCalls>();
+    const std::shared_ptr<ClusterWatch> cluster = std::make_shared<ClusterWatch>();
+    const Dialer dialer{settings.tls.proxy};
+    //! While there is a producer, reads wait as long as its records do, so that a run survives the same stall.
+    std::atomic<bool> isProducing = false;
 
     void setToken(OAuthToken token);
+    //! With the latest password from a secret command.
+    [[nodiscard]] KafkaSettings currentSettings();
     //! Gives \a client the current token, if there is one.
     [[nodiscard]] Result<void> authorize(RdClient &client);
     [[nodiscard]] Result<std::shared_ptr<RdClient>> newClient(RdRole role);
@@ -115,7 +134,8 @@ class RdWait
 public:
     explicit RdWait(const RdContext &context)
         : m_calls(context.calls.get())
-        , m_deadline(context.settings.timeout)
+        , m_deadline(context.isProducing ? std::max(context.settings.timeout, context.settings.produceTimeout)
+                                         : context.settings.timeout)
     { }
 
     //! Why to stop waiting for \a client: closed, an outage or the timeout.

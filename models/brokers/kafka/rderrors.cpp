@@ -3,6 +3,8 @@
 
 #include "brokers/kafka/rderrors.h"
 
+#include "core/accessmanager.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -10,6 +12,16 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo::kafka {
+
+namespace {
+
+//! librdkafka writes an IPv6 address with or without brackets.
+HostPort rdAddress(const QString &text)
+{
+    return HostPort::of(text.section(u':', 0, -2), text.section(u':', -1).toUShort());
+}
+
+} // namespace
 
 Error transportError(ErrorKind kind, QLatin1StringView code, const QString &serverText)
 {
@@ -97,9 +109,11 @@ Error rdError(const rd_kafka_error_t *error)
     return rdError(rd_kafka_error_code(error), rd_kafka_error_string(error));
 }
 
-BrokerHealth::BrokerHealth(const KafkaSettings &settings)
+BrokerHealth::BrokerHealth(const KafkaSettings &settings, std::shared_ptr<ClusterWatch> cluster)
     : m_bootstrap(settings.bootstrap)
     , m_isEncrypted(settings.encrypted)
+    , m_dialer(settings.tls.proxy)
+    , m_cluster(std::move(cluster))
 { }
 
 void BrokerHealth::noteLog(int level, QByteArrayView facility, const char *line)
@@ -108,14 +122,15 @@ void BrokerHealth::noteLog(int level, QByteArrayView facility, const char *line)
         m_canListGroups = true;
     // A failure is also logged at a higher level, but not if it repeats.
     constexpr int debugLevel = 7;
+    const bool isClusterId = facility == "METADATA" && QByteArrayView(line).contains(": ClusterId: ");
     if (level != debugLevel
-        || (facility != "FAIL" && facility != "STATE" && facility != "BROKER" && facility != "UPDATE"))
+        || (!isClusterId && facility != "FAIL" && facility != "STATE" && facility != "BROKER" && facility != "UPDATE"))
         return;
     const QRegularExpression ofBroker(uR"(^(?:\w+://)?(\S+:\d+)/(bootstrap|\d+): (.*))"_s);
     const auto parts = ofBroker.match(QString::fromUtf8(line));
     if (!parts.hasMatch())
         return;
-    const QString address = parts.captured(1);
+    const QString address = rdAddress(parts.captured(1)).toString();
     const QString text = parts.captured(3);
     const std::scoped_lock lock(m_mutex);
     Node &node = m_nodes[address];
@@ -124,14 +139,99 @@ void BrokerHealth::noteLog(int level, QByteArrayView facility, const char *line)
         node.isAdvertised = true;
         node.id = parts.capturedView(2).toInt();
     }
-    if (facility == "STATE" && text.endsWith(u"-> UP")) {
+    if (facility == "STATE")
+        noteState(node, text);
+    else if (facility == "FAIL")
+        noteFailure(address, node, text);
+    else if (isClusterId)
+        noteClusterId(address, node, text.section(u"ClusterId: "_s, 1).section(u", ControllerId: "_s, 0, 0));
+}
+
+void BrokerHealth::noteState(Node &node, const QString &text)
+{
+    // Both also match UPDATE, in which the connection stays open.
+    m_connections += int(text.contains(u"-> UP")) - int(text.contains(u"state UP"));
+    if (text.endsWith(u"-> UP")) {
         node.wasUp = true;
         node.failures = 0;
         node.reasons.clear();
-    } else if (facility == "FAIL") {
-        if (auto failure = classify(address, node, text))
-            node.record(std::move(*failure));
     }
+}
+
+void BrokerHealth::noteFailure(const QString &address, Node &node, const QString &text)
+{
+    // The client is being destroyed or, in newer versions, drops a bootstrap connection.
+    if (text.contains(u"(_DESTROY") || text.contains(u"Decommissioning this broker"))
+        return;
+    if (node.wasUp) {
+        m_hasLostConnection = true;
+        m_cluster->forgetConfirmed();
+    }
+    const QString host = m_dialer.addressMap().target(rdAddress(address)).host;
+    node.mayHaveOtherIp
+        = !node.refusal && std::ranges::any_of(host, [](QChar character) { return character.isLetter(); });
+    if (auto failure = classify(address, node, text))
+        node.record(std::move(*failure));
+}
+
+//! librdkafka logs the ID before it uses the rest of the response.
+void BrokerHealth::noteClusterId(const QString &address, Node &node, const QString &clusterId)
+{
+    const QString expected = m_cluster->report(clusterId);
+    node.isOfCluster = expected == clusterId;
+    if (m_otherCluster)
+        return;
+    if (node.isOfCluster) {
+        if (!m_hasLostConnection) // or the response may be older than the loss
+            m_cluster->confirm(address);
+        m_hasClusterId = true;
+        return;
+    }
+    m_cluster->forgetConfirmed();
+    Error error = transportError(ErrorKind::Rejected, errors::otherCluster, expected + u'\n' + clusterId);
+    if (!isBootstrap(address)) {
+        error.serverText += u'\n' + address;
+        error = withMapping(std::move(error));
+    }
+    m_otherCluster = std::move(error);
+    m_hasOtherCluster = true;
+}
+
+bool BrokerHealth::isBootstrap(const QString &address) const
+{
+    return std::ranges::contains(m_bootstrap, rdAddress(address), rdAddress);
+}
+
+//! Suggests an entry for each advertised address that has none and has not led to the cluster.
+Error BrokerHealth::withMapping(Error error) const
+{
+    const AddressMap &map = m_dialer.addressMap();
+    // A cluster's only broker is its bootstrap server. Any other needs a forwarded port of its own.
+    std::optional<HostPort> onlyBroker;
+    if (std::ranges::count_if(m_nodes, [](const auto &entry) { return entry.second.isAdvertised; }) == 1) {
+        for (const auto &[address, node] : m_nodes) {
+            const HostPort server = rdAddress(address);
+            if (node.isOfCluster && !(m_dialer.usesProxy(server) && isLoopback(server.host)))
+                onlyBroker = map.target(server);
+        }
+    }
+    const auto isTaken = [&](const HostPort &local) {
+        return map.hasTarget(local) || std::ranges::any_of(m_nodes, [&](const auto &entry) {
+                   return rdAddress(entry.first).port == local.port;
+               });
+    };
+    QStringList entries;
+    HostPort forwarded{u"localhost"_s, 19092};
+    for (const auto &[address, node] : m_nodes) {
+        if (!node.isAdvertised || node.isOfCluster || map.contains(rdAddress(address)))
+            continue;
+        while (isTaken(forwarded))
+            ++forwarded.port;
+        entries << address + u'=' + onlyBroker.value_or(forwarded).toString();
+        ++forwarded.port;
+    }
+    suggestMapping(error, entries);
+    return error;
 }
 
 void BrokerHealth::Node::record(Error error)
@@ -149,25 +249,52 @@ void BrokerHealth::Node::record(Error error)
     reasons.insert(failure.serverText);
 }
 
-void BrokerHealth::noteCertificate(const QString &address, Error refusal)
+bool BrokerHealth::Node::isDown() const
+{
+    // Each attempt tries one address of a host name, and often only IPv4 or IPv6 works. All have been tried once a
+    // failure repeats.
+    return failures > (failure.kind == ErrorKind::Network && mayHaveOtherIp ? reasons.size() : 0);
+}
+
+void BrokerHealth::noteRefusal(const QString &address, Error refusal)
 {
     const std::scoped_lock lock(m_mutex);
-    m_nodes[address].certificate = std::move(refusal);
+    if (refusal.code == errors::otherCluster) {
+        m_otherCluster = refusal;
+        m_hasOtherCluster = true;
+    }
+    m_nodes[rdAddress(address).toString()].refusal = std::move(refusal);
+}
+
+std::optional<Error> BrokerHealth::otherCluster() const
+{
+    if (!m_hasOtherCluster)
+        return std::nullopt;
+    const std::scoped_lock lock(m_mutex);
+    return m_otherCluster;
 }
 
 std::optional<Error> BrokerHealth::classify(const QString &address, Node &node, const QString &text) const
 {
-    if (node.certificate)
-        return std::exchange(node.certificate, std::nullopt);
-    if (text.contains(u"Decommissioning this broker")) // newer clients drop a bootstrap connection this way
-        return std::nullopt;
+    const bool isOnlyAdvertised = node.isAdvertised && !node.wasUp && !isBootstrap(address);
+    if (auto refusal = std::exchange(node.refusal, std::nullopt)) {
+        if (refusal->kind == ErrorKind::Cancelled)
+            return std::nullopt;
+        const bool isOfProxy = isProxyError(*refusal) && refusal->code != ErrorCode::ProxyTunnel;
+        if (isOnlyAdvertised && isLinkError(*refusal) && !isOfProxy)
+            return transportError(ErrorKind::Network, errors::advertisedListener,
+                                  address + u'\n' + refusal->serverText);
+        return refusal;
+    }
+    // A forwarded port with nothing behind it hangs up just like a listener with another protocol.
+    const bool mayBeMisconfigured = !m_cluster->wasReached() || text.contains(u" alert ");
     const QString reason = text.section(u" (after "_s, 0, 0);
     const auto as = [&](ErrorKind kind, QLatin1StringView code) {
-        return transportError(kind, code, address + u": "_s + reason);
+        return transportError(kind, code, m_dialer.addressMap().describe(rdAddress(address)) + u": "_s + reason);
     };
     if (text.contains(u"in state UP")) {
         // A listener with SASL answers ApiVersions, and hangs up on the first other request.
-        if (!hasMetadata() && text.contains(u"require SASL"))
+        if (mayBeMisconfigured && text.contains(u"require SASL"))
             return as(ErrorKind::Auth, errors::saslRequired);
         return std::nullopt; // brokers close idle connections
     }
@@ -176,9 +303,9 @@ std::optional<Error> BrokerHealth::classify(const QString &address, Node &node, 
     if (text.contains(u"(_AUTHENTICATION)") && !text.contains(u"Local: "))
         return as(ErrorKind::Auth, errors::loginRefused);
     if (!node.wasUp && (text.contains(u"in state SSL_HANDSHAKE") || text.contains(u"in state APIVERSION_QUERY"))
-        && !text.contains(u"timed out", Qt::CaseInsensitive) && !node.isAdvertised)
+        && !text.contains(u"timed out", Qt::CaseInsensitive) && !node.isAdvertised && mayBeMisconfigured)
         return m_isEncrypted ? as(ErrorKind::Tls, errors::tlsHandshake) : as(ErrorKind::Network, errors::wrongProtocol);
-    if (node.isAdvertised && !node.wasUp && !m_bootstrap.contains(address, Qt::CaseInsensitive))
+    if (isOnlyAdvertised)
         return transportError(ErrorKind::Network, errors::advertisedListener, address + u'\n' + reason);
     return as(ErrorKind::Network, text.contains(u"(_RESOLVE)") ? errors::hostNotFound : errors::unreachable);
 }
@@ -204,26 +331,38 @@ std::optional<int> BrokerHealth::bestBroker() const
 std::optional<Error> BrokerHealth::outage(Clock::time_point since) const
 {
     const std::scoped_lock lock(m_mutex);
+    if (m_otherCluster)
+        return m_otherCluster;
     // A bootstrap server turns into an advertised broker on its own thread, perhaps after another one has failed.
     const bool isSettled = hasMetadata() && Clock::now() - *m_bootstrappedAt > std::chrono::milliseconds(500);
     bool isRecent = false;
     for (const auto &[address, node] : m_nodes) {
         if (isSettled && !node.isAdvertised)
             continue;
-        // Each attempt tries one address of a host name, and often only IPv4 or IPv6 works. All have been tried
-        // once a failure repeats.
-        const bool mayHaveOtherAddress = node.failure.kind == ErrorKind::Network
-            && std::ranges::any_of(address, [](QChar character) { return character.isLetter(); });
-        if (node.failures <= (mayHaveOtherAddress ? node.reasons.size() : 0))
+        if (!node.isDown())
             return std::nullopt;
         isRecent = isRecent || node.failedAt >= since;
     }
     return isRecent ? mainFailure() : std::nullopt;
 }
 
+std::optional<Error> BrokerHealth::failureOf(const HostPort &broker) const
+{
+    const std::scoped_lock lock(m_mutex);
+    const auto found = m_nodes.find(broker.toString());
+    return found != m_nodes.end() && found->second.isDown() ? std::optional(explained(found->second)) : std::nullopt;
+}
+
+Error BrokerHealth::explained(const Node &node) const
+{
+    return node.failure.code == errors::advertisedListener ? withMapping(node.failure) : node.failure;
+}
+
 Error BrokerHealth::explainTimeout() const
 {
     const std::scoped_lock lock(m_mutex);
+    if (m_otherCluster)
+        return *m_otherCluster;
     return mainFailure().value_or(transportError(ErrorKind::Timeout, errors::timeout));
 }
 
@@ -232,14 +371,14 @@ std::optional<Error> BrokerHealth::mainFailure() const
 {
     const auto rank = [](const Node &node) {
         return std::tuple(node.failure.kind != ErrorKind::Network, node.failure.code == errors::wrongProtocol,
-                          node.failedAt);
+                          node.wasUp, node.failedAt);
     };
     const Node *worst = nullptr;
     for (const auto &[address, node] : m_nodes) {
         if (node.failures > 0 && node.isAdvertised == hasMetadata() && (worst == nullptr || rank(node) > rank(*worst)))
             worst = &node;
     }
-    return worst != nullptr ? std::optional(worst->failure) : std::nullopt;
+    return worst != nullptr ? std::optional(explained(*worst)) : std::nullopt;
 }
 
 } // namespace dlo::kafka

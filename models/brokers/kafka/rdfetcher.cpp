@@ -128,6 +128,8 @@ Result<void> RdFetcher::fill(std::vector<Record> &records, qsizetype maxRecords,
             return fail(closedError());
         const RdOwned<rd_kafka_message_t, rd_kafka_message_destroy> message(
             rd_kafka_consume_queue(m_queue.get(), rdPollMs));
+        if (const auto other = m_client->health().otherCluster())
+            return fail(*other);
         if (!message || message->err != RD_KAFKA_RESP_ERR_NO_ERROR) {
             if (auto handled = message ? handleEvent(*message) : Result<void>(); !handled || m_cursors.empty())
                 return handled;

@@ -25,8 +25,8 @@ rd_kafka_topic_conf_t *topicSettings(rd_kafka_t *client, Compression compression
 //! librdkafka has given up, and does not say what the brokers answered before.
 bool isAbandoned(rd_kafka_resp_err_t code)
 {
-    return code == RD_KAFKA_RESP_ERR__MSG_TIMED_OUT || code == RD_KAFKA_RESP_ERR__PURGE_QUEUE
-        || code == RD_KAFKA_RESP_ERR__PURGE_INFLIGHT || code == RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION;
+    return code == RD_KAFKA_RESP_ERR__PURGE_QUEUE || code == RD_KAFKA_RESP_ERR__PURGE_INFLIGHT
+        || code == RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION;
 }
 
 } // namespace
@@ -54,6 +54,7 @@ void RdProducer::run()
     while (true) {
         while (waitForWork()) {
             readReports();
+            dropWithdrawn();
             checkClient();
             sendWaiting();
         }
@@ -70,9 +71,10 @@ void RdProducer::run()
 bool RdProducer::waitForWork()
 {
     const QDeadlineTimer idle(std::chrono::minutes(1));
-    const bool isBusy = !m_inFlight.empty();
+    const bool isBusy = oldest() != nullptr;
+    const int busyMs = m_topics.empty() ? rdConnectPollMs : rdPollMs;
     std::unique_lock lock(m_mutex);
-    while (!m_woken.wait_for(lock, std::chrono::milliseconds(isBusy ? rdPollMs : 1000), [this] { return m_hasWork; })
+    while (!m_woken.wait_for(lock, std::chrono::milliseconds(isBusy ? busyMs : 1000), [this] { return m_hasWork; })
            && !isBusy) {
         if (idle.hasExpired() || m_context->calls->isClosed())
             return false;
@@ -101,19 +103,33 @@ void RdProducer::sendWaiting()
             m_isRetiring = true;
             continue;
         }
+        if (const auto connected = connect(); !connected)
+            return giveUp(connected.error());
+        if (!isReady())
+            return;
         m_isAloneInFlight = !m_alone.empty();
         send(source.extract(source.begin()));
     }
 }
 
+bool RdProducer::isReady()
+{
+    const BrokerHealth &health = m_client->health();
+    if (health.hasConnection())
+        return health.hasClusterId() && !health.otherCluster();
+    if (m_nextConnect.hasExpired()) {
+        // Without a request, librdkafka would connect only at its next scan, up to a second later.
+        m_nextConnect.setRemainingTime(std::chrono::milliseconds(250));
+        const rd_kafka_metadata_t *metadata = nullptr;
+        if (rd_kafka_metadata(m_client->handle(), 0, nullptr, &metadata, 1) == RD_KAFKA_RESP_ERR_NO_ERROR)
+            rd_kafka_metadata_destroy(metadata);
+    }
+    return false;
+}
+
 void RdProducer::send(Items::node_type node)
 {
-    const Item &item = node.mapped();
-    if (item.deadline.hasExpired()) {
-        answer(item, fail(rdError(RD_KAFKA_RESP_ERR__MSG_TIMED_OUT)));
-        return;
-    }
-    if (const auto queued = connect().and_then([&] { return enqueue(node.key(), item); }); !queued) {
+    if (const auto queued = enqueue(node.key(), node.mapped()); !queued) {
         refuse(std::move(node), queued.error());
         return;
     }
@@ -174,6 +190,8 @@ Result<void> RdProducer::connect()
     if (auto authorized = m_context->authorize(**client); !authorized)
         return authorized;
     m_client = std::move(*client);
+    m_nextConnect = {};
+    m_context->isProducing = true;
     m_reports.reset(rd_kafka_queue_get_main(m_client->handle()));
     rd_kafka_queue_cb_event_enable(
         m_reports.get(), [](rd_kafka_t *, void *self) { static_cast<RdProducer *>(self)->wake(); }, this);
@@ -183,6 +201,7 @@ Result<void> RdProducer::connect()
 void RdProducer::disconnect()
 {
     if (m_client) {
+        m_client->gate().close();
         rd_kafka_queue_cb_event_enable(m_reports.get(), nullptr, nullptr);
         if (!m_inFlight.empty())
             rd_kafka_purge(m_client->handle(),
@@ -191,30 +210,77 @@ void RdProducer::disconnect()
     m_topics.clear();
     m_reports.reset();
     m_client.reset();
-    m_purgeCause.reset();
+    m_context->isProducing = false;
     m_isRetiring = false;
 }
 
-//! Fails the queued records if the client cannot recover. A broker that was reachable may be restarting, so they wait.
+const RdProducer::Item *RdProducer::oldest() const
+{
+    const Items::value_type *first = nullptr;
+    for (const Items *items : {&m_inFlight, &m_alone, &m_waiting}) {
+        if (!items->empty() && (first == nullptr || items->begin()->first < first->first))
+            first = &*items->begin();
+    }
+    return first != nullptr ? &first->second : nullptr;
+}
+
+void RdProducer::dropWithdrawn()
+{
+    for (Items *items : {&m_alone, &m_waiting}) {
+        std::erase_if(*items, [this](const auto &entry) {
+            const bool isWithdrawn = entry.second.record.withdrawal.stop_requested();
+            if (isWithdrawn)
+                answer(entry.second, fail(withdrawnError()));
+            return isWithdrawn;
+        });
+    }
+}
+
+//! Fails all records if the client cannot recover. A broker that was reachable may be restarting, so they wait.
 void RdProducer::checkClient()
 {
     if (!m_client)
         return;
-    if (rd_kafka_fatal_error(m_client->handle(), nullptr, 0) != RD_KAFKA_RESP_ERR_NO_ERROR) {
-        m_isRetiring = true;
-    } else if (!m_inFlight.empty() && !m_purgeCause) {
-        const auto waited
-            = m_context->settings.produceTimeout - m_inFlight.begin()->second.deadline.remainingTimeAsDuration();
-        const auto outage = m_client->health().outage(BrokerHealth::Clock::now() - waited);
-        if (!outage || (outage->kind == ErrorKind::Network && m_client->health().wasConnected()))
-            return;
-        m_purgeCause = outage;
-        m_isRetiring = true;
-    } else {
+    const BrokerHealth &health = m_client->health();
+    const bool wasUsed = !m_topics.empty();
+    const bool isFatal = rd_kafka_fatal_error(m_client->handle(), nullptr, 0) != RD_KAFKA_RESP_ERR_NO_ERROR;
+    // That may have happened while it was idle, so a new client looks again.
+    if ((isFatal || health.otherCluster()) && wasUsed && m_inFlight.empty())
+        return disconnect();
+    const Item *first = oldest();
+    if (first == nullptr) {
+        m_isRetiring = m_isRetiring || !wasUsed;
         return;
     }
-    if (!m_inFlight.empty())
+    const auto waited = m_context->settings.produceTimeout - first->deadline.remainingTimeAsDuration();
+    const auto outage = health.outage(BrokerHealth::Clock::now() - waited);
+    const auto isWithdrawn = [](const auto &entry) { return entry.second.record.withdrawal.stop_requested(); };
+    if (outage && (!isLinkError(*outage) || !health.wasConnected() || std::ranges::any_of(m_inFlight, isWithdrawn))) {
+        giveUp(*outage);
+    } else if (first->deadline.hasExpired()) {
+        giveUp(health.explainTimeout());
+    } else if (isFatal && !wasUsed) {
+        giveUp(errorOf(RD_KAFKA_RESP_ERR__FATAL));
+    } else if (isFatal) {
+        m_isRetiring = true;
         rd_kafka_purge(m_client->handle(), RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_NON_BLOCKING);
+    }
+}
+
+//! Fails every record and drops the client, so that nothing is sent when the link returns.
+void RdProducer::giveUp(Error cause)
+{
+    const auto client = m_client;
+    disconnect();
+    {
+        const std::scoped_lock lock(m_mutex);
+        m_waiting.merge(m_incoming);
+    }
+    for (Items *items : {&m_inFlight, &m_alone, &m_waiting}) {
+        cause.mayHaveHappened = items == &m_inFlight && client && client->health().wasConnected();
+        for (const auto &[sequence, item] : std::exchange(*items, {}))
+            answer(item, fail(cause));
+    }
 }
 
 void RdProducer::readReports()
@@ -231,6 +297,9 @@ void RdProducer::readReports()
 
 void RdProducer::handleReport(const rd_kafka_message_t &report)
 {
+    // checkClient() fails these together with all others. Our deadline is never later than librdkafka's.
+    if (report.err == RD_KAFKA_RESP_ERR__MSG_TIMED_OUT || m_client->health().otherCluster())
+        return;
     auto node = m_inFlight.extract(reinterpret_cast<quintptr>(report._private));
     if (!node)
         return;
@@ -272,7 +341,7 @@ Error RdProducer::errorOf(rd_kafka_resp_err_t code)
         if (fatal == RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED)
             error = rdError(RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED, reason.data());
         else
-            error = m_purgeCause.value_or(rdError(RD_KAFKA_RESP_ERR__FATAL, reason.data()));
+            error = rdError(RD_KAFKA_RESP_ERR__FATAL, reason.data());
     } else if (error.kind == ErrorKind::Timeout) {
         if (Error cause = m_client->health().explainTimeout(); cause.kind != ErrorKind::Timeout)
             error = std::move(cause);

@@ -10,7 +10,8 @@
 
 namespace dlo::kafka {
 
-//! An idempotent producer on a thread that runs while there are records to send, and for a while after.
+/*! An idempotent producer on a thread that runs while there are records to send, and for a while after. librdkafka
+    gets records only while it is connected to the expected cluster. The others wait here, and are certainly unsent. */
 class RdProducer : public std::enable_shared_from_this<RdProducer>
 {
 public:
@@ -44,6 +45,10 @@ private:
     [[nodiscard]] Result<void> connect();
     void disconnect();
     void checkClient();
+    void giveUp(Error cause);
+    void dropWithdrawn();
+    [[nodiscard]] bool isReady();
+    [[nodiscard]] const Item *oldest() const;
     void readReports();
     void handleReport(const rd_kafka_message_t &report);
     [[nodiscard]] Error errorOf(rd_kafka_resp_err_t code);
@@ -67,7 +72,7 @@ private:
     bool m_isAloneInFlight = false;
     Compression m_compression = Compression::None; //!< of m_client, whose topics cannot change it
     bool m_isRetiring = false; //!< the client is replaced once nothing is in flight
-    std::optional<Error> m_purgeCause;
+    QDeadlineTimer m_nextConnect;
     std::shared_ptr<RdClient> m_client;
     RdQueue m_reports;
     std::map<QByteArray, RdTopic> m_topics;

@@ -119,6 +119,8 @@ Result<QHash<QString, std::vector<Record>>> fetchSamples(RdContext &context, con
             sampler.start(info, topics.at(info.topic.name));
         records = sampler.read(wait);
     }
+    if (const auto other = (*client)->health().otherCluster())
+        return fail(*other);
     if (records.size() == std::ssize(*described))
         context.returnConsumer(*client);
     return records;

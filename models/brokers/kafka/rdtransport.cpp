@@ -166,6 +166,7 @@ public:
     Q_DISABLE_COPY_MOVE(RdTransport)
     ~RdTransport() override { RdTransport::close(); }
 
+    void expectCluster(const QString &clusterId) override { m_caller.context->cluster->expect(clusterId); }
     QCoro::Task<Result<ClusterInfo>> cluster() override
     {
         return admin([](RdAdmin &rd) { return rd.cluster(); });

@@ -6,7 +6,8 @@
 #include "core/error.h"
 
 /*! Error::code of Transport, each with its ErrorKind. It also returns closedError(), "tls-file" of loadTls() and the
-    errors of AwsCredentials. serverText has the words of the broker or of librdkafka, unless stated otherwise. */
+    errors of Dialer and AwsCredentials. serverText has the words of the broker or of librdkafka, unless stated
+   otherwise. */
 namespace dlo::kafka::errors {
 
 // Connecting. Nothing was sent.
@@ -14,7 +15,7 @@ inline constexpr QLatin1StringView badSettings("kafka-bad-settings"); //!< Rejec
 inline constexpr QLatin1StringView hostNotFound("kafka-host-not-found"); //!< Network
 inline constexpr QLatin1StringView unreachable("kafka-unreachable"); //!< Network: refused, no route, or broker down
 //! Network: bootstrap works, but the address that the broker advertises does not. serverText: host:port, then a line
-//! with the reason.
+//! with the reason, and perhaps that of suggestMapping().
 inline constexpr QLatin1StringView advertisedListener("kafka-advertised-listener");
 //! Network: the peer hung up before the first response. The port needs TLS, or is not Kafka's.
 inline constexpr QLatin1StringView wrongProtocol("kafka-wrong-protocol");
@@ -30,6 +31,9 @@ inline constexpr QLatin1StringView tokenFailed("kafka-token-failed");
 inline constexpr QLatin1StringView noRegion("kafka-no-region"); //!< Rejected: MSK IAM without an AWS region
 
 // Any call.
+//! Rejected. serverText: the expected and the actual ID, one a line. For an advertised address that is no bootstrap
+//! server, a line with it follows, and perhaps that of suggestMapping().
+inline constexpr QLatin1StringView otherCluster("kafka-other-cluster");
 inline constexpr QLatin1StringView timeout("kafka-timeout"); //!< Timeout
 inline constexpr QLatin1StringView topicDenied("kafka-topic-denied"); //!< Forbidden: an ACL is missing
 inline constexpr QLatin1StringView groupDenied("kafka-group-denied"); //!< Forbidden

@@ -7,8 +7,6 @@
 #include "brokers/signin/secretcommand.h"
 #include "platform/sockets.h"
 
-#include <QUrl>
-
 #include <rabbitmq-c/ssl_socket.h>
 #include <rabbitmq-c/tcp_socket.h>
 
@@ -140,13 +138,17 @@ Result<void> AmqpConnection::connectSocket()
         if (auto configured = m_tls.configure(socket, m_settings); !configured)
             return configured;
     }
-    const QByteArray ace = QUrl::toAce(m_settings.host); // empty for an IPv6 address
-    const QByteArray host = ace.isEmpty() ? m_settings.host.toUtf8() : ace;
+    const HostPort server = HostPort::of(m_settings.host, m_settings.port);
+    const auto route = m_settings.dialer.route(server, timeout(), [this] { return isClosing(); });
+    if (!route)
+        return fail(route.error());
+    m_tunnel = route->tunnel;
     const auto limit = platform::toTimeval(timeout());
-    const int status = amqp_socket_open_noblock(socket, host.constData(), m_settings.port, limit.get());
+    const int status
+        = amqp_socket_open_noblock(socket, route->address.host.toUtf8().constData(), route->address.port, limit.get());
     if (status == AMQP_STATUS_SOCKET_ERROR)
-        return fail(amqpError(ErrorKind::Network, amqperror::unreachable,
-                              QStringLiteral("%1:%2").arg(m_settings.host, QString::number(m_settings.port))));
+        return fail(
+            amqpError(ErrorKind::Network, amqperror::unreachable, m_settings.dialer.addressMap().describe(server)));
     if (status != AMQP_STATUS_OK)
         return fail(errorOfStatus(status));
     m_control.socket.watch(amqp_get_sockfd(m_state));
@@ -214,6 +216,7 @@ void AmqpConnection::drop()
     m_control.socket.watch(-1);
     if (m_state != nullptr)
         amqp_destroy_connection(std::exchange(m_state, nullptr));
+    m_tunnel.reset();
     m_channels.clear();
     m_incomplete.clear();
     m_releasable.reset();

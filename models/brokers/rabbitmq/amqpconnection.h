@@ -123,6 +123,7 @@ private:
     AmqpControl &m_control;
     Listener &m_listener;
     AmqpTls m_tls;
+    std::shared_ptr<ProxyTunnel> m_tunnel;
     amqp_connection_state_t m_state = nullptr;
     Error m_failure = closedError();
     std::map<quint16, std::optional<Error>> m_channels; //!< with an error: closed by the broker

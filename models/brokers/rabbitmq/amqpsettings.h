@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/dialer.h"
 #include "core/httpclient.h"
 #include "core/secret.h"
 
@@ -22,6 +23,7 @@ struct AmqpSettings
     quint16 port = 5672;
     bool encrypted = false;
     TlsOptions tls = {};
+    Dialer dialer = Dialer();
     QString vhost = QStringLiteral("/");
     QString user = {}; //!< empty: SASL EXTERNAL, with the client certificate
     Secret password = {};

@@ -63,6 +63,10 @@ int noteVerification(int isValid, X509_STORE_CTX *store)
 void noteTlsProgress(const SSL *ssl, int where, int value)
 {
     AmqpTls &owner = tlsOwnerOf(ssl);
+    // librabbitmq has set the name that it connected to, which may be a tunnel's.
+    if ((where & SSL_CB_HANDSHAKE_START) != 0)
+        SSL_ctrl(const_cast<SSL *>(ssl), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
+                 owner.serverName.isEmpty() ? nullptr : owner.serverName.data());
     if ((where & SSL_CB_HANDSHAKE_START) != 0 && owner.onHandshake)
         owner.onHandshake(SSL_get_fd(ssl));
     // With TLS 1.3, the refusal of a client certificate arrives after the handshake has succeeded.
@@ -118,6 +122,7 @@ Result<void> AmqpTls::configure(amqp_socket_t *socket, const AmqpSettings &setti
         const QByteArray name = QUrl::toAce(settings.host);
         if (name.isEmpty() || X509_VERIFY_PARAM_set1_host(checks, name.constData(), std::size_t(name.size())) != 1)
             return fail(amqpError(ErrorKind::Network, amqperror::hostNotFound, settings.host));
+        serverName = name;
     }
     amqp_ssl_socket_set_verify_peer(socket, 1);
     amqp_ssl_socket_set_verify_hostname(socket, 0);

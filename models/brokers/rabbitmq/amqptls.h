@@ -19,6 +19,7 @@ struct AmqpTls
     [[nodiscard]] Result<void> configure(amqp_socket_t *socket, const AmqpSettings &settings);
 
     std::function<void(int socket)> onHandshake = {};
+    QByteArray serverName = {}; //!< for SNI; empty for an IP address
     std::optional<Error> failure = std::nullopt; //!< why either side refused the handshake
 };
 

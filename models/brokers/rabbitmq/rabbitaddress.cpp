@@ -147,6 +147,7 @@ AmqpSettings amqpSettingsOf(const BrokerEndpoint &endpoint, const std::shared_pt
             .port = quint16(endpoint.url.port(defaultAmqpPort(endpoint.url))),
             .encrypted = isAmqps(endpoint.url),
             .tls = endpoint.tls,
+            .dialer = Dialer(endpoint.tls.proxy),
             .vhost = vhostOf(endpoint.url),
             .user = hasLogin ? endpoint.credential.user : QString(),
             .password = hasLogin ? endpoint.credential.secret : Secret(),

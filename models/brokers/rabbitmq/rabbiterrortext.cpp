@@ -86,8 +86,6 @@ private:
                            "where that cannot lose any.")
                             .arg(line(0)),
                         tr("Check the URL and the firewall.")};
-        if (is(clienterror::proxyBypassed))
-            return Text{tr("The proxy is used for the management API only. AMQP connects directly."), {}};
         return std::nullopt;
     }
 
@@ -106,7 +104,7 @@ private:
             return Text{tr("The broker's host name was not found."), tr("Check the URL, and your DNS or VPN.")};
         if (is(amqperror::unreachable))
             return Text{withDetails(tr("The AMQP port is unreachable.")),
-                        tr("Check that the broker is running, and the port in the URL. AMQP does not use the proxy.")};
+                        tr("Check that the broker is running, and the port in the URL.")};
         if (is(amqperror::notAmqp))
             return Text{tr("The server did not respond in AMQP 0-9-1."),
                         tr("Check the port: usually 5672 for amqp:// and 5671 for amqps://.")};

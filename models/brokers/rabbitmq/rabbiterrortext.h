@@ -24,7 +24,6 @@ inline constexpr QLatin1StringView otherCluster("rabbitmq-other-cluster"); //!< 
 // Limitation::effect. serverText of the first two is the address.
 inline constexpr QLatin1StringView amqpOnly("rabbitmq-amqp-only");
 inline constexpr QLatin1StringView managementOnly("rabbitmq-management-only");
-inline constexpr QLatin1StringView proxyBypassed("rabbitmq-proxy-bypassed");
 } // namespace clienterror
 
 //! For the codes above and those of amqperrors.h and rabbitmanagement.h.

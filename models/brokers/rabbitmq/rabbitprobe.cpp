@@ -128,8 +128,6 @@ Result<ProbeOutcome> judgeProbe(const BrokerEndpoint &endpoint, const ProbeRespo
         info.limitations.push_back(
             {limitationEffect(clienterror::managementOnly, address.toString()), outcome.amqpError});
     }
-    if (ProxySettings::parse(endpoint.tls.proxy.setting).value_or(ProxySettings()).isManual())
-        info.limitations.push_back({limitationEffect(clienterror::proxyBypassed)});
     return outcome;
 }
 

@@ -4,6 +4,7 @@
 #include "platform/sockets.h"
 
 #include <fcntl.h>
+#include <netdb.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/time.h>
@@ -15,6 +16,38 @@ std::shared_ptr<const timeval> toTimeval(std::chrono::microseconds time)
 {
     return std::make_shared<timeval>(
         timeval{.tv_sec = long(time.count() / 1'000'000), .tv_usec = long(time.count() % 1'000'000)});
+}
+
+std::expected<QStringList, QString> lookUpHost(const QString &host)
+{
+    addrinfo hints{};
+    hints.ai_socktype = SOCK_STREAM;
+    addrinfo *found = nullptr;
+    if (const int code = ::getaddrinfo(host.toUtf8().constData(), nullptr, &hints, &found))
+        return std::unexpected(QString::fromLocal8Bit(::gai_strerror(code)));
+    QStringList addresses;
+    for (const addrinfo *each = found; each != nullptr; each = each->ai_next) {
+        std::array<char, NI_MAXHOST> text{};
+        ::getnameinfo(each->ai_addr, each->ai_addrlen, text.data(), NI_MAXHOST, nullptr, 0, NI_NUMERICHOST);
+        addresses << QString::fromLatin1(text.data());
+    }
+    ::freeaddrinfo(found);
+    return addresses;
+}
+
+int makeAddressInfo(const QString &ip, quint16 port, addrinfo **result)
+{
+    if (ip.isEmpty())
+        return EAI_FAIL;
+    addrinfo hints{};
+    hints.ai_socktype = SOCK_STREAM;
+    hints.ai_flags = AI_NUMERICHOST;
+    return ::getaddrinfo(ip.toLatin1().constData(), QByteArray::number(port).constData(), &hints, result);
+}
+
+void freeAddressInfo(addrinfo *info)
+{
+    ::freeaddrinfo(info);
 }
 
 void requestRootCertificate(QByteArrayView) { }

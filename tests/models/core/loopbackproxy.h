@@ -43,6 +43,9 @@ public:
         return QString::fromLatin1(prefix) + QLatin1StringView("127.0.0.1:") + QString::number(m_server.serverPort());
     }
 
+    void dropConnections() { qDeleteAll(m_server.findChildren<QTcpSocket *>(Qt::FindDirectChildrenOnly)); }
+
+    QHash<quint16, quint16> redirects; //!< from the port that a client asks for to the one that it gets
     Behaviour behaviour = Behaviour::Serve;
     int passed = 0; //!< tunnels and plain requests
     int rejectedLogins = 0; //!< wrong ones, not missing ones
@@ -141,7 +144,7 @@ private:
         auto *target = peer.target = new QTcpSocket(client);
         connect(target, &QIODevice::readyRead, this, [client, target] { client->write(target->readAll()); });
         connect(target, &QTcpSocket::errorOccurred, client, &QTcpSocket::disconnectFromHost);
-        target->connectToHost(QHostAddress::LocalHost, port);
+        target->connectToHost(QHostAddress::LocalHost, redirects.value(port, port));
     }
 
     QByteArray m_login;

@@ -36,7 +36,7 @@ private Q_SLOTS:
         kafka::BrokerHealth health({.bootstrap = {u"broker:9092"_s}, .encrypted = true});
         const auto code = [&] { return health.outage({}).value_or(Error()).code; };
         for (int round = 0; round < 3; ++round) {
-            health.noteCertificate(u"broker:9092"_s, kafka::transportError(ErrorKind::Tls, kafka::errors::tlsHostName));
+            health.noteRefusal(u"broker:9092"_s, kafka::transportError(ErrorKind::Tls, kafka::errors::tlsHostName));
             health.noteLog(7, "FAIL", "ssl://broker:9092/bootstrap: SSL handshake failed");
             refuse(health, "ssl://broker:9092", "ipv6#[2001:db8::1]:9092");
             QCOMPARE(code(), kafka::errors::tlsHostName);

@@ -71,6 +71,31 @@ private Q_SLOTS:
         QCOMPARE(await(m_client->probe()).error().serverText, u"fake-cluster\nother"_s);
     }
 
+    void aTimeoutOrAStopEndsTheWaitingPushes()
+    {
+        addTopics(u"orders"_s);
+        std::stop_source stop;
+        PushItem item;
+        item.to.queue = u"orders"_s;
+        PushItem stoppable = item;
+        stoppable.withdrawal = stop.get_token();
+        m_fake->gate(Call::Config).hold();
+        m_fake->failNext(Call::Config, {.kind = ErrorKind::Timeout});
+        std::array pushes{m_client->push(item), m_client->push(item)};
+        auto withdrawn = m_client->push(stoppable);
+        QTRY_COMPARE(m_fake->calls(Call::Config), 1);
+        stop.request_stop();
+        m_fake->gate(Call::Config).open();
+        for (auto &push : pushes) {
+            const auto sent = await(std::move(push));
+            QVERIFY(!sent && isLinkError(sent.error()) && !sent.error().mayHaveHappened);
+        }
+        QCOMPARE(await(std::move(withdrawn)).error().code.value(), ErrorCode::Withdrawn);
+        QCOMPARE(m_fake->calls(Call::Config), 1);
+        QVERIFY(await(m_client->push(item)));
+        QCOMPARE(m_fake->records(u"orders"_s).size(), 1U);
+    }
+
     void namesTellTheRoles()
     {
         addTopics(u"pay pay-retry-1000 pay-dlt a.b error.a.b.g error.log.eu lone.DLT x-retry __x-dlt _schemas"_s);

@@ -113,8 +113,7 @@ private Q_SLOTS:
             for (const auto &match : constant.globalMatch(QString::fromUtf8(file.readAll()))) {
                 const auto text = explained({.code = match.captured(1)});
                 QVERIFY2(!text.what.isEmpty(), qPrintable(match.captured(1)));
-                QVERIFY2(!text.next.isEmpty() || match.captured(1) == clienterror::proxyBypassed,
-                         qPrintable(text.what));
+                QVERIFY2(!text.next.isEmpty(), qPrintable(text.what));
                 ++count;
             }
         }
