@@ -77,7 +77,8 @@ dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
 dlo_add_suite(views/causes LINK dlo_views_causes dlo_fakebroker)
 dlo_add_suite(views/help LINK dlo_views_help DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-dlo_add_suite(views/window LINK Qt6::DBus dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures)
+dlo_add_suite(views/window LINK Qt6::DBus dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures
+    LIVE tst_windowsignin)
 
 dlo_add_suite(app LINK dlo_app
     DEFINE DLO_PROGRAM="$<TARGET_FILE:dead-letter-office>" START dead-letter-office)

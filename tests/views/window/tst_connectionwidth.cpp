@@ -62,7 +62,7 @@ void TestConnectionWidth::nothingIsCutOff_data()
     for (const auto &language : {u"en"_s, u"de"_s}) {
         for (const auto kind : {CredentialKind::None, CredentialKind::Token, CredentialKind::UserLogin})
             QTest::addRow("%s %d", qPrintable(language), int(kind)) << language << int(kind) << 0;
-        for (const int tab : {1, 2, 3})
+        for (const int tab : {1, 2, 3, 4})
             QTest::addRow("%s tab %d", qPrintable(language), tab) << language << 0 << tab;
     }
 }

@@ -44,10 +44,11 @@ void replyWithTopology(RawServer &server, const QByteArray &queues)
     });
 }
 
-std::shared_ptr<RabbitManagement> clientOf(const RawServer &server, const QByteArray &path = "/")
+std::shared_ptr<RabbitManagement> clientOf(const RawServer &server, const QByteArray &path = "/",
+                                           const QString &vhost = u"management"_s)
 {
     return std::make_shared<RabbitManagement>(
-        ManagementSettings{.url = server.url(path), .user = u"ops"_s, .password = Secret("p:w")});
+        ManagementSettings{.url = server.url(path), .vhost = vhost, .user = u"ops"_s, .password = Secret("p:w")});
 }
 
 QCoro::Task<Result<QueueCounts>> counted(qint64 ready)
@@ -202,8 +203,9 @@ void RabbitManagementTest::encodesNamesAndLogin()
 {
     RawServer server;
     for (const char *path : {"/mq", "/mq/api/", "/mq/#/queues"}) {
+        reply(server, {}, "404 Not Found"); // no gateway decodes slashes
         reply(server, R"({"name":"q","effective_policy_definition":{}})");
-        const auto api = clientOf(server, path);
+        const auto api = clientOf(server, path, u"/"_s);
         QVERIFY(await(api->queue(u"a/b %2F?#+ü"_s)));
         const RawRequest &request = server.requests().back();
         QCOMPARE(request.target.split('?').first(), "/mq/api/queues/%2F/a%2Fb%20%252F%3F%23%2B%C3%BC");
@@ -212,7 +214,7 @@ void RabbitManagementTest::encodesNamesAndLogin()
     const auto api = clientOf(server);
     for (const QString &name : {u""_s, u"."_s, u".."_s})
         QCOMPARE(await(api->purge(name)).error_or(Error()).code, managementcode::badName);
-    QCOMPARE(server.requests().size(), 3U);
+    QCOMPARE(server.requests().size(), 6U);
 }
 
 void RabbitManagementTest::readsEveryPage()
