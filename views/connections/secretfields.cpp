@@ -7,6 +7,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 
+#include <QAbstractButton>
 #include <QFormLayout>
 #include <QLineEdit>
 
@@ -52,7 +53,8 @@ void SecretFields::rebuild()
 {
     for (QLineEdit *field : std::exchange(m_fields, {}))
         m_form->removeRow(field);
-    QWidget *previous = m_previous;
+    QWidget *browse = m_previous->findChild<QAbstractButton *>(); // a FileField ends with its button
+    QWidget *previous = browse ? browse : m_previous;
     for (const QString &name : std::as_const(m_names)) {
         auto *field = new QLineEdit(m_previous->parentWidget());
         field->setObjectName(u"secret.%1"_s.arg(name));
