@@ -92,6 +92,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         handledmarks.h
         lease.cpp
         lease.h
+        transactionalsender.h
         letterreader.cpp
         letterreader.h
         descriptor.h
@@ -265,6 +266,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/rabbitsender.h
         rabbitmq/rabbitsenderrors.cpp
         rabbitmq/rabbitsenderrors.h
+        rabbitmq/rabbittransactions.cpp rabbitmq/rabbittransactions.h
+        rabbitmq/amqptransaction.cpp rabbitmq/amqptransaction.h
         rabbitmq/rabbittargets.cpp
         rabbitmq/rabbittargets.h
         rabbitmq/rescuer.cpp

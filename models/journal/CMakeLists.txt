@@ -76,4 +76,6 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/journalrescues.h
         entries/twinremovals.cpp
         entries/twinremovals.h
+        entries/brokertransactions.cpp entries/brokertransactions.h
+        entries/earliercopy.cpp entries/earliercopy.h
     LINK dlo_storage dlo_exchange dlo_letters dlo_brokers)

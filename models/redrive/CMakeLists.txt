@@ -103,6 +103,9 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/sendwindow.h
         send/settlementprotocol.cpp
         send/settlementprotocol.h
+        send/transactionchain.cpp send/transactionchain.h
+        transactionproof.cpp transactionproof.h
+        copylookup.cpp copylookup.h
         changerefusal.cpp
         changerefusal.h
         foreigncopies.cpp

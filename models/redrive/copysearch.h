@@ -43,6 +43,7 @@ public:
         : m_onWait(std::move(onWait))
     { }
     void setSettleLimit(std::chrono::milliseconds limit) { m_settleLimit = limit; } //!< for tests
+    [[nodiscard]] std::chrono::milliseconds settleLimit() const { return m_settleLimit; }
 
     //! Before it says NotStored, it waits until the push can no longer take effect, and scans again.
     QCoro::Task<Finding> find(QPointer<Broker> broker, Push push);

@@ -6,10 +6,12 @@
 #include "core/offload.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
+#include "redrive/copylookup.h"
 #include "redrive/copysearch.h"
 #include "redrive/outcomes.h"
 #include "redrive/preconditions.h"
 #include "redrive/transactionid.h"
+#include "redrive/transactionproof.h"
 #include "redrive/preparedmessage.h"
 
 #include <QDateTime>
@@ -84,19 +86,24 @@ QCoro::Task<> Recovery::resolve()
 //! Such a broker does not deduplicate, so nothing is ever published here.
 QCoro::Task<> Recovery::resolveByContent(const Broker::Twins &twins)
 {
+    const auto transaction = co_await proveTransaction(&m_context, &m_pass, &m_entry);
+    if (!transaction && isKnownSent(m_entry))
+        co_return m_action.conclude(Outcome::SentNotRemoved, {}, transaction.error());
     if (!isRemovalDue(m_entry)) {
         const auto census = m_pass.census(m_entry.letter.queue);
         // That code keeps what may be the only copy in the trash, so it must not be overwritten.
         const bool wasGone = verdictCodeOf(m_entry.note) == VerdictCode::SavedCopy;
-        if (!census)
+        if (!census || !transaction)
             co_return m_action.conclude(Outcome::Unknown, wasGone ? VerdictCode::SavedCopy : VerdictCode::None,
-                                        census.error());
+                                        census ? transaction.error() : census.error());
         // A dead letter with our redrive id proves that the copy arrived, unless an earlier entry used the same id.
         bool arrived = false;
         if (Journal *journal = m_context.journal; journal && census->transactionIds.contains(m_entry.newTransactionId))
             arrived = !(co_await journal->sentBefore(m_entry.id)).value_or(true);
-        if (!arrived) {
+        if (!arrived && *transaction != BrokerTransaction::State::Committed) {
             m_verdict.letterGone = census->counts.value(twins.content) <= 0;
+            if (*transaction == BrokerTransaction::State::RolledBack && !m_verdict.letterGone)
+                co_return m_action.conclude(Outcome::Failed, VerdictCode::NotStored);
             co_return m_action.conclude(
                 Outcome::Unknown, m_verdict.letterGone || wasGone ? VerdictCode::SavedCopy : VerdictCode::TooLate);
         }
@@ -127,6 +134,14 @@ QCoro::Task<> Recovery::finishTwinRemoval(const Broker::Twins &twins)
         co_return m_action.conclude(open, VerdictCode::AmbiguousIdentity);
     if (surplus == Surplus::Proven)
         co_return co_await finishRemoval();
+    concludeAlreadyGone();
+}
+
+void Recovery::concludeAlreadyGone()
+{
+    if (m_entry.step == Step::Removing && m_verdict.settlement == Settlement::Acknowledge)
+        m_verdict.earlier
+            = PriorRemoval{.entry = m_entry.id, .action = m_entry.action, .at = m_entry.changedAt, .run = m_entry.run};
     m_verdict.letterGone = true;
     m_action.conclude(Outcome::Done, VerdictCode::WasGone);
 }
@@ -157,7 +172,9 @@ QCoro::Task<> Recovery::finishRemoval()
     if (!*listed) {
         const auto mark = co_await m_context.lease->markOf(m_entry.letter);
         const bool mayBeDuplicate = !only && (!mark || namesAnotherCopy(*mark, m_entry, m_verdict));
-        co_return m_action.conclude(Outcome::Done, mayBeDuplicate ? VerdictCode::GoneMeanwhile : VerdictCode::WasGone);
+        if (mayBeDuplicate)
+            co_return m_action.conclude(Outcome::Done, VerdictCode::GoneMeanwhile);
+        co_return concludeAlreadyGone();
     }
     const auto left = only ? Outcome::Failed : Outcome::SentNotRemoved; // it is still there
     if (const Broker *broker = m_context.broker();
@@ -205,18 +222,12 @@ QCoro::Task<> Recovery::resolveReplay()
     m_action.conclude(atomic ? Outcome::Failed : Outcome::Unknown, VerdictCode::StillThere);
 }
 
-/*! Whether the letter's home partition has a message with \a transactionId. Broker::details() hands back what it was
-    given when the message is not there, so it is given as good as nothing. */
+//! Whether the letter's home partition has a message with \a transactionId.
 QCoro::Task<bool> Recovery::isMessageThere(const QString &transactionId)
 {
-    if (!m_context.broker() || transactionId.isEmpty() || m_letter.transactionId.isEmpty())
+    if (m_letter.transactionId.isEmpty())
         co_return false;
-    DeadLetter moved;
-    moved.transactionId = transactionId;
-    moved.address = m_letter.address;
-    const auto found = co_await m_context.broker()->details(std::move(moved));
-    co_return found && found->transactionId == transactionId
-        && (found->enqueuedAt.has_value() || found->payload.isPresent() || !found->messageId.isEmpty());
+    co_return co_await lookUpMessage(&m_context, m_letter.address, transactionId) == CopyPresence::Found;
 }
 
 //! Whether the broker would drop the same push again, as far as can be told.
@@ -279,8 +290,10 @@ QCoro::Task<> Recovery::resolvePush()
     if (const auto message = remembered ? co_await pushedMessage() : std::nullopt)
         co_return co_await pushAgain(*message);
     // It cannot be pushed again, but it may be found.
-    const bool sentElsewhere = m_entry.to != m_letter.home(); // GCC 14 crashes on its temporary beside co_await
-    if (sentElsewhere || !co_await isMessageThere(m_entry.newTransactionId))
+    const CopyPresence copy = co_await lookUpCopy(&m_action, &m_pass);
+    if (copy == CopyPresence::Absent) // the run sends it when it is resumed, which keeps the order
+        m_action.conclude(Outcome::Failed, VerdictCode::NotStored);
+    else if (copy == CopyPresence::Unknown)
         m_action.conclude(Outcome::Unknown, remembered ? VerdictCode::PayloadNotKept : VerdictCode::TooLate);
     else if (m_action.request.removes())
         co_await finishRemoval();

@@ -31,6 +31,7 @@ private:
     QCoro::Task<> resolveByContent(const Broker::Twins &twins);
     QCoro::Task<> finishTwinRemoval(const Broker::Twins &twins);
     QCoro::Task<> finishRemoval();
+    void concludeAlreadyGone();
     QCoro::Task<> resolveReplay();
     QCoro::Task<> resolvePush();
     QCoro::Task<> resolveByScan();

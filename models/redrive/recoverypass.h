@@ -4,6 +4,8 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "core/turns.h"
+#include "journal/entries/brokertransactions.h"
 #include "journal/entries/twinremovals.h"
 
 #include <QHash>
@@ -43,6 +45,11 @@ public:
     void noteRemoved(const QString &queue, const QString &content);
 
     std::shared_ptr<PresenceCheck> presence; //!< null: each entry lists the DLQ for itself
+    QHash<qint64, Result<BrokerTransaction::State>> proofs; //!< by transaction; see proveTransaction()
+    const std::shared_ptr<Turns> proofTurns = std::make_shared<Turns>();
+    //! See lookUpCopy(): when the broker first responded, and the end of the last wait that was announced.
+    std::optional<std::chrono::steady_clock::time_point> firstLookup;
+    std::chrono::steady_clock::time_point announcedWait;
 
     //! When the pass began. Entries that have not changed since then had no request under way afterwards.
     const std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();

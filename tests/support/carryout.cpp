@@ -4,6 +4,7 @@
 #include "support/carryout.h"
 
 #include "brokers/queen/queenclient.h"
+#include "redrive/copysearch.h"
 #include "redrive/redriverunner.h"
 #include "support/fastclock.h"
 #include "support/system.h"
@@ -68,6 +69,7 @@ QCoro::Task<bool> resolveAll(World *world)
     const auto unfinished = co_await world->journal->unfinished();
     if (!unfinished)
         co_return false;
+    world->redriver->copySearch()->setSettleLimit(std::chrono::milliseconds(100)); // the broker is local
     for (const JournalEntry &entry : *unfinished) {
         co_await world->redriver->resolve(entry);
         step(world, "resolved");

@@ -155,7 +155,7 @@ Message refused(const Verdict &verdict)
 Message failed(const Verdict &verdict)
 {
     if (verdict.code == VerdictCode::NotStored)
-        return {Tr::tr("A scan of the destination showed that the message did not arrive.%1").arg(because(verdict)),
+        return {Tr::tr("A check with the broker showed that the message did not arrive.%1").arg(because(verdict)),
                 Tr::tr("You can send it again, after any earlier messages of its run.")};
     if (verdict.code == VerdictCode::StillThere)
         return {Tr::tr("The message is still in the DLQ, so it was not replayed."), Tr::tr("It is safe to try again.")};

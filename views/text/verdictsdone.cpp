@@ -154,6 +154,10 @@ Message ofDone(const Verdict &verdict)
                 again};
     if (code == VerdictCode::WasGone && verdict.settlement == Settlement::MarkHandled)
         return {Tr::tr("%1 The dead letter was already marked as handled.").arg(sentTo(verdict)), again};
+    if (code == VerdictCode::WasGone && verdict.earlier)
+        return {
+            Tr::tr("%1 The dead letter has left the DLQ, as expected after its acknowledgement.").arg(sentTo(verdict)),
+            again};
     if (code == VerdictCode::WasGone)
         return {verdict.action == RedriveAction::Replay
                     ? Tr::tr("The message is no longer in the DLQ, as expected after a replay. %1").arg(sentTo(verdict))

@@ -66,7 +66,7 @@ public:
 
     //! \a purpose becomes part of the name that operators see.
     [[nodiscard]] Result<void> open(QByteArrayView purpose);
-    //! Accepts frames above the negotiated size. Right after open(), and never on a connection that publishes.
+    //! Accepts frames above the negotiated size. Right after open(), and publish() then splits no body.
     void raiseFrameLimit();
     //! With the closing handshake.
     void close();

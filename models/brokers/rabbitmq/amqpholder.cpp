@@ -25,6 +25,7 @@ struct AmqpHolder::State
     }
 
     std::shared_ptr<Loss> loss = std::make_shared<Loss>();
+    std::shared_ptr<std::atomic<int>> frameLimit = std::make_shared<std::atomic<int>>(0);
     std::shared_ptr<AmqpWorker> worker;
 };
 
@@ -73,7 +74,11 @@ QCoro::Task<Result<void>> AmqpHolder::checkWrite(QString exchange, QStringList r
 QCoro::Task<Result<std::vector<Delivery>>> AmqpHolder::take(TakeRequest request)
 {
     return m_state->call<std::vector<Delivery>>(
-        [request = std::move(request)](AmqpHoldSession &session) { return session.take(request); });
+        [request = std::move(request), limit = m_state->frameLimit](AmqpHoldSession &session) {
+            auto taken = session.take(request);
+            *limit = session.frameLimit();
+            return taken;
+        });
 }
 
 QCoro::Task<Result<void>> AmqpHolder::acknowledge(DeliveryTag tag)
@@ -81,6 +86,20 @@ QCoro::Task<Result<void>> AmqpHolder::acknowledge(DeliveryTag tag)
     return AmqpWorker::call<void, AmqpHoldSession>(
         m_state->worker,
         [tag](AmqpHoldSession &session, AmqpWorker::Reply<void> reply) { session.acknowledge(tag, std::move(reply)); });
+}
+
+QCoro::Task<Result<RefusedCopies>> AmqpHolder::transact(std::vector<Publication> copies, std::vector<DeliveryTag> tags)
+{
+    auto job = [copies = std::move(copies), tags = std::move(tags)](AmqpHoldSession &session,
+                                                                    AmqpWorker::Reply<RefusedCopies> reply) mutable {
+        session.transact(std::move(copies), tags, std::move(reply));
+    };
+    return AmqpWorker::call<RefusedCopies, AmqpHoldSession>(m_state->worker, std::move(job));
+}
+
+int AmqpHolder::frameLimit() const
+{
+    return *m_state->frameLimit;
 }
 
 QCoro::Task<Result<void>> AmqpHolder::giveBack()

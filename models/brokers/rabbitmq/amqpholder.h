@@ -4,7 +4,9 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqpmessage.h"
+#include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/amqpsettings.h"
+#include "brokers/transactionalsender.h"
 #include "core/result.h"
 
 #include <QCoroTask>
@@ -54,6 +56,10 @@ public:
     QCoro::Task<Result<std::vector<Delivery>>> take(TakeRequest request);
     //! Concurrent calls share a transaction that holds only acknowledgements. leaseLostError() if isLost().
     QCoro::Task<Result<void>> acknowledge(DeliveryTag tag);
+    //! Publishes \a copies and acknowledges \a tags, which are of one channel and not empty, in one transaction.
+    QCoro::Task<Result<RefusedCopies>> transact(std::vector<Publication> copies, std::vector<DeliveryTag> tags);
+    //! After take(). The headers and the body of a copy in transact() must each fit into a frame of this size.
+    [[nodiscard]] int frameLimit() const;
     //! Returns every held message to its queue, oldest channel first, and disconnects.
     QCoro::Task<Result<void>> giveBack();
     //! Why the broker took held messages back: a consumer timeout, a restart, a cut connection. Reset by giveBack().

@@ -35,6 +35,8 @@ Result<void> AmqpHoldSession::connect()
     if (m_connection.isOpen())
         return {};
     return m_connection.open("reading").transform([this] {
+        m_frameLimit = m_connection.frameLimit();
+        m_alarm.reset();
         m_connection.raiseFrameLimit();
         m_nackIsFree = QVersionNumber::fromString(m_connection.serverProperty("version")) >= QVersionNumber(4, 3);
         m_undeclarable.clear();
@@ -203,6 +205,7 @@ Result<AmqpHoldSession::Channel *> AmqpHoldSession::channelFor(const TakeRequest
 //! True: the silence was the broker being slow and not the end of the queue, so consume again.
 Result<bool> AmqpHoldSession::consume(Channel &channel, const TakeRequest &request, std::optional<qint64> ready)
 {
+    awaitTransaction(channel.number);
     amqp_basic_qos_t qos{};
     qos.prefetch_count = quint16(request.count);
     if (const auto set = m_connection.send(channel.number, AMQP_BASIC_QOS_METHOD, &qos); !set)
@@ -297,12 +300,11 @@ void AmqpHoldSession::commitAcknowledgements()
         byChannel[each.tag.channel].push_back(std::move(each));
 
     for (auto &[number, batch] : byChannel) {
+        awaitTransaction(number);
         m_connection.dispatch();
         Channel *channel = findChannel(number);
-        if (channel != nullptr && !m_lost && !channel->isTransactional) {
-            amqp_tx_select_t select{};
-            channel->isTransactional = m_connection.send(number, AMQP_TX_SELECT_METHOD, &select).has_value();
-        }
+        if (channel != nullptr && !m_lost)
+            makeTransactional(*channel);
         std::vector<Acknowledgement *> written;
         for (Acknowledgement &each : batch) {
             // An unknown tag would make the broker close the channel.
@@ -327,20 +329,73 @@ void AmqpHoldSession::commitAcknowledgements()
     }
 }
 
-Result<void> AmqpHoldSession::commit(Channel &channel)
+void AmqpHoldSession::transact(std::vector<Publication> copies, const std::vector<DeliveryTag> &tags,
+                               AmqpWorker::Reply<RefusedCopies> reply)
+{
+    awaitTransaction();
+    m_connection.dispatch();
+    Channel *channel = findChannel(tags.front().channel);
+    std::vector<quint64> deliveryTags;
+    for (const DeliveryTag tag : tags) {
+        if (m_lost || channel == nullptr || !channel->held.contains(tag.number))
+            return reply(fail(leaseLostError()));
+        deliveryTags.push_back(tag.number - channel->tagBase);
+    }
+    makeTransactional(*channel);
+    AmqpTransaction transaction(channel->number, std::move(copies), std::move(reply));
+    if (!transaction.write(m_connection, deliveryTags))
+        return;
+    for (const DeliveryTag tag : tags)
+        channel->held.erase(tag.number);
+    countCommit(*channel);
+    m_transaction = std::move(transaction);
+}
+
+//! The broker closes the connection if a channel is used while it commits.
+void AmqpHoldSession::awaitTransaction(std::optional<quint16> channel)
+{
+    while (m_transaction && (!channel || channel == m_transaction->channel())) {
+        if (!m_connection.dispatch() && m_transaction)
+            m_connection.wait(m_transaction->deadline());
+        checkTransactionDeadline();
+    }
+}
+
+void AmqpHoldSession::checkTransactionDeadline()
+{
+    if (!m_transaction || !m_transaction->deadline().hasExpired())
+        return;
+    m_connection.drop();
+    onDisconnected(errorOfStatus(AMQP_STATUS_TIMEOUT));
+}
+
+void AmqpHoldSession::makeTransactional(Channel &channel)
+{
+    amqp_tx_select_t select{};
+    if (!channel.isTransactional)
+        channel.isTransactional = m_connection.send(channel.number, AMQP_TX_SELECT_METHOD, &select).has_value();
+}
+
+void AmqpHoldSession::countCommit(Channel &channel)
 {
     // A channel holds back commands to a quorum queue while 32 are unconfirmed, and forgets them when it closes.
     // AMQP has no way to wait for them, so a channel that may be in that state stays open a little longer.
     constexpr int pendingCommandLimit = 32;
-    amqp_tx_commit_t method{};
-    const auto committed = m_connection.call(channel.number, AMQP_TX_COMMIT_METHOD, &method, AMQP_TX_COMMIT_OK_METHOD);
     if (++channel.commits >= pendingCommandLimit / 2)
         channel.settled.setRemainingTime(std::chrono::milliseconds(200));
+}
+
+Result<void> AmqpHoldSession::commit(Channel &channel)
+{
+    amqp_tx_commit_t method{};
+    const auto committed = m_connection.call(channel.number, AMQP_TX_COMMIT_METHOD, &method, AMQP_TX_COMMIT_OK_METHOD);
+    countCommit(channel);
     return committed.transform([](const AmqpEvent &) { });
 }
 
 Result<void> AmqpHoldSession::release(Channel &channel)
 {
+    awaitTransaction(channel.number);
     if (channel.isOpen && m_nackIsFree && !channel.held.empty()) {
         amqp_basic_nack_t nack{.delivery_tag = *channel.held.rbegin() - channel.tagBase, .multiple = 1, .requeue = 1};
         if (m_connection.send(channel.number, AMQP_BASIC_NACK_METHOD, &nack) && channel.isTransactional)
@@ -400,6 +455,7 @@ Result<void> AmqpHoldSession::releaseInOrder()
 
 Result<void> AmqpHoldSession::giveBack()
 {
+    awaitTransaction();
     commitAcknowledgements();
     m_connection.dispatch();
     // A classic queue has its messages back before the broker confirms the end of the connection.
@@ -444,6 +500,7 @@ void AmqpHoldSession::serve()
         m_nextQueueCheck.setRemainingTime(queueCheckInterval);
     }
     m_connection.dispatch();
+    checkTransactionDeadline();
 }
 
 void AmqpHoldSession::sleep()
@@ -473,6 +530,10 @@ void AmqpHoldSession::lose(const Error &error)
 
 void AmqpHoldSession::onEvent(const AmqpEvent &event)
 {
+    if (event.id == AMQP_CONNECTION_BLOCKED_METHOD)
+        m_alarm = QString::fromUtf8(viewOfBytes(event.as<amqp_connection_blocked_t>().reason));
+    else if (event.id == AMQP_CONNECTION_UNBLOCKED_METHOD)
+        m_alarm.reset();
     Channel *channel = findChannel(event.channel);
     if (channel == nullptr)
         return;
@@ -489,6 +550,11 @@ void AmqpHoldSession::onEvent(const AmqpEvent &event)
         // From 4.3, this is how a consumer timeout arrives. awaitDeliveries() finds the cause for an active consumer.
         if (!std::exchange(channel->isConsuming, false) && !channel->held.empty())
             lose(amqpError(ErrorKind::Conflict, amqperror::consumerTimeout, channel->queue));
+    } else if (m_transaction && m_transaction->channel() == event.channel) {
+        if (event.id == AMQP_BASIC_RETURN_METHOD)
+            m_transaction->noteReturn(event);
+        else if (event.id == AMQP_TX_COMMIT_OK_METHOD)
+            std::exchange(m_transaction, std::nullopt)->noteCommitted();
     }
 }
 
@@ -503,12 +569,17 @@ void AmqpHoldSession::onChannelClosed(quint16 number, const Error &error)
         channel->held.clear();
         channel->arrived.clear();
     }
+    if (m_transaction && m_transaction->channel() == number) {
+        lose(error);
+        std::exchange(m_transaction, std::nullopt)->noteClosed(error);
+    }
 }
 
 void AmqpHoldSession::onDisconnected(const Error &error)
 {
+    const bool isAlarm = m_alarm && error.kind == ErrorKind::Timeout;
     for (const Channel &channel : m_channels)
-        onChannelClosed(channel.number, error);
+        onChannelClosed(channel.number, isAlarm ? amqpError(ErrorKind::Timeout, amqperror::blocked, *m_alarm) : error);
     m_declareChannel = 0;
 }
 

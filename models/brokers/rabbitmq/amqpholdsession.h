@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqpholder.h"
+#include "brokers/rabbitmq/amqptransaction.h"
 #include "brokers/rabbitmq/amqpworker.h"
 
 #include <QSet>
@@ -28,6 +29,10 @@ public:
     Result<std::vector<Delivery>> take(const TakeRequest &request);
     //! Only queues it: serve() commits all that are queued.
     void acknowledge(DeliveryTag tag, AmqpWorker::Reply<void> reply);
+    //! Does not wait for the response, so that other channels can be used meanwhile.
+    void transact(std::vector<Publication> copies, const std::vector<DeliveryTag> &tags,
+                  AmqpWorker::Reply<RefusedCopies> reply);
+    [[nodiscard]] int frameLimit() const { return m_frameLimit; }
     Result<void> giveBack();
 
     void serve() override;
@@ -44,7 +49,7 @@ private:
         std::set<quint64> held = {};
         std::vector<Delivery> arrived = {}; //!< not yet returned by take()
         int commits = 0;
-        QDeadlineTimer settled = {}; //!< see commit()
+        QDeadlineTimer settled = {}; //!< see countCommit()
         bool isStream = false;
         bool keepsPlaces = false;
         bool isOpen = true;
@@ -75,7 +80,11 @@ private:
     Result<bool> consume(Channel &channel, const TakeRequest &request, std::optional<qint64> ready);
     Result<void> awaitDeliveries(Channel &channel, std::size_t wanted, bool isCounted);
     void commitAcknowledgements();
+    void makeTransactional(Channel &channel);
+    static void countCommit(Channel &channel);
     Result<void> commit(Channel &channel);
+    void awaitTransaction(std::optional<quint16> channel = std::nullopt);
+    void checkTransactionDeadline();
     Result<void> release(Channel &channel);
     Result<void> releaseInOrder();
     bool awaitReturn(const QString &queue, qint64 ready, std::optional<qint64> consumers = std::nullopt);
@@ -89,6 +98,9 @@ private:
     std::optional<Error> m_lost;
     std::list<Channel> m_channels; //!< oldest first
     std::vector<Acknowledgement> m_acknowledgements;
+    std::optional<AmqpTransaction> m_transaction; //!< waiting for its commit-ok
+    std::optional<QString> m_alarm; //!< why the broker has blocked the connection
+    int m_frameLimit = 0; //!< as negotiated
     QSet<QString> m_undeclarable;
     Count m_lastCount;
     std::map<QString, qint64> m_consumersBefore; //!< of each queue, at the first take()

@@ -20,6 +20,7 @@ struct Publication
     QString exchange = {};
     QString routingKey = {};
     AmqpMessage message = {};
+    std::stop_token withdrawal = {}; //!< PushItem::withdrawal
 };
 
 //! An AMQP connection that publishes with confirms and `mandatory`. Threads and lifetime as for AmqpHolder.

@@ -73,7 +73,8 @@ void AmqpPublishSession::publish(const Publication &publication, AmqpWorker::Rep
                          .body = publication.message.body,
                          .properties = *properties,
                          .kind = publishKindOf(exchange, *properties->get(), publication.message.body.size()),
-                         .reply = std::move(reply)});
+                         .reply = std::move(reply),
+                         .withdrawal = publication.withdrawal});
 }
 
 Result<void> AmqpPublishSession::prepare()
@@ -99,14 +100,27 @@ Result<void> AmqpPublishSession::prepare()
         });
 }
 
+bool AmqpPublishSession::withdrawNext()
+{
+    if (!m_waiting.front().withdrawal.stop_requested())
+        return false;
+    m_waiting.front().reply(fail(withdrawnError()));
+    m_waiting.pop_front();
+    return true;
+}
+
 bool AmqpPublishSession::sendNext()
 {
     if (m_waiting.empty() || m_connection.isClosing())
         return false;
+    if (withdrawNext())
+        return true;
     if (const auto prepared = prepare(); !prepared) {
         failWaiting(prepared.error());
         return false;
     }
+    if (withdrawNext()) // connecting may have taken long
+        return true;
     if (!m_inFlight.empty()
         && !(m_acceptedKinds.contains(m_waiting.front().kind)
              && m_acceptedKinds.contains(m_inFlight.begin()->second.kind)))

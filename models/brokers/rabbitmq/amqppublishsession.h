@@ -34,6 +34,7 @@ private:
         EncodedProperties properties;
         QByteArray kind; //!< what the broker could close the channel for
         AmqpWorker::Reply<void> reply;
+        std::stop_token withdrawal;
         std::optional<Error> returned = std::nullopt;
         bool isDoubtful = false; //!< a return may have been for this one
     };
@@ -43,6 +44,7 @@ private:
     void onDisconnected(const Error &error) override;
 
     Result<void> prepare();
+    bool withdrawNext();
     bool sendNext();
     void confirm(quint64 sequence, bool multiple, bool isAccepted);
     void noteReturn(const AmqpEvent &event);

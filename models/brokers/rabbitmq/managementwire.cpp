@@ -244,6 +244,13 @@ Result<std::optional<qint64>> parseUptime(const QByteArray &body)
     });
 }
 
+Result<std::optional<qint64>> parseUptimeOfAll(const QByteArray &body)
+{
+    return listIn(body, "name", [](JsonMembers &m) { return looseCount(m, "uptime"); }).transform([](const auto &all) {
+        return all.empty() ? std::nullopt : std::ranges::min(all);
+    });
+}
+
 Result<UserFacts> parseUser(const QByteArray &body)
 {
     return objectIn(body, "name", [](JsonMembers &m) {

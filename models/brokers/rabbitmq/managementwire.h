@@ -29,6 +29,8 @@ struct QueuePage
 [[nodiscard]] Result<Overview> parseOverview(const QByteArray &body);
 //! In milliseconds, of the node that was started last. Empty: none reports it.
 [[nodiscard]] Result<std::optional<qint64>> parseUptime(const QByteArray &body);
+//! The same, but empty if a node is down or reports none.
+[[nodiscard]] Result<std::optional<qint64>> parseUptimeOfAll(const QByteArray &body);
 [[nodiscard]] Result<UserFacts> parseUser(const QByteArray &body);
 [[nodiscard]] Result<VhostPermissions> parsePermissions(const QByteArray &body);
 [[nodiscard]] Result<QStringList> parseNames(const QByteArray &body);

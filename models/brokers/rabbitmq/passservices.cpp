@@ -29,6 +29,7 @@ public:
     QCoro::Task<Result<void>> acknowledge(DeliveryTag tag) override { return m_amqp->acknowledge(tag); }
     QCoro::Task<Result<void>> giveBack() override { return m_amqp->giveBack(); }
     [[nodiscard]] std::optional<Error> isLost() const override { return m_amqp->isLost(); }
+    [[nodiscard]] AmqpHolder *amqp() const override { return m_amqp.get(); }
 
 private:
     QString m_queue;
@@ -49,6 +50,7 @@ public:
     [[nodiscard]] FailureRules failureRules() const override { return m_rabbit->failureRules(); }
     [[nodiscard]] std::shared_ptr<RescueLog> rescues() const override { return m_rabbit->rescues(); }
     [[nodiscard]] std::shared_ptr<HandledMarks> marks() const override { return m_rabbit->marks; }
+    [[nodiscard]] std::shared_ptr<RabbitConnection> connection() const override { return m_rabbit; }
     [[nodiscard]] std::shared_ptr<Holder> newHolder(const QString &queue) override
     {
         return std::make_shared<QueueHolder>(*m_rabbit, queue);

@@ -29,6 +29,7 @@ public:
     virtual QCoro::Task<Result<void>> acknowledge(DeliveryTag tag) = 0;
     virtual QCoro::Task<Result<void>> giveBack() = 0;
     [[nodiscard]] virtual std::optional<Error> isLost() const = 0;
+    [[nodiscard]] virtual AmqpHolder *amqp() const { return nullptr; } //!< for transactions
 };
 
 struct PassLimits
@@ -56,6 +57,8 @@ public:
     [[nodiscard]] virtual std::shared_ptr<RescueLog> rescues() const = 0; //!< may be null
     [[nodiscard]] virtual std::shared_ptr<HandledMarks> marks() const = 0; //!< may be null
     [[nodiscard]] virtual std::shared_ptr<Holder> newHolder(const QString &queue) = 0;
+    //! Null: there are no transactions. Otherwise each Holder has amqp().
+    [[nodiscard]] virtual std::shared_ptr<RabbitConnection> connection() const { return nullptr; }
 
     virtual QCoro::Task<Result<QueueFacts>> facts(QString queue) = 0;
     virtual QCoro::Task<Result<QueueCounts>> counts(QString queue) = 0;

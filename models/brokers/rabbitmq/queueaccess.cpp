@@ -38,6 +38,15 @@ bool Claimant::isLost() const
     return std::ranges::any_of(passes, &QueuePass::isLost);
 }
 
+Result<Reservation> Claimant::loss() const
+{
+    for (const auto &pass : passes) {
+        if (const auto error = pass->linkError())
+            return fail(*error);
+    }
+    return Reservation::LeaseLost;
+}
+
 QueueAccess::QueueAccess(std::shared_ptr<PassContext> context, QString queue)
     : m_context(std::move(context))
     , m_queue(std::move(queue))
@@ -390,7 +399,7 @@ std::optional<Result<Reservation>> QueueAccess::reserveAtOnce(Claimant &claimant
     if (isInterrupted())
         return fail(closedError());
     if (claimant.isLost())
-        return Reservation::LeaseLost;
+        return claimant.loss();
     const QString row = id.toString();
     if (const auto settled = m_settled.constFind(row); settled != m_settled.cend())
         return settled->isCertain ? Result<Reservation>(Reservation::Gone) : passConflict("not-seen"_L1);
@@ -415,7 +424,14 @@ QCoro::Task<Result<Reservation>> QueueAccess::reserve(std::shared_ptr<Claimant> 
     const auto self = shared_from_this();
     const quint64 request = ++m_requests;
     co_await Turns::enter(m_turns);
-    auto reservation = co_await search(claimant, std::move(id), request);
+    Result<Reservation> reservation = fail(m_linkError);
+    if (request > m_failedRequests) {
+        reservation = co_await search(claimant, std::move(id), request);
+        if (!reservation && isLinkError(reservation.error())) { // or each would wait for a timeout of its own
+            m_linkError = reservation.error();
+            m_failedRequests = m_requests;
+        }
+    }
     if (m_pass && (m_pass->isLost() || m_pass->terms().refusal))
         co_await endPass();
     startIdleTimer();
@@ -460,9 +476,7 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
         const auto progress = co_await std::move(advancing);
         if (progress)
             continue;
-        // The cause tells more than LeaseLost, unless it is just the connection.
-        const ErrorKind kind = progress.error().kind;
-        if (pass->isLost() && (kind == ErrorKind::Network || kind == ErrorKind::Conflict))
+        if (pass->isLost() && progress.error().kind == ErrorKind::Conflict) // any other cause tells more
             co_return Reservation::LeaseLost;
         co_return fail(progress.error());
     }
@@ -481,7 +495,7 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
             co_return co_await search(claimant, id, request);
     }
     if (pass->isLost())
-        co_return Reservation::LeaseLost;
+        co_return claimant->loss();
     co_return std::as_const(*m_absence);
 }
 
@@ -542,13 +556,55 @@ QCoro::Task<Result<RemoveReceipt>> QueueAccess::settle(std::shared_ptr<Claimant>
     const auto pass = m_pass;
     const auto acknowledged = co_await pass->acknowledge(reserved->index);
     m_reserved.remove(row);
-    if (acknowledged)
-        m_context->services().noteRemoved(m_queue);
-    // A search tells whether a unique message is gone, but it cannot tell identical ones apart.
-    if (acknowledged || (acknowledged.error().mayHaveHappened && id.count > 1))
-        m_settled.insert(row, {.number = ++m_settlements, .isCertain = acknowledged.has_value()});
+    if (acknowledged || acknowledged.error().mayHaveHappened)
+        noteSettled(row, acknowledged.has_value());
     startIdleTimer();
     co_return acknowledged.transform([] { return RemoveReceipt{.status = RemoveStatus::Removed}; });
+}
+
+QCoro::Task<Result<RefusedCopies>> QueueAccess::transact(std::shared_ptr<Claimant> claimant,
+                                                         std::vector<Publication> copies, QStringList rows)
+{
+    const auto self = shared_from_this();
+    if (isInterrupted())
+        co_return fail(closedError());
+    const auto isHeld = [&](const QString &row) { return placeOf(claimant.get(), row).has_value(); };
+    if (rows.isEmpty() || claimant->isLost() || !std::ranges::all_of(rows, isHeld))
+        co_return fail(claimant->loss().error_or(leaseLostError()));
+    std::vector<qsizetype> indexes;
+    for (const QString &row : std::as_const(rows)) {
+        m_reserved[row].settling = true;
+        indexes.push_back(m_reserved[row].index);
+    }
+    const auto pass = m_pass;
+    auto committed = co_await pass->transact(std::move(copies), std::move(indexes));
+    for (const QString &row : std::as_const(rows)) {
+        if (committed || committed.error().mayHaveHappened) {
+            m_reserved.remove(row);
+            noteSettled(row, committed.has_value());
+        } else if (m_reserved.contains(row)) {
+            m_reserved[row].settling = false;
+        }
+    }
+    startIdleTimer();
+    co_return committed;
+}
+
+std::optional<TransactionalSender::Place> QueueAccess::placeOf(const Claimant *claimant, const QString &row) const
+{
+    const auto reserved = m_reserved.constFind(row);
+    if (reserved == m_reserved.cend() || reserved->claimant != claimant || reserved->settling)
+        return std::nullopt;
+    return m_pass->placeOf(reserved->index);
+}
+
+void QueueAccess::noteSettled(const QString &row, bool isCertain)
+{
+    if (isCertain)
+        m_context->services().noteRemoved(m_queue);
+    // A search tells whether a unique message is gone, but it cannot tell identical ones apart.
+    if (isCertain || RowId::parse(row)->count > 1)
+        m_settled.insert(row, {.number = ++m_settlements, .isCertain = isCertain});
 }
 
 void QueueAccess::release(const Claimant *claimant, const QString &row)

@@ -40,6 +40,8 @@ struct Claimant
     QHash<QString, std::shared_ptr<QueuePass>> passes = {};
 
     [[nodiscard]] bool isLost() const;
+    //! Once it isLost(): the error of a broken connection, or else LeaseLost.
+    [[nodiscard]] Result<Reservation> loss() const;
 };
 
 //! Starts and ends the passes over one queue, one at a time, and shares each among readers and leases. GUI thread.
@@ -59,6 +61,10 @@ public:
 
     QCoro::Task<Result<Reservation>> reserve(std::shared_ptr<Claimant> claimant, RowId id);
     QCoro::Task<Result<RemoveReceipt>> settle(std::shared_ptr<Claimant> claimant, RowId id);
+    //! Publishes \a copies and settles the reserved \a rows in one transaction.
+    QCoro::Task<Result<RefusedCopies>> transact(std::shared_ptr<Claimant> claimant, std::vector<Publication> copies,
+                                                QStringList rows);
+    [[nodiscard]] std::optional<TransactionalSender::Place> placeOf(const Claimant *claimant, const QString &row) const;
     void release(const Claimant *claimant, const QString &row);
     void releaseAll(const Claimant *claimant);
 
@@ -95,6 +101,7 @@ private:
     QCoro::Task<qint64> countHeldByOthers(qint64 accounted, qint64 removed, bool hasConsumers);
     QCoro::Task<bool> pauseForStatistics();
     [[nodiscard]] bool isInterrupted() const { return m_interruptions > 0 || m_context->isClosed(); }
+    void noteSettled(const QString &row, bool isCertain);
     void startIdleTimer();
 
     std::shared_ptr<PassContext> m_context;
@@ -109,6 +116,8 @@ private:
     QDeadlineTimer m_absenceExpiry;
     quint64 m_requests = 0; //!< numbers the reservations that need a search
     quint64 m_countedRequests = 0; //!< those that were made before the latest recount() began
+    quint64 m_failedRequests = 0; //!< those that were waiting at m_linkError
+    Error m_linkError;
     QTimer m_idle;
     int m_interruptions = 0;
     bool m_acceptsRisks = false;

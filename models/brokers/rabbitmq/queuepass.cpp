@@ -179,19 +179,60 @@ QCoro::Task<Result<void>> QueuePass::acknowledge(qsizetype index)
     const auto holder = m_holder;
     if (!holder)
         co_return fail(leaseLostError());
-    const auto rescue = m_entries[size_t(index)].rescue;
     const auto acknowledged = co_await holder->acknowledge(m_entries[size_t(index)].tag);
     if (!acknowledged) {
         m_lost = true;
-        co_return acknowledged;
+        co_return fail(withCause(acknowledged.error()));
     }
-    if (rescue)
-        rescue->removed = true;
-    if (m_holder) {
-        m_entries[size_t(index)] = {.removed = true};
-        ++m_removed;
-    }
+    noteAcknowledged(index);
     co_return {};
+}
+
+QCoro::Task<Result<RefusedCopies>> QueuePass::transact(std::vector<Publication> copies, std::vector<qsizetype> indexes)
+{
+    const auto holder = m_holder;
+    std::vector<DeliveryTag> tags;
+    tags.reserve(indexes.size());
+    for (const qsizetype index : indexes)
+        tags.push_back(m_entries[size_t(index)].tag);
+    auto committed = co_await holder->amqp()->transact(std::move(copies), std::move(tags));
+    if (!committed) {
+        m_lost = m_lost || committed.error().mayHaveHappened;
+        co_return fail(withCause(committed.error()));
+    }
+    for (const qsizetype index : indexes)
+        noteAcknowledged(index);
+    co_return committed;
+}
+
+void QueuePass::noteAcknowledged(qsizetype index)
+{
+    if (!m_holder)
+        return;
+    Entry &entry = m_entries[size_t(index)];
+    if (entry.rescue)
+        entry.rescue->removed = true;
+    entry = {.removed = true};
+    ++m_removed;
+}
+
+TransactionalSender::Place QueuePass::placeOf(qsizetype index) const
+{
+    const Entry &entry = m_entries[size_t(index)];
+    return {.group = entry.tag.channel,
+            .position = entry.tag.number,
+            .isWitness = !entry.rescue && !m_free.contains(entry.message.fingerprint)};
+}
+
+std::optional<Error> QueuePass::linkError() const
+{
+    const auto cause = m_holder ? m_holder->isLost() : m_linkError;
+    return cause && isLinkError(*cause) ? cause : std::nullopt;
+}
+
+Error QueuePass::withCause(const Error &error) const
+{
+    return error.code == ErrorCode::LeaseLost ? linkError().value_or(error) : error;
 }
 
 std::vector<SeenMessage> QueuePass::seen() const
@@ -208,6 +249,7 @@ std::vector<SeenMessage> QueuePass::seen() const
 QCoro::Task<> QueuePass::end()
 {
     m_lost = isLost();
+    m_linkError = linkError();
     const auto holder = std::exchange(m_holder, nullptr);
     if (!holder)
         co_return;

@@ -50,6 +50,10 @@ public:
     [[nodiscard]] std::optional<qsizetype> reserve(const QByteArray &fingerprint, qsizetype ahead);
     void release(qsizetype index);
     QCoro::Task<Result<void>> acknowledge(qsizetype index);
+    //! AmqpHolder::transact()
+    QCoro::Task<Result<RefusedCopies>> transact(std::vector<Publication> copies, std::vector<qsizetype> indexes);
+    [[nodiscard]] TransactionalSender::Place placeOf(qsizetype index) const;
+    [[nodiscard]] int frameLimit() const { return m_holder ? m_holder->amqp()->frameLimit() : 0; }
 
     [[nodiscard]] std::vector<SeenMessage> seen() const; //!< without those removed
     [[nodiscard]] qsizetype freeCount(const QByteArray &fingerprint) const { return m_free.value(fingerprint).size(); }
@@ -57,6 +61,7 @@ public:
     [[nodiscard]] const PassTerms &terms() const { return m_terms; }
     [[nodiscard]] const RenewalReport &renewals() const { return m_rescuer.report(); }
     [[nodiscard]] bool isLost() const { return m_lost || (m_holder && m_holder->isLost()); }
+    [[nodiscard]] std::optional<Error> linkError() const; //!< if that is why it isLost()
     [[nodiscard]] bool isOverdue() const { return m_due.hasExpired(); } //!< half the consumer timeout has passed
     [[nodiscard]] std::chrono::milliseconds timeLeft() const
     {
@@ -82,6 +87,8 @@ private:
     [[nodiscard]] static std::optional<qsizetype> takeFirst(Index &index, const QByteArray &fingerprint);
     [[nodiscard]] qsizetype admit(const std::shared_ptr<const Delivery> &delivery, bool keep);
     QCoro::Task<> rescue(std::vector<qsizetype> endangered);
+    void noteAcknowledged(qsizetype index);
+    [[nodiscard]] Error withCause(const Error &error) const;
     void setCount(std::optional<QueueCounts> counts);
 
     std::shared_ptr<PassContext> m_context;
@@ -100,6 +107,7 @@ private:
     int m_stepSize = 1;
     QDeadlineTimer m_due;
     QDeadlineTimer m_lastMoment;
+    std::optional<Error> m_linkError; //!< after end()
     bool m_silent = false;
     bool m_amongReturned = false; //!< the latest delivery was not a first one
     bool m_stoppedAtLimit = false;

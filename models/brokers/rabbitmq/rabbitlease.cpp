@@ -5,6 +5,7 @@
 
 #include "brokers/markhandled.h"
 #include "brokers/rabbitmq/passerrors.h"
+#include "brokers/rabbitmq/rabbittransactions.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -19,6 +20,7 @@ public:
     explicit RabbitLease(std::shared_ptr<QueueAccesses> queues)
         : m_queues(std::move(queues))
         , m_context(m_queues->context())
+        , m_transactions(makeTransactionalSender(m_queues, m_claimant))
     { }
     Q_DISABLE_COPY_MOVE(RabbitLease)
 
@@ -61,6 +63,8 @@ public:
         co_return co_await m_queues->of(letter.address.queue)->settle(m_claimant, *id);
     }
 
+    TransactionalSender *transactionalSender() override { return m_transactions.get(); }
+
 private:
     [[nodiscard]] Result<RowId> usableId(const DeadLetter &letter) const
     {
@@ -89,6 +93,7 @@ private:
     std::shared_ptr<PassContext> m_context;
     std::shared_ptr<Claimant> m_claimant = std::make_shared<Claimant>();
     std::shared_ptr<Lease> m_marking;
+    std::unique_ptr<TransactionalSender> m_transactions;
 };
 
 } // namespace

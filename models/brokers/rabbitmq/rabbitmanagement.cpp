@@ -284,6 +284,11 @@ QCoro::Task<Result<std::optional<qint64>>> RabbitManagement::uptime()
     return State::fetch(m_state, {.path = {u"nodes"_s}, .query = "columns=name,uptime"}, management::parseUptime);
 }
 
+QCoro::Task<Result<std::optional<qint64>>> RabbitManagement::uptimeOfAll()
+{
+    return State::fetch(m_state, {.path = {u"nodes"_s}, .query = "columns=name,uptime"}, management::parseUptimeOfAll);
+}
+
 QCoro::Task<Result<VhostPermissions>> RabbitManagement::permissions(QString user)
 {
     const ManagementCall call{.path = {u"permissions"_s, m_state->settings.vhost, std::move(user)}};

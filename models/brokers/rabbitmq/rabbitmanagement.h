@@ -61,6 +61,7 @@ public:
     QCoro::Task<Result<Overview>> overview();
     QCoro::Task<Result<UserFacts>> whoami();
     QCoro::Task<Result<std::optional<qint64>>> uptime(); //!< see management::parseUptime()
+    QCoro::Task<Result<std::optional<qint64>>> uptimeOfAll(); //!< see management::parseUptimeOfAll()
     //! Only administrators may ask: Forbidden means unknown. A user without access to the vhost has empty patterns.
     QCoro::Task<Result<VhostPermissions>> permissions(QString user);
     QCoro::Task<Result<QStringList>> vhosts(); //!< those that the user can see

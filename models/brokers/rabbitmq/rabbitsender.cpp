@@ -21,25 +21,15 @@ using Outgoing = std::variant<PushItem, AmqpMessage>;
 Result<Publication> publicationOf(const Outgoing &outgoing, const Target &target)
 {
     if (const auto *item = std::get_if<PushItem>(&outgoing)) {
-        return planPush(*item, target).transform([](PlannedPush plan) {
-            return Publication{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message)};
+        return planPush(*item, target).transform([item](PlannedPush plan) {
+            return Publication{plan.route.exchange, plan.route.routingKey, std::move(plan.copy.message),
+                               item->withdrawal};
         });
     }
     const auto &message = std::get<AmqpMessage>(outgoing);
     return target.routeFor(message.headers).transform([&](const PublishRoute &route) {
         return Publication{route.exchange, route.routingKey, renewalCopy(message, target.user)};
     });
-}
-
-Error publishFailure(Error error, const QString &queue, const QString &exchange)
-{
-    if (error.mayHaveHappened)
-        return error;
-    if (error.code == amqperror::nacked)
-        return destinationFullError(queue);
-    if (exchange.isEmpty() && (error.code == amqperror::unroutable || error.code == managementcode::unroutable))
-        return {.kind = ErrorKind::NotFound, .code = senderror::destinationMissing, .serverText = queue};
-    return error;
 }
 
 //! By the current bindings, because a queue may have been bound since the route was chosen.
@@ -104,14 +94,22 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
     if (rabbit->isClosed())
         co_return fail(closedError());
     const auto targets = RabbitTargets::of(rabbit);
+    // A renewal may be the last chance of its message, so it is always tried.
+    const auto mayGo
+        = [item = std::get_if<PushItem>(&outgoing), linkError = targets->nextLinkError()]() -> Result<void> {
+        if (item && item->withdrawal.stop_requested())
+            return fail(withdrawnError());
+        return item && *linkError ? fail(**linkError) : Result<void>();
+    };
     co_await Turns::enter(targets->turns);
-    Result<void> result;
+    Result<void> result = mayGo();
     bool hasTurn = true;
     QSet<QString> tried;
-    for (bool tryNextRoute = true; tryNextRoute;) {
+    for (bool tryNextRoute = result.has_value(); tryNextRoute;) {
         auto publication = co_await preparePublication(rabbit, targets, queue, &outgoing);
         if (!publication) {
             result = fail(publication.error());
+            targets->noteFailure(publication.error());
             break;
         }
         const QString scope = permissionScope(publication->exchange, publication->routingKey);
@@ -124,6 +122,9 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
             = !rabbit->hasAmqp() || !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
         if (goesAlone)
             co_await targets->awaitIdle();
+        result = mayGo();
+        if (!result)
+            break;
         auto publishing = publishCounted(rabbit, targets, queue, *std::move(publication));
         if (!goesAlone) {
             hasTurn = false;
@@ -143,6 +144,17 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
 }
 
 } // namespace
+
+Error publishFailure(Error error, const QString &queue, const QString &exchange)
+{
+    if (error.mayHaveHappened)
+        return error;
+    if (error.code == amqperror::nacked)
+        return destinationFullError(queue);
+    if (exchange.isEmpty() && (error.code == amqperror::unroutable || error.code == managementcode::unroutable))
+        return {.kind = ErrorKind::NotFound, .code = senderror::destinationMissing, .serverText = queue};
+    return error;
+}
 
 QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<RabbitConnection> rabbit, PushItem item)
 {

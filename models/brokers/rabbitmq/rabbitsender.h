@@ -21,6 +21,8 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<RabbitConnection> r
 /*! Publishes an equal message to the tail of \a queue, which holds the original. Refused if a length limit would drop
     another message for it. The caller acknowledges the original after a success. */
 QCoro::Task<Result<void>> publishRenewal(std::shared_ptr<RabbitConnection> rabbit, QString queue, AmqpMessage message);
+//! What the broker's refusal of a copy for \a queue means to the user.
+[[nodiscard]] Error publishFailure(Error error, const QString &queue, const QString &exchange);
 //! Capabilities::pushed.
 [[nodiscard]] CopyRules pushedCopyRules();
 

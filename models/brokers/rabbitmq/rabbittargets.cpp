@@ -90,6 +90,13 @@ void RabbitTargets::notePermission(const QString &exchange, bool mayWrite)
         m_refused.insert(exchange);
 }
 
+void RabbitTargets::noteFailure(Error error)
+{
+    error.mayHaveHappened = false;
+    if (isLinkError(error))
+        *std::exchange(m_nextLinkError, std::make_shared<std::optional<Error>>()) = std::move(error);
+}
+
 void RabbitTargets::notePublished(const QString &exchange, const Result<void> &result)
 {
     if (result) {
@@ -100,6 +107,8 @@ void RabbitTargets::notePublished(const QString &exchange, const Result<void> &r
     } else if (result.error().code == amqperror::blocked) {
         m_alarmExpiry = {};
     }
+    if (!result)
+        noteFailure(result.error());
     if (--m_inFlight == 0 && m_idle)
         std::exchange(m_idle, nullptr)->open();
 }
@@ -143,6 +152,8 @@ QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString que
         found = co_await readQueue(rabbit, queue);
     for (const auto &read : reads)
         co_await read;
+    if (found && !m_alarm && m_alarm.error().kind == ErrorKind::Timeout) // publishing would wait as long again
+        found = fail(m_alarm.error());
     if (!found) {
         m_userExpiry = m_alarmExpiry = m_topologyExpiry = {}; // they may have failed for the same reason
         co_return fail(found.error());
@@ -150,6 +161,7 @@ QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString que
     Target target{.queue = m_queues[queue].facts,
                   .existenceChecked = m_queues[queue].exists,
                   .user = m_user,
+                  .seesNodes = m_seesNodes,
                   .writePattern = m_writePattern,
                   .refusedExchanges = m_refused,
                   .alarmChecked = m_alarm.has_value(),
@@ -206,6 +218,7 @@ QCoro::Task<> RabbitTargets::readUser(Connection rabbit)
     const bool isSame = !rabbit->hasAmqp() || user.name == rabbit->settings.user;
     m_user = {.name = isSame ? user.name : rabbit->settings.user,
               .isImpersonator = isSame && user.tags.contains("impersonator"_L1)};
+    m_seesNodes = user.tags.contains("monitoring"_L1) || user.tags.contains("administrator"_L1);
     m_writePattern = isSame ? pattern : std::nullopt;
     m_userExpiry.setRemainingTime(targetRoutesAge);
 }

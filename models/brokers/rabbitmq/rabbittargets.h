@@ -24,6 +24,7 @@ struct Target
     //! By name. Read only if the queue dead-letters a message with its own routing key.
     std::optional<QHash<QString, QueueFacts>> allQueues = std::nullopt;
     PublishingUser user = {};
+    bool seesNodes = false; //!< the user has the monitoring or administrator tag
     std::optional<QString> writePattern = std::nullopt;
     QSet<QString> refusedExchanges = {}; //!< names, or permissionScope()
     bool alarmChecked = false;
@@ -59,6 +60,10 @@ public:
 
     void notePublishing() { ++m_inFlight; }
     void notePublished(const QString &exchange, const Result<void> &result);
+    void forgetProofs() { m_proven.clear(); }
+    //! Shared by the messages that are waiting now, and set at the next link error.
+    [[nodiscard]] std::shared_ptr<const std::optional<Error>> nextLinkError() const { return m_nextLinkError; }
+    void noteFailure(Error error);
     void forgetRefusals() { m_refused.clear(); }
     void notePermission(const QString &exchange, bool mayWrite);
 
@@ -87,6 +92,7 @@ private:
     QHash<QString, Known> m_queues;
     PublishingUser m_user;
     std::optional<QString> m_writePattern;
+    bool m_seesNodes = false;
     QDeadlineTimer m_userExpiry;
     Result<std::optional<QString>> m_alarm = fail({});
     QDeadlineTimer m_alarmExpiry;
@@ -96,6 +102,7 @@ private:
     QDeadlineTimer m_allQueuesExpiry;
     QSet<QString> m_proven; //!< the permissionScope() of accepted messages
     QSet<QString> m_refused;
+    std::shared_ptr<std::optional<Error>> m_nextLinkError = std::make_shared<std::optional<Error>>();
     int m_inFlight = 0;
     std::shared_ptr<Wakeup> m_idle;
 };

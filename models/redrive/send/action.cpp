@@ -6,6 +6,7 @@
 #include "journal/redriveresult.h"
 #include "redrive/outcomes.h"
 #include "journal/outcometable.h"
+#include "redrive/send/sendcontext.h"
 
 namespace dlo {
 
@@ -24,6 +25,22 @@ QString noteOf(const Verdict &verdict)
 
 } // namespace
 
+bool mayHaveHiddenCopy(const JournalEntry &entry)
+{
+    const VerdictCode code = verdictCodeOf(entry.note);
+    return code == VerdictCode::Buffered || code == VerdictCode::OtherTransaction;
+}
+
+bool isOutage(const Error &error)
+{
+    return (isLinkError(error) && error.code != ErrorCode::ListTooLong) || isIdentityError(error);
+}
+
+VerdictCode Action::stopReason() const
+{
+    return hasSeenOutage || (isLaneInterrupted && *isLaneInterrupted) ? VerdictCode::Cancelled : context->stopReason();
+}
+
 EntryUpdate Action::acceptedUpdate()
 {
     entry.newMessageId = verdict.newMessageId;
@@ -35,10 +52,15 @@ EntryUpdate Action::finalUpdate() const
     // A resumed run retries Failed entries, so a refusal that halts the whole run is stored as one.
     const bool isPutBack
         = isCancelled || (entry.run != 0 && !isRecovery && ruleOn(verdict).state == RowState::NotStarted);
+    // Recovery must know that a missing original is explained by our own acknowledgement.
+    const bool mayBeAcknowledged = verdict.outcome == Outcome::SentNotRemoved
+        && verdict.settlement == Settlement::Acknowledge
+        && (entry.step == Step::Removing || (verdict.error && verdict.error->mayHaveHappened));
+    const Step step = mayBeAcknowledged ? Step::Removing : statesOf(verdict.outcome).step;
     const bool hasNewId = verdict.newTransactionId != entry.newTransactionId;
     return {.id = entry.id,
-            .step = isPutBack ? Step::Failed : statesOf(verdict.outcome).step,
-            .note = noteOf(verdict),
+            .step = isPutBack ? Step::Failed : step,
+            .note = step == Step::Unknown && mayHaveHiddenCopy(entry) ? entry.note : noteOf(verdict),
             .releases = true,
             .sent = {hasNewId ? verdict.newTransactionId : QString(),
                      verdict.newMessageId == entry.newMessageId ? QString() : verdict.newMessageId}};
@@ -60,6 +82,8 @@ void Action::conclude(Outcome outcome, VerdictCode code, const std::optional<Err
 
 void Action::conclude(const Error &error)
 {
+    if (error.code == ErrorCode::Withdrawn)
+        return cancel(VerdictCode::Cancelled);
     conclude(outcomeOf(error), {}, error);
 }
 

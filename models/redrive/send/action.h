@@ -44,6 +44,11 @@ struct Action
     bool isRecovery = false; //!< it continues an entry that was left unfinished
     bool isRemovalDeferred = false; //!< see RemovalDecision::Kind::Defer
     bool wasOvertaken = false; //!< PushReceipt::wasOvertaken
+    bool awaitsTransaction = false; //!< the TransactionChain decides how it is sent
+    bool isHeldBack = false; //!< the TransactionChain decides when its original is settled
+    bool hasPassedRateLimit = false;
+    bool hasSeenOutage = false; //!< another action had an isOutage() error, so this one is not sent
+    std::optional<Error> outage = std::nullopt; //!< a lasting one, so its original is not removed either
 
     quint32 row = 0; //!< in its plan
     quint64 number = 0; //!< rises in the order of sending
@@ -56,6 +61,8 @@ struct Action
         return request.action == RedriveAction::Remove ? Step::Removing : Step::Sending;
     }
     [[nodiscard]] bool isOver() const { return stage >= Stage::Concluded; }
+    //! Why it must not be sent now, or None.
+    [[nodiscard]] VerdictCode stopReason() const;
     //! What the journal gets once it is Concluded.
     [[nodiscard]] EntryUpdate finalUpdate() const;
     [[nodiscard]] EntryUpdate acceptedUpdate(); //!< with the ID by which repeat failures are tracked from then on
@@ -70,5 +77,10 @@ struct Action
 };
 
 using Batch = std::vector<std::shared_ptr<Action>>;
+
+//! The broker has buffered the copy, or stored it under another ID, so not finding it proves nothing.
+[[nodiscard]] bool mayHaveHiddenCopy(const JournalEntry &entry);
+//! Every other request would fail too: the link is lost, or leads to another broker.
+[[nodiscard]] bool isOutage(const Error &error);
 
 } // namespace dlo

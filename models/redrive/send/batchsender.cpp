@@ -37,12 +37,7 @@ bool settlesByRequest(const Action &action)
 
 bool isInterrupted(const Action &action)
 {
-    return action.isLaneInterrupted && *action.isLaneInterrupted;
-}
-
-VerdictCode stopReasonOf(const Action &action)
-{
-    return isInterrupted(action) ? VerdictCode::Cancelled : action.context->stopReason();
+    return action.hasSeenOutage || (action.isLaneInterrupted && *action.isLaneInterrupted);
 }
 
 } // namespace
@@ -51,6 +46,7 @@ BatchSender::BatchSender(Journal *journal, std::shared_ptr<SendWindow> window, L
     : m_journal(journal)
     , m_window(std::move(window))
     , m_listener(std::move(listener))
+    , m_chain(*m_window, [this] { advance(); })
 {
     m_commitTimer.setSingleShot(true);
     m_commitTimer.callOnTimeout([this] {
@@ -74,8 +70,10 @@ QCoro::Task<Verdict> BatchSender::send(std::shared_ptr<Action> action)
 
 void BatchSender::add(const Batch &batch)
 {
-    for (const auto &action : batch)
+    for (const auto &action : batch) {
         m_added.emplace_back(action)->number = ++m_latestNumber;
+        m_chain.add(action);
+    }
     advance();
 }
 
@@ -89,10 +87,14 @@ void BatchSender::advance()
         std::ranges::move(std::exchange(m_added, {}), std::back_inserter(m_actions));
         m_window->clearDue();
         cancelUnsent();
+        m_chain.releaseUnneeded();
         startSettlements();
-        startRequests();
+        if (!m_outageCause)
+            startRequests();
         if (isCommitDue())
             commit();
+        if (Batch batch = m_outageCause ? Batch() : m_chain.next(m_actions); !batch.empty())
+            transact(std::move(batch));
         m_listener(takeFinished());
     }
     m_isAdvancing = false;
@@ -126,14 +128,41 @@ void BatchSender::cancelUnsent()
 {
     const SendContext *context = nullptr;
     VerdictCode reason = VerdictCode::None;
+    bool isStopped = false;
     for (const auto &action : m_actions) {
-        if (!isUnsent(action) || action->isWaiting)
+        if (action->stage > ActionStage::Requested)
             continue;
         if (std::exchange(context, action->context.get()) != action->context.get())
             reason = context->stopReason();
-        if (reason != VerdictCode::None || isInterrupted(*action))
+        isStopped = isStopped || reason != VerdictCode::None;
+        if (isUnsent(action) && !action->isWaiting && (reason != VerdictCode::None || isInterrupted(*action)))
             action->cancel(reason == VerdictCode::None ? VerdictCode::Cancelled : reason);
     }
+    if (isStopped)
+        withdraw();
+}
+
+void BatchSender::withdraw()
+{
+    std::exchange(m_withdrawal, {}).request_stop();
+}
+
+//! Only the actions that are here now are affected, so the sender works as usual when the run continues.
+void BatchSender::noteOutage(const Action &failed, bool isRepeated)
+{
+    if (!failed.verdict.error || !isOutage(*failed.verdict.error) || failed.outage)
+        return;
+    Error error = *failed.verdict.error;
+    error.mayHaveHappened = false;
+    // One broken connection says little about the next, so the removals are tried until one of them fails too.
+    const bool isLasting = isRepeated || error.kind != ErrorKind::Network;
+    for (const auto &action : m_actions) {
+        action->hasSeenOutage = true;
+        if (isLasting)
+            action->outage = error;
+    }
+    m_outageCause = &failed;
+    withdraw();
 }
 
 //! The original of an accepted copy is settled even after a pause or a lock.
@@ -142,7 +171,11 @@ void BatchSender::startSettlements()
     const auto own = m_window->deleteConcurrency();
     int places = own ? *own - deleting() : m_window->concurrency() - inFlight();
     for (const auto &action : m_actions) {
-        if (isReadyAt(*action, ActionStage::Settling) && (!settlesByRequest(*action) || places-- > 0))
+        if (!isReadyAt(*action, ActionStage::Settling) || action->isHeldBack)
+            continue;
+        if (action->outage && SettlementProtocol::of(*action).isDestructive()) // a mark may need no link
+            action->conclude(Outcome::SentNotRemoved, {}, action->outage);
+        else if (!settlesByRequest(*action) || places-- > 0)
             settle(action);
     }
 }
@@ -158,7 +191,7 @@ void BatchSender::startRequests()
             return; // nothing may overtake it
         if (!isReady)
             continue;
-        if (places-- <= 0 || !m_window->tryTake())
+        if (places-- <= 0 || !(action->hasPassedRateLimit || m_window->tryTake()))
             return;
         request(action);
     }
@@ -170,9 +203,9 @@ bool BatchSender::isCommitDue()
     constexpr std::chrono::milliseconds longestWait{5};
     const bool isBrokerBusy
         = inFlight() > 0 && m_window->room(journalledAhead(), inFlight()) < m_window->batchSize() * 3 / 4;
-    if (m_window->flow() != SendWindow::Flow::Open || m_isClosing
+    if (m_window->flow() != SendWindow::Flow::Open || m_commitsAtOnce
         || (m_writes == 0 && (!isBrokerBusy || m_hasWaited))) {
-        m_hasWaited = m_isClosing = false;
+        m_hasWaited = m_commitsAtOnce = false;
         m_commitTimer.stop();
         return true;
     }
@@ -226,9 +259,9 @@ Batch BatchSender::admit()
             continue;
         const bool isCheckedFirst = isReadyAt(*action, ActionStage::Prepared)
             && SettlementProtocol::of(*action).checkOf(*action) == SettlementProtocol::Check::BeforeIntent;
-        if (isCheckedFirst || action->isWaiting) {
+        if (isCheckedFirst || action->isWaiting || action->awaitsTransaction) {
             room = action->isLaneInterrupted ? 0 : room; // nothing may overtake it
-        } else if (room-- > 0 && m_window->isDueSoon(journalled++)) {
+        } else if (room-- > 0 && (action->hasPassedRateLimit || m_window->isDueSoon(journalled++))) {
             action->isIntentJournalled = true;
         } else if (action->stage == ActionStage::Prepared) {
             break;
@@ -248,6 +281,10 @@ Batch BatchSender::takeFinished()
         return isReadyAt(*action, ActionStage::Finished) && finished.emplace_back(action);
     });
     for (const auto &action : finished) {
+        if (action.get() == m_outageCause) {
+            m_outageCause = nullptr;
+            m_hasChanged = true;
+        }
         if (!action->context)
             continue;
         const SendContext &context = *action->context;
@@ -325,7 +362,7 @@ QCoro::Task<> BatchSender::check(std::shared_ptr<Action> action)
 {
     const auto self = shared_from_this();
     const SettlementProtocol &protocol = SettlementProtocol::of(*action);
-    if (const VerdictCode reason = stopReasonOf(*action); reason != VerdictCode::None)
+    if (const VerdictCode reason = action->stopReason(); reason != VerdictCode::None)
         action->cancel(reason);
     else if (!action->isIntentJournalled || protocol.checkOf(*action) == SettlementProtocol::Check::AfterIntent)
         co_await protocol.check(action.get());
@@ -345,16 +382,19 @@ QCoro::Task<> BatchSender::request(std::shared_ptr<Action> action)
         co_await protocol.check(action.get());
         --m_rechecking;
     }
-    const VerdictCode reason = stopReasonOf(*action);
+    const VerdictCode reason = action->stopReason();
     if (!action->isOver() && reason != VerdictCode::None)
         action->cancel(reason);
     if (!action->isOver()) {
         action->message.isIndependent = !m_window->isAutomatic() && !action->isLaneInterrupted;
+        action->message.withdrawal = m_withdrawal.get_token();
         QElapsedTimer duration;
         duration.start();
         co_await brokerrequests::send(action.get());
         m_window->noteResponse(std::chrono::ceil<SendWindow::Time>(duration.durationElapsed()), action->verdict.error);
     }
+    if (action->stage == ActionStage::Accepted) // so the link works again
+        action->outage.reset();
     const bool isDone = action->isOver() && action->verdict.outcome == Outcome::Done;
     const bool isStored
         = (isDone || action->stage == ActionStage::Accepted) && action->verdict.code == VerdictCode::None;
@@ -367,19 +407,43 @@ QCoro::Task<> BatchSender::settle(std::shared_ptr<Action> action)
 {
     const auto self = shared_from_this();
     action->isWaiting = true;
+    const bool followsOutage = action->hasSeenOutage;
     co_await brokerrequests::settle(action.get());
+    noteOutage(*action, followsOutage);
     if (action->verdict.error)
         m_window->noteResponse({}, action->verdict.error);
     resume(*action);
 }
 
+QCoro::Task<> BatchSender::transact(Batch batch)
+{
+    const auto self = shared_from_this();
+    for (const auto &action : batch) {
+        action->isWaiting = true;
+        action->number = ++m_latestNumber;
+        action->message.withdrawal = m_withdrawal.get_token();
+    }
+    co_await m_chain.send(batch);
+    for (const auto &action : batch) {
+        noteOutage(*action);
+        action->isWaiting = false;
+    }
+    std::erase_if(batch,
+                  [](const auto &action) { return action->stage != ActionStage::Accepted || !action->onStored; });
+    m_commitsAtOnce = true; // the next transaction waits for this commit
+    advance();
+    for (const auto &action : batch)
+        action->onStored();
+}
+
 //! A run collects the responses of one turn of the event loop. On closing, there may be no further turn.
 void BatchSender::resume(Action &action)
 {
+    noteOutage(action);
     action.isWaiting = false;
-    m_isClosing = m_isClosing || (action.verdict.error && action.verdict.error->kind == ErrorKind::Cancelled)
+    m_commitsAtOnce = m_commitsAtOnce || (action.verdict.error && action.verdict.error->kind == ErrorKind::Cancelled)
         || m_window->flow() == SendWindow::Flow::Closed;
-    if (m_isClosing || m_isAdvancing || !action.context->options.window)
+    if (m_commitsAtOnce || m_isAdvancing || !action.context->options.window)
         return advance();
     const auto later = [weak = weak_from_this()] {
         if (const auto self = weak.lock(); self && self->m_hasChanged)

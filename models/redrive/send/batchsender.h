@@ -5,6 +5,7 @@
 
 #include "redrive/send/action.h"
 #include "redrive/send/sendwindow.h"
+#include "redrive/send/transactionchain.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -40,6 +41,8 @@ private:
     [[nodiscard]] int journalledAhead() const;
     [[nodiscard]] bool isCommitDue();
     void cancelUnsent();
+    void withdraw();
+    void noteOutage(const Action &failed, bool isRepeated = false);
     void startSettlements();
     void startRequests();
     void commit();
@@ -51,6 +54,7 @@ private:
     QCoro::Task<> check(std::shared_ptr<Action> action);
     QCoro::Task<> request(std::shared_ptr<Action> action);
     QCoro::Task<> settle(std::shared_ptr<Action> action);
+    QCoro::Task<> transact(Batch batch);
     void resume(Action &action);
 
     QPointer<Journal> m_journal;
@@ -58,12 +62,15 @@ private:
     Listener m_listener;
     Batch m_actions; //!< in the order of sending
     Batch m_added;
+    TransactionChain m_chain;
+    std::stop_source m_withdrawal; //!< of the pushes that the broker's client has now
+    const Action *m_outageCause = nullptr; //!< nothing is sent until the listener has seen it
     quint64 m_latestNumber = 0;
     int m_rechecking = 0;
     int m_writes = 0; //!< journal calls in progress
     QTimer m_commitTimer;
     bool m_hasWaited = false; //!< for that timer
-    bool m_isClosing = false;
+    bool m_commitsAtOnce = false;
     bool m_isAdvancing = false;
     bool m_hasChanged = false;
 };

@@ -88,6 +88,8 @@ QCoro::Task<> publish(Action *action)
     const bool isFindable = context.broker()->copyFinder() != nullptr;
     const EpochMs sentAt = QDateTime::currentMSecsSinceEpoch();
     const auto receipt = co_await context.broker()->push(action->message);
+    if (!receipt && receipt.error().code == ErrorCode::Withdrawn)
+        co_return action->conclude(receipt.error());
     if (!receipt && isFindable && receipt.error().mayHaveHappened)
         co_return co_await findLostCopy(action, sentAt, receipt.error());
     if (!receipt && isFindable && action->isRecovery) // a scan has proven that the first attempt failed too
@@ -173,9 +175,10 @@ QCoro::Task<> settle(Action *action)
         handling.reason
             = QStringLiteral("→ ") + (verdict.newMessageId.isEmpty() ? verdict.to.queue : verdict.newMessageId);
     const auto receipt = co_await action->context->lease->settleAs(action->request.letter, std::move(handling));
+    if (!receipt && discards)
+        co_return action->conclude(receipt.error());
     if (!receipt)
-        co_return action->conclude(discards ? outcomeOf(receipt.error()) : Outcome::SentNotRemoved, {},
-                                   receipt.error());
+        co_return action->conclude(Outcome::SentNotRemoved, {}, receipt.error());
     verdict.letterGone = true;
     verdict.removed = receipt->status != RemoveStatus::Gone;
     noteCascade(action);

@@ -126,6 +126,45 @@ private Q_SLOTS:
         QCOMPARE(m_runner->overtaken(), 0);
     }
 
+    void pauseWithdrawsQueuedPushes()
+    {
+        m_broker->pushes.always([this](const PushItem &item) -> Result<PushReceipt> {
+            if (item.withdrawal.stop_requested())
+                return fail(withdrawnError());
+            return m_broker->store(item);
+        });
+        startAndFillWindow();
+        m_runner->pause();
+        m_broker->openAll();
+        QVERIFY(reaches(RedriveRunner::State::Paused));
+        QCOMPARE(count(RowState::NotStarted), messages - 1);
+        m_runner->resume();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(stored().size(), messages);
+        QVERIFY(std::ranges::is_sorted(stored()));
+    }
+
+    void aTimeoutEndsThePendingDeletes()
+    {
+        m_plan.pace.isAutomatic = true;
+        m_plan.pace.keepOrder = false;
+        BrokerInfo info = m_broker->info();
+        info.capabilities.deletesPerRequest = 1;
+        m_broker->setInfo(info);
+        m_broker->removes.hold();
+        m_broker->removes.always([](const DeadLetter &) -> Result<RemoveReceipt> {
+            return fail({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
+        });
+        make().start();
+        QTRY_VERIFY(stored().size() > 40 && m_broker->removes.waiting() > 0);
+        m_runner->pause();
+        QTRY_COMPARE(test::peek(m_file, u"SELECT count(*) FROM entries WHERE step='sending'"_s), QStringList{u"0"_s});
+        for (int inFlight = m_broker->removes.waiting(); inFlight > 0; --inFlight)
+            m_broker->removes.release();
+        QVERIFY(reaches(RedriveRunner::State::Paused)); // a further delete would be held
+        QCOMPARE(count(RowState::SentNotRemoved), stored().size());
+    }
+
     void resumeFollowsTheResolution_data()
     {
         QTest::addColumn<bool>("isPipelined");

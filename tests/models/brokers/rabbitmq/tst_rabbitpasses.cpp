@@ -531,11 +531,11 @@ private Q_SLOTS:
         const auto lease = m_passes->lease();
         QCOMPARE(await(lease->reserve(all.at(0))), Reservation::Held);
         m_queue->cutConnection();
-        QCOMPARE(codeOf(settled(*lease, all.at(0))), leaseLostError().code);
-        QCOMPARE(await(lease->reserve(all.at(1))), Reservation::LeaseLost);
+        QVERIFY(isLinkError(await(lease->settle(all.at(0))).error_or(closedError())));
+        QVERIFY(isLinkError(await(lease->reserve(all.at(1))).error_or(closedError())));
         QCOMPARE(m_queue->passes, 2);
         QCOMPARE(settled(*m_passes->lease(), all.at(0)), RemoveStatus::Removed);
-        QCOMPARE(await(lease->reserve(all.at(1))), Reservation::LeaseLost);
+        QVERIFY(isLinkError(await(lease->reserve(all.at(1))).error_or(closedError())));
     }
 
     void refusesAForeignRowId()

@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/brokertransactions.h"
+
+#include "journal/journalworker.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::brokertransactions {
+
+namespace {
+
+constexpr auto hasCopyInDoubt = "EXISTS (SELECT 1 FROM json_each(copies) c CROSS JOIN entries e ON e.id=c.value "
+                                "WHERE e.step IN ('planned','sending','unknown'))"_L1;
+
+QString jsonOfIds(const QList<qint64> &ids)
+{
+    QJsonArray array;
+    for (const qint64 id : ids)
+        array.append(id);
+    return QString::fromUtf8(QJsonDocument(array).toJson(QJsonDocument::Compact));
+}
+
+QList<qint64> idsOfJson(const QVariant &json)
+{
+    QList<qint64> ids;
+    const QJsonArray array = QJsonDocument::fromJson(json.toByteArray()).array();
+    for (const auto &id : array)
+        ids += id.toInteger();
+    return ids;
+}
+
+BrokerTransaction::State storedState(qint64 number)
+{
+    using enum BrokerTransaction::State;
+    return number >= 0 && number < qint64(Unprovable) ? BrokerTransaction::State(number) : Unprovable;
+}
+
+//! The table is created on first use and needs no new version: a release that ignores it leaves the copies unknown.
+Result<qint64> insertTransaction(JournalFile &file, const BrokerTransaction &made)
+{
+    const auto create = u"CREATE TABLE IF NOT EXISTS broker_transactions (id INTEGER PRIMARY KEY AUTOINCREMENT, "
+                        "at INTEGER NOT NULL, copies TEXT NOT NULL, witnesses TEXT NOT NULL, control INTEGER NOT NULL, "
+                        "previous_witness INTEGER NOT NULL, routes TEXT NOT NULL, state INTEGER NOT NULL)"_s;
+    for (const QString &sql : {create, u"DELETE FROM broker_transactions WHERE NOT %1"_s.arg(hasCopyInDoubt)}) {
+        if (const auto done = file.query(sql).result(); !done)
+            return fail(done.error());
+    }
+    return file
+        .query(u"INSERT INTO broker_transactions VALUES (NULL,?,?,?,?,?,?,0)"_s,
+               {made.at, jsonOfIds(made.copies), jsonOfIds(made.witnesses), made.control, made.previousWitness,
+                made.routes})
+        .insertedId();
+}
+
+Result<std::optional<BrokerTransaction>> selectTransaction(JournalFile &file, qint64 entry)
+{
+    const auto hasTable = file.query(u"SELECT 1 FROM sqlite_master WHERE name='broker_transactions'"_s).hasRow();
+    if (!hasTable)
+        return fail(hasTable.error());
+    if (!*hasTable)
+        return std::nullopt;
+    auto row = file.query(u"SELECT id, at, copies, witnesses, control, previous_witness, routes, state "
+                          "FROM broker_transactions WHERE ? IN (SELECT control UNION ALL SELECT value FROM "
+                          "json_each(copies) UNION ALL SELECT value FROM json_each(witnesses)) AND %1 "
+                          "ORDER BY id DESC"_s.arg(hasCopyInDoubt),
+                          {entry});
+    if (!row.next())
+        return row.result(std::optional<BrokerTransaction>());
+    return BrokerTransaction{.id = row.value(0).toLongLong(),
+                             .at = row.value(1).toLongLong(),
+                             .copies = idsOfJson(row.value(2)),
+                             .witnesses = idsOfJson(row.value(3)),
+                             .control = row.value(4).toLongLong(),
+                             .previousWitness = row.value(5).toLongLong(),
+                             .routes = row.value(6).toString(),
+                             .state = storedState(row.value(7).toLongLong())};
+}
+
+Result<BrokerTransaction::State> updateTransaction(JournalFile &file, qint64 id, BrokerTransaction::State state)
+{
+    const auto updated
+        = file.query(u"UPDATE broker_transactions SET state=? WHERE id=? AND state=0"_s, {int(state), id}).result();
+    if (!updated)
+        return fail(updated.error());
+    return file.query(u"SELECT state FROM broker_transactions WHERE id=?"_s, {id}).number().transform(storedState);
+}
+
+} // namespace
+
+QCoro::Task<Result<qint64>> add(Journal *journal, const BrokerTransaction &transaction)
+{
+    return callJournal<JournalAccess::Write>(journal, insertTransaction, transaction);
+}
+
+QCoro::Task<Result<std::optional<BrokerTransaction>>> involving(Journal *journal, qint64 entry)
+{
+    return callJournal<JournalAccess::Peek>(journal, selectTransaction, entry);
+}
+
+QCoro::Task<Result<BrokerTransaction::State>> decide(Journal *journal, qint64 id, BrokerTransaction::State state)
+{
+    return callJournal<JournalAccess::Write>(journal, updateTransaction, id, state);
+}
+
+} // namespace dlo::brokertransactions

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/entries/earliercopy.h"
+
+#include "journal/entries/entryreader.h"
+#include "journal/journalworker.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+Result<std::optional<JournalEntry>> selectEarlierCopy(JournalFile &file, const JournalEntry &entry)
+{
+    const auto where = u"run=? AND run<>0 AND id<? AND to_queue=? AND (? OR to_partition=?) AND new_transaction_id<>'' "
+                       "AND step IN ('sent','removing','done') AND note<>'sent-now' ORDER BY id LIMIT 1"_s;
+    for (const bool isAnyPartition : {false, true}) {
+        const auto found = entryreader::select(
+            file, where, {entry.run, entry.id, entry.to.queue, isAnyPartition, entry.to.partition});
+        if (!found)
+            return fail(found.error());
+        if (!found->empty())
+            return found->front();
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+QCoro::Task<Result<std::optional<JournalEntry>>> earlierCopy(Journal *journal, const JournalEntry &entry)
+{
+    return callJournal(journal, selectEarlierCopy, entry);
+}
+
+} // namespace dlo
