@@ -136,6 +136,8 @@ def main():
         tempfile.TemporaryDirectory() as home,
         delay_relay(vhost.server.settings["amqpPort"], 0.05) as port,
     ):
+        user = {"password": vhost.password, "tags": "monitoring"}  # for transactions
+        vhost.api("PUT", f"users/{vhost.user}", user)
         vhost.declare_dlq(SOURCE, DLQ, "quorum")
         originals = [
             message(f'{{"n":{n}}}', message_id=str(n), delivery_mode=2)

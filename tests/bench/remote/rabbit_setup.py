@@ -17,6 +17,8 @@ class RabbitClassic(Setup):
 
     def start(self):
         self.vhost = vhost = self.enter_context(Vhost())
+        user = {"password": vhost.password, "tags": "monitoring"}  # for transactions
+        vhost.api("PUT", f"users/{vhost.user}", user)
         for source in ("orders", "bulk"):
             vhost.declare_dlq(source, f"{source}.dlq", self.kind)
         self.fill("orders", DEEP)
