@@ -78,7 +78,7 @@ std::vector<CommandOption> connectionOptions()
                {u"region"_s, u"REGION"_s, u"Short for --option region=REGION."_s},
                {u"profile"_s, u"NAME"_s, u"Short for --option profile=NAME."_s},
                {u"ca-file"_s, u"FILE"_s,
-                u"With --url, trust these PEM or DER certificates in addition to the system's."_s},
+                u"With --url, trust these PEM, DER, JKS or PKCS #12 certificates in addition to the system's."_s},
                {u"proxy"_s, u"PROXY"_s,
                 u"Use this proxy instead of the connection's: system, none, http://[USER@]HOST:PORT or "
                 "socks5://[USER@]HOST:PORT. The password comes from DLO_PROXY_PASSWORD."_s}}

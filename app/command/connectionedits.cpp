@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/signin/signinoptions.h"
+#include "brokers/tlssettings.h"
 #include "brokers/typedcredential.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
@@ -185,7 +186,7 @@ ExitCode checkNewProfile(CommandContext &context, const ConnectionProfile &profi
         if (!file.isEmpty() && (!QFileInfo(file).isFile() || file.startsWith("/dev/"_L1)))
             return commandfiles::fail(context, {.cause = FileFault::Cause::NotRegular, .file = file});
     }
-    const auto tls = loadTls(profile.endpoint({.named = givenNamedSecrets(context, profile)}).tls);
+    const auto tls = loadTls(tlssettings::ofBroker(profile.endpoint({.named = givenNamedSecrets(context, profile)})));
     return tls ? ExitCode::Done : context.out().fail(tls.error());
 }
 
@@ -299,7 +300,7 @@ std::vector<CommandOption> addOptions()
                          ? u"a name without a password. Put a name that has a colon in DLO_USER"_s
                          : QString();
                  }},
-            {u"cert-file"_s, u"FILE"_s, u"add: the client certificate."_s},
+            {u"cert-file"_s, u"FILE"_s, u"add: the client certificate, or a JKS or PKCS #12 key store."_s},
             {u"key-file"_s, u"FILE"_s, u"add: the client certificate's private key."_s},
             {.name = u"poll"_s,
              .value = u"DURATION"_s,

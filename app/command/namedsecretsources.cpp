@@ -3,6 +3,7 @@
 
 #include "command/namedsecretsources.h"
 
+#include "brokers/tlssettings.h"
 #include "views/text/sentences.h"
 
 using namespace Qt::StringLiterals;
@@ -13,13 +14,7 @@ NamedSecrets givenNamedSecrets(const CommandContext &context, const ConnectionPr
 {
     NamedSecrets given = context.clientConfig() ? context.clientConfig()->credential.named : NamedSecrets();
     QStringList names = namedsecrets::namesIn(profile.options) + given.keys();
-    if (!profile.caFile.isEmpty())
-        names << namedsecrets::trustStorePassword;
-    if (!profile.clientCertificateFile.isEmpty())
-        names << namedsecrets::keyStorePassword;
-    if (!profile.clientCertificateFile.isEmpty() || !profile.clientKeyFile.isEmpty()
-        || names.contains(namedsecrets::keyPem))
-        names << namedsecrets::keyPassword;
+    names += tlssettings::possibleSecrets(profile.endpoint({}));
     for (const QString &name : std::as_const(names)) {
         if (const Secret secret = context.environment().secret(namedsecrets::variable(name)); !secret.isEmpty())
             given.insert(name, secret);
@@ -55,7 +50,9 @@ QCoro::Task<std::expected<NamedSecrets, ExitCode>> namedSecretsFor(CommandContex
         secrets.insert(name, *kept);
     }
     for (const auto &[name, secret] : secrets.asKeyValueRange()) {
-        out.guard(secret);
+        // No server sees a store's password, and masking one such as "password" would only garble the errors.
+        if (!namedsecrets::headerOf(name).isEmpty())
+            out.guard(secret);
         if (const QString problem = namedsecrets::valueProblem(name, secret); !problem.isEmpty())
             co_return std::unexpected(out.fail(ExitCode::Usage, problem, {.code = u"credential"_s}));
     }

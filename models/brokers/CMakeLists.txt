@@ -371,6 +371,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         ratelimitedmover.h
         sqs/sqsdump.cpp
         sqs/sqsdump.h
+        tlssettings.cpp
+        tlssettings.h
         typedcredential.cpp
         typedcredential.h
         sourceresolver.cpp

@@ -17,6 +17,7 @@
 #include "brokers/sqs/sqsdescriptor.h"
 #include "brokers/sqs/sqsdump.h"
 #include "core/proxyrules.h"
+#include "brokers/tlssettings.h"
 #include "core/typedvalue.h"
 
 #include <algorithm>
@@ -105,6 +106,7 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
     routed.tls.proxy.addressMap = endpoint.options.value(addressMapOption, endpoint.tls.proxy.addressMap);
     if (const auto rules = ProxyRules::parse(routed.tls.proxy); !rules)
         return fail(rules.error());
+    routed.tls = tlssettings::ofBroker(endpoint);
     auto broker = descriptor.create(routed);
     if (broker) {
         (*broker)->setFailureRules(FailureRules::fromOptions(endpoint.options));

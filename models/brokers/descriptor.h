@@ -65,6 +65,7 @@ struct BrokerOption
     QStringList choices = {};
     std::pair<QString, QString> onlyIf = {}; //!< hidden unless the option with this key has this value
     bool advanced = false; //!< on a tab of its own
+    bool imported = false; //!< Text that has a row only if it is set, and that each ClientConfig replaces
 };
 
 //! A column of the message list that is shown unless the user chose otherwise.

@@ -15,6 +15,19 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         httpstatus.h
         httptransfer.cpp
         httptransfer.h
+        keystore/jks.cpp
+        keystore/jks.h
+        keystore/keypair.cpp
+        keystore/keypair.h
+        keystore/keystore.cpp
+        keystore/keystore.h
+        keystore/opensslobjects.h
+        keystore/passwordcipher.cpp
+        keystore/passwordcipher.h
+        keystore/pem.cpp
+        keystore/pem.h
+        keystore/pkcs12.cpp
+        keystore/pkcs12.h
         language.cpp
         language.h
         logging.cpp
@@ -75,6 +88,6 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         errorcode.h
         enumcodes.h
     OPTIMISE needle.cpp
-    LINK dlo_platform Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core ZLIB::ZLIB)
+    LINK dlo_platform Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core OpenSSL::Crypto ZLIB::ZLIB)
 # For the User-Agent.
 set_source_files_properties(httptransfer.cpp PROPERTIES COMPILE_DEFINITIONS DLO_VERSION="${PROJECT_VERSION}")

@@ -213,7 +213,7 @@ HttpClient::~HttpClient()
 Result<void> HttpClient::setTls(const TlsOptions &options)
 {
     std::optional<QSslConfiguration> tls;
-    if (!options.caFile.isEmpty() || !options.clientCertificateFile.isEmpty() || !options.clientKeyFile.isEmpty()) {
+    if (hasOwnAuthorities(options) || hasClientCertificate(options)) {
         auto loaded = loadTls(options);
         if (!loaded)
             return std::unexpected(std::move(loaded).error());

@@ -5,6 +5,7 @@
 
 #include "core/userfile.h"
 #include "core/errorcode.h"
+#include "core/keystore/keypair.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -35,11 +36,6 @@ std::unexpected<Error> badFile(const FileFault &fault)
                  .component = Component::File});
 }
 
-std::unexpected<Error> badFile(const QString &name, const QString &reason)
-{
-    return badFile({.file = name, .detail = reason});
-}
-
 //! A pipe's bytes are remembered, because each socket of a connection loads the files again.
 std::expected<QByteArray, FileFault> tlsFileBytes(const QString &name)
 {
@@ -56,61 +52,128 @@ std::expected<QByteArray, FileFault> tlsFileBytes(const QString &name)
     return bytes;
 }
 
-//! The file as PEM. DER does not say what it holds, so it gives one text for each of \a labels.
-Result<QByteArrayList> readPem(const QString &name, const QByteArrayList &labels)
+enum class TlsPart : std::uint8_t
 {
-    const auto bytes = tlsFileBytes(name);
-    if (!bytes)
-        return badFile(bytes.error());
-    // Text outside the PEM blocks is ignored, whatever its encoding.
-    const auto text = userfile::decode(*bytes, {.limit = largestTlsFile, .mayBeInvalidUtf8 = true}, name);
-    if (!text)
-        return badFile(text.error());
-    constexpr char derSequence = 0x30;
-    if (!bytes->startsWith(derSequence) || text->contains("-----BEGIN ")) {
-        QByteArrayList lines = QByteArray(*text).replace('\r', '\n').split('\n');
-        for (QByteArray &line : lines)
-            line = line.trimmed(); // as copied out of a YAML file
-        return QByteArrayList{lines.join('\n') + '\n'};
+    Authorities,
+    Certificate,
+    Key
+};
+
+//! A file, or else inline PEM text.
+struct TlsSource
+{
+    TlsPart part = TlsPart::Authorities;
+    QString file = {};
+    QByteArrayView pem = {};
+
+    bool isEmpty() const { return file.isEmpty() && pem.isEmpty(); }
+};
+
+QString storeFaultText(keystore::Fault fault, TlsPart part, bool hasPassword)
+{
+    using keystore::Fault;
+    switch (fault) {
+    case Fault::Damaged:
+        return TlsFileText::tr("The store is damaged or incomplete.");
+    case Fault::Unsupported:
+        return TlsFileText::tr("The encryption or key type is not supported. Use an RSA or EC key, and AES or 3DES.");
+    case Fault::TooManyIterations:
+        return TlsFileText::tr("The password's iteration count is above the limit of %L1.")
+            .arg(keystore::Password().maxIterations);
+    case Fault::StorePassword:
+        if (part == TlsPart::Authorities)
+            return hasPassword ? TlsFileText::tr("The trust store password is wrong, or the store is damaged.")
+                               : TlsFileText::tr("The trust store password is missing.");
+        return hasPassword ? TlsFileText::tr("The key store password is wrong, or the store is damaged.")
+                           : TlsFileText::tr("The key store password is missing.");
+    case Fault::KeyPassword:
+        return hasPassword ? TlsFileText::tr("The key password is wrong.")
+                           : TlsFileText::tr("The private key is encrypted, and the key password is missing.");
+    case Fault::NoCertificate:
+        return TlsFileText::tr("No valid certificate in PEM, DER, PKCS #12 or JKS format was found.");
+    case Fault::NoKey:
+        return TlsFileText::tr("No private key was found. Both a client certificate and its key are required.");
+    case Fault::KeyMismatch:
+        break;
     }
-    const QByteArray base64 = bytes->toBase64();
-    QByteArray body;
-    for (qsizetype at = 0; at < base64.size(); at += 64)
-        body += base64.mid(at, 64) + '\n';
-    QByteArrayList texts;
-    for (const QByteArray &label : labels)
-        texts << "-----BEGIN " + label + "-----\n" + body + "-----END " + label + "-----\n";
-    return texts;
+    return TlsFileText::tr("The key does not match the certificate.");
 }
 
-Result<QList<QSslCertificate>> readCertificates(const QString &name)
+std::unexpected<Error> badStore(const TlsSource &source, keystore::Fault fault, const Secret &password = {})
 {
-    const auto texts = readPem(name, {"CERTIFICATE"});
-    if (!texts)
-        return std::unexpected(texts.error());
-    auto certificates = QSslCertificate::fromData(texts->constFirst(), QSsl::Pem);
+    QString reason = storeFaultText(fault, source.part, !password.isEmpty());
+    if (source.file.isEmpty())
+        reason = (source.part == TlsPart::Authorities ? TlsFileText::tr("Inline CA certificate: %1")
+                      : source.part == TlsPart::Key   ? TlsFileText::tr("Inline client key: %1")
+                                                      : TlsFileText::tr("Inline client certificate: %1"))
+                     .arg(reason);
+    return badFile({.file = source.file, .detail = reason});
+}
+
+Result<keystore::Store> readStore(const TlsSource &source, const Secret &password)
+{
+    auto bytes = source.file.isEmpty() ? source.pem.toByteArray() : tlsFileBytes(source.file);
+    // Text outside the PEM blocks is ignored, whatever its encoding.
+    if (bytes && !keystore::isBinary(*bytes))
+        bytes = userfile::decode(*bytes, {.limit = largestTlsFile, .mayBeInvalidUtf8 = true}, source.file);
+    if (!bytes)
+        return badFile(bytes.error());
+    auto store = keystore::read(*bytes, {password});
+    if (!store)
+        return badStore(source, store.error(), password);
+    return *std::move(store);
+}
+
+Secret passwordOr(const Secret &own, const Secret &fallback)
+{
+    return own.isEmpty() ? fallback : own;
+}
+
+Result<QList<QSslCertificate>> readAuthorities(const TlsOptions &options)
+{
+    const TlsSource source{TlsPart::Authorities, options.caFile, options.caPem};
+    const bool isKeyStore = options.caFile == options.clientCertificateFile;
+    const auto store = readStore(source,
+                                 isKeyStore ? passwordOr(options.trustStorePassword, options.keyStorePassword)
+                                            : options.trustStorePassword);
+    if (!store)
+        return fail(store.error());
+    QList<QSslCertificate> certificates;
+    for (const QByteArray &der : store->authorities())
+        certificates += QSslCertificate::fromData(der, QSsl::Der);
     if (certificates.isEmpty())
-        return badFile(
-            name,
-            TlsFileText::tr(
-                "No valid certificate in PEM or DER format was found. Convert a PKCS #12 or JKS store to PEM."));
+        return badStore(source, keystore::Fault::NoCertificate);
     return certificates;
 }
 
-Result<QSslKey> readKey(const QString &name, const Secret &passphrase)
+Result<keystore::KeyPair> readKeyPair(const TlsOptions &options)
 {
-    const auto texts = readPem(name, {"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY", "ENCRYPTED PRIVATE KEY"});
-    if (!texts)
-        return std::unexpected(texts.error());
-    for (const QByteArray &pem : *texts) {
-        for (const auto algorithm : {QSsl::Rsa, QSsl::Ec, QSsl::Dsa}) {
-            QSslKey key(pem, algorithm, QSsl::Pem, QSsl::PrivateKey, passphrase.reveal().toByteArray());
-            if (!key.isNull())
-                return key;
-        }
+    TlsSource certificate{TlsPart::Certificate, options.clientCertificateFile, options.clientCertificatePem};
+    TlsSource key{TlsPart::Key, options.clientKeyFile, options.clientKeyPem.reveal()};
+    if (certificate.isEmpty())
+        certificate = key;
+    // A store and its key usually share one password, so either stands in for the other.
+    const Secret keyPassword = passwordOr(options.clientKeyPassphrase, options.keyStorePassword);
+    auto store = readStore(certificate, options.keyStorePassword);
+    if (!store && options.keyStorePassword.isEmpty()) {
+        if (auto opened = readStore(certificate, keyPassword))
+            store = std::move(opened);
     }
-    return badFile(
-        name, TlsFileText::tr("No private key in PEM or DER format was found, or its passphrase is missing or wrong."));
+    if (!store)
+        return fail(store.error());
+    if (key.isEmpty() || (key.file.isEmpty() ? !store->keys.empty() : key.file == certificate.file)) {
+        key = certificate;
+    } else {
+        const auto other = readStore(key, passwordOr(options.keyStorePassword, keyPassword));
+        if (!other)
+            return fail(other.error());
+        store->keys = other->keys;
+    }
+    auto pair = keystore::clientKeyPair(*store, {keyPassword});
+    if (!pair)
+        return badStore(pair.error() == keystore::Fault::NoCertificate ? certificate : key, pair.error(),
+                        options.clientKeyPassphrase);
+    return *std::move(pair);
 }
 
 QString nameOf(const QStringList &parts)
@@ -124,31 +187,34 @@ Result<QSslConfiguration> loadTls(const TlsOptions &options)
 {
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     tls.setPeerVerifyMode(QSslSocket::VerifyPeer);
-    if (!options.caFile.isEmpty()) {
-        const auto authorities = readCertificates(options.caFile);
+    if (hasOwnAuthorities(options)) {
+        const auto authorities = readAuthorities(options);
         if (!authorities)
             return std::unexpected(authorities.error());
         // An explicit list switches off that the system's ones are loaded when needed, so they are named too.
         static const QList<QSslCertificate> system = QSslConfiguration::systemCaCertificates(); // slow to parse
         tls.setCaCertificates(system + *authorities);
     }
-    if (options.clientCertificateFile.isEmpty() && options.clientKeyFile.isEmpty())
-        return tls;
-    if (options.clientCertificateFile.isEmpty() || options.clientKeyFile.isEmpty())
-        return badFile(options.clientCertificateFile + options.clientKeyFile,
-                       TlsFileText::tr("Both a client certificate and its key are required."));
-    const auto chain = readCertificates(options.clientCertificateFile);
-    if (!chain)
-        return std::unexpected(chain.error());
-    const auto key = readKey(options.clientKeyFile, options.clientKeyPassphrase);
-    if (!key)
-        return std::unexpected(key.error());
-    const QSslKey own = chain->constFirst().publicKey();
-    if (own.algorithm() != key->algorithm() || own.length() != key->length())
-        return badFile(options.clientKeyFile, TlsFileText::tr("The key does not match the certificate."));
-    tls.setLocalCertificateChain(*chain);
-    tls.setPrivateKey(*key);
+    if (hasClientCertificate(options)) {
+        const auto pair = readKeyPair(options);
+        if (!pair)
+            return std::unexpected(pair.error());
+        tls.setLocalCertificateChain(pair->chain);
+        tls.setPrivateKey(pair->key);
+    }
     return tls;
+}
+
+bool hasOwnAuthorities(const TlsOptions &options)
+{
+    return !options.caFile.isEmpty() || !options.caPem.isEmpty();
+}
+
+bool hasClientCertificate(const TlsOptions &options)
+{
+    // An inline key alone does not count: it stays in the keychain when its certificate is removed.
+    return !options.clientCertificateFile.isEmpty() || !options.clientCertificatePem.isEmpty()
+        || !options.clientKeyFile.isEmpty();
 }
 
 QString describeRefusal(const QList<QSslError> &errors, const QSslCertificate &peer)

@@ -4,6 +4,7 @@
 #include "session/profilecheck.h"
 
 #include "brokers/descriptor.h"
+#include "brokers/tlssettings.h"
 
 #include <QFileInfo>
 
@@ -15,6 +16,17 @@ struct CheckText
 {
     Q_DECLARE_TR_FUNCTIONS(CheckText)
 };
+
+//! By the names alone, because the form asks at every keystroke. loadTls() checks the content.
+bool isHalfOfKeyPair(const ConnectionProfile &profile)
+{
+    if (profile.clientCertificateFile.isEmpty())
+        return !profile.clientKeyFile.isEmpty() && !profile.options.contains(tlssettings::certificatePem);
+    const QString suffix = QFileInfo(profile.clientCertificateFile).suffix().toLower();
+    const bool mayBeStore = suffix != u"pem" && suffix != u"crt" && suffix != u"cer" && suffix != u"der";
+    return profile.clientKeyFile.isEmpty() && !mayBeStore
+        && !namedsecrets::namesIn(profile.options).contains(namedsecrets::keyPem);
+}
 
 } // namespace
 
@@ -34,7 +46,7 @@ Problem certificateProblem(const ConnectionProfile &profile, const BrokerDescrip
     if (broker.credentialType(profile.credentialKind).needsClientCertificate && profile.clientCertificateFile.isEmpty())
         return {Problem::With::Certificate,
                 CheckText::tr("Choose the client certificate and its key on the Network tab.")};
-    if (profile.clientCertificateFile.isEmpty() != profile.clientKeyFile.isEmpty())
+    if (isHalfOfKeyPair(profile))
         return {Problem::With::Certificate, CheckText::tr("Specify both the client certificate and its key.")};
     return {};
 }

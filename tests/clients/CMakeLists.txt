@@ -1,7 +1,7 @@
 # The main job on messages that other people's clients produce and receive. ./dev test --live installs the clients.
 foreach(name tst_queen_client tst_boto3_client tst_aws_sign_in tst_rabbitlive_pika tst_rabbitlivefault_pika
         tst_kafkalive_java tst_queenlive_differential tst_queenlive_commands tst_queen_newer
-        tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand
+        tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
         tst_rabbitlive_routes tst_kafkalive_origin tst_evidence tst_rabbitlive_evidence tst_rabbitlive_batches tst_faultscript
         tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team)
     add_test(NAME ${name} COMMAND ${DLO_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py -v)
@@ -11,7 +11,7 @@ endforeach()
 set_property(TEST tst_queen_newer tst_evidence tst_faultscript PROPERTY LABELS) # need only Python, so they are in the quick suite
 set_property(TEST tst_queen_client APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/build/test-clients)
 set_property(TEST tst_rabbitlive_pika tst_rabbitlivefault_pika tst_kafkalive_java tst_queenlive_differential
-    tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand
+    tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
     tst_queenlive_commands tst_rabbitlive_routes tst_kafkalive_origin tst_rabbitlive_evidence tst_rabbitlive_batches
     tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team
     APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)

@@ -5,13 +5,15 @@
 import base64
 import os
 import re
+import subprocess
 import unittest
 from pathlib import Path
 
 from encrypted_job import EncryptedJob
+from gnome_keyring import Keyring
 from handover_job import HandOverJob
 from kafka_server import Server
-from local_server import HOST, free_ports
+from local_server import HOST, free_ports, run
 from main_job import RARE_POLLS, Letter, order, repaired
 from ssh_tunnel import ssh_tunnel
 from unique_name import unique_name
@@ -94,6 +96,67 @@ class KafkaTest(EncryptedJob, HandOverJob):
         self.show_dlq()
         app.wait_equal(self.list.row_count, 2)
         app.quit()
+
+    def test_imported_stores_work_after_a_restart(self):
+        self.seed_payloads([b"parcel"])
+        app, settings = self.application(), self.kafka.settings
+        keyring = Keyring(self.desktop, app.home)
+        export = (
+            "openssl pkcs12 -export -nokeys -out trust.p12 -passout pass:trust-secret"
+        )
+        run(*export.split(), "-in", settings["caCertificate"], cwd=app.home)
+        chain, key = (
+            Path(settings[name]).read_text().replace("\n", " ")
+            for name in ("clientCertificate", "encryptedClientKey")
+        )
+        file = app.home / "client.properties"
+        file.write_text(
+            f"bootstrap.servers=127.0.0.1:{settings['mutualTlsPort']}\nsecurity.protocol=SSL\n"
+            "ssl.truststore.location=trust.p12\nssl.truststore.password=trust-secret\n"
+            f"ssl.keystore.certificate.chain={chain}\nssl.keystore.key={key}\n"
+            f"ssl.key.password={settings['password']}\n"
+        )
+        app.start()
+        app.key("ctrl+n")
+        form = app.dialog("New connection")
+        self.fill_in_broker(form)
+        self.enter("Name", "company", form)
+        app.click("Import client.properties…", "push button", form)
+        chooser = app.dialog("Import client.properties")
+        # The quotes keep the completion list closed.
+        self.enter("File name:", f'"{file.name}"', chooser)
+        app.key("Return")
+        app.wait_until_closed(chooser)
+        app.wait_equal(
+            app.find("URL", "text", form).text,
+            f"kafkas://127.0.0.1:{settings['mutualTlsPort']}",
+        )
+        app.click("Save and connect", "push button", form)
+        app.wait_until_closed(form)
+        app.wait_equal(lambda: len(keyring.items()), 3)
+        moved = file.rename(app.home / "moved.properties")
+        app.restart("--open", "company")
+        self.show_dlq()
+        app.wait_equal(self.list.row_count, 1)
+        app.quit()
+        for command in (
+            (
+                "connections",
+                "add",
+                "script",
+                "--save-secrets",
+                "--client-config",
+                moved,
+            ),
+            ("list", self.dlq, "--connection", "script", "--json"),
+        ):
+            output = subprocess.check_output(
+                (app.path, *command), env=app.env, timeout=120
+            )
+        self.assertIn(b'"0:0"', output)
+        saved = (app.config / "connections.json").read_text()
+        for secret in ("trust-secret", settings["password"], "PRIVATE KEY"):
+            self.assertNotIn(secret, saved)
 
     def test_hand_over(self):
         self.seed()

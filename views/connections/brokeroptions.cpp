@@ -41,6 +41,11 @@ QStringList typedLines(const QWidget *field)
     return lines;
 }
 
+int longestValueOf(const BrokerOption &option)
+{
+    return option.imported ? 256 * 1024 : fieldlimit::longest; // inline PEM may fill a client configuration
+}
+
 } // namespace
 
 BrokerOptions::BrokerOptions(const BrokerDescriptor &broker, QFormLayout *general, QFormLayout *advanced)
@@ -117,7 +122,7 @@ QWidget *BrokerOptions::addRow(const BrokerOption &option)
         line->setEchoMode(QLineEdit::Password);
         m_registryPassword = line;
     }
-    fieldlimit::guard(line);
+    fieldlimit::guard(line, longestValueOf(option));
     connect(line, &QLineEdit::textChanged, this, &BrokerOptions::changed);
     form->addRow(option.label, line);
     return line;
@@ -134,7 +139,9 @@ void BrokerOptions::setShown(bool shown, CredentialKind credential)
     for (const auto &[option, field] : m_rows) {
         const bool applies = option.onlyWith.value_or(credential) == credential
             && (option.onlyIf.first.isEmpty() || current.value(option.onlyIf.first) == option.onlyIf.second);
-        formOf(option)->setRowVisible(field, shown && applies);
+        const auto *line = qobject_cast<const QLineEdit *>(field);
+        const bool isUnused = option.imported && line && line->text().isEmpty() && !line->isModified();
+        formOf(option)->setRowVisible(field, shown && applies && !isUnused);
     }
     if (m_rebind)
         m_general->setRowVisible(m_rebind, shown && !m_account.isEmpty());
@@ -199,8 +206,9 @@ BrokerOptions::Options BrokerOptions::options() const
 QString BrokerOptions::problem() const
 {
     for (const auto &[option, field] : m_rows) {
-        if (const auto *line = qobject_cast<const QLineEdit *>(field); line && fieldlimit::exceeds(line))
-            return fieldlimit::sentence();
+        if (const auto *line = qobject_cast<const QLineEdit *>(field);
+            line && fieldlimit::exceeds(line, longestValueOf(option)))
+            return fieldlimit::sentence(longestValueOf(option));
         for (const QString &line : option.validate ? typedLines(field) : QStringList()) {
             if (QString problem = option.validate(line); !problem.isEmpty())
                 return problem;

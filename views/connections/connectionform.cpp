@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/signin/signinoptions.h"
+#include "brokers/tlssettings.h"
 #include "brokers/typedcredential.h"
 #include "core/typedvalue.h"
 #include "core/workerresult.h"
@@ -87,10 +88,11 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_user(lineEdit(u"connectionUser"_s, tr("Username"), this))
     , m_secret(lineEdit(u"connectionSecret"_s, tr("Password or token"), this))
     , m_remember(checkBox("connectionRemember", tr("Save in the s&ystem keychain"), this))
-    , m_ca(new FileField(u"connectionCa"_s, tr("CA certificate"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"),
-                         this))
-    , m_clientCertificate(new FileField(u"connectionClientCertificate"_s, tr("Client certificate"),
-                                        tr("Certificates (*.pem *.crt *.cer);;All files (*)"), this))
+    , m_ca(new FileField(u"connectionCa"_s, tr("CA certificate"),
+                         tr("Certificates and stores (*.pem *.crt *.cer *.jks *.p12 *.pfx);;All files (*)"), this))
+    , m_clientCertificate(
+          new FileField(u"connectionClientCertificate"_s, tr("Client certificate"),
+                        tr("Certificates and stores (*.pem *.crt *.cer *.jks *.p12 *.pfx);;All files (*)"), this))
     , m_clientKey(
           new FileField(u"connectionClientKey"_s, tr("Client key"), tr("Keys (*.pem *.key);;All files (*)"), this))
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
@@ -315,6 +317,10 @@ void ConnectionForm::apply(const ClientConfig &config)
     m_clientCertificate->setFile(config.clientCertificateFile);
     m_clientKey->setFile(config.clientKeyFile);
     auto merged = options().options();
+    for (const BrokerOption &each : broker().options()) {
+        if (each.imported)
+            merged.remove(each.key);
+    }
     merged.insert(config.options);
     options().setOptions(merged);
     if (QLineEdit *password = options().registryPassword())
@@ -342,15 +348,11 @@ void ConnectionForm::offerTlsSecrets()
     QStringList saved
         = m_importedSecrets || broker().id() != m_profile.kind ? QStringList() : namesIn(m_profile.options);
     saved.removeIf([&](const QString &name) {
-        return name == trustStorePassword ? m_ca->file() != m_profile.caFile : !isSameIdentity;
+        const bool isOfKey = name == keyStorePassword || name == keyPassword || name == keyPem;
+        return name == trustStorePassword ? m_ca->file() != m_profile.caFile : isOfKey && !isSameIdentity;
     });
     QStringList wanted = m_importedSecrets.value_or(saved);
-    if (!m_ca->file().isEmpty())
-        wanted << trustStorePassword;
-    if (!m_clientCertificate->file().isEmpty() && m_clientKey->file().isEmpty())
-        wanted << keyStorePassword;
-    if (!m_clientCertificate->file().isEmpty() || !m_clientKey->file().isEmpty() || wanted.contains(keyPem))
-        wanted << keyPassword;
+    wanted += tlssettings::possibleSecrets(profile().endpoint({}));
     QStringList names = tlsNames();
     names.removeIf([&wanted](const QString &name) { return !wanted.contains(name); });
     m_tlsSecrets->setNames(names, saved);

@@ -3,6 +3,7 @@
 
 #include "views/connections/secretfields.h"
 
+#include "brokers/tlssettings.h"
 #include "core/typedvalue.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
@@ -25,6 +26,13 @@ SecretFields::SecretFields(QFormLayout *form, QWidget *previous)
 
 QString SecretFields::captionOf(const QString &name)
 {
+    for (const auto own : {namedsecrets::trustStorePassword, namedsecrets::keyStorePassword, namedsecrets::keyPassword,
+                           namedsecrets::keyPem}) {
+        if (name == tlssettings::nameFor(tlssettings::registryService, own))
+            return tr("%1 (registry)").arg(captionOf(own));
+        if (name == tlssettings::nameFor(tlssettings::tokenService, own))
+            return tr("%1 (token URL)").arg(captionOf(own));
+    }
     if (name == namedsecrets::trustStorePassword)
         return tr("Trust store password");
     if (name == namedsecrets::keyStorePassword)

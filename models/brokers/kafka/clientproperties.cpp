@@ -6,6 +6,8 @@
 #include "brokers/kafka/kafkaaddress.h"
 #include "brokers/kafka/kafkaoptions.h"
 #include "brokers/kafka/propertiesfile.h"
+#include "brokers/tlssettings.h"
+#include "core/keystore/pem.h"
 #include "core/userfile.h"
 
 #include <QCoreApplication>
@@ -43,9 +45,12 @@ public:
         readAddress(protocol, sasl);
         if (sasl)
             readSasl();
-        readTls();
         readRegistry();
-        if (m_left.size() == count)
+        // The clients do not open a store that they do not need, so it may not exist.
+        if (!protocol.endsWith("PLAINTEXT"_L1) || m_config.options.contains(option::registryUrl)
+            || m_config.options.contains(option::tokenUrl))
+            readTls();
+        if (m_left.size() == count && m_module.isEmpty())
             refuse(tr("The file has no Kafka connection settings."));
         if (!m_problem.isEmpty())
             return std::unexpected(m_problem);
@@ -54,7 +59,7 @@ public:
     }
 
 private:
-    using Keys = std::initializer_list<const char *>;
+    using Keys = std::initializer_list<QByteArray>;
 
     bool has(QLatin1StringView prefix) const
     {
@@ -66,8 +71,8 @@ private:
     {
         Property last;
         std::erase_if(m_left, [&](const Property &each) {
-            const bool wanted
-                = std::ranges::any_of(keys, [&each](const char *key) { return each.key == QLatin1StringView(key); });
+            const bool wanted = std::ranges::any_of(
+                keys, [&each](const QByteArray &key) { return each.key == QLatin1StringView(key); });
             if (wanted)
                 last = each;
             return wanted;
@@ -92,14 +97,20 @@ private:
         return name.isEmpty() ? name : QDir::cleanPath(m_folder.absoluteFilePath(name));
     }
 
-    void set(QLatin1StringView key, const QString &value)
+    void set(const QString &key, const QString &value)
     {
         if (!value.isEmpty())
             m_config.options.insert(key, value);
     }
 
+    void setSecret(const QString &name, const QString &value)
+    {
+        if (!value.isEmpty())
+            m_config.credential.named.insert(name, Secret(value.toUtf8()));
+    }
+
     //! \a key is the first of those that take() was given.
-    void refuse(const QString &problem, const char *key = "")
+    void refuse(const QString &problem, const QByteArray &key = {})
     {
         if (m_problem.isEmpty())
             m_problem = FileFault{.line = m_lines.value(key), .detail = problem}.sentence();
@@ -133,8 +144,14 @@ private:
             return refuse(tr("sasl.jaas.config is malformed. Check its quotes and line continuations."),
                           "sasl.jaas.config");
         m_module = entry->module;
-        for (const auto &[name, value] : entry->options)
-            m_jaas.insert(name, unlessPlaceholder(name, value));
+        for (const auto &[name, value] : entry->options) {
+            // Strimzi's options, and Kafka's for the token endpoint's TLS, are read like settings.
+            const QString key = name.startsWith("ssl."_L1) ? u"oauth."_s.append(name) : name;
+            if (key.startsWith("oauth."_L1))
+                m_left.push_back({key, value, value, value, m_lines.value("sasl.jaas.config")});
+            else
+                m_jaas.insert(name, unlessPlaceholder(name, value));
+        }
     }
 
     //! The setting if it is there, else the JAAS option.
@@ -154,13 +171,8 @@ private:
             = m_module + take({"sasl.login.callback.handler.class"}) + take({"sasl.client.callback.handler.class"});
         if (mechanism == "GSSAPI"_L1 || classes.contains("Krb5"_L1))
             return refuse(tr("Kerberos (GSSAPI) is not supported."), "sasl.mechanism");
-        if (mechanism == "AWS_MSK_IAM"_L1 || classes.contains("msk.auth.iam"_L1)) {
-            m_config.credential.kind = CredentialKind::Ambient;
-            set(option::awsProfile, m_jaas.take(u"awsProfileName"_s));
-            if (m_jaas.contains(u"awsRoleArn"_s))
-                m_config.notes += tr("The role in awsRoleArn is not assumed. Use an AWS profile with role_arn.");
-            return;
-        }
+        if (mechanism == "AWS_MSK_IAM"_L1 || classes.contains("msk.auth.iam"_L1))
+            return readMskIam();
         if (mechanism.isEmpty() && (m_module.isEmpty() || m_module.contains("Plain"_L1)))
             mechanism = loginMechanisms().constFirst();
         if (!loginMechanisms().contains(mechanism))
@@ -179,65 +191,160 @@ private:
         m_config.credential = {.kind = CredentialKind::UserLogin, .user = user, .secret = Secret(password.toUtf8())};
     }
 
+    //! Ignoring such a setting would sign in as someone else.
+    void refuseLogin(const QString &setting)
+    {
+        refuse(tr("Signing in with %1 is not supported.").arg(setting), "sasl.jaas.config");
+    }
+
+    void readMskIam()
+    {
+        m_config.credential.kind = CredentialKind::Ambient;
+        set(option::awsProfile, m_jaas.take(u"awsProfileName"_s));
+        if (!m_jaas.contains(u"awsRoleArn"_s))
+            return;
+        const QString role = m_jaas.take(u"awsRoleArn"_s);
+        if (!isRoleArn(role))
+            refuse(tr("awsRoleArn must be the ARN of an IAM role."), "sasl.jaas.config");
+        set(option::roleArn, role);
+        set(option::roleSessionName, m_jaas.take(u"awsRoleSessionName"_s));
+        set(option::roleExternalId, m_jaas.take(u"awsRoleExternalId"_s));
+        set(option::stsRegion, m_jaas.take(u"awsStsRegion"_s).replace("aws-global"_L1, "us-east-1"_L1));
+        if (m_jaas.contains(u"awsRoleSessionToken"_s))
+            refuseLogin(u"awsRoleSessionToken"_s);
+        if (m_jaas.contains(u"awsRoleAccessKeyId"_s)) {
+            setLogin(m_jaas.take(u"awsRoleAccessKeyId"_s), m_jaas.take(u"awsRoleSecretAccessKey"_s));
+            m_config.credential.kind = CredentialKind::AccessKey;
+        }
+    }
+
     void readOidc()
     {
         take({"sasl.oauthbearer.method"});
-        setLogin(takeOr({"sasl.oauthbearer.client.id", "sasl.oauthbearer.client.credentials.client.id"}, u"clientId"_s),
-                 takeOr({"sasl.oauthbearer.client.secret", "sasl.oauthbearer.client.credentials.client.secret"},
-                        u"clientSecret"_s));
-        const QString url = take({"sasl.oauthbearer.token.endpoint.url"});
-        if (!url.isEmpty() && !isServiceUrl(url))
-            refuse(tr("%1 must be an http:// or https:// URL.").arg(u"sasl.oauthbearer.token.endpoint.url"_s),
-                   "sasl.oauthbearer.token.endpoint.url");
-        set(option::tokenUrl, url);
-        set(option::scope, takeOr({"sasl.oauthbearer.scope"}, u"scope"_s));
+        readExtensions();
+        if (std::ranges::contains(m_left, u"oauth.access.token"_s, &Property::key)) {
+            m_config.credential
+                = {.kind = CredentialKind::Token, .secret = Secret(take({"oauth.access.token"}).toUtf8())};
+            return;
+        }
+        for (const auto other : {"oauth.access.token.location"_L1, "oauth.refresh.token"_L1,
+                                 "oauth.password.grant.username"_L1, "oauth.client.assertion"_L1}) {
+            if (has(other))
+                refuseLogin(other);
+        }
+        setLogin(
+            takeOr({"sasl.oauthbearer.client.id", "sasl.oauthbearer.client.credentials.client.id", "oauth.client.id"},
+                   u"clientId"_s),
+            takeOr({"sasl.oauthbearer.client.secret", "sasl.oauthbearer.client.credentials.client.secret",
+                    "oauth.client.secret"},
+                   u"clientSecret"_s));
+        for (const char *key : {"sasl.oauthbearer.token.endpoint.url", "oauth.token.endpoint.uri"}) {
+            const QString url = take({key});
+            if (!url.isEmpty() && !isServiceUrl(url))
+                refuse(tr("%1 must be an http:// or https:// URL.").arg(QLatin1StringView(key)), key);
+            set(option::tokenUrl, url);
+        }
+        set(option::scope, takeOr({"sasl.oauthbearer.scope", "oauth.scope"}, u"scope"_s));
+        set(option::audience, take({"oauth.audience"}));
+        readTrust("oauth.ssl.", tlssettings::tokenService);
+        readTrust("https.", tlssettings::tokenService);
+    }
+
+    void readExtensions()
+    {
         QStringList extensions = take({"sasl.oauthbearer.extensions"}).split(u',', Qt::SkipEmptyParts);
         constexpr QLatin1StringView prefix("extension_");
         for (const QString &name : m_jaas.keys()) {
             if (name.startsWith(prefix))
                 extensions += name.sliced(prefix.size()) + u'=' + m_jaas.take(name);
         }
+        std::erase_if(m_left, [&](const Property &each) {
+            constexpr QLatin1StringView strimzi("oauth.sasl.extension.");
+            if (!each.key.startsWith(strimzi))
+                return false;
+            extensions += each.key.sliced(strimzi.size()) + u'=' + unlessPlaceholder(each.key, each.value);
+            return true;
+        });
         set(option::extensions, extensions.join(u','));
     }
 
-    //! The file of a Java store, if it is PEM. Otherwise a note says how to convert it.
-    QString takeStore(const QByteArray &store, bool hasKey)
+    void refusePem(const QByteArray &key)
     {
-        const QString type = take({(store + ".type").constData()}).toUpper();
-        QString file = takeFile({(store + ".location").constData()});
-        if (file.isEmpty() || type == "PEM"_L1)
-            return file;
-        const bool pkcs12 = type == "PKCS12"_L1 || file.endsWith(".p12"_L1) || file.endsWith(".pfx"_L1);
-        QString command = hasKey ? u"openssl pkcs12 -in STORE -nodes -out client.pem"_s
-                                 : u"openssl pkcs12 -in STORE -nokeys -out ca.pem"_s;
-        if (!pkcs12)
-            command = "keytool -importkeystore -srckeystore STORE -destkeystore store.p12 -deststoretype PKCS12 && "_L1
-                + command.replace("STORE"_L1, "store.p12"_L1);
-        m_config.notes += tr("%1 is a JKS or PKCS #12 store, but only PEM files are supported. Convert it with: %2")
-                              .arg(QString::fromLatin1(store + ".location"), command);
-        return {};
+        refuse(tr("The PEM text is incomplete. End each of its lines but the last with a backslash."), key);
+    }
+
+    //! Nothing but the certificates, because options are saved in the connections file.
+    QString takeCertificates(Keys keys)
+    {
+        const QString text = take(keys);
+        const QByteArray certificates = keystore::pemCertificates(text.toUtf8());
+        if (!text.isEmpty() && certificates.isEmpty())
+            refusePem(*keys.begin());
+        return QString::fromLatin1(certificates);
+    }
+
+    //! Files are recognised by their content, so the type only tells of a store that is no file.
+    QString takeStore(const QByteArray &store)
+    {
+        const QByteArray key = store + ".type";
+        const QString type = take({key}).toUpper();
+        if (type == "PKCS11"_L1 || type == "WINDOWS-MY"_L1) {
+            m_config.notes += tr("Stores of type %1 are not supported.").arg(type);
+            return {};
+        }
+        return type == "WINDOWS-ROOT"_L1 ? QString() : takeFile({store + ".location"});
+    }
+
+    void readTrust(const QByteArray &prefix, QLatin1StringView service)
+    {
+        using namespace tlssettings;
+        const QString store = takeStore(prefix + "truststore");
+        QString file = takeFile({prefix + "ca.location"});
+        if (file.isEmpty() || file == m_folder.absoluteFilePath(u"probe"_s)) // librdkafka's word for the system's
+            file = store;
+        set(nameFor(service, caFile), file);
+        set(nameFor(service, caPem), takeCertificates({prefix + "truststore.certificates", prefix + "ca.pem"}));
+        if (!store.isEmpty())
+            setSecret(nameFor(service, namedsecrets::trustStorePassword), take({prefix + "truststore.password"}));
+    }
+
+    void readKeyPair(const QByteArray &prefix, QLatin1StringView service)
+    {
+        using namespace tlssettings;
+        const QString store = takeStore(prefix + "keystore");
+        const QString certificate = takeFile({prefix + "certificate.location"});
+        const QString key = takeFile({prefix + "key.location"});
+        const QString chain = takeCertificates({prefix + "keystore.certificate.chain", prefix + "certificate.pem"});
+        const QByteArray nativeName = prefix + "key.pem";
+        const bool isLibrdkafka = !key.isEmpty() || has(QLatin1StringView(nativeName));
+        const QString inlineKey = take({nativeName, prefix + "keystore.key"});
+        if (!inlineKey.isEmpty() && keystore::readPem(inlineKey.toUtf8()).keys.empty())
+            refusePem(nativeName);
+        if (store.isEmpty() && certificate.isEmpty() && chain.isEmpty() && key.isEmpty()) {
+            if (!inlineKey.isEmpty())
+                refuse(tr("The client key has no certificate."), nativeName);
+            return;
+        }
+        set(nameFor(service, certificateFile), certificate.isEmpty() ? store : certificate);
+        set(nameFor(service, keyFile), key.isEmpty() ? store : key);
+        set(nameFor(service, certificatePem), chain);
+        setSecret(nameFor(service, namedsecrets::keyPem), inlineKey.simplified());
+        setSecret(nameFor(service, namedsecrets::keyStorePassword), take({prefix + "keystore.password"}));
+        setSecret(nameFor(service, namedsecrets::keyPassword),
+                  take({prefix + "key.password"}, isLibrdkafka ? &Property::rawValue : &Property::value));
     }
 
     void readTls()
     {
-        const QString trusted = takeStore("ssl.truststore", false);
-        const QString keys = takeStore("ssl.keystore", true);
-        const auto fileOr = [this](const char *key, const QString &fallback) {
-            const QString file = takeFile({key});
-            return file.isEmpty() ? fallback : file;
-        };
-        m_config.caFile = fileOr("ssl.ca.location", trusted);
-        if (m_config.caFile == m_folder.absoluteFilePath(u"probe"_s)) // librdkafka's word for the system's
-            m_config.caFile.clear();
-        m_config.clientCertificateFile = fileOr("ssl.certificate.location", keys);
-        m_config.clientKeyFile = fileOr("ssl.key.location", keys);
-        if (!m_config.clientKeyFile.isEmpty() && !take({"ssl.key.password"}).isEmpty())
-            m_config.notes += tr("Encrypted client keys are not supported. Decrypt the key with: %1")
-                                  .arg(u"openssl pkey -in KEY -out client.key"_s);
+        readTrust("ssl.", {});
+        readKeyPair("ssl.", {});
+        m_config.caFile = m_config.options.take(tlssettings::caFile);
+        m_config.clientCertificateFile = m_config.options.take(tlssettings::certificateFile);
+        m_config.clientKeyFile = m_config.options.take(tlssettings::keyFile);
         const auto switchesOff = [](const Property &each) {
             const QString value = each.value.trimmed().toLower();
             return (each.key == "enable.ssl.certificate.verification"_L1 && value != "true"_L1)
-                || (each.key == "ssl.endpoint.identification.algorithm"_L1 && value != "https"_L1);
+                || (each.key.endsWith("ssl.endpoint.identification.algorithm"_L1) && value != "https"_L1);
         };
         if (std::ranges::any_of(m_left, switchesOff))
             m_config.notes += tr("The file turns off TLS verification. It stays on.");
@@ -273,8 +380,8 @@ private:
         m_config.credential.registryPassword = Secret(password.toUtf8());
         set(option::registryCluster, take({"bearer.auth.logical.cluster"}));
         set(option::registryPool, take({"bearer.auth.identity.pool.id"}));
-        set(option::registryCaFile, takeStore("schema.registry.ssl.truststore", false));
-        set(option::registryCaFile, takeFile({"schema.registry.ssl.ca.location"}));
+        readTrust("schema.registry.ssl.", tlssettings::registryService);
+        readKeyPair("schema.registry.ssl.", tlssettings::registryService);
     }
 
     void noteIgnored()

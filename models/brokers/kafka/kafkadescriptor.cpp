@@ -12,9 +12,11 @@
 #include "brokers/kafka/kafkaledger.h"
 #include "brokers/kafka/kafkaoptions.h"
 #include "brokers/kafka/kafkasender.h"
+#include "brokers/kafka/oauthtokens.h"
 #include "brokers/kafka/rdtransport.h"
 #include "brokers/kafka/topicroles.h"
 #include "brokers/signin/signinoptions.h"
+#include "brokers/tlssettings.h"
 #include "core/accessmanager.h"
 #include "brokers/kafka/kafkapartitioner.h"
 #include "core/errorcode.h"
@@ -89,8 +91,10 @@ public:
 
     CredentialKind impliedCredential(const QMap<QString, QString> &options) const override
     {
-        return options.contains(option::awsRegion) || options.contains(option::awsProfile) ? CredentialKind::Ambient
-                                                                                           : CredentialKind::None;
+        return options.contains(option::awsRegion) || options.contains(option::awsProfile)
+                || options.contains(option::roleArn)
+            ? CredentialKind::Ambient
+            : CredentialKind::None;
     }
 
     CredentialType credentialType(CredentialKind kind) const override
@@ -124,7 +128,7 @@ public:
     {
         std::vector<BrokerOption> all = loginOptions();
         all.push_back(signin::commandSetting());
-        for (const auto &more : {topicOptions(), registryOptions(), rareOptions()}) {
+        for (const auto &more : {topicOptions(), registryOptions(), rareOptions(), importedOptions()}) {
             for (BrokerOption each : more) {
                 each.advanced = true;
                 all.push_back(each);
@@ -245,6 +249,47 @@ private:
                 {.key = option::awsRegion,
                  .label = tr("A&WS region:"),
                  .placeholder = tr("From the host name, for MSK IAM")}};
+    }
+
+    static std::vector<BrokerOption> importedOptions()
+    {
+        using namespace tlssettings;
+        std::vector<BrokerOption> all{
+            {.key = option::roleArn, .label = tr("IAM role:"), .validate = validateRole},
+            {.key = option::roleSessionName, .label = tr("Role session name:")},
+            {.key = option::roleExternalId, .label = tr("Role external ID:")},
+            {.key = option::stsRegion, .label = tr("STS region:"), .validate = validateRegion},
+            {.key = option::audience, .label = tr("OIDC audience:")},
+            {.key = caPem, .label = tr("CA (PEM):"), .validate = validatePem},
+            {.key = certificatePem, .label = tr("Client certificate (PEM):"), .validate = validatePem},
+            {.key = nameFor(tokenService, caFile), .label = tr("Token URL CA file:")},
+            {.key = nameFor(tokenService, caPem), .label = tr("Token URL CA (PEM):"), .validate = validatePem},
+            {.key = nameFor(registryService, caPem), .label = tr("Registry CA (PEM):"), .validate = validatePem},
+            {.key = nameFor(registryService, certificateFile), .label = tr("Registry client certificate:")},
+            {.key = nameFor(registryService, certificatePem),
+             .label = tr("Registry client (PEM):"),
+             .validate = validatePem},
+            {.key = nameFor(registryService, keyFile), .label = tr("Registry client key:")}};
+        for (BrokerOption &each : all)
+            each.imported = true;
+        return all;
+    }
+
+    static QString validateRole(const QString &arn)
+    {
+        return isRoleArn(arn) ? QString() : tr("Invalid role. Example: arn:aws:iam::123456789012:role/support.");
+    }
+
+    static QString validateRegion(const QString &region)
+    {
+        return isAwsRegion(region) ? QString() : tr("Invalid region. Example: eu-central-1.");
+    }
+
+    static QString validatePem(const QString &text)
+    {
+        return text.contains("-----END CERTIFICATE-----"_L1) && !text.contains("PRIVATE KEY"_L1)
+            ? QString()
+            : tr("Enter PEM certificates, without a private key.");
     }
 
     static QString validateUrl(const QString &url)

@@ -7,6 +7,7 @@
 #include "brokers/kafka/kafkaaddress.h"
 #include "brokers/kafka/kafkaerrortext.h"
 #include "brokers/signin/secretcommand.h"
+#include "brokers/tlssettings.h"
 #include "brokers/typedcredential.h"
 #include "brokers/urlinput.h"
 #include "core/errorcode.h"
@@ -59,6 +60,12 @@ bool isTopicName(const QString &name)
     return form.match(name).hasMatch() && name != "."_L1 && name != ".."_L1;
 }
 
+bool isRoleArn(const QString &text)
+{
+    static const QRegularExpression form(uR"(\Aarn:[a-z-]+:iam::\d{12}:role/[!-~]+\z)"_s);
+    return form.match(text).hasMatch();
+}
+
 QUrl serviceUrlOf(const QString &text)
 {
     return UrlInput::complete(text, UrlInput::webSchemes());
@@ -107,8 +114,15 @@ Result<KafkaSettings> settingsOf(const BrokerEndpoint &endpoint)
                          .secretCommand = SecretCommand::of(endpoint),
                          .tokenUrl = serviceUrlOf(options.value(option::tokenUrl)),
                          .scope = options.value(option::scope),
+                         .audience = options.value(option::audience),
+                         .tokenTls = tlssettings::ofService(endpoint, tlssettings::tokenService),
                          .extensions = *extensions,
                          .awsProfile = options.value(option::awsProfile),
+                         .awsRole
+                         = {.arn = options.value(option::roleArn).toUtf8(),
+                            .sessionName = options.value(option::roleSessionName, u"dead-letter-office"_s).toUtf8(),
+                            .externalId = options.value(option::roleExternalId).toUtf8()},
+                         .stsRegion = options.value(option::stsRegion),
                          .awsRegion = options.value(option::awsRegion)};
 }
 
@@ -126,8 +140,7 @@ std::optional<SchemaRegistryOptions> registryOptionsOf(const BrokerEndpoint &end
     SchemaRegistryOptions registry{.url = serviceUrlOf(options.value(option::registryUrl)),
                                    .logicalCluster = options.value(option::registryCluster),
                                    .identityPool = options.value(option::registryPool),
-                                   .tls = endpoint.tls};
-    registry.tls.caFile = options.value(option::registryCaFile, endpoint.tls.caFile);
+                                   .tls = tlssettings::ofService(endpoint, tlssettings::registryService)};
     if (options.value(option::registryBearer) == "yes"_L1) {
         registry.bearerToken = registryTokenOf(endpoint).value_or(Credential()).secret;
     } else {

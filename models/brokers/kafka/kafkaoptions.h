@@ -14,9 +14,14 @@ namespace option {
 inline constexpr QLatin1StringView mechanism("saslMechanism"); //!< of CredentialKind::UserLogin
 inline constexpr QLatin1StringView tokenUrl("tokenUrl");
 inline constexpr QLatin1StringView scope("scope");
+inline constexpr QLatin1StringView audience("audience");
 inline constexpr QLatin1StringView extensions("saslExtensions"); //!< "name=value,name=value"
 inline constexpr QLatin1StringView awsRegion("region");
 inline constexpr QLatin1StringView awsProfile("profile");
+inline constexpr QLatin1StringView roleArn("roleArn");
+inline constexpr QLatin1StringView roleSessionName("roleSessionName");
+inline constexpr QLatin1StringView roleExternalId("roleExternalId");
+inline constexpr QLatin1StringView stsRegion("stsRegion");
 inline constexpr QLatin1StringView deadLetterPatterns("deadLetterPatterns");
 inline constexpr QLatin1StringView retryPatterns("retryPatterns");
 inline constexpr QLatin1StringView detectByHeaders("detectByHeaders"); //!< on unless "no"
@@ -34,6 +39,7 @@ inline constexpr QLatin1StringView oidcMechanism("OAUTHBEARER");
 
 //! Up to 249 of the characters that Kafka allows.
 [[nodiscard]] bool isTopicName(const QString &name);
+[[nodiscard]] bool isRoleArn(const QString &text);
 //! Of an option as it was typed. The query and a final slash stay: a token endpoint may need them.
 [[nodiscard]] QUrl serviceUrlOf(const QString &text);
 //! http or https, with a host, and without user info.

@@ -32,6 +32,13 @@ enum class SaslMode : std::uint8_t
 //! How long produce() retries a record before it reports a timeout.
 inline constexpr std::chrono::milliseconds deliveryTimeout = std::chrono::seconds(30);
 
+struct MskRole
+{
+    QByteArray arn = {};
+    QByteArray sessionName = {};
+    QByteArray externalId = {};
+};
+
 struct KafkaSettings
 {
     QStringList bootstrap = {}; //!< host:port
@@ -43,8 +50,12 @@ struct KafkaSettings
     std::shared_ptr<SecretCommand> secretCommand = {}; //!< gives the credential's secret; only for the GUI thread
     QUrl tokenUrl = {}; //!< Oidc; https, or http on loopback
     QString scope = {}; //!< Oidc
+    QString audience = {}; //!< Oidc
+    TlsOptions tokenTls = {}; //!< for the token URL and for AWS
     QMap<QString, QString> extensions = {}; //!< SASL extensions of Token and Oidc, such as logicalCluster
     QString awsProfile = {};
+    MskRole awsRole = {}; //!< assumed if it has an ARN
+    QString stsRegion = {}; //!< for that role; empty: the cluster's
     QString awsRegion = {}; //!< empty: from the first bootstrap host, else from the AWS settings
     QString clientId = QStringLiteral("dead-letter-office");
     std::chrono::milliseconds timeout = std::chrono::seconds(15); //!< of a request, and of a fetch without progress

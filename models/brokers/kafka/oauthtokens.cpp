@@ -58,6 +58,11 @@ QString mskRegion(const QString &address)
     return isMsk ? labels.last() : QString();
 }
 
+bool isAwsRegion(const QString &name)
+{
+    return sqs::isRegionName(name);
+}
+
 OAuthTokens::OAuthTokens(KafkaSettings settings, std::shared_ptr<HiddenSecrets> hidden, sqs::AwsClock::Source clock)
     : m_settings(std::move(settings))
     , m_hidden(std::move(hidden))
@@ -146,7 +151,7 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::request()
     if (m_settings.sasl == SaslMode::Token)
         co_return lasting(m_settings.credential.secret, 24h); // the broker knows when it really expires
     if (!m_isHttpReady) {
-        if (const auto ready = m_http.setTls(m_settings.tls); !ready)
+        if (const auto ready = m_http.setTls(m_settings.tokenTls); !ready)
             co_return fail(ready.error());
         m_isHttpReady = true;
     }
@@ -167,6 +172,8 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::requestOidc()
     post.secretHeaders = {{"Authorization", Secret("Basic " + login.reveal().toByteArray().toBase64())}};
     if (!m_settings.scope.isEmpty())
         post.body += "&scope=" + QUrl::toPercentEncoding(m_settings.scope);
+    if (!m_settings.audience.isEmpty())
+        post.body += "&audience=" + QUrl::toPercentEncoding(m_settings.audience);
     post.timeout = m_settings.timeout;
     post.maxBody = qint64(1024) * 1024;
     post.secretAnswer = true;
@@ -207,6 +214,9 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::presign()
                                                                            : m_settings.awsRegion);
     if (!sqs::isRegionName(QString::fromLatin1(region)))
         co_return fail(transportError(ErrorKind::Rejected, errors::noRegion));
+    const MskRole &role = m_settings.awsRole;
+    m_aws->setRole({.arn = role.arn, .sessionName = role.sessionName, .externalId = role.externalId},
+                   m_settings.stsRegion.isEmpty() ? region : m_settings.stsRegion.toLatin1());
     const auto keys = co_await m_aws->keys();
     if (!keys)
         co_return fail(keys.error());

@@ -114,7 +114,7 @@ Result<RdProperties> rdTlsProperties(const KafkaSettings &settings)
     };
     // Qt finds the system's CAs on every distribution; the paths compiled into a bundled OpenSSL fit only one.
     const auto authorities
-        = settings.tls.caFile.isEmpty() ? QSslConfiguration::systemCaCertificates() : files->caCertificates();
+        = hasOwnAuthorities(settings.tls) ? files->caCertificates() : QSslConfiguration::systemCaCertificates();
     const QByteArray pem = pemOf(authorities);
     RdProperties properties{{"ssl.endpoint.identification.algorithm", "https"}};
     if (!pem.isEmpty())
@@ -148,6 +148,9 @@ int rdResolve(const char *host, const char *port, const addrinfo *, addrinfo **r
 int rdVerify(rd_kafka_t *, const char *address, int32_t, int *reason, int, const char *der, size_t size, char *, size_t,
              void *client)
 {
+    // The chain ends at a trusted CA that is no root, which is enough for Java. OpenSSL goes on to check the rest.
+    if (*reason == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT)
+        *reason = X509_V_OK;
     if (*reason == X509_V_OK)
         return 1;
     if (*reason == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY || *reason == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN)

@@ -104,7 +104,7 @@ Result<void> AmqpTls::configure(amqp_socket_t *socket, const AmqpSettings &setti
     auto *context = static_cast<SSL_CTX *>(amqp_ssl_socket_get_context(socket));
     // Qt finds the system's CAs on every distribution; the paths compiled into a bundled OpenSSL fit only one.
     const auto authorities
-        = settings.tls.caFile.isEmpty() ? QSslConfiguration::systemCaCertificates() : files->caCertificates();
+        = hasOwnAuthorities(settings.tls) ? files->caCertificates() : QSslConfiguration::systemCaCertificates();
     for (const QSslCertificate &authority : authorities)
         X509_STORE_add_cert(SSL_CTX_get_cert_store(context), toX509(authority).get());
     ERR_clear_error();

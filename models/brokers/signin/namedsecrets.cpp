@@ -23,13 +23,22 @@ struct NamedSecretText
 constexpr auto headerNamePrefix = "header/"_L1;
 constexpr std::array tlsVariables{std::pair{trustStorePassword, "DLO_TRUSTSTORE_PASSWORD"},
                                   std::pair{keyStorePassword, "DLO_KEYSTORE_PASSWORD"},
-                                  std::pair{keyPassword, "DLO_KEY_PASSWORD"}, std::pair{keyPem, "DLO_KEY_PEM"}};
+                                  std::pair{keyPassword, "DLO_KEY_PASSWORD"}, std::pair{keyPem, "DLO_KEY_PEM"},
+                                  // Of the services in tlssettings.h.
+                                  std::pair{"tokenTrustStorePassword"_L1, "DLO_TOKEN_TRUSTSTORE_PASSWORD"},
+                                  std::pair{"registryTrustStorePassword"_L1, "DLO_REGISTRY_TRUSTSTORE_PASSWORD"},
+                                  std::pair{"registryKeyStorePassword"_L1, "DLO_REGISTRY_KEYSTORE_PASSWORD"},
+                                  std::pair{"registryKeyPassword"_L1, "DLO_REGISTRY_KEY_PASSWORD"},
+                                  std::pair{"registryKeyPem"_L1, "DLO_REGISTRY_KEY_PEM"}};
 
 } // namespace
 
 QStringList tlsNames()
 {
-    return {trustStorePassword, keyStorePassword, keyPassword, keyPem};
+    QStringList names;
+    for (const auto &each : tlsVariables)
+        names << each.first;
+    return names;
 }
 
 void setTlsNames(QMap<QString, QString> &options, const QStringList &names)

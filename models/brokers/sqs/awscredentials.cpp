@@ -53,6 +53,12 @@ QByteArray AwsCredentials::region(const QString &given) const
     return settings().region().toLatin1();
 }
 
+void AwsCredentials::setRole(AwsRole role, QByteArray region)
+{
+    m_role = std::move(role);
+    m_roleRegion = std::move(region);
+}
+
 bool AwsCredentials::isFresh() const
 {
     if (!m_keys || !m_keys->expiresAt)
@@ -165,18 +171,24 @@ QCoro::Task<Result<ExpiringKeys>> AwsCredentials::fetch()
         QByteArray stsRegion = from->region.isEmpty() ? current.region().toLatin1() : from->region;
         if (stsRegion.isEmpty())
             stsRegion = "us-east-1";
-        const QUrl url = current.endpoint(AwsService::Sts, QString::fromLatin1(stsRegion));
         for (const auto &role : from->roles) {
-            if (!got)
-                break;
-            m_hidden->addSession(got->keys.sessionToken);
-            const auto response = co_await send(stsRequest(url, tokens::writeAssumeRole(role), got->keys, stsRegion));
-            got = response.and_then(tokens::readAssumeRole);
+            if (got)
+                got = co_await assume(role, got->keys, stsRegion);
         }
     }
+    // A role may not assume itself unless its trust policy says so.
+    if (got && !m_role.arn.isEmpty() && (from->roles.empty() || from->roles.back().arn != m_role.arn))
+        got = co_await assume(m_role, got->keys, m_roleRegion);
     if (got)
         m_sourceName = from->name();
     co_return got;
+}
+
+QCoro::Task<Result<ExpiringKeys>> AwsCredentials::assume(AwsRole role, AwsKeys keys, QByteArray region)
+{
+    m_hidden->addSession(keys.sessionToken);
+    const auto response = co_await send(stsRequest(stsUrl(region), tokens::writeAssumeRole(role), keys, region));
+    co_return response.and_then(tokens::readAssumeRole);
 }
 
 QCoro::Task<Result<ExpiringKeys>> AwsCredentials::firstKeys(AwsSource source, AwsSettings settings)

@@ -37,6 +37,8 @@ public:
     //! The region by BrokerEndpoint::options["region"] (\a given), AWS_REGION, AWS_DEFAULT_REGION or the profile; empty
     //! when none tells it.
     [[nodiscard]] QByteArray region(const QString &given) const;
+    //! If \a role has an ARN, it is assumed last, at the STS of \a region. Call it before keys().
+    void setRole(AwsRole role, QByteArray region);
     //! Good for some minutes at least. Who asks while they are being renewed waits for the same.
     [[nodiscard]] QCoro::Task<Result<AwsKeys>> keys();
     //! The broker said that \a refused have ended: keys() gets others. False when there cannot be others.
@@ -68,6 +70,7 @@ private:
     [[nodiscard]] static QCoro::Task<> run(std::shared_ptr<AwsCredentials> self, std::shared_ptr<Renewal> renewal);
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> fetch();
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> firstKeys(AwsSource source, AwsSettings settings);
+    [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> assume(AwsRole role, AwsKeys keys, QByteArray region);
     [[nodiscard]] QCoro::Task<Result<Secret>> ssoToken(AwsSso sso, QUrl oidc);
     [[nodiscard]] QCoro::Task<Result<HttpResponse>> send(HttpRequest request);
 
@@ -77,6 +80,8 @@ private:
     QString m_profile;
     AwsEnvironment m_environment;
     AwsProcess m_process;
+    AwsRole m_role;
+    QByteArray m_roleRegion;
     QString m_sourceName;
     EpochMs m_renewedAt = 0; //!< of the last attempt
     std::shared_ptr<HiddenSecrets> m_hidden = std::make_shared<HiddenSecrets>();

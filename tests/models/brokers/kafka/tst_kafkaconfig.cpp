@@ -209,6 +209,29 @@ private Q_SLOTS:
         QCOMPARE(importOf("bootstrap.servers=b1:1\nsasl.username=u").value().url.scheme(), u"kafkas"_s);
     }
 
+    void eachServiceHasItsOwnStores()
+    {
+        const auto config
+            = importOf("security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n"
+                       "sasl.jaas.config=M required ssl.truststore.location=idp ssl.truststore.password=s1;\n"
+                       "sasl.oauthbearer.token.endpoint.url=https://idp\nschema.registry.url=https://r\n"
+                       "ssl.keystore.location=k\nssl.keystore.password=s\\=2\n"
+                       "schema.registry.ssl.truststore.location=rt\nschema.registry.ssl.truststore.password=s3\n"
+                       "schema.registry.ssl.keystore.location=rk\nschema.registry.ssl.keystore.password=s4")
+                  .value();
+        QCOMPARE(config.notes, QStringList());
+        const BrokerEndpoint endpoint{.credential = config.credential, .options = config.options};
+        const TlsOptions token = kafka::settingsOf(endpoint).value().tokenTls;
+        QVERIFY(token.caFile.endsWith(u"/idp"));
+        QCOMPARE(token.trustStorePassword.reveal(), "s1");
+        QCOMPARE(token.keyStorePassword.reveal(), "s=2");
+        const TlsOptions registry = kafka::registryOptionsOf(endpoint).value().tls;
+        QVERIFY(registry.caFile.endsWith(u"/rt") && registry.clientCertificateFile.endsWith(u"/rk"));
+        QCOMPARE(registry.trustStorePassword.reveal(), "s3");
+        QCOMPARE(registry.keyStorePassword.reveal(), "s4");
+        QCOMPARE(importOf("security.protocol=PLAINTEXT\nssl.truststore.location=t").value().caFile, QString());
+    }
+
     void onlyListedSettingsAreTaken()
     {
         const auto config
@@ -217,21 +240,24 @@ private Q_SLOTS:
                        "sasl.password=${file:/etc/x:y}\nHunter2Secret\n")
                   .value();
         QCOMPARE(config.options.keys(), QStringList(u"saslMechanism"_s));
-        QVERIFY(config.credential.secret.isEmpty() && config.caFile.isEmpty());
-        QCOMPARE(config.notes.size(), 4);
+        QVERIFY(config.credential.secret.isEmpty());
+        QCOMPARE(config.notes.size(), 3);
         QVERIFY(config.notes[0].contains(u"placeholder"));
-        QVERIFY(config.notes[1].contains(u"keytool -importkeystore"));
-        QVERIFY(config.notes[2].contains(u"It stays on"));
+        QVERIFY(config.notes[1].contains(u"It stays on"));
         QCOMPARE(
-            config.notes[3],
+            config.notes[2],
             u"Ignored: sasl.kerberos.kinit.cmd, plugin.library.paths, ssl.endpoint.identification.algorithm, line 7"_s);
     }
 
     void badFilesAreRefusedWithoutTheirSecrets()
     {
-        for (const char *text : {"", "<html>hunter2", "security.protocol=hunter2", "sasl.mechanism=GSSAPI",
-                                 "sasl.jaas.config=M required password=\"hunter2;", "bootstrap.servers=u:hunter2@b:1",
-                                 "sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=file:///hunter2"}) {
+        for (const char *text :
+             {"", "<html>hunter2", "security.protocol=hunter2", "sasl.mechanism=GSSAPI",
+              "sasl.jaas.config=M required password=\"hunter2;", "bootstrap.servers=u:hunter2@b:1",
+              "ssl.keystore.key=-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----", "ssl.ca.pem=hunter2",
+              "sasl.mechanism=AWS_MSK_IAM\nsasl.jaas.config=M required awsRoleArn=\"${hunter2}\";",
+              "sasl.mechanism=OAUTHBEARER\nsasl.jaas.config=M required oauth.refresh.token=hunter2;",
+              "sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=file:///hunter2"}) {
             const auto config = importOf(text);
             QVERIFY2(!config, text);
             QVERIFY(!config.error().contains(u"hunter2"));

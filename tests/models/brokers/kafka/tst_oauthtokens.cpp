@@ -5,6 +5,8 @@
 #include "support/rawserver.h"
 #include "transportcalls.h"
 
+#include <QScopeGuard>
+
 using namespace dlo;
 using namespace dlo::kafka;
 using namespace dlo::test;
@@ -141,6 +143,32 @@ private Q_SLOTS:
                 + "&X-Amz-Security-Token=to%2Fken%2B%3D"
                   "&X-Amz-Signature=6cf5184c3cb71f79fd9878fcacc3ae85438e82707766cebf45845fa92865d6f3"
                   "&User-Agent=dead-letter-office");
+    }
+
+    void signsAsTheAssumedRole()
+    {
+        RawServer sts;
+        sts.always(
+            tokenResponse("<C><AccessKeyId>ASIAROLE</AccessKeyId><SecretAccessKey>role-secret</SecretAccessKey>"
+                          "<SessionToken>session</SessionToken><Expiration>2023-11-14T23:13:20Z</Expiration></C>"));
+        qputenv("AWS_ENDPOINT_URL_STS", sts.url().toEncoded());
+        qputenv("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "false");
+        const auto restore = qScopeGuard([] { qunsetenv("AWS_ENDPOINT_URL_STS"); });
+        const KafkaSettings settings{
+            .sasl = SaslMode::MskIam,
+            .credential = {.kind = CredentialKind::AccessKey, .user = u"AKIDBASE"_s, .secret = Secret("base-secret")},
+            .awsRole = {.arn = "arn:aws:iam::123456789012:role/support", .sessionName = "ann"},
+            .awsRegion = u"eu-west-1"_s};
+        EpochMs now = 1'700'000'000'000;
+        const auto tokens
+            = std::make_shared<OAuthTokens>(settings, std::make_shared<HiddenSecrets>(), [&now] { return now; });
+        for (const size_t calls : {1U, 1U, 2U}) { // the role's keys last an hour
+            const Secret expected = mskToken({"ASIAROLE", Secret("role-secret"), Secret("session")}, "eu-west-1", now);
+            QCOMPARE(tokenBytes(tokens->token()), expected.reveal().toByteArray());
+            QCOMPARE(sts.requests().size(), calls);
+            now += 1'740'000;
+        }
+        QVERIFY(sts.requests()[0].header("Authorization").contains("AKIDBASE/20231114/eu-west-1/sts/"));
     }
 
     void findsTheRegionOfAnMskHost()
