@@ -71,7 +71,7 @@ void PracticeHistory::onSampled()
     const auto &present = sampler.readings();
     if (present.empty() || sampler.series(present.front().queue, present.front().group)->size() > 1)
         return;
-    const QString name = m_session.broker();
+    const QString name = m_session.addressKey();
     const EpochMs now = sampler.sampledAt();
     if (!m_keeper.simulatedUntil(name))
         m_keeper.simulate(name, now, [name, now, present, broker = &m_broker] {

@@ -17,6 +17,7 @@
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
+#include "platform/processes.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
@@ -114,7 +115,7 @@ void warnOfSeparateJournal(CommandOutput &out, const ConnectionProfile &profile,
     if (!profile.temporary || !descriptorFor(profile.kind).sharesAddress())
         return;
     const auto twin = std::ranges::find_if(saved, [&profile](const ConnectionProfile &each) {
-        return connectionchoice::mayBeSameBroker(profile, each)
+        return BrokerMatcher(profile, {}).mayShareBroker(each)
             && brokerKey(each.kind, each.url) == brokerKey(profile.kind, profile.url);
     });
     if (twin != saved.end())
@@ -208,9 +209,23 @@ std::unique_ptr<Verifier> CommandContext::verifier(Broker &broker)
 {
     for (const auto &connection : m_connections) {
         if (connection->broker.get() == &broker && hasJournalContent(journalFile()))
-            return std::make_unique<Verifier>(journal(), brokerKey(connection->profile));
+            return std::make_unique<Verifier>(journal(), *connection->key);
     }
     return nullptr;
+}
+
+BrokerMatcher CommandContext::matcher(const ConnectionProfile &profile, const std::optional<BrokerIdentity> &found)
+{
+    return {profile, loadProfiles() ? m_profiles->profiles() : std::vector<ConnectionProfile>(), found};
+}
+
+QCoro::Task<QString> CommandContext::journalKey(BrokerMatcher matcher)
+{
+    if (!matcher.followsIdentity() || !hasJournalContent(journalFile()))
+        co_return matcher.journalKey({});
+    auto reading = m_journal ? knownBrokers(m_journal.get()) : knownBrokers(journalFile());
+    // A journal that cannot be read is too old to hold identities, or lets nothing be sent.
+    co_return matcher.journalKey((co_await reading).value_or(std::vector<KnownBroker>()));
 }
 
 QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
@@ -219,7 +234,7 @@ QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
     if (!profile.temporary || !loadProfiles())
         return ids;
     for (const ConnectionProfile &saved : m_profiles->profiles()) {
-        if (connectionchoice::mayBeSameBroker(profile, saved))
+        if (BrokerMatcher(profile, {}).mayShareBroker(saved))
             ids += saved.id;
     }
     return ids;
@@ -258,7 +273,8 @@ std::expected<std::vector<ConnectionProfile>, ExitCode> CommandContext::profiles
 }
 
 //! A saved connection that cannot be read may be the one that protects this broker.
-std::optional<QString> CommandContext::lockOf(const ConnectionProfile &profile)
+std::optional<QString> CommandContext::lockOf(const ConnectionProfile &profile,
+                                              const std::optional<BrokerIdentity> &found)
 {
     // A warning has named the fault. A JSON error repeats it, since it is read on its own.
     const auto unknown = [this](const QString &why) -> QString {
@@ -271,7 +287,7 @@ std::optional<QString> CommandContext::lockOf(const ConnectionProfile &profile)
         if (profile.temporary && fault.hidesProtection)
             return unknown(fault.sentence);
     }
-    return connectionchoice::lockOf(profile, m_profiles->profiles(), m_arguments.values(u"unlock"_s));
+    return connectionchoice::lockOf(profile, m_profiles->profiles(), m_arguments.values(u"unlock"_s), found);
 }
 
 std::expected<void, ExitCode> CommandContext::readClientConfig()
@@ -469,37 +485,38 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
         m_out.warn(u"unencrypted-credentials"_s, warning.section(": "_L1, 1)); // without its own "Warning"
     if (m_arguments.has(u"proxy"_s))
         endpoint.tls.proxy.setting = m_arguments.value(u"proxy"_s);
-    if (descriptorFor(profile.kind).needsHandledMarks()) {
-        endpoint.marks = m_leavesFilesAlone ? readOnlyMarks(journalFile(), brokerKey(profile))
-                                            : handledMarks(journal(), brokerKey(profile));
-    }
+    const auto key = std::make_shared<QString>(brokerKey(profile));
+    if (descriptorFor(profile.kind).needsHandledMarks())
+        endpoint.marks = m_leavesFilesAlone ? readOnlyMarks(journalFile(), key) : handledMarks(journal(), key);
     if (const QString note = connectionchoice::addressNote(m_arguments, profile); !note.isEmpty())
         m_out.warn(u"url-note"_s, note);
     auto made = makeBroker(endpoint);
     if (!made)
         co_return std::unexpected(m_out.fail(made.error()));
     auto *connection = m_connections
-                           .emplace_back(std::make_unique<CommandConnection>(CommandConnection{
-                               .profile = profile, .broker = std::move(*made), .lock = lockOf(profile)}))
+                           .emplace_back(std::make_unique<CommandConnection>(
+                               CommandConnection{.profile = profile, .broker = std::move(*made), .key = key}))
                            .get();
     connection->broker->setDecoders(std::make_shared<QueueDecoders>(
         journalFile(), brokerKey(profile), m_keys->ring(), SchemaStore::filesOf(journalFile(), savedIdsOf(profile))));
     connection->broker->setAcceptsReadRisks(m_arguments.has(u"read-anyway"_s));
-    if (descriptorFor(profile.kind).needsRescueLog() && !m_leavesFilesAlone) {
-        connection->broker->setRescueLog(journalRescues(
-            journal(), [origin = originOf(profile)] { return origin.stamp({}); },
-            [mayWrite = !connection->lock] { return mayWrite; }));
-    }
     const auto info = co_await connection->broker->probe();
     if (!info) {
         if (const QString note = connectionchoice::kindNote(m_arguments, profile); !note.isEmpty() && !m_interrupted)
             m_out.warn(u"url-note"_s, note);
-        co_return std::unexpected(m_out.fail(info.error()));
+        const ExitCode code = m_out.fail(info.error());
+        if (isIdentityError(info.error()) && !profile.temporary && profile.options.contains(accountOption))
+            m_out.note(u"Only if the broker was rebuilt or renamed: dead-letter-office connections rebind "_s
+                       + platform::shellWord(profile.name));
+        co_return std::unexpected(code);
     }
-    if (profile.temporary && !info->isAccount && !info->identity.isEmpty()) {
-        // Only now is it known which saved connections lead to the same cluster.
-        profile.options.insert(accountOption, info->identity.toString());
-        connection->lock = lockOf(profile);
+    // An unsaved connection is free of another account's lock only if it names its own account.
+    connection->lock = lockOf(profile, info->isAccount ? std::nullopt : std::optional(info->identity));
+    *key = co_await journalKey(matcher(profile, info->identity));
+    if (descriptorFor(profile.kind).needsRescueLog() && !m_leavesFilesAlone) {
+        connection->broker->setRescueLog(journalRescues(
+            journal(), [origin = originOf(*connection)] { return origin.stamp({}); },
+            [mayWrite = !connection->lock] { return mayWrite; }));
     }
     if (!connection->lock)
         warnOfSeparateJournal(m_out, profile, m_profiles->profiles());
@@ -507,24 +524,25 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
         const auto message = sentences::ofLimitation(*outage);
         m_out.warn(outage->effect.code, message.what + u' ' + message.next);
     }
-    if (const auto bound = bindAccount(connection->profile, info->identity.toString()); !bound)
+    if (const auto bound = bind(connection->profile, *info); !bound)
         co_return std::unexpected(m_out.fail(bound.error()));
     co_return connection;
 }
 
-//! At the first successful connection. Fails only if another process has just bound it to a different account.
-Result<void> CommandContext::bindAccount(ConnectionProfile &profile, const QString &account)
+//! Fails only if the connection is bound to another broker by now.
+Result<void> CommandContext::bind(ConnectionProfile &profile, const BrokerInfo &info)
 {
-    if (m_leavesFilesAlone || profile.temporary || account.isEmpty() || !profile.options.value(accountOption).isEmpty())
+    if (m_leavesFilesAlone || profile.temporary || !ProfileStore::needsBinding(profile, info.identity))
         return {};
-    profile.options.insert(accountOption, account);
-    auto bound = loadProfiles().and_then([&] { return m_profiles->bindAccount(profile.id, account); });
+    const bool wasBound = !std::exchange(profile.options[accountOption], info.identity.toString()).isEmpty();
+    auto bound = loadProfiles().and_then([&] { return m_profiles->bind(profile.id, info); });
     if (bound || isIdentityError(bound.error()))
         return bound;
-    m_out.warn(u"account-not-saved"_s,
-               u"Could not bind connection \"%1\" to account %2, so a change of account "
-               "will not be detected. Cannot write the connections file: %3"_s.arg(profile.name, account,
-                                                                                   bound.error().serverText));
+    if (!wasBound)
+        m_out.warn(u"account-not-saved"_s,
+                   u"Could not bind connection \"%1\" to %2, so a change of cluster or account will not be detected. "
+                   "Cannot write the connections file: %3"_s.arg(profile.name, info.identity.label(),
+                                                                 bound.error().serverText));
     return {};
 }
 

@@ -8,6 +8,7 @@
 #include "command/commandarguments.h"
 #include "command/commandoutput.h"
 #include "command/environmentcredential.h"
+#include "session/brokermatcher.h"
 #include "session/connectionprofile.h"
 #include "redrive/redriveplan.h"
 
@@ -43,6 +44,7 @@ struct CommandConnection
 {
     ConnectionProfile profile = {};
     std::unique_ptr<Broker> broker = nullptr;
+    std::shared_ptr<QString> key = nullptr; //!< BrokerMatcher::journalKey()
     std::optional<QString> lock = std::nullopt; //!< why nothing may be sent, see connectionchoice::lockOf()
 };
 
@@ -70,6 +72,11 @@ public:
     [[nodiscard]] QString journalFile() const;
     //! For one read of \a broker, which open() returned. Null while there is no journal.
     [[nodiscard]] std::unique_ptr<Verifier> verifier(Broker &broker);
+    //! Among the saved connections. \a found: as for BrokerMatcher.
+    [[nodiscard]] BrokerMatcher matcher(const ConnectionProfile &profile,
+                                        const std::optional<BrokerIdentity> &found = std::nullopt);
+    //! BrokerMatcher::journalKey(). It neither creates nor changes the journal.
+    QCoro::Task<QString> journalKey(BrokerMatcher matcher);
     //! The ID of \a profile. For one that is not saved, those of the saved connections to its broker.
     [[nodiscard]] QStringList savedIdsOf(const ConnectionProfile &profile);
     //! \a plan with the decryption keys that were entered in the window.
@@ -135,9 +142,10 @@ private:
     QCoro::Task<Secret> registryPasswordFor(ConnectionProfile profile, Credentials which);
     [[nodiscard]] std::expected<void, ExitCode> readClientConfig();
     [[nodiscard]] std::expected<void, ExitCode> loadKeys(); //!< their names; the keychain is not asked yet
-    [[nodiscard]] Result<void> bindAccount(ConnectionProfile &profile, const QString &account);
+    [[nodiscard]] Result<void> bind(ConnectionProfile &profile, const BrokerInfo &info);
     [[nodiscard]] const Result<void> &loadProfiles();
-    [[nodiscard]] std::optional<QString> lockOf(const ConnectionProfile &profile);
+    [[nodiscard]] std::optional<QString> lockOf(const ConnectionProfile &profile,
+                                                const std::optional<BrokerIdentity> &found = std::nullopt);
 
     CommandArguments m_arguments;
     CommandFolders m_folders;

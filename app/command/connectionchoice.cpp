@@ -9,7 +9,7 @@
 #include "brokers/signin/signinoptions.h"
 #include "core/addressmap.h"
 #include "core/typedvalue.h"
-#include "session/brokerkey.h"
+#include "session/brokermatcher.h"
 
 #include <QCryptographicHash>
 
@@ -170,19 +170,6 @@ std::expected<ConnectionProfile, QString> byName(const QString &typed, const std
 
 } // namespace
 
-//! The client refuses credentials for another account than accountOption, so that option can be trusted.
-bool mayBeSameBroker(const ConnectionProfile &unsaved, const ConnectionProfile &saved)
-{
-    const BrokerDescriptor &broker = descriptorFor(unsaved.kind);
-    if (saved.kind == unsaved.kind && broker.mayBeAliases(unsaved.endpoint({}), saved.endpoint({})))
-        return true;
-    if (!broker.sharesAddress())
-        return brokerKey(saved) == brokerKey(unsaved);
-    const QString one = unsaved.options.value(accountOption);
-    const QString other = saved.options.value(accountOption);
-    return saved.kind == unsaved.kind && (one.isEmpty() || other.isEmpty() || one == other);
-}
-
 ConnectionProfile withKeyIdentity(ConnectionProfile profile, const EnvironmentCredential &environment)
 {
     const BrokerDescriptor &broker = descriptorFor(profile.kind);
@@ -284,38 +271,44 @@ std::expected<ConnectionProfile, QString> choose(const QString &name, const std:
 }
 
 std::optional<QString> lockOf(const ConnectionProfile &profile, const std::vector<ConnectionProfile> &saved,
-                              const QStringList &unlocked)
+                              const QStringList &unlocked, const std::optional<BrokerIdentity> &found)
 {
-    std::vector<ConnectionProfile> rules{profile};
-    if (profile.temporary) {
-        std::ranges::copy_if(saved, std::back_inserter(rules),
-                             [&profile](const ConnectionProfile &each) { return mayBeSameBroker(profile, each); });
-    }
+    auto rules = BrokerMatcher(profile, saved, found).inheritedLocks();
+    rules.insert(rules.begin(), profile);
     for (const ConnectionProfile &each : rules) {
-        if (each.readOnly)
+        if (each.readOnly && (profile.temporary || each.id == profile.id))
             return u"Connection %1 is read-only. Nothing was sent."_s.arg(quotedName(each));
     }
     for (const ConnectionProfile &each : rules) {
-        if (each.environment == Environment::Production && (each.name.isEmpty() || !unlocked.contains(each.name)))
+        if (each.environment != Environment::Production || (!each.name.isEmpty() && unlocked.contains(each.name)))
+            continue;
+        if (each.id == profile.id)
             return u"%1 is a production connection. Nothing was sent. To allow writes, pass "
                    "--unlock with its exact name."_s.arg(quotedName(each));
+        const bool mayBeToldApart
+            = !profile.temporary && found && !found->isEmpty() && !each.options.contains(accountOption);
+        return u"%1 is a production connection, and may lead to this broker. Nothing was sent. To allow writes, pass "
+               "--unlock with its exact name.%2"_s.arg(
+                   quotedName(each),
+                   mayBeToldApart
+                       ? u" If it is another broker, connect to it once, so that the two can be told apart."_s
+                       : QString());
     }
     return std::nullopt;
 }
 
 const ConnectionProfile *forBroker(const std::vector<ConnectionProfile> &saved, const QString &broker,
-                                   const QString &profileId)
+                                   const QString &profileId, const QString &identity)
 {
-    const ConnectionProfile *found = nullptr;
-    for (const ConnectionProfile &each : saved) {
-        if (brokerKey(each) != broker)
-            continue;
-        if (each.id == profileId)
-            return &each;
-        if (found == nullptr)
-            found = &each;
-    }
-    return found;
+    const auto rank = [&](const ConnectionProfile &each) {
+        const BrokerMatcher matcher(each, saved);
+        const int fit = (matcher.matches(broker, identity) ? 8 : 0) + (matcher.isAtAddress(broker) ? 2 : 0);
+        return fit == 0 ? 0
+                        : fit + (each.id == profileId ? 4 : 0)
+                + (!identity.isEmpty() && each.options.contains(accountOption) ? 1 : 0);
+    };
+    const auto best = std::ranges::max_element(saved, {}, rank);
+    return best != saved.end() && rank(*best) > 0 ? &*best : nullptr;
 }
 
 } // namespace dlo::connectionchoice

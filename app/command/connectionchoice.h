@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokeridentity.h"
 #include "brokers/clientconfig.h"
 #include "command/commandarguments.h"
 #include "command/environmentcredential.h"
@@ -43,18 +44,15 @@ namespace connectionchoice {
 //! Plans and journal entries of one account are then not applied to another.
 [[nodiscard]] ConnectionProfile withKeyIdentity(ConnectionProfile profile, const EnvironmentCredential &environment);
 
-[[nodiscard]] bool mayBeSameBroker(const ConnectionProfile &unsaved, const ConnectionProfile &saved);
-
-/*! Why nothing may be sent to \a profile; nothing when it may. A read-only connection never sends from the command
-   line. Production sends when \a unlocked has its exact name. A broker that was named by its address is under the rules
-   of every saved connection to the same address, so that --url is no way around them. Where accounts share an
-   address, that is every saved connection of its kind that is not known to be in another account. A sentence. */
+/*! Why nothing may be sent to \a profile, as a sentence; nothing when it may. A read-only connection never sends from
+    the command line. Production sends when \a unlocked has its exact name. See BrokerMatcher::inheritedLocks(). */
 [[nodiscard]] std::optional<QString> lockOf(const ConnectionProfile &profile,
-                                            const std::vector<ConnectionProfile> &saved, const QStringList &unlocked);
+                                            const std::vector<ConnectionProfile> &saved, const QStringList &unlocked,
+                                            const std::optional<BrokerIdentity> &found = std::nullopt);
 
 //! The saved connection for an entry of the journal: the one it was begun with, or another to the same broker.
 [[nodiscard]] const ConnectionProfile *forBroker(const std::vector<ConnectionProfile> &saved, const QString &broker,
-                                                 const QString &profileId);
+                                                 const QString &profileId, const QString &identity = {});
 
 } // namespace connectionchoice
 

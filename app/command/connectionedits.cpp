@@ -228,9 +228,11 @@ std::expected<std::vector<SecretSlot>, ExitCode> newSecrets(CommandContext &cont
 
 void warnOfWeakerTwin(CommandOutput &out, const ConnectionProfile &added, const std::vector<ConnectionProfile> &saved)
 {
+    const BrokerMatcher matcher(added, saved);
+    const auto inherited = matcher.inheritedLocks();
     for (const ConnectionProfile &other : saved) {
         const bool weaker = !added.readOnly && (other.readOnly || (isProtected(other) && !isProtected(added)));
-        if (weaker && connectionchoice::mayBeSameBroker(added, other))
+        if (weaker && matcher.mayShareBroker(other) && (other.readOnly || !std::ranges::contains(inherited, other)))
             out.warn(
                 u"less-protected"_s,
                 u"The %1 connection \"%2\" may lead to the same broker. Its protection does not apply to \"%3\"."_s.arg(
@@ -263,7 +265,7 @@ QCoro::Task<QString> unfinishedWork(CommandContext *context, ConnectionProfile p
     const auto runs = co_await journal.runs(std::numeric_limits<int>::max());
     if (!entries || !runs)
         co_return u"The journal cannot be read, so it is unknown whether this broker has unfinished actions."_s;
-    const QString broker = brokerKey(profile);
+    const QString broker = co_await context->journalKey(context->matcher(profile));
     const auto actions = std::ranges::count(*entries, broker, &JournalEntry::broker);
     const auto open = std::ranges::count_if(
         *runs, [&broker](const RunRecord &run) { return run.broker == broker && run.state == RunRecord::State::Open; });
@@ -271,7 +273,7 @@ QCoro::Task<QString> unfinishedWork(CommandContext *context, ConnectionProfile p
         co_return QString();
     const auto later = descriptorFor(profile.kind).sharesAddress()
         ? "Only this connection can finish them."_L1
-        : "They stay in the journal, for any connection to the same address."_L1;
+        : "They stay in the journal, for any connection to the same broker."_L1;
     co_return u"This broker has unfinished actions (%1) or runs (%2). %3"_s.arg(QString::number(actions),
                                                                                 QString::number(open), later);
 }

@@ -29,6 +29,7 @@ enum class ConnectionsVerb : std::uint8_t
     Add,
     Remove,
     Links,
+    Rebind,
     Test
 };
 
@@ -54,6 +55,8 @@ std::expected<ConnectionsVerb, QString> connectionsVerb(const CommandArguments &
     } else if (word == "links"_L1 && hasName) {
         verb = ConnectionsVerb::Links;
         allowed = allowed + std::vector{connectionlinks::linkOption(), connectionlinks::removeOption()};
+    } else if (word == "rebind"_L1 && hasName) {
+        verb = ConnectionsVerb::Rebind;
     } else if (word == "test"_L1) {
         verb = ConnectionsVerb::Test;
         allowed = connectionOptions();
@@ -96,13 +99,14 @@ void printConnections(CommandOutput &out, const std::vector<ConnectionProfile> &
             continue;
         }
         rows.append(QStringList{environment, profile.readOnly ? u"yes"_s : u"no"_s, credential, profile.name, address,
-                                profile.id, profile.options.value(accountOption), source});
+                                profile.id, BrokerIdentity::fromString(profile.options.value(accountOption)).label(),
+                                source});
     }
     if (rows.size() > 1)
         printTable(out, rows);
 }
 
-QCoro::Task<ExitCode> testConnection(CommandContext *context)
+QCoro::Task<ExitCode> testConnection(CommandContext *context, bool rebinds)
 {
     CommandOutput &out = context->out();
     const QStringList &words = context->arguments().words;
@@ -111,13 +115,24 @@ QCoro::Task<ExitCode> testConnection(CommandContext *context)
             return out.fail(ExitCode::Usage, sentence, {.code = u"connection"_s});
         });
     };
-    const auto profile = words.size() == 2 ? context->profiles().and_then(named) : context->chosen();
+    auto profile = words.size() == 2 ? context->profiles().and_then(named) : context->chosen();
     if (!profile)
         co_return profile.error();
+    if (rebinds) { // the stored binding stays unless a broker responds
+        profile->options.remove(accountOption);
+        context->leaveStoredFilesAlone();
+    }
     const auto opened = co_await context->open(*profile);
     if (!opened)
         co_return opened.error();
     const BrokerInfo &info = (*opened)->broker->info();
+    const auto rebind = [identity = info.identity.toString()](QMap<QString, QString> &options) {
+        options.remove(accountOption);
+        if (!identity.isEmpty())
+            options.insert(accountOption, identity);
+    };
+    if (const auto bound = rebinds ? context->changeOptions(profile->id, rebind) : Result<void>(); !bound)
+        co_return context->failProfiles(bound.error());
     QStringList limitations;
     for (const Limitation &limitation : info.limitations) {
         const sentences::Message message = sentences::ofLimitation(limitation);
@@ -136,7 +151,7 @@ QCoro::Task<ExitCode> testConnection(CommandContext *context)
     }
     out.line(u"Connected to %1."_s.arg(sentences::generation(info)));
     for (const auto &[label, value] : {std::pair{u"Version: "_s, info.version},
-                                       {!info.isAccount ? u"Cluster ID: "_s : u"Account: "_s, info.identity.toString()},
+                                       {info.isAccount ? u"Account: "_s : u"Cluster ID: "_s, info.identity.label()},
                                        {u"Credentials: "_s, info.credentialSource}}) {
         if (!value.isEmpty())
             out.line(label + value);
@@ -152,20 +167,23 @@ CommandPage connectionsPage()
 {
     return {
         .name = u"connections"_s,
-        .arguments = u"[add | remove | links | test] [NAME]"_s,
+        .arguments = u"[add|remove|links|test|rebind] [NAME]"_s,
         .most = 2,
         .summary = u"List, add, remove or test saved connections."_s,
         .description
-        = u"Without an argument, lists them. Only test contacts a broker.\n\n"
+        = u"Without an argument, lists them. Only test and rebind contact a broker.\n\n"
           "add saves the broker that --url, --kind or --client-config names, with --option, --ca-file and "
           "--proxy. Secrets are never arguments. They are saved in the keychain only with --save-secrets or "
           "--secret-stdin; otherwise commands read them from the environment. If the keychain is unavailable, "
           "the connection is still saved and the exit code is 6.\n\n"
           "remove also deletes the connection's keychain entries. Nothing changes on the broker.\n\n"
+          "rebind is like test, but accepts the cluster or account that the address leads to now, and binds the "
+          "connection to it. Use it after a cluster was rebuilt or renamed.\n\n"
           "links prints the connection's link templates, after any --link and --remove-link.\n\n"
           "JSON: one object per listed, added or removed connection with id, name, kind, address, environment "
           "(development, staging, production), readOnly, credential (none, token, api-key, user-login, "
-          "access-key, ambient), user, broker (its key in the journal), account (the AWS account it is bound to, "
+          "access-key, ambient), user, broker (the key of its address), account (the cluster or account it is bound "
+          "to, "
           "or empty) and credentialSource (where ambient credentials would come from, or empty). For test: name, "
           "kind, version, account, credentialSource and limitations. For links: one object per link with name and url."_s,
         .options = connectionedits::addOptions() + connectionRemovalOptions()
@@ -178,8 +196,8 @@ QCoro::Task<ExitCode> runConnections(CommandContext *context)
     const auto verb = connectionsVerb(context->arguments());
     if (!verb)
         co_return out.failUsage(verb.error());
-    if (*verb == ConnectionsVerb::Test)
-        co_return co_await testConnection(context);
+    if (*verb == ConnectionsVerb::Test || *verb == ConnectionsVerb::Rebind)
+        co_return co_await testConnection(context, *verb == ConnectionsVerb::Rebind);
     if (*verb == ConnectionsVerb::Links)
         co_return connectionlinks::run(*context, context->arguments().words.at(1));
     if (*verb == ConnectionsVerb::List) {

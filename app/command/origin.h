@@ -3,16 +3,16 @@
 
 #pragma once
 
+#include "command/commandcontext.h"
 #include "redrive/redriver.h"
-#include "session/brokerkey.h"
 #include "session/connectionprofile.h"
 
 namespace dlo {
 
 //! Under which names the journal knows what is done through this connection.
-[[nodiscard]] inline Redriver::Origin originOf(const ConnectionProfile &profile)
+[[nodiscard]] inline Redriver::Origin originOf(const CommandConnection &connection)
 {
-    return {.broker = brokerKey(profile), .connection = profile.id, .connectionName = profile.name};
+    return {.broker = *connection.key, .connection = connection.profile.id, .connectionName = connection.profile.name};
 }
 
 } // namespace dlo

@@ -40,7 +40,7 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
     co_return *std::move(plan);
 }
 
-QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHead plan)
+QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHead plan, PlanUse use)
 {
     const auto &arguments = context->arguments();
     std::optional<ConnectionProfile> profile;
@@ -53,7 +53,7 @@ QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHe
         const auto saved = context->profiles();
         if (!saved)
             co_return std::unexpected(saved.error());
-        if (const auto *found = connectionchoice::forBroker(*saved, plan.broker, {}))
+        if (const auto *found = connectionchoice::forBroker(*saved, plan.broker, {}, plan.account))
             profile = *found;
     }
     if (!profile)
@@ -61,12 +61,43 @@ QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHe
             ExitCode::Usage,
             u"The plan is for broker \"%1\", which has no saved connection. Save one, or use --url."_s.arg(plan.broker),
             {.code = u"connection"_s}));
-    if (!plan.broker.isEmpty() && plan.broker != brokerKey(*profile))
-        co_return std::unexpected(context->out().fail(
+    const auto otherBroker = [&] {
+        return std::unexpected(context->out().fail(
             ExitCode::Refused,
             u"The plan is for broker \"%1\", not \"%2\". Nothing was sent."_s.arg(plan.broker, brokerKey(*profile)),
             {.code = u"other-broker"_s}));
-    co_return co_await context->open(*profile);
+    };
+    if (!plan.broker.isEmpty() && !context->matcher(*profile).mayMatch(plan.broker, plan.account))
+        co_return otherBroker();
+    if (use == PlanUse::Run && profile->readOnly)
+        co_return std::unexpected(context->out().fail(
+            ExitCode::Refused, connectionchoice::lockOf(*profile, {}, {}).value(), {.code = u"read-only"_s}));
+    const auto opened = co_await context->open(*profile);
+    if (!opened)
+        co_return opened;
+    const BrokerInfo &info = (*opened)->broker->info();
+    const BrokerMatcher matcher = context->matcher(*profile, info.identity);
+    if (!plan.broker.isEmpty() && plan.broker != *(*opened)->key && !matcher.isAtAddress(plan.broker)
+        && !matcher.matches(plan.broker, plan.account))
+        co_return otherBroker();
+    if (info.identity.contradicts(plan.account)) {
+        const QString labels = otherClusterError(BrokerIdentity::fromString(plan.account), info.identity).serverText;
+        co_return std::unexpected(context->out().fail(
+            ExitCode::Refused,
+            u"The plan is for %1 \"%2\", not \"%3\". Nothing was sent."_s.arg(
+                info.isAccount ? "account"_L1 : "cluster"_L1, labels.section(u'\n', 0, 0), labels.section(u'\n', 1)),
+            {.code = codeName(VerdictCode::OtherAccount)}));
+    }
+    co_return opened;
+}
+
+QCoro::Task<CommandContext::Opened> openBrokerOfRun(CommandContext *context, RunRecord run)
+{
+    const auto identity = co_await identityOfRun(&context->journal(), run.id);
+    if (!identity)
+        co_return std::unexpected(context->out().fail(identity.error(), context->journalFile()));
+    const PlanHead head{.broker = run.broker, .account = *identity};
+    co_return co_await openBrokerOf(context, head);
 }
 
 CommandOption readAnywayOption()
@@ -80,11 +111,6 @@ CommandOption readAnywayOption()
 ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan)
 {
     const BrokerInfo &info = connection.broker->info();
-    if (info.identity.contradicts(plan.account))
-        return context.out().fail(ExitCode::Refused,
-                                  u"The plan is for account \"%1\", not \"%2\". Nothing was sent."_s.arg(
-                                      plan.account, info.identity.toString()),
-                                  {.code = codeName(VerdictCode::OtherAccount)});
     const Permission able
         = preconditions::ability(info.capabilities, plan.action, plan.to.has_value(), plan.removeOriginal);
     if (able.reason == Reason::NotInThisVersion && plan.action == RedriveAction::Replay && plan.to)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
+#include "journal/runrecord.h"
 #include "plan/planreader.h"
 #include "command/commandpage.h"
 
@@ -15,9 +16,16 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
 //! Why \a what, a file, cannot be used as a plan.
 [[nodiscard]] QString planSentence(const QString &what, const PlanFault &fault);
 
+enum class PlanUse : std::uint8_t
+{
+    Read,
+    Run, //!< a read-only connection refuses this without connecting, so it is not bound either
+};
+
 //! The broker that \a plan is for, by --connection or --url, or by a saved connection to it. Refused, and said, when
 //! those name another one.
-QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHead plan);
+QCoro::Task<CommandContext::Opened> openBrokerOf(CommandContext *context, PlanHead plan, PlanUse use = PlanUse::Read);
+QCoro::Task<CommandContext::Opened> openBrokerOfRun(CommandContext *context, RunRecord run);
 
 //! Done when the broker can do what \a plan says; otherwise it has been said why not.
 [[nodiscard]] ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan);

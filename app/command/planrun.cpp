@@ -41,7 +41,7 @@ PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const R
 
 RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
 {
-    m_runner = std::make_unique<RedriveRunner>(m_context.withKeys(std::move(plan)), originOf(m_connection.profile),
+    m_runner = std::make_unique<RedriveRunner>(m_context.withKeys(std::move(plan)), originOf(m_connection),
                                                m_context.journal());
     m_runner->redriver().setBroker(m_connection.broker.get());
     m_runner->redriver().setLocked(m_connection.lock.has_value());

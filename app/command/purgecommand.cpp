@@ -100,7 +100,7 @@ QCoro::Task<ExitCode> runPurge(CommandContext *context)
         co_return refuse(*context, {Reason::LiveQueue});
     if (const auto ready = co_await context->journal().ready(); !ready)
         co_return out.fail(ready.error(), context->journalFile());
-    Redriver redriver(originOf(connection.profile), context->journal());
+    Redriver redriver(originOf(connection), context->journal());
     redriver.setBroker(&broker);
     redriver.setLockCheck([context] { return context->isInterrupted(); });
     context->setSending(true);

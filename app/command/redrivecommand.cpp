@@ -128,7 +128,7 @@ QCoro::Task<ExitCode> runRedrive(CommandContext *context)
         co_return context->out().failUsage(applied.error());
     plan->head.knowsSentBefore = plan->head.knowsSentBefore || context->arguments().has(u"yes-sent-before"_s);
 
-    const auto opened = co_await openBrokerOf(context, plan->head);
+    const auto opened = co_await openBrokerOf(context, plan->head, isTrial ? PlanUse::Read : PlanUse::Run);
     if (!opened)
         co_return opened.error();
     CommandConnection &connection = **opened;

@@ -212,7 +212,7 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, QString broker, std::ve
     const CommandConnection &connection = **opened;
     if (connection.lock)
         co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
-    Redriver redriver(originOf(connection.profile), context->journal());
+    Redriver redriver(originOf(connection), context->journal());
     redriver.setBroker(connection.broker.get());
     QObject::connect(&redriver, &Redriver::awaitingCopy, &redriver, [context](std::chrono::milliseconds wait) {
         const qint64 seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();

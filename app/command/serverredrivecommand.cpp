@@ -185,7 +185,7 @@ QCoro::Task<ExitCode> previewMove(CommandContext *context, CommandConnection *co
         co_return refuse(*context, able);
     if (preview->obstacle != MoveObstacle::None)
         co_return refuseMove(*context, preview->obstacle, request);
-    const ExitCode unfinished = co_await checkUnfinished(context, originOf(connection->profile), request.queue);
+    const ExitCode unfinished = co_await checkUnfinished(context, originOf(*connection), request.queue);
     if (unfinished != ExitCode::Done)
         co_return unfinished;
     const bool isTrial = context->arguments().has(u"dry-run"_s);
@@ -222,7 +222,7 @@ QCoro::Task<ExitCode> startMove(CommandContext *context, CommandConnection *conn
     const ExitCode previewed = co_await previewMove(context, connection, *request);
     if (previewed != ExitCode::Done || context->arguments().has(u"dry-run"_s))
         co_return previewed;
-    Redriver redriver(originOf(connection->profile), context->journal());
+    Redriver redriver(originOf(*connection), context->journal());
     redriver.setBroker(broker);
     redriver.setLockCheck([context] { return context->isInterrupted(); });
     context->setSending(true);

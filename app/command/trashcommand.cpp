@@ -12,7 +12,6 @@
 #include "journal/trash/journalarchive.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
-#include "session/brokerkey.h"
 #include "views/text/sentences.h"
 #include "redrive/republishrules.h"
 
@@ -59,7 +58,7 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
         const auto profile = context->chosen();
         if (!profile)
             co_return profile.error();
-        query.broker = brokerKey(*profile);
+        query.broker = co_await context->journalKey(context->matcher(*profile));
     }
     JournalArchive archive(context->journalForReading());
     std::optional<qint64> below;
@@ -86,8 +85,9 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
     co_return ExitCode::Done;
 }
 
-//! The message of a trash entry, if it can be published on \a broker.
-QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *context, qint64 id, QString broker)
+//! The message of a trash entry, if it can be published on this broker.
+QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *context, qint64 id,
+                                                            std::function<bool(const JournalEntry &)> isOfBroker)
 {
     const auto fails = [context, id](ExitCode code, const QString &text, const QString &name) {
         return std::unexpected(context->out().fail(code, text.arg(id), {.code = name}));
@@ -97,7 +97,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *cont
         co_return std::unexpected(context->out().fail(entry.error(), context->journalFile()));
     if (!entry || !fateOf(*entry))
         co_return fails(ExitCode::NotFound, u"The trash has no entry %1."_s, u"no-entry"_s);
-    if (entry->broker != broker)
+    if (!isOfBroker(*entry))
         co_return fails(ExitCode::Refused, u"Entry %1 belongs to another broker."_s, u"other-broker"_s);
     if (isOpen(entry->step))
         co_return fails(ExitCode::Refused, u"Entry %1 is unfinished. Use `resolve` first."_s, u"unresolved"_s);
@@ -115,7 +115,12 @@ QCoro::Task<ExitCode> planRestore(CommandContext *context)
     const auto profile = context->chosen();
     if (!profile)
         co_return profile.error();
-    const QString broker = brokerKey(*profile);
+    std::vector<JournalEntry> entries;
+    const std::function<bool(const JournalEntry &)> mayBeOfBroker
+        = [&entries, matcher = context->matcher(*profile)](const JournalEntry &entry) {
+              entries.push_back(entry);
+              return matcher.mayMatch(entry.broker, entry.account);
+          };
     std::vector<DeadLetter> letters;
     QStringList words = context->arguments().words; // in the order in which they were removed
     std::ranges::sort(words, {}, [](const QString &word) { return typedvalue::serial(word); });
@@ -123,7 +128,7 @@ QCoro::Task<ExitCode> planRestore(CommandContext *context)
         const qint64 id = typedvalue::serial(word).value_or(0);
         if (id < 1)
             co_return context->out().failUsage(u"ENTRY must be an entry number."_s);
-        auto letter = co_await restorable(context, id, broker);
+        auto letter = co_await restorable(context, id, mayBeOfBroker);
         if (!letter)
             co_return letter.error();
         letters.push_back(*std::move(letter));
@@ -131,6 +136,12 @@ QCoro::Task<ExitCode> planRestore(CommandContext *context)
     const auto opened = co_await context->open(*profile);
     if (!opened)
         co_return opened.error();
+    const BrokerMatcher matcher = context->matcher(*profile, (*opened)->broker->info().identity);
+    for (const JournalEntry &entry : entries) {
+        if (entry.broker != *(*opened)->key && !matcher.matches(entry.broker, entry.account))
+            co_return context->out().fail(ExitCode::Refused, u"Entry %1 belongs to another broker."_s.arg(entry.id),
+                                          {.code = u"other-broker"_s});
+    }
     const auto rules = RepublishRules::of((*opened)->broker.get());
     const auto needsMapping = [&rules, to = context->arguments().value(u"to-queue"_s)](const DeadLetter &letter) {
         return to != letter.address.queue && rules.lacksMappingOf(letter);

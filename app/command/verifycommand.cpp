@@ -176,13 +176,12 @@ QCoro::Task<ExitCode> runVerify(CommandContext *context)
     if (!summary)
         co_return summary.error();
     const qint64 run = summary->run.id;
-    const PlanHead head{.broker = summary->run.broker};
-    const auto opened = co_await openBrokerOf(context, head);
+    const auto opened = co_await openBrokerOfRun(context, summary->run);
     if (!opened)
         co_return opened.error();
     Broker *broker = (*opened)->broker.get();
 
-    Verifier verifier(context->journal(), head.broker);
+    Verifier verifier(context->journal(), summary->run.broker);
     const Verifier::Scope scope{.since = QDateTime::currentMSecsSinceEpoch()
                                     - std::chrono::milliseconds(trackingPeriod).count(),
                                 .includes = [run](const JournalEntry &entry) { return entry.run == run; },

@@ -10,6 +10,9 @@ namespace dlo::practice {
 std::optional<Faults::Armed> Faults::take(Fault fault, const Request &request)
 {
     const auto found = std::ranges::find_if(m_armed, [fault, &request](const Armed &armed) {
+        // When a client checks the broker's identity depends on timing, so that does not use up a counted fault.
+        if (armed.times > 0 && request.query == "stats=cached")
+            return false;
         return armed.fault == fault && (armed.verb.isEmpty() || armed.verb == request.verb)
             && (armed.path.isEmpty() || request.path.startsWith(armed.path));
     });

@@ -53,12 +53,13 @@ Server::Server(World *world)
 
 quint16 Server::listen()
 {
-    {
-        const std::lock_guard lock(m_world->mutex);
-        seed(m_world->state, m_world->options, nowUs());
-    }
     if (!m_listener.listen(QHostAddress::LocalHost, m_world->options.port))
         return 0;
+    {
+        const std::lock_guard lock(m_world->mutex);
+        m_world->state.setPort(m_listener.serverPort());
+        seed(m_world->state, m_world->options, nowUs());
+    }
     m_tick.start();
     return m_listener.serverPort();
 }
@@ -138,7 +139,7 @@ Server::Outcome Server::answer(const Request &request, bool lastTry)
     if (request.path.startsWith("/_practice/"))
         return control(request);
     const bool firstTry = !lastTry;
-    if (firstTry)
+    if (firstTry && request.query != "stats=cached") // identity checks depend on timing
         ++m_world->requests;
     if (auto own = m_gate.own(request))
         return {.reply = *own};

@@ -10,6 +10,8 @@
 #include "core/secret.h"
 #include "payload/envelope.h"
 
+#include <QCryptographicHash>
+
 #include <algorithm>
 
 namespace dlo::practice {
@@ -24,7 +26,9 @@ Queue &State::ensureQueue(const QByteArray &name, qint64 us)
     if (Queue *known = queue(name))
         return *known;
     auto made = std::make_unique<Queue>();
-    made->id = m_ids.random();
+    const QByteArray place = QByteArray::number(m_port) + ' ' + name;
+    made->id
+        = m_ids.random().chopped(12) + QCryptographicHash::hash(place, QCryptographicHash::Sha256).toHex().first(12);
     made->name = name;
     // Both generations split a dotted name (observed, section O: a name without a dot is its own namespace).
     const qsizetype dot = name.indexOf('.');

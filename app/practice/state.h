@@ -22,6 +22,8 @@ public:
     State(Profile profile, quint64 seed);
 
     [[nodiscard]] Profile profile() const { return m_profile; }
+    //! Queue IDs depend on it, so that brokers with one seed differ, and a restarted one keeps its identity.
+    void setPort(quint16 port) { m_port = port; }
     [[nodiscard]] IdSource &ids() { return m_ids; }
     //! Transaction ids of letters that no list can be made with: PracticeBroker::spoil().
     QSet<QByteArray> spoilt;
@@ -198,6 +200,7 @@ private:
 
     Profile m_profile;
     IdSource m_ids;
+    quint16 m_port = 0;
     std::vector<std::unique_ptr<Queue>> m_queues;
     QHash<QByteArray, Queue *> m_queueByName;
     QHash<QByteArray, Partition *> m_partitions; //!< by uuid

@@ -3,6 +3,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         broker.cpp
         broker.h
         brokeridentity.cpp brokeridentity.h
+        identityguard.cpp identityguard.h
+        rabbitmq/clusternames.cpp rabbitmq/clusternames.h
         finding.cpp finding.h
         findingtypes.h
         kafka/kafkafindings.h

@@ -30,7 +30,7 @@ BrokerIdentity BrokerIdentity::fromString(const QString &stored)
 
 QString BrokerIdentity::toString() const
 {
-    if (name.isEmpty() && members.isEmpty())
+    if (name.isEmpty() && members.value(0).isEmpty())
         return id;
     QStringList parts = QStringList{id, name} + members.mid(0, storedMembers);
     for (QString &part : parts)
@@ -49,11 +49,12 @@ BrokerIdentity::Match BrokerIdentity::compare(const BrokerIdentity &other) const
 {
     if (!id.isEmpty() && !other.id.isEmpty())
         return id == other.id ? Match::Same : Match::Different;
-    const bool hasNames = !name.isEmpty() && !other.name.isEmpty();
-    if (hasNames && name != other.name)
+    if (isEmpty() || other.isEmpty())
+        return Match::Unknown;
+    if (name != other.name) // every user sees it, so having none is a difference too
         return Match::Different;
     if (members.isEmpty() || other.members.isEmpty())
-        return hasNames ? Match::Same : Match::Unknown;
+        return name.isEmpty() ? Match::Unknown : Match::Same;
     return std::ranges::find_first_of(members, other.members) != members.end() ? Match::Same : Match::Different;
 }
 
@@ -61,8 +62,12 @@ bool BrokerIdentity::contradicts(const QString &stored) const
 {
     if (stored.isEmpty())
         return false;
+    // Every message of a run asks with the same text.
+    thread_local std::pair<QString, BrokerIdentity> parsed;
+    if (parsed.first != stored)
+        parsed = {stored, fromString(stored)};
     // A broker that is known by an ID alone reports it to every user.
-    return stored.startsWith(composedIdentity) ? compare(fromString(stored)) == Match::Different : stored != id;
+    return stored.startsWith(composedIdentity) ? compare(parsed.second) == Match::Different : stored != id;
 }
 
 Error otherClusterError(const BrokerIdentity &expected, const BrokerIdentity &actual)

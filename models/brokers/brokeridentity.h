@@ -24,7 +24,9 @@ struct BrokerIdentity
 
     QString id = {}; //!< of a cluster or an account. If both sides have one, it alone decides.
     QString name = {}; //!< given by an operator
-    QStringList members = {}; //!< nodes or queue IDs, the most lasting first. One in common is enough.
+    //! Nodes or queue IDs, the most lasting first. One in common is enough. A single empty string says that the broker
+    //! has none: it differs from every broker that has some, but toString() has nothing to store.
+    QStringList members = {};
 
     //! Any text is valid. One that toString() did not compose is an ID.
     [[nodiscard]] static BrokerIdentity fromString(const QString &stored);

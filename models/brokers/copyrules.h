@@ -82,7 +82,6 @@ struct CopyRules
     };
     std::array<Rule, std::size_t(Trait::TraitCount)> rules = {};
     bool isFindable = false; //!< Broker::copyFinder() can resolve an unknown outcome
-    bool isTransactional = false; //!< see Lease::transactionalSender()
     bool keepsOrder = false; //!< overlapping calls of Broker::push() are stored in their order
     int perRequest = 1; //!< how many overlapping calls of Broker::push() can share a request or a connection
     //! The type that headers of another broker's types get. Empty: they are refused.

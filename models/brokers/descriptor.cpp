@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/descriptor.h"
+#include "brokers/endpointoptions.h"
 
 #include "brokers/signin/signinoptions.h"
 
@@ -88,6 +89,15 @@ QString BrokerDescriptor::exposure(const BrokerEndpoint &endpoint) const
         return {};
     const auto better = std::ranges::find(schemes, true, &UrlScheme::encrypted);
     return unencryptedWarning(endpoint.url.scheme(), better == schemes.end() ? u"TLS"_s : better->name + "://"_L1);
+}
+
+BrokerOption BrokerDescriptor::clusterBindingOption()
+{
+    return {.key = accountOption,
+            .type = BrokerOption::Type::Account,
+            .label = tr("Bound to:"),
+            .placeholder = tr("Rebind to the cluster found at the next connection"),
+            .advanced = true};
 }
 
 QString BrokerDescriptor::unencryptedWarning(const QString &scheme, const QString &better)

@@ -132,7 +132,9 @@ public:
     [[nodiscard]] virtual QString addressKey(const QUrl &url) const;
     //! What a broker key adds where \a options select one of several brokers at an address. Stored like addressKey().
     [[nodiscard]] virtual QString scopeKey(const QMap<QString, QString> & /*options*/) const { return {}; }
-    //! Whether two different addresses may lead to the same queues, so that the locks of one must apply to the other.
+    //! The part of \a url that selects a separate set of queues within a cluster.
+    [[nodiscard]] virtual QString virtualHost(const QUrl & /*url*/) const { return {}; }
+    //! Whether two different addresses may lead to the same queues, if no BrokerIdentity says otherwise.
     [[nodiscard]] virtual bool mayBeAliases(const BrokerEndpoint & /*one*/, const BrokerEndpoint & /*other*/) const
     {
         return false;
@@ -184,6 +186,7 @@ public:
     }
 
 protected:
+    [[nodiscard]] static BrokerOption clusterBindingOption(); //!< accountOption
     [[nodiscard]] static QString unencryptedWarning(const QString &scheme, const QString &better);
 
     template <typename Client>

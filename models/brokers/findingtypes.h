@@ -189,7 +189,7 @@ inline constexpr FindingType accountUnchecked{
     .code = "account-unchecked",
     .level = FindingLevel::Note,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the plan does not specify which account it is for.")};
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the plan does not specify which cluster or account it is for.")};
 inline constexpr FindingType serverRedriveUnchecked{
     .code = "server-redrive-unchecked",
     .level = FindingLevel::Note,

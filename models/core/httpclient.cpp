@@ -235,6 +235,8 @@ QCoro::Task<Result<HttpResponse>> HttpClient::send(HttpRequest request)
 {
     if (d->closed)
         co_return fail(refused(ErrorKind::Cancelled, u"closed"_s));
+    if (request.withdrawal.stop_requested())
+        co_return fail(withdrawnError());
     moveUserInfo(request);
     if (auto error = obstacle(request))
         co_return fail(*std::move(error));

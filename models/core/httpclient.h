@@ -21,9 +21,9 @@ namespace dlo {
 //! proxy; there is no "ignore errors".
 struct TlsOptions
 {
-    //! PEM file with certificate authorities to trust besides the system's. Empty: none.
+    //! File with certificate authorities to trust besides the system's. Empty: none.
     QString caFile = {};
-    //! PEM file with the client's certificate chain, and its key. Both or neither.
+    //! The client's certificate chain, and its key unless the first file holds that too. See loadTls().
     QString clientCertificateFile = {};
     QString clientKeyFile = {};
     Secret clientKeyPassphrase = {};

@@ -43,6 +43,8 @@ struct HttpRequest
     bool secretAnswer = false;
     //! A stop request, made on the client's thread, aborts the exchange: the caller resumes at once with Cancelled.
     std::stop_token stop = {};
+    //! After a stop request, it is not started any more: see withdrawnError(). One that has started goes on.
+    std::stop_token withdrawal = {};
     //! Size of the host's connection pool. The first request to a host decides.
     int connections = 6;
     //! Who the request is for: Error::component of its failure.

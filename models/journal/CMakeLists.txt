@@ -3,6 +3,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         alertrecord.h
         entries/causeactions.cpp
         entries/causeactions.h
+        entries/knownbrokers.cpp
+        entries/knownbrokers.h
         repeatedfailure.h
         entries/priorremoval.cpp
         entries/priorremoval.h

@@ -47,7 +47,7 @@ struct JournalEntry
     EpochMs changedAt = 0;
     //! The caller's key for the broker, the same for all connections to it. Duplicate sends are prevented per broker.
     QString broker = {};
-    QString account = {}; //!< BrokerInfo::account at the start; empty in entries of 0.1.0
+    QString account = {}; //!< BrokerInfo::identity at the start; empty if it was not known
     QString connection = {}; //!< profile ID; like its name, for display only
     QString connectionName = {};
     RedriveAction action = RedriveAction::Replay;

@@ -99,7 +99,7 @@ bool isDoubtResolvable(const Capabilities &can, RedriveAction action)
 JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
 {
     JournalEntry entry;
-    entry.account = info.identity.toString();
+    entry.account = request.account.isEmpty() ? info.identity.toString() : request.account;
     entry.action = request.action;
     entry.letter = request.letter.key();
     entry.to = request.destination();

@@ -376,13 +376,15 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<Recov
 QCoro::Task<Verdict> Redriver::settle(JournalEntry entry, bool happened)
 {
     const Verdict verdict = withSettlement(verdictAbout(entry));
-    if (const auto code = m_busy.contains(entry.letter) ? VerdictCode::Busy : foreign(entry); code != VerdictCode::None)
+    const auto code = m_busy.contains(entry.letter) ? VerdictCode::Busy : foreign(entry);
+    // Nothing else can close the entries of a cluster that has been rebuilt.
+    if (code != VerdictCode::None && (code != VerdictCode::OtherAccount || m_broker->info().isAccount))
         co_return refused(verdict, code);
     enter(verdict.letter);
     const auto action = co_await takeOver(entry);
     if (!action->isOver()) {
-        const auto [outcome, code] = verdictByHand(action->entry, happened);
-        action->conclude(outcome, code);
+        const auto [outcome, note] = verdictByHand(action->entry, happened);
+        action->conclude(outcome, note);
     }
     co_return co_await BatchSender::send(action);
 }

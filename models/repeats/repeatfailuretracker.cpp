@@ -46,6 +46,11 @@ RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, Q
     m_tickTimer.setInterval(pace.tick);
     connect(&m_readTimer, &QTimer::timeout, this, &RepeatFailureTracker::read);
     connect(&m_tickTimer, &QTimer::timeout, this, &RepeatFailureTracker::tick);
+    connect(&session, &Session::brokerChanged, this, [this] {
+        m_broker = m_session.broker();
+        m_place = {};
+        readSoon();
+    });
     connect(&journal, &Journal::changed, this, &RepeatFailureTracker::readSoon);
     connect(&session.loader(), &LetterLoader::changed, this, &RepeatFailureTracker::onList);
     connect(&m_scanner, &QueueScanner::seen, this, &RepeatFailureTracker::take);

@@ -6,6 +6,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         autorefresh.h
         brokerkey.cpp
         brokerkey.h
+        brokermatcher.cpp
+        brokermatcher.h
         connectionprofile.h
         decryptionkeys.cpp
         decryptionkeys.h

@@ -61,8 +61,12 @@ void ConnectionHealth::onSampled()
         noteError(*error);
     else
         noteSuccess();
-    const bool unreachable = error
-        && (error->kind == ErrorKind::Network || error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Tls);
+    const bool unreachable = error && (isLinkError(*error) || error->kind == ErrorKind::Tls || isIdentityError(*error));
+    if (error && isIdentityError(*error) && !(m_error && isIdentityError(*m_error))) {
+        m_error = error;
+        m_errorOfCall = true;
+        m_unreachable = false; // so that the new reason is announced
+    }
     if (std::exchange(m_unreachable, unreachable) == unreachable)
         return;
     m_reachChangedAt = m_session.depth().now();

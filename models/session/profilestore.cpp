@@ -159,21 +159,33 @@ Result<void> ProfileStore::add(const ConnectionProfile &profile)
     return {};
 }
 
-Result<void> ProfileStore::bindAccount(const QString &id, const QString &account)
+bool ProfileStore::needsBinding(const ConnectionProfile &profile, const BrokerIdentity &found)
 {
-    QString bound = account;
+    const QString bound = profile.options.value(accountOption);
+    const auto known = BrokerIdentity::fromString(bound);
+    // A user who may read less must not weaken the binding.
+    const bool saysLess
+        = (found.id.isEmpty() && !known.id.isEmpty()) || (found.members.isEmpty() && !known.members.isEmpty());
+    return !saysLess && !found.toString().isEmpty() && found.toString() != bound;
+}
+
+Result<void> ProfileStore::bind(const QString &id, const BrokerInfo &broker)
+{
+    const BrokerIdentity &identity = broker.identity;
+    QString bound;
     auto saved = update([&] {
         const auto found = std::ranges::find(m_profiles, id, &ConnectionProfile::id);
         if (found == m_profiles.end())
             return;
-        if (found->options.value(accountOption).isEmpty())
-            found->options.insert(accountOption, account);
         bound = found->options.value(accountOption);
+        if (!identity.contradicts(bound))
+            found->options.insert(accountOption, identity.toString());
     });
     if (saved)
         Q_EMIT changed();
-    if (bound != account)
-        return fail(otherAccountError(bound, account));
+    if (identity.contradicts(bound))
+        return fail(broker.isAccount ? otherAccountError(bound, identity.id)
+                                     : otherClusterError(BrokerIdentity::fromString(bound), identity));
     return saved;
 }
 

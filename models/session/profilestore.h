@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/capabilities.h"
 #include "core/result.h"
 #include "session/connectionprofile.h"
 
@@ -42,9 +43,11 @@ public:
     //! are kept in memory only. A stored account binding stays unless \a profile has its own accountOption; an empty
     //! one removes it.
     [[nodiscard]] Result<void> put(const ConnectionProfile &profile);
-    //! Binds the connection to \a account and changes nothing else. Rejected "other-account" if another process has
+    //! Binds the connection to \a broker and changes nothing else. An isIdentityError() if another process has
     //! bound it to a different one since the file was read.
-    [[nodiscard]] Result<void> bindAccount(const QString &id, const QString &account);
+    [[nodiscard]] Result<void> bind(const QString &id, const BrokerInfo &broker);
+    //! Whether bind() would change \a profile: it is not bound yet, or the broker's members have changed.
+    [[nodiscard]] static bool needsBinding(const ConnectionProfile &profile, const BrokerIdentity &found);
     //! Edits the stored options of one connection and changes nothing else. NotFound "no-profile".
     [[nodiscard]] Result<void> changeOptions(const QString &id,
                                              const std::function<void(QMap<QString, QString> &)> &edit);

@@ -9,6 +9,8 @@
 #include "redrive/redriverunner.h"
 #include "session/brokerkey.h"
 #include "change/chain/queuedecoders.h"
+#include "session/brokermatcher.h"
+#include "session/profilestore.h"
 #include "session/schemastore.h"
 
 #include <QTimer>
@@ -47,6 +49,7 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
                  std::chrono::milliseconds unlockFor)
     : QObject(parent)
     , m_profile(std::move(profile))
+    , m_brokerKey(std::make_shared<QString>(brokerKey(m_profile)))
     , m_journal(journal)
     , m_letters(pool)
     , m_writeLock(m_profile, unlockFor)
@@ -75,7 +78,11 @@ Session::~Session()
 
 void Session::setProfile(const ConnectionProfile &profile)
 {
+    const bool hasMoved = brokerKey(profile) != addressKey();
     m_profile = profile;
+    if (hasMoved)
+        setBrokerKey(addressKey());
+    inheritLock();
     m_redriver.setOrigin(origin());
     m_depth.setInterval(std::chrono::seconds(m_profile.samplePace));
     m_writeLock.lock();
@@ -116,9 +123,49 @@ void Session::setQueueOptions(const QMap<QString, QString> &options)
         Q_EMIT permissionsChanged();
 }
 
-QString Session::broker() const
+void Session::setSavedConnections(const ProfileStore &saved)
+{
+    m_saved = &saved;
+    connect(&saved, &ProfileStore::changed, this, &Session::inheritLock);
+    inheritLock();
+}
+
+QString Session::addressKey() const
 {
     return brokerKey(m_profile);
+}
+
+BrokerMatcher Session::matcher() const
+{
+    return {m_profile, m_saved ? m_saved->profiles() : std::vector<ConnectionProfile>(),
+            m_info.product.isEmpty() ? std::nullopt : std::optional(m_info.identity)};
+}
+
+bool Session::isBrokerOf(const QString &key, const QString &identity) const
+{
+    return key == broker() || matcher().isAtAddress(key) || matcher().matches(key, identity);
+}
+
+void Session::setBrokerKey(const QString &key)
+{
+    if (std::exchange(*m_brokerKey, key) == key)
+        return;
+    m_redriver.setOrigin(origin());
+    m_policy.readUnresolved();
+    Q_EMIT brokerChanged();
+}
+
+void Session::inheritLock()
+{
+    const auto locks = isProtected(m_profile) ? std::vector<ConnectionProfile>() : matcher().inheritedLocks();
+    m_writeLock.setInheritedFrom(locks.empty() ? QString() : locks.front().name);
+}
+
+void Session::open(const Credential &credential)
+{
+    BrokerEndpoint endpoint = m_profile.endpoint(credential);
+    endpoint.marks = handledMarks(m_journal, m_brokerKey);
+    replaceBroker(makeBroker(endpoint));
 }
 
 Redriver::Origin Session::origin() const
@@ -160,7 +207,11 @@ void Session::replaceBroker(Result<std::unique_ptr<Broker>> made)
     m_redriver.setOrigin(origin());
     m_broker = std::move(*made);
     m_broker->setRescueLog(journalRescues(
-        m_journal, [origin = origin()] { return origin.stamp({}); },
+        m_journal,
+        [origin = origin(), key = m_brokerKey] mutable {
+            origin.broker = *key;
+            return origin.stamp({});
+        },
         [lock = QPointer(&m_writeLock)] { return lock && !lock->isLocked(); }));
     connect(m_broker.get(), &Broker::exchanged, &m_activity, &ActivityModel::add);
     connect(m_broker.get(), &Broker::infoChanged, this, [this] {
@@ -249,6 +300,14 @@ QCoro::Task<void> Session::probe()
         co_return;
     }
     m_info = *found;
+    if (matcher().followsIdentity()) {
+        const auto known = co_await knownBrokers(&m_journal);
+        if (!self || generation != m_generation)
+            co_return;
+        if (known) // otherwise the journal is unusable, and nothing can be sent
+            setBrokerKey(matcher().journalKey(*known));
+    }
+    inheritLock();
     attach(m_broker.get());
     setState(State::Ready, std::nullopt);
     if (!self || generation != m_generation)

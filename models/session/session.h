@@ -26,7 +26,9 @@ class QThreadPool;
 
 namespace dlo {
 
+class BrokerMatcher;
 class KeyRing;
+class ProfileStore;
 
 //! The broker of \a profile, with its handled marks in \a journal.
 [[nodiscard]] Result<std::unique_ptr<Broker>> makeBroker(const ConnectionProfile &profile, const Credential &credential,
@@ -54,6 +56,9 @@ public:
     [[nodiscard]] const ConnectionProfile &profile() const { return m_profile; }
     //! Another name, environment or read-only mark; locks. The way to the broker stays: open() again when that changed.
     void setProfile(const ConnectionProfile &profile);
+    void setBinding(const QString &identity) { m_profile.options.insert(accountOption, identity); }
+    //! For the locks and the journal that connections to one broker share.
+    void setSavedConnections(const ProfileStore &saved);
     using MappingWriter = std::function<Result<void>(const QString &mapping)>;
     void setMappingWriter(MappingWriter writer) { m_writeMapping = std::move(writer); }
     //! Saves \a mapping with the connection, and reads the list again with it. Refused during an action.
@@ -73,7 +78,11 @@ public:
     [[nodiscard]] bool canReadFreely() const;
     [[nodiscard]] const std::vector<Queue> &queues() const { return m_catalogue.queues(); }
     [[nodiscard]] Redriver::Origin origin() const; //!< where the journal says that an action was begun
-    [[nodiscard]] QString broker() const; //!< as the journal knows it, see brokerKey()
+    //! As the journal knows it, see BrokerMatcher::journalKey(). It may change when the broker has identified itself.
+    [[nodiscard]] QString broker() const { return *m_brokerKey; }
+    [[nodiscard]] QString addressKey() const; //!< brokerKey()
+    //! Whether a plan or run with this \a key and \a identity is for this broker.
+    [[nodiscard]] bool isBrokerOf(const QString &key, const QString &identity) const;
     [[nodiscard]] Broker *client() const { return m_broker.get(); } //!< for models; null: none
 
     void setKeyRing(const std::shared_ptr<KeyRing> &keys);
@@ -82,7 +91,7 @@ public:
     //! Makes the broker and probes. \a credential is kept in memory until the session closes. A second call reconnects;
     //! what was shown stays shown. While actions are under way the new broker waits for their answers: cut short, each
     //! would be of unknown outcome. Until then nothing new can begin (state Connecting).
-    void open(const Credential &credential) { replaceBroker(makeBroker(m_profile, credential, m_journal)); }
+    void open(const Credential &credential);
     void open(std::unique_ptr<Broker> broker) { replaceBroker(std::move(broker)); } //!< one that was made elsewhere
     void close();
     //! Reads queues, groups and the shown letters again; keeps what is there when it fails.
@@ -124,6 +133,7 @@ public:
 
 Q_SIGNALS:
     void stateChanged();
+    void brokerChanged(); //!< broker() is another key
     void dataChanged(); //!< of catalogue(), counts(), siblings() or listUpdater()
     void permissionsChanged();
     void decodersChanged();
@@ -137,10 +147,15 @@ private:
     void attach(Broker *broker);
     void attachDecoders(Broker &broker);
     void openWaiting();
+    [[nodiscard]] BrokerMatcher matcher() const;
+    void setBrokerKey(const QString &key);
+    void inheritLock();
     QCoro::Task<void> probe();
     void onFinished(const Verdict &verdict);
 
     ConnectionProfile m_profile;
+    std::shared_ptr<QString> m_brokerKey; //!< shared with the handled marks
+    QPointer<const ProfileStore> m_saved;
     MappingWriter m_writeMapping;
     Journal &m_journal;
     State m_state = State::Closed;

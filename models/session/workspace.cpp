@@ -10,7 +10,7 @@
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "session/linktemplate.h"
-#include "session/brokerkey.h"
+#include "session/brokermatcher.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "core/errorcode.h"
@@ -32,6 +32,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     options.remove(liveQueuesOption);
     options.remove(queuesOption);
     options.remove(linksOption);
+    options.remove(accountOption);
     return options;
 }
 
@@ -92,7 +93,8 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
     Session *opened = made.get();
     connect(opened, &Session::credentialNeeded, this,
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
-    connect(opened, &Session::stateChanged, this, [this, opened] { bindAccount(opened); });
+    connect(opened, &Session::stateChanged, this, [this, opened] { bind(opened); });
+    opened->setSavedConnections(m_profiles);
     opened->setMappingWriter([this, id = profile.id](const QString &mapping) {
         return refuseWhileBusy(id).and_then([&] {
             return m_profiles.changeOptions(
@@ -105,20 +107,19 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
     return session(profile.id);
 }
 
-//! At the first successful connection. If the file cannot be written, the binding still holds for this session.
-void Workspace::bindAccount(Session *session)
+//! If the file cannot be written, the binding still holds for this session.
+void Workspace::bind(Session *session)
 {
-    const QString account = session->info().identity.toString();
-    if (session->state() != Session::State::Ready || account.isEmpty()
-        || !session->profile().options.value(accountOption).isEmpty())
+    if (session->state() != Session::State::Ready
+        || !ProfileStore::needsBinding(session->profile(), session->info().identity))
         return;
     ConnectionProfile profile = session->profile();
-    profile.options.insert(accountOption, account);
-    const auto bound = profile.temporary ? m_profiles.put(profile) : m_profiles.bindAccount(profile.id, account);
+    profile.options.insert(accountOption, session->info().identity.toString());
+    const auto bound = profile.temporary ? m_profiles.put(profile) : m_profiles.bind(profile.id, session->info());
     if (!bound && isIdentityError(bound.error()))
         closeNow(profile.id);
     else
-        session->setProfile(profile);
+        session->setBinding(profile.options.value(accountOption));
     if (!bound)
         Q_EMIT accountNotBound(bound.error());
 }
@@ -272,11 +273,12 @@ std::vector<std::pair<Session *, RedriveRunner *>> Workspace::openRuns() const
 QCoro::Task<Result<int>> Workspace::unfinished(QString profileId)
 {
     const ConnectionProfile *profile = m_profiles.find(profileId);
-    const QString broker = profile == nullptr ? QString() : brokerKey(*profile);
+    const BrokerMatcher matcher(profile ? *profile : ConnectionProfile(), m_profiles.profiles());
     const auto entries = co_await m_journal.unfinished();
     if (!entries)
         co_return fail(entries.error());
-    co_return int(std::ranges::count(*entries, broker, &JournalEntry::broker));
+    co_return int(std::ranges::count_if(
+        *entries, [&matcher](const JournalEntry &entry) { return matcher.matches(entry.broker, entry.account); }));
 }
 
 QCoro::Task<Result<QString>> Workspace::keepJournalAside()
@@ -297,8 +299,9 @@ Result<void> Workspace::refuseWhileBusy(const QString &profileId) const
 Result<void> Workspace::save(const ConnectionProfile &profile, const std::optional<Secret> &secret, bool remember)
 {
     const bool newSecret = secret && !secret->isEmpty();
+    const bool rebinds = profile.options.contains(accountOption) && profile.options.value(accountOption).isEmpty();
     if (const Session *open = session(profile.id);
-        open != nullptr && (newSecret || !sameWay(open->profile(), profile))) {
+        open != nullptr && (newSecret || rebinds || !sameWay(open->profile(), profile))) {
         if (auto free = refuseWhileBusy(profile.id); !free)
             return free;
     }
@@ -310,12 +313,20 @@ Result<void> Workspace::save(const ConnectionProfile &profile, const std::option
         keepSecret(profile.id, *secret);
     const ConnectionProfile *kept = m_profiles.find(profile.id);
     if (Session *open = session(profile.id); open != nullptr && kept != nullptr) {
-        if (newSecret || !sameWay(open->profile(), *kept))
+        if (newSecret || rebinds || !sameWay(open->profile(), *kept))
             closeNow(profile.id);
         else
             open->setProfile(*kept);
     }
     return {};
+}
+
+Result<void> Workspace::rebind(const QString &profileId)
+{
+    const auto unbind = [](QMap<QString, QString> &options) { options.remove(accountOption); };
+    return close(profileId).and_then([&] { return m_profiles.changeOptions(profileId, unbind); }).transform([&] {
+        open(profileId);
+    });
 }
 
 Result<void> Workspace::remove(const QString &profileId)

@@ -66,6 +66,8 @@ public:
     //! have to be closed while an action is under way.
     [[nodiscard]] Result<void> save(const ConnectionProfile &profile, const std::optional<Secret> &secret,
                                     bool remember);
+    //! Reopens the connection, bound to whichever broker its address leads to now.
+    [[nodiscard]] Result<void> rebind(const QString &profileId);
     //! Closes, and forgets the profile and its secret. Conflict "busy" while an action is under way.
     [[nodiscard]] Result<void> remove(const QString &profileId);
     //! Probes without opening: for the Test button.
@@ -83,7 +85,7 @@ Q_SIGNALS:
     void secretNeeded(const QString &profileId, const std::optional<dlo::Error> &reason);
     //! For the password of a connection, its proxy or its Schema Registry, unless secretNeeded() reports it.
     void keychainFailed(dlo::SecretOperation operation, const dlo::Error &error);
-    //! The account of a first connection could not be saved, see ProfileStore::bindAccount().
+    //! The identity of the broker could not be saved, see ProfileStore::bind().
     void accountNotBound(const dlo::Error &error);
 
 private:
@@ -92,7 +94,7 @@ private:
     [[nodiscard]] Result<void> refuseWhileBusy(const QString &profileId) const;
     void openSession(const QString &profileId, Credential credential);
     Session *sessionFor(const ConnectionProfile &profile);
-    void bindAccount(Session *session);
+    void bind(Session *session);
     void applyQueueOptions();
     void closeNow(const QString &profileId);
 

@@ -25,11 +25,17 @@ std::chrono::milliseconds WriteLock::unlockedFor() const
     return std::max(milliseconds(0), std::min(left, awake));
 }
 
+void WriteLock::setInheritedFrom(const QString &name)
+{
+    if (std::exchange(m_inheritedFrom, name) != name)
+        lock();
+}
+
 bool WriteLock::unlock(const QString &typedName)
 {
-    if (!isProtected(m_profile))
+    if (!hasLock())
         return true;
-    if (typedName != m_profile.name || typedName.isEmpty())
+    if (typedName != unlockName() || typedName.isEmpty())
         return false;
     m_unlockedUntil.setRemainingTime(m_unlockFor);
     m_unlockedAt = m_clock();

@@ -26,9 +26,13 @@ public:
     //! \a profile must outlive this.
     WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds unlockFor);
 
-    [[nodiscard]] bool isLocked() const { return isProtected(m_profile) && unlockedFor().count() == 0; }
+    [[nodiscard]] bool isLocked() const { return hasLock() && unlockedFor().count() == 0; }
+    //! The name of another connection whose lock applies, see BrokerMatcher::inheritedLocks(). Empty: none.
+    [[nodiscard]] const QString &inheritedFrom() const { return m_inheritedFrom; }
+    void setInheritedFrom(const QString &name);
+    [[nodiscard]] QString unlockName() const { return m_inheritedFrom.isEmpty() ? m_profile.name : m_inheritedFrom; }
     [[nodiscard]] std::chrono::milliseconds unlockedFor() const; //!< the time left; 0 when locked
-    //! False, and nothing changes, unless \a typedName is exactly the connection's name.
+    //! False, and nothing changes, unless \a typedName is exactly unlockName().
     bool unlock(const QString &typedName);
     void lock();
     void guard(Redriver &redriver); //!< it refuses to write while this is locked
@@ -38,7 +42,10 @@ Q_SIGNALS:
     void changed();
 
 private:
+    [[nodiscard]] bool hasLock() const { return isProtected(m_profile) || !m_inheritedFrom.isEmpty(); }
+
     const ConnectionProfile &m_profile;
+    QString m_inheritedFrom;
     std::chrono::milliseconds m_unlockFor;
     std::function<EpochMs()> m_clock = &QDateTime::currentMSecsSinceEpoch;
     QDeadlineTimer m_unlockedUntil{0};

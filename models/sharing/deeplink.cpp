@@ -3,6 +3,7 @@
 
 #include "sharing/deeplink.h"
 
+#include "brokers/brokeridentity.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "letters/groups/maskedgroups.h"
@@ -51,10 +52,12 @@ bool isTrailingPunctuation(QChar c)
 DeepLink DeepLink::to(const ConnectionProfile &profile)
 {
     const BrokerDescriptor &broker = descriptorFor(profile.kind);
+    // Nodes and queues may be replaced while a link stays in its ticket, so only a plain ID goes into it.
+    const QString bound = profile.options.value(accountOption);
     return {.kind = profile.kind,
             .address = broker.addressKey(profile.url),
             .scope = broker.scopeKey(profile.options),
-            .account = profile.options.value(accountOption),
+            .account = BrokerIdentity::fromString(bound).id == bound ? bound : QString(),
             .name = profile.name};
 }
 

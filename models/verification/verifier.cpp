@@ -157,9 +157,10 @@ QCoro::Task<Result<void>> Verifier::load(QPointer<Broker> broker, Scope scope,
     m_readsAnyOrigin = m_baselineAt || broker->acceptsReadRisks() || m_can.reading == ReadEffect::None;
     m_search->setRules(CopyMatcher::Rules::of(broker, m_journal->idKey()));
     std::map<RedriveId, Redrive> redrives;
+    const BrokerIdentity identity = broker->info().identity;
     co_await runOnWorker([&] {
         for (const JournalEntry &entry : std::exchange(*entries, {})) {
-            if (scope.includes && !scope.includes(entry))
+            if ((scope.includes && !scope.includes(entry)) || identity.contradicts(entry.account))
                 continue;
             const RedriveId id{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
             const auto copy = CopyIndex::Copy::of(entry);

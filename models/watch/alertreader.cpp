@@ -46,8 +46,9 @@ void AlertReader::setRules(const std::vector<AlertRule> &rules)
 
 AlertEngine::Place AlertReader::place() const
 {
-    return {
-        .broker = m_session.broker(), .connection = m_session.profile().id, .connectionName = m_session.profile().name};
+    return {.broker = m_session.addressKey(),
+            .connection = m_session.profile().id,
+            .connectionName = m_session.profile().name};
 }
 
 //! As the sampler has it: a few readings may fail to come.

@@ -121,7 +121,7 @@ void AlertWatch::checkConnections()
             || OutageTracker::rulesFor(m_rules.rules(), profile.id).empty())
             continue;
         const auto failure = session ? WatchStart::failureOf(*session) : *unopened;
-        const auto broker = session ? session->broker() : brokerKey(profile);
+        const auto broker = session ? session->addressKey() : brokerKey(profile);
         if (isOurs(broker, m_outageLocks, "outages"_L1)) {
             observations.push_back({.place = {broker, profile.id, profile.name},
                                     .errorCode = failure.transform([](const Error &error) { return error.code; }),

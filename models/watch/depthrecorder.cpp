@@ -52,7 +52,7 @@ private:
 void DepthRecorder::Follower::onSampled()
 {
     const DepthSampler &sampler = m_session.depth();
-    if (const QString broker = m_session.broker(); std::exchange(m_broker, broker) != broker) {
+    if (const QString broker = m_session.addressKey(); std::exchange(m_broker, broker) != broker) {
         m_tally.clear();
         m_oldest.clear();
         m_backfilled.clear();

@@ -158,7 +158,7 @@ private Q_SLOTS:
     void kafkaMarks()
     {
         Journal journal(data(u"journal.sqlite"_s));
-        const auto marks = handledMarks(journal, {})->logMarks(u"EF991qeUFjoG_FqJnTiy3A"_s);
+        const auto marks = handledMarks(journal, QString())->logMarks(u"EF991qeUFjoG_FqJnTiy3A"_s);
         const auto changes = await(marks->changes(0)).value();
         QCOMPARE(changes.marks.size(), size_t(3));
         for (qint64 offset = 0; const LogMark &mark : changes.marks) {

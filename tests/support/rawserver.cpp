@@ -34,7 +34,7 @@ public:
         m_flushing.callOnTimeout(socket, &QTcpSocket::flush);
         m_received = socket->readAll();
         const RawScript &next = server.m_scripts.empty() ? server.m_always : server.m_scripts.front();
-        if (next.empty() || next.front().kind != RawStep::Kind::Read)
+        if (server.m_asideRequest.isEmpty() && (next.empty() || next.front().kind != RawStep::Kind::Read))
             takeScript();
         run();
     }
@@ -59,7 +59,9 @@ private:
     {
         m_hasScript = true;
         m_script = m_server.m_always;
-        if (!m_server.m_scripts.empty()) {
+        if (!m_server.m_asideRequest.isEmpty() && m_received.startsWith(m_server.m_asideRequest)) {
+            m_script = {RawStep::write(m_server.m_asideResponse), RawStep::close()};
+        } else if (!m_server.m_scripts.empty()) {
             m_script = std::move(m_server.m_scripts.front());
             m_server.m_scripts.pop_front();
         }
@@ -181,6 +183,12 @@ void RawServer::respondWith(std::function<QByteArray(const RawRequest &)> respon
 {
     m_responder = std::move(responder);
     always({RawStep::read(), {RawStep::Kind::Respond}, RawStep::close()});
+}
+
+void RawServer::serveAside(const QByteArray &target, const QByteArray &body)
+{
+    m_asideRequest = "GET " + target + ' ';
+    m_asideResponse = answer(body, "200 OK", "Connection: close\r\n");
 }
 
 RawServer &RawServer::always(RawScript script)

@@ -3,6 +3,7 @@
 
 #include "views/connections/brokeroptions.h"
 
+#include "brokers/brokeridentity.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/signin/signinoptions.h"
 #include "views/common/fieldlimit.h"
@@ -142,9 +143,9 @@ void BrokerOptions::setShown(bool shown, CredentialKind credential)
         const auto *line = qobject_cast<const QLineEdit *>(field);
         const bool isUnused = option.imported && line && line->text().isEmpty() && !line->isModified();
         formOf(option)->setRowVisible(field, shown && applies && !isUnused);
+        if (option.type == OptionType::Account)
+            formOf(option)->setRowVisible(m_rebind, shown && !m_account.isEmpty());
     }
-    if (m_rebind)
-        m_general->setRowVisible(m_rebind, shown && !m_account.isEmpty());
 }
 
 void BrokerOptions::setOptions(const Options &options)
@@ -171,7 +172,8 @@ void BrokerOptions::setOptions(const Options &options)
             text->setPlainText(lines.join(u'\n'));
         } else if (option.type == OptionType::Account) {
             m_account = value;
-            static_cast<PlainLabel *>(field)->setText(value.isEmpty() ? tr("Saved on first connection") : value);
+            static_cast<PlainLabel *>(field)->setText(value.isEmpty() ? tr("Saved on first connection")
+                                                                      : BrokerIdentity::fromString(value).label());
             m_rebind->setChecked(false);
         }
     }

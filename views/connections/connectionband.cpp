@@ -171,8 +171,10 @@ QString ConnectionBand::text() const
     case Session::State::Ready:
         if (const QString generation = sentences::generation(m_session->info()); !generation.isEmpty())
             parts << generation;
-        if (const QString &account = m_session->info().identity.toString(); !account.isEmpty())
-            parts << (!m_session->info().isAccount ? tr("cluster %1") : tr("account %1")).arg(visible(account));
+        // Queue IDs and node names would say nothing here.
+        if (const BrokerIdentity &identity = m_session->info().identity;
+            !identity.name.isEmpty() || (!identity.id.isEmpty() && identity.members.isEmpty()))
+            parts << (m_session->info().isAccount ? tr("account %1") : tr("cluster %1")).arg(visible(identity.label()));
         if (const QString &source = m_session->info().credentialSource; !source.isEmpty())
             parts << visible(source);
         break;

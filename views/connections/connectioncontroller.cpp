@@ -155,6 +155,31 @@ void ConnectionController::reconnect()
         session->refresh();
 }
 
+void ConnectionController::askRebind()
+{
+    const Session *session = m_workspace.current();
+    if (!session)
+        return;
+    auto *box = new QMessageBox(
+        QMessageBox::Question, tr("Rebind connection"),
+        tr("Use “%1” for the broker that its address leads to now?").arg(visible(session->profile().name)),
+        QMessageBox::Cancel, m_window);
+    box->setObjectName(u"rebindQuestion"_s);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setInformativeText(tr("Do this only if the broker was rebuilt or renamed. If a tunnel leads to the wrong "
+                               "place, correct the tunnel."));
+    QPushButton *rebind = box->addButton(tr("&Rebind"), QMessageBox::DestructiveRole);
+    rebind->setObjectName(u"rebindConfirm"_s);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(rebind, &QPushButton::clicked, this, [this, id = session->profile().id] {
+        Q_EMIT attempted();
+        if (const Result<void> result = m_workspace.rebind(id); !result)
+            Q_EMIT failed(result.error());
+    });
+    box->open();
+}
+
 void ConnectionController::openDialog(const QString &profileId)
 {
     const ConnectionProfile *existing = m_workspace.profiles().find(profileId);

@@ -40,6 +40,7 @@ public:
     //! For a connection that the user has not asked for: a missing or refused secret opens no dialog.
     void connectWithoutAsking(const QString &profileId);
     void reconnect(); //!< the current session, after an error
+    void askRebind(); //!< of the current connection, see Workspace::rebind()
 
 Q_SIGNALS:
     //! To be said in the window; \a code and words are the error's.

@@ -259,8 +259,8 @@ QString ConnectionDialog::findings(const BrokerInfo &info)
     QString text = tr("Connected to %1.").arg(sentences::generation(info));
     if (!info.version.isEmpty())
         text += u' ' + tr("Version: %1.").arg(info.version);
-    if (!info.identity.isEmpty())
-        text += u' ' + (!info.isAccount ? tr("Cluster ID: %1.") : tr("Account: %1.")).arg(info.identity.toString());
+    if (const QString identity = info.identity.label(); !identity.isEmpty())
+        text += u' ' + (info.isAccount ? tr("Account: %1.") : tr("Cluster ID: %1.")).arg(identity);
     if (!info.credentialSource.isEmpty())
         text += u'\n' + tr("Credentials: %1").arg(info.credentialSource);
     for (const Limitation &limitation : info.limitations) {

@@ -226,7 +226,7 @@ void DepthPane::setSession(Session *session)
                 reflectEmptiness();
         });
         connect(session, &Session::stateChanged, this, [this] {
-            if (m_session && m_keeper && m_session->broker() != m_broker)
+            if (m_session && m_keeper && m_session->addressKey() != m_broker)
                 chooseSource(); // by another way it may turn out to be another broker
         });
     }
@@ -235,7 +235,7 @@ void DepthPane::setSession(Session *session)
 
 void DepthPane::chooseSource()
 {
-    m_broker = m_session ? m_session->broker() : QString();
+    m_broker = m_session ? m_session->addressKey() : QString();
     const auto simulatedUntil = m_keeper ? m_keeper->simulatedUntil(m_broker) : std::nullopt;
     if (std::exchange(m_simulatedUntil, simulatedUntil) != simulatedUntil) {
         m_following = true;

@@ -104,6 +104,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     , m_stop(new QToolButton(this))
     , m_goOn(new QToolButton(this))
     , m_retry(new QAction(tr("Retry"), this))
+    , m_rebind(new QAction(tr("Rebind…"), this))
     , m_refresh(new QAction(tr("Refresh"), this))
 {
     setObjectName(u"lettersPane"_s);
@@ -141,6 +142,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         focusList();
     });
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &LettersPane::reflectSummary);
+    connect(m_rebind, &QAction::triggered, this, &LettersPane::rebindRequested);
     connect(m_retry, &QAction::triggered, this, &LettersPane::retryRequested);
     connect(m_refresh, &QAction::triggered, this, [this] {
         if (m_session)
@@ -190,6 +192,7 @@ void LettersPane::build()
     m_goOn->setToolTip(tr("Resume where loading stopped, without reading messages twice"));
     m_goOn->setAccessibleName(tr("Resume loading"));
     m_goOn->hide();
+    m_rebind->setObjectName(u"lettersRebind"_s);
     m_retry->setObjectName(u"lettersRetry"_s);
     m_retry->setToolTip(tr("Try again"));
 
@@ -417,6 +420,8 @@ void LettersPane::reflectError()
         error = m_session->loader().error();
     else if (state == Session::State::Failed || state == Session::State::Ready)
         error = m_session->error();
+    if (error && m_session->error() && isIdentityError(*m_session->error())) // newer than why the list failed
+        error = m_session->error();
     const bool listFailed
         = state == Session::State::Ready && m_session->loader().state() == LetterLoader::State::Failed;
     m_failedOffline = listFailed && (m_failedOffline || m_session->isUnreachable());
@@ -430,7 +435,8 @@ void LettersPane::reflectError()
                        m_refresh);
         return;
     }
-    m_banner->show(Banner::Kind::Error, sentences::ofError(*error), m_retry);
+    m_banner->show(Banner::Kind::Error, sentences::ofError(*error), m_retry,
+                   isIdentityError(*error) ? m_rebind : nullptr);
 }
 
 //! Told and not merged in unasked: rows would move under the hand that is about to click. Closed by the person, it

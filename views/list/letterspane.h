@@ -67,6 +67,7 @@ Q_SIGNALS:
     void severalChosen(int count);
     void editRequested(); //!< of the letter chosen just now
     void retryRequested();
+    void rebindRequested();
     void shownChanged(); //!< the rows or the selection, soon after
 
 private:
@@ -104,6 +105,7 @@ private:
     QToolButton *m_stop;
     QToolButton *m_goOn;
     QAction *m_retry;
+    QAction *m_rebind;
     QAction *m_refresh; //!< for the news
     QTimer m_summaryDelay;
     QElapsedTimer m_loadingSince;

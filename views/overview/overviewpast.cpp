@@ -38,7 +38,7 @@ void OverviewPast::watch(Session *session)
 void OverviewPast::readOnce(Session *session)
 {
     const QString id = session->profile().id;
-    const QString broker = session->broker();
+    const QString broker = session->addressKey();
     if (session->state() != Session::State::Ready || m_read.value(id) == broker)
         return;
     m_read.insert(id, broker);

@@ -107,7 +107,7 @@ void PlanController::takePlan(FileWorkDialog *dialog, SavedPlan plan)
 {
     if (!m_session)
         return;
-    const bool isElsewhere = plan.head.broker != m_session->broker();
+    const bool isElsewhere = !m_session->isBrokerOf(plan.head.broker, plan.head.account);
     if (plan.letters.empty())
         return dialog->end(Banner::Kind::Warning, planfiletexts::noLetters());
     if (isElsewhere && plan.head.action == RedriveAction::Remove)

@@ -70,7 +70,7 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
     : PlanReview(plan, true, session, window)
 {
     const PlanHead &head = plan.head;
-    if (head.broker != session->broker() || head.account.isEmpty())
+    if (!session->isBrokerOf(head.broker, head.account) || head.account.isEmpty())
         m_given.head.account = session->info().identity.toString();
     buildFields(nullptr);
     m_preflight->setPolicy(head.sideEffects);

@@ -70,8 +70,14 @@ RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *par
     connect(&m_tick, &QTimer::timeout, this, &RunCard::refresh);
     connect(m_latest, &LatestRedrive::changed, this, &RunCard::refresh);
     connect(&flow, &BulkRedriveController::lineChanged, this, &RunCard::refresh);
+    workspace.forEachSession(this, &RunCard::watch);
     hide();
     refresh();
+}
+
+void RunCard::watch(Session *session)
+{
+    connect(session, &Session::brokerChanged, this, &RunCard::refresh);
 }
 
 void RunCard::buildLayout()

@@ -22,6 +22,7 @@ class LatestRedrive;
 class BulkRedriveController;
 class PlainLabel;
 class ProgressPane;
+class Session;
 class Workspace;
 
 /*! One line about the current connection: the progress of its run or server-side redrive, and afterwards whether the
@@ -47,6 +48,7 @@ protected:
 
 private:
     QToolButton *addButton(const char *name, const QString &text);
+    void watch(Session *session);
     void buildLayout();
     void connectButtons();
     [[nodiscard]] RepeatFailureTracker *follower() const;

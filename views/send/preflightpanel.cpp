@@ -248,7 +248,7 @@ QString PreflightPanel::whyNot() const
             return tr("A server-side redrive of this DLQ is running. Wait for it to end.");
         const auto &error = m_preflight->haltError();
         const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
-            ? tr("The plan was created for a different account.")
+            ? tr("The plan was created for a different account or cluster.")
             : error ? sentences::ofError(*error).what
                     : QString();
         return tr("Could not check the effects of this action. %1").arg(why).trimmed();

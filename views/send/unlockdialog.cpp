@@ -32,9 +32,14 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
         tr("%1 (%2) is read-only to prevent accidental changes. To unlock it for %Ln minute(s), enter its name.",
            nullptr, int(WriteLock::unlockTime.count()))
             .arg(visible(profile.name), sentences::environment(profile.environment)));
+    if (const QString &other = session->writeLock().inheritedFrom(); !other.isEmpty())
+        text->setText(tr("%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln "
+                         "minute(s), enter that connection's name.",
+                         nullptr, int(WriteLock::unlockTime.count()))
+                          .arg(visible(profile.name), visible(other)));
     m_name->setObjectName("unlockName"_L1);
     m_name->setAccessibleName(tr("Connection name"));
-    m_name->setPlaceholderText(profile.name);
+    m_name->setPlaceholderText(session->writeLock().unlockName());
     m_confirm->setObjectName("unlockConfirm"_L1);
     m_confirm->setEnabled(false);
 
@@ -54,7 +59,7 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
     connect(m_confirm, &QPushButton::clicked, this, &UnlockDialog::unlock);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     connect(m_name, &QLineEdit::textChanged, this, [this, cancel](const QString &typed) {
-        const bool right = m_session && typed == m_session->profile().name;
+        const bool right = m_session && typed == m_session->writeLock().unlockName();
         m_confirm->setEnabled(right);
         // The typed name is the confirmation: only then does Enter mean "unlock".
         (right ? m_confirm : cancel)->setDefault(true);

@@ -97,6 +97,13 @@ std::optional<Message> ofSharedCode(const Error &error)
         return Message{Tr::tr("The maximum receive count must be between 1 and 1,000."), {}};
     case ErrorCode::UnknownQueue:
         return Message{Tr::tr("The broker has no such queue."), Tr::tr("Check the name, or refresh.")};
+    case ErrorCode::OtherCluster: {
+        const QString actual = visible(error.serverText.section(u'\n', 1));
+        return Message{Tr::tr("This connection is bound to cluster %1, but its address leads to another one (%2).")
+                           .arg(visible(error.serverText.section(u'\n', 0, 0)),
+                                actual.isEmpty() ? Tr::tr("without queues or a name") : actual),
+                       Tr::tr("Check your tunnel. If the cluster was rebuilt or renamed, rebind the connection.")};
+    }
     case ErrorCode::SignInRequired: {
         const QString what
             = Tr::tr("A gateway asks for a sign-in at %1. The sign-in is missing or has expired.").arg(said);

@@ -110,7 +110,7 @@ QString ofRefusal(const LetterRefusal &refusal)
     case VerdictCode::PayloadLeftOut:
         return Tr::tr("The decrypted payload was omitted from the file.");
     case VerdictCode::OtherAccount:
-        return Tr::tr("The message belongs to a different account from the one this connection is signed in to.");
+        return Tr::tr("The message belongs to a different account or cluster than this connection.");
     case VerdictCode::InvalidDestination:
         return Tr::tr("The destination name has leading or trailing whitespace or contains a control character.");
     case VerdictCode::DestinationIsDlq:
@@ -173,8 +173,8 @@ Message ofHalt(HaltReason reason, int failedAgain)
     case HaltReason::ReadOnly:
         return {Tr::tr("Paused: the connection is now read-only."), Tr::tr("Unlock it. %1").arg(resume)};
     case HaltReason::OtherAccount:
-        return {Tr::tr("Paused: the plan was created for a different account."),
-                Tr::tr("Connect to that account. %1").arg(resume)};
+        return {Tr::tr("Paused: the plan was created for a different account or cluster."),
+                Tr::tr("Connect to that one. %1").arg(resume)};
     case HaltReason::SecondOperator:
         return {Tr::tr("Paused: someone else appears to be redriving the same messages."),
                 Tr::tr("Agree who will continue. %1").arg(resume)};
@@ -220,8 +220,9 @@ Message ofHalt(HaltReason reason, int failedAgain)
         return {Tr::tr("Paused: the journal cannot be written. Nothing is sent without it."), {}};
     case HaltReason::Tls:
         return {Tr::tr("Paused: the broker's certificate was rejected."), {}};
-    case HaltReason::None:
     case HaltReason::Network:
+        return {Tr::tr("Paused: connection lost."), {}};
+    case HaltReason::None:
     case HaltReason::Unavailable:
     case HaltReason::RateLimited:
         break;

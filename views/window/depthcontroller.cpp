@@ -90,7 +90,7 @@ void DepthController::reflectAlerts()
         return m_marks->setAlerts({});
     QList<DepthMark> marks;
     for (const AlertRecord &alert : m_alerts->alerts()) {
-        if (alert.broker != session->broker())
+        if (alert.broker != session->addressKey())
             continue;
         marks.append({.at = alert.at,
                       .text = alerttexts::notification(alert, false).what,

@@ -224,6 +224,7 @@ void MainWindow::addMessagePanes()
     m_ticket = new TicketController(m_workspace, *m_letters, *m_letter, *m_notes,
                                     this); // hears of a selection after the pane
     table->insertAction(m_actions->copyAsLetters, m_ticket->action());
+    connect(m_letters, &LettersPane::rebindRequested, m_controller, &ConnectionController::askRebind);
     connect(m_letters, &LettersPane::retryRequested, m_controller, &ConnectionController::reconnect);
     connect(m_letters, &LettersPane::editRequested, m_letter->actions()->edit(), &QAction::trigger);
     connect(m_letter, &LetterPane::letterRequested, m_letters, &LettersPane::showLetter);

@@ -51,6 +51,8 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<EzghConnection> ezg
     const bool fifo = row && row->fifo ? *row->fifo : !item.to.partition.isEmpty();
     if (fifo && item.to.partition.isEmpty())
         co_return fail(rejected(ErrorCode::FifoNeedsGroup));
+    if (item.withdrawal.stop_requested())
+        co_return fail(withdrawnError());
     const auto response = co_await ezgh->link.send(ezgh->link.routes().send, {.queue = *queueId}, {},
                                                    writeSend(item, fifo, ezgh->link.routes()), Intent::Change);
     if (!response)

@@ -66,9 +66,7 @@ public:
 
     bool mayBeAliases(const BrokerEndpoint &one, const BrokerEndpoint &other) const override
     {
-        const QString first = one.options.value(accountOption);
-        const QString second = other.options.value(accountOption);
-        return first.isEmpty() || second.isEmpty() ? shareAHost(one.url, other.url) : first == second;
+        return shareAHost(one.url, other.url);
     }
 
     QString exposure(const BrokerEndpoint &endpoint) const override

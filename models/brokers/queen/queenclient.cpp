@@ -78,9 +78,13 @@ QCoro::Task<Result<BrokerInfo>> QueenClient::probe()
 {
     const QPointer<QueenLink> link(&m_link);
     const auto hidden = m_link.auth().hidden();
-    const auto probed = co_await withoutSecrets(hidden, probeQueen(&m_link));
+    auto probed = co_await withoutSecrets(hidden, probeQueen(&m_link));
     if (!probed || !QueenLink::isOpen(link))
         co_return fail(probed ? closedError() : probed.error());
+    const auto identity = co_await m_link.identify();
+    if (!identity || !QueenLink::isOpen(link))
+        co_return fail(identity.error_or(closedError()));
+    probed->info.identity = *identity;
     m_link.setProbed(probed->generation, probed->info);
     co_return BrokerInfo(probed->info);
 }

@@ -45,7 +45,7 @@ public:
     {
         for (const BrokerOption &option : options()) {
             if (const QString value = endpoint.options.value(option.key);
-                !value.isEmpty() && !option.validate(value).isEmpty())
+                !value.isEmpty() && option.validate && !option.validate(value).isEmpty())
                 return fail({.kind = ErrorKind::Rejected,
                              .code = ErrorCode::BadOption,
                              .serverText = option.key,
@@ -126,7 +126,8 @@ public:
               = tr("The broker's QUEEN_DLQ_MAX_AGE_S, for expiry warnings on Queen 2.7 and later. 0 means no limit."),
               .defaultValue = QString::number(defaultMaxAge.count()),
               .validate = checkAge,
-              .advanced = true}});
+              .advanced = true},
+             clusterBindingOption()});
     }
 
     QList<CredentialKind> credentialKinds() const override

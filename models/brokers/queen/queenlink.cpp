@@ -4,6 +4,7 @@
 #include "brokers/queen/queenlink.h"
 
 #include "brokers/queen/queenerrors.h"
+#include "brokers/queen/queenlists.h"
 #include "brokers/queen/queenoptions.h"
 
 #include <algorithm>
@@ -31,6 +32,8 @@ QueenLink::QueenLink(const BrokerEndpoint &endpoint)
     : m_auth(&m_http, endpoint)
     , m_paths(endpoint.url)
     , m_options(endpoint.options)
+    , m_guard(std::make_shared<IdentityGuard>(m_options.value(accountOption),
+                                              [this](const BrokerIdentity &) { return fetchIdentity(); }))
 {
     m_auth.hide(Secret(endpoint.url.password(QUrl::FullyDecoded).toUtf8()));
 }
@@ -53,7 +56,52 @@ void QueenLink::chooseDoor(Door door)
     m_auth.setDoor(door, m_paths.route(node ? "/api/login" : "/auth/login"), m_paths.route("/auth/session-token"));
 }
 
+QCoro::Task<Result<BrokerIdentity>> QueenLink::fetchIdentity()
+{
+    const QPointer<QueenLink> self(this);
+    const auto hidden = m_auth.hidden();
+    const HttpRequest request{.url = m_paths.route("/api/v1/resources/queues", {{"stats", QStringLiteral("cached")}})};
+    auto response = accepted(co_await sendUnguarded(request), Intent::Read);
+    if (!response) {
+        response.error().serverText = hidden->redact(response.error().serverText);
+        co_return fail(response.error());
+    }
+    auto identity = co_await offload(std::move(response->body), &readIdentity);
+    if (!isOpen(self))
+        co_return fail(closedError());
+    co_return identity;
+}
+
+QCoro::Task<Result<BrokerIdentity>> QueenLink::identify()
+{
+    const auto guard = m_guard;
+    const auto found = co_await fetchIdentity();
+    if (found || refusalReason(found.error())) {
+        BrokerIdentity identity = found.value_or(BrokerIdentity());
+        co_return guard->accept(identity).transform([&identity] { return identity; });
+    }
+    if (isLinkError(found.error()) || found.error().kind == ErrorKind::Cancelled)
+        co_return found;
+    guard->noteUnreadable();
+    co_return BrokerIdentity();
+}
+
 QCoro::Task<Result<HttpResponse>> QueenLink::send(HttpRequest request)
+{
+    const QPointer<QueenLink> self(this);
+    const IdentityGuard::Request unguarded = [&]() -> QCoro::Task<Result<HttpResponse>> {
+        if (!self)
+            co_return fail(closedError());
+        co_return co_await sendUnguarded(request);
+    };
+    auto sending = request.idempotent ? m_guard->read(unguarded) : m_guard->write(unguarded);
+    auto response = co_await sending;
+    if (!self && response) // an earlier waiter of the guard has destroyed the link
+        co_return fail(closedError());
+    co_return response;
+}
+
+QCoro::Task<Result<HttpResponse>> QueenLink::sendUnguarded(HttpRequest request)
 {
     using namespace std::chrono_literals;
     constexpr int mostTries = 5;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/brokerregistry.h"
+#include "brokers/identityguard.h"
 #include "brokers/queen/queenauth.h"
 #include "brokers/queen/queenpaths.h"
 #include "core/offload.h"
@@ -54,6 +55,9 @@ public:
         the broker is busy. Errors may repeat a secret. */
     QCoro::Task<Result<HttpResponse>> send(HttpRequest request);
 
+    //! For the probe. Fails at another broker than the expected one. Empty if the identity cannot be read.
+    QCoro::Task<Result<BrokerIdentity>> identify();
+
     /*! Sends a read and returns the Result of \a parse(body, generation), which runs on a worker unless the body is
         short. The response corrects what info() says of \a ability. Errors contain no secrets. The link is still open
         unless the result is Cancelled. */
@@ -95,6 +99,8 @@ Q_SIGNALS:
     void infoChanged();
 
 private:
+    QCoro::Task<Result<BrokerIdentity>> fetchIdentity();
+    QCoro::Task<Result<HttpResponse>> sendUnguarded(HttpRequest request);
     QCoro::Task<Result<HttpResponse>> sendAuthenticated(HttpRequest request);
     //! The body of a response that says that all is well.
     QCoro::Task<Result<QByteArray>> fetch(std::optional<Ability> ability, HttpRequest request);
@@ -104,6 +110,7 @@ private:
     QueenAuth m_auth;
     Paths m_paths;
     QMap<QString, QString> m_options;
+    std::shared_ptr<IdentityGuard> m_guard;
     Generation m_generation = Generation::Rust16;
     BrokerInfo m_info;
     std::optional<std::chrono::milliseconds> m_patience;

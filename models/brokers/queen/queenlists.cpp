@@ -181,6 +181,27 @@ Result<QueueRows> readQueues(const QByteArray &body, Generation generation)
     return rows;
 }
 
+Result<BrokerIdentity> readIdentity(const QByteArray &body)
+{
+    constexpr qsizetype randomDigits = 12; // the end of a UUID
+    const auto list = jsonread::JsonList::read(body, "queues");
+    if (!list)
+        return fail(list.error());
+    if (list->rows.empty())
+        return BrokerIdentity{.members = {QString()}};
+    std::vector<std::pair<EpochMs, QString>> queues;
+    for (const JsonValue &row : list->rows) {
+        JsonMembers members(row);
+        if (const QString id = jsonread::textIn(members, "id"); !id.isEmpty())
+            queues.emplace_back(members.time("createdAt").value_or(0), id.right(randomDigits));
+    }
+    std::ranges::sort(queues);
+    BrokerIdentity identity;
+    for (const auto &[createdAt, id] : queues)
+        identity.members.append(id);
+    return identity;
+}
+
 Result<std::vector<ConsumerGroup>> readGroups(const QByteArray &body, Generation generation)
 {
     if (body.isEmpty() && generation == Generation::Cpp015)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokeridentity.h"
 #include "brokers/queen/queengeneration.h"
 #include "brokers/values.h"
 #include "core/result.h"
@@ -26,6 +27,9 @@ struct QueueRows
    the Rust brokers: what the C++ broker says there never falls (observed, "Counters"). A member that is not of the type
    expected, and a negative count, is unknown. Error Malformed ("wrong-member") when the list as such is not one. */
 [[nodiscard]] Result<QueueRows> readQueues(const QByteArray &body, Generation generation);
+
+//! Queen has no cluster ID, so the IDs in GET /api/v1/resources/queues identify it, those of the oldest queues first.
+[[nodiscard]] Result<BrokerIdentity> readIdentity(const QByteArray &body);
 
 //! Reads GET /api/v1/consumer-groups (6.3). Without a group the C++ broker answers with an empty body (observed, A).
 //! Rows without a name are left out; otherwise as readQueues().

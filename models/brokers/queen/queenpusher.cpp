@@ -20,7 +20,8 @@ constexpr qsizetype mostBatchBytes = qsizetype(512) * 1024;
 //! It is about the content, and nothing was stored.
 bool isRefusalOfContent(const Error &error)
 {
-    return !error.mayHaveHappened && (error.kind == ErrorKind::Rejected || error.kind == ErrorKind::TooLarge);
+    return !error.mayHaveHappened && !isIdentityError(error)
+        && (error.kind == ErrorKind::Rejected || error.kind == ErrorKind::TooLarge);
 }
 
 std::optional<Error> payloadError(QByteArrayView payload, Generation generation)
@@ -78,6 +79,7 @@ QueenPusher::Batch QueenPusher::takeBatch()
         const Pending &pending = **next;
         const bool fits = batch.empty()
             || (!batch.front()->goesAlone && !pending.goesAlone
+                && batch.front()->item.withdrawal == pending.item.withdrawal
                 && batch.front()->partition.first == pending.partition.first
                 && bytes + pending.item.payload.size() <= mostBatchBytes);
         if (!fits || blocked.contains(pending.partition)) {
@@ -111,7 +113,8 @@ QCoro::Task<> QueenPusher::send(Batch batch)
         if (isSplit) {
             pending->goesAlone = true;
             m_waiting.insert(place, pending);
-        } else if (!pending->result && !isRefusalOfContent(pending->result.error())) {
+        } else if (!pending->result && !isRefusalOfContent(pending->result.error())
+                   && pending->result.error().code != ErrorCode::Withdrawn) {
             failFollowers(pending->partition, pending->result.error(), finished);
         }
     }
@@ -153,8 +156,9 @@ QCoro::Task<Result<PushResults>> QueenPusher::request(std::vector<PushItem> item
         co_return fail(adapter::rejected(ErrorCode::TooLarge));
     const auto hidden = link->auth().hidden();
     const auto read = [&items](const HttpResponse &response) { return readPushes(response, items); };
-    auto results = co_await link->change(
-        Ability::Push, changeRequest("POST", link->paths().route("/api/v1/push"), std::move(body)), read);
+    HttpRequest pushing = changeRequest("POST", link->paths().route("/api/v1/push"), std::move(body));
+    pushing.withdrawal = items.front().withdrawal;
+    auto results = co_await link->change(Ability::Push, std::move(pushing), read);
     for (Result<PushReceipt> &each : results ? std::span(*results) : std::span<Result<PushReceipt>>()) {
         if (!each)
             each.error().serverText = hidden->redact(each.error().serverText);

@@ -183,7 +183,7 @@ Result<void> AmqpConnection::logIn(QByteArrayView purpose)
         isExternal ? AMQP_SASL_METHOD_EXTERNAL : AMQP_SASL_METHOD_PLAIN, user.constData(), password.reveal().data());
 
     if (reply.reply_type == AMQP_RESPONSE_NORMAL)
-        return {};
+        return m_settings.clusterNames->check(serverProperty("cluster_name"));
     if (reply.reply_type == AMQP_RESPONSE_SERVER_EXCEPTION && reply.reply.id == AMQP_CONNECTION_CLOSE_METHOD) {
         Error error = errorOfClose(*static_cast<const amqp_connection_close_t *>(reply.reply.decoded));
         if (error.code == amqperror::accessRefused)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/rabbitmq/clusternames.h"
 #include "core/dialer.h"
 #include "core/httpclient.h"
 #include "core/secret.h"
@@ -10,6 +11,7 @@
 #include <QString>
 
 #include <chrono>
+#include <memory>
 
 namespace dlo {
 class SecretCommand;
@@ -29,6 +31,7 @@ struct AmqpSettings
     Secret password = {};
     std::weak_ptr<SecretCommand> passwordCommand = {}; //!< if there is one, it replaces \c password
     std::chrono::milliseconds timeout = std::chrono::seconds(30); //!< of silence while a response is due
+    std::shared_ptr<ClusterNames> clusterNames = std::make_shared<ClusterNames>(); //!< checked after each login
 };
 
 } // namespace dlo::rabbitmq

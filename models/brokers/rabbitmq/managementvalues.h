@@ -18,6 +18,7 @@ struct Overview
     QString product = {};
     QString version = {};
     QString clusterName = {};
+    QStringList nodes = {}; //!< those that are running; only with the monitoring tag and statistics
 };
 
 struct UserFacts

@@ -232,8 +232,27 @@ Result<Overview> parseOverview(const QByteArray &body)
     if (objectIn(body, "lavinmq_version", [](JsonMembers &) { return true; }))
         return fail({.kind = ErrorKind::Malformed, .code = managementcode::lavinMq});
     return objectIn(body, "rabbitmq_version", [](JsonMembers &m) {
-        return Overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
+        Overview overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
+        for (const JsonValue &listener : loose(m, "listeners").elements())
+            overview.nodes += jsonread::textIn(JsonMembers(listener), "node");
+        return overview;
     });
+}
+
+Result<QStringList> parseVhostNodes(const QByteArray &body)
+{
+    QStringList nodes;
+    const auto collect = [&nodes](JsonMembers &m) {
+        for (const auto &[node, state] : JsonMembers(loose(m, "cluster_state")).inOrder())
+            nodes += node;
+        return true;
+    };
+    return listIn(body, "name", collect).transform([&nodes](const auto &) { return nodes; });
+}
+
+Result<QString> parseClusterId(const QByteArray &body)
+{
+    return objectIn(body, "value", [](JsonMembers &m) { return textOf(m, "value").remove("rabbitmq-cluster-id-"_L1); });
 }
 
 Result<std::optional<qint64>> parseUptime(const QByteArray &body)

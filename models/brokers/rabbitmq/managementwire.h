@@ -27,6 +27,8 @@ struct QueuePage
 };
 
 [[nodiscard]] Result<Overview> parseOverview(const QByteArray &body);
+[[nodiscard]] Result<QStringList> parseVhostNodes(const QByteArray &body); //!< with repeats
+[[nodiscard]] Result<QString> parseClusterId(const QByteArray &body);
 //! In milliseconds, of the node that was started last. Empty: none reports it.
 [[nodiscard]] Result<std::optional<qint64>> parseUptime(const QByteArray &body);
 //! The same, but empty if a node is down or reports none.

@@ -37,6 +37,19 @@ std::shared_ptr<RabbitManagement> makeProbeApi(const BrokerEndpoint &endpoint,
     return std::make_shared<RabbitManagement>(std::move(settings));
 }
 
+//! Nodes may have joined since the probe, so \a names learns them.
+QCoro::Task<Result<BrokerIdentity>> rereadIdentity(std::shared_ptr<RabbitManagement> api,
+                                                   std::shared_ptr<ClusterNames> names, BrokerIdentity expected)
+{
+    const auto overview = co_await api->overview();
+    if (!overview)
+        co_return fail(overview.error());
+    const auto identity = co_await api->identity(*overview);
+    if (identity && identity->compare(expected) == BrokerIdentity::Match::Same)
+        names->expect(*identity, overview->clusterName);
+    co_return identity;
+}
+
 } // namespace
 
 RabbitClient::RabbitClient(const BrokerEndpoint &endpoint, QObject *parent)
@@ -46,8 +59,14 @@ RabbitClient::RabbitClient(const BrokerEndpoint &endpoint, QObject *parent)
     , m_passes(std::make_shared<RabbitPasses>(m_rabbit))
     , m_probeApi(makeProbeApi(endpoint, m_rabbit->signIn))
 {
+    // It waits as long as any other request, unlike the probe.
+    m_identityApi = std::make_shared<RabbitManagement>(managementSettingsOf(endpoint, m_rabbit->signIn));
+    m_guard = std::make_shared<IdentityGuard>(
+        endpoint.options.value(accountOption),
+        std::bind_front(rereadIdentity, m_identityApi, m_rabbit->settings.clusterNames));
+    m_rabbit->management->setGuard(m_guard);
     m_rabbit->setPorts(std::nullopt, managementRefusal(endpoint));
-    for (const auto &api : {m_rabbit->management, m_probeApi})
+    for (const auto &api : {m_rabbit->management, m_probeApi, m_identityApi})
         connect(&api->http(), &HttpClient::exchanged, this, &Broker::exchanged);
     setAddedQueues(enteredQueues(endpoint.options));
     setDeadLetterMarks(dlo::deadLetterMarks(endpoint.options));
@@ -64,6 +83,7 @@ void RabbitClient::close()
     m_passes->close();
     m_rabbit->close();
     m_probeApi->close();
+    m_identityApi->close();
 }
 
 Result<void> RabbitClient::setTls(const TlsOptions &options)
@@ -75,6 +95,7 @@ QCoro::Task<Result<BrokerInfo>> RabbitClient::probe()
 {
     const auto rabbit = m_rabbit;
     const auto api = m_probeApi;
+    const auto guard = m_guard;
     const auto holder = rabbit->newHolder(probeTimeout);
     auto opening = holder->open();
     ProbeResponses responses;
@@ -82,16 +103,31 @@ QCoro::Task<Result<BrokerInfo>> RabbitClient::probe()
         responses.overview = fail(*refusal);
     else
         responses.overview = co_await api->overview();
+    Result<BrokerIdentity> identity;
+    if (responses.overview)
+        identity = co_await api->identity(*responses.overview);
+    if (!identity)
+        responses.overview = fail(identity.error());
     responses.amqp = co_await opening;
+    if (!responses.amqp && isIdentityError(responses.amqp.error()))
+        co_return fail(responses.amqp.error());
     if (responses.overview && !responses.amqp) {
         if (const auto vhosts = co_await api->vhosts())
             responses.vhosts = *vhosts;
     }
     if (rabbit->isClosed())
         co_return fail(closedError());
+    responses.identity = identity.value_or(BrokerIdentity());
     const auto outcome = judgeProbe(m_endpoint, responses);
     if (!outcome)
         co_return fail(outcome.error());
+    const QString clusterName
+        = outcome->managementError ? responses.amqp->clusterName : responses.overview->clusterName;
+    if (!guard->expected().name.isEmpty() && outcome->info.identity.isEmpty())
+        co_return fail(otherClusterError(guard->expected(), {.name = clusterName}));
+    if (const auto accepted = guard->accept(outcome->info.identity); !accepted)
+        co_return fail(accepted.error());
+    rabbit->settings.clusterNames->expect(guard->expected(), clusterName);
     const bool changed
         = !info().product.isEmpty() && outcome->info.capabilities.abilities != info().capabilities.abilities;
     rabbit->setPorts(outcome->amqpError, outcome->managementError);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "brokers/identityguard.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbitpasses.h"
 
@@ -57,6 +58,8 @@ private:
     const std::shared_ptr<RabbitConnection> m_rabbit;
     const std::shared_ptr<RabbitPasses> m_passes;
     const std::shared_ptr<RabbitManagement> m_probeApi; //!< with a shorter timeout
+    std::shared_ptr<RabbitManagement> m_identityApi;
+    std::shared_ptr<IdentityGuard> m_guard;
 };
 
 } // namespace dlo::rabbitmq

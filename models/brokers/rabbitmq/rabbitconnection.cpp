@@ -126,7 +126,7 @@ QCoro::Task<Result<QueueFacts>> RabbitConnection::facts(QString queue)
         auto found = co_await management->queue(queue);
         if (found)
             found->deliveryLimit = effectiveDeliveryLimit(*found, version);
-        if (found || found.error().kind == ErrorKind::NotFound || !hasAmqp())
+        if (found || found.error().kind == ErrorKind::NotFound || isIdentityError(found.error()) || !hasAmqp())
             co_return found;
     }
     const auto counted = co_await counts(queue);

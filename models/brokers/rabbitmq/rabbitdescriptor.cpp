@@ -53,6 +53,7 @@ public:
     UrlInput parseAddress(const QString &typed) const override { return parseRabbitAddress(typed); }
     QString addressText(const QUrl &url) const override { return url.toString(QUrl::FullyEncoded); }
     QString addressKey(const QUrl &url) const override { return rabbitAddressKey(url); }
+    QString virtualHost(const QUrl &url) const override { return vhostOf(url); }
     bool mayBeAliases(const BrokerEndpoint &one, const BrokerEndpoint &other) const override
     {
         return mayBeSameVhost(one, other);
@@ -79,7 +80,8 @@ public:
                                           .type = BrokerOption::Type::Queues,
                                           .label = tr("&Queues:"),
                                           .help = tr("Names, separated by spaces or commas"),
-                                          .placeholder = tr("Only needed if queues cannot be listed")}});
+                                          .placeholder = tr("Only needed if queues cannot be listed")},
+                                         clusterBindingOption()});
     }
 
     std::vector<ListColumn> listColumns() const override

@@ -4,6 +4,7 @@
 #include "brokers/rabbitmq/rabbitmanagement.h"
 
 #include "brokers/adaptererrors.h"
+#include "brokers/rabbitmq/clusternames.h"
 #include "brokers/rabbitmq/managementmessages.h"
 #include "brokers/rabbitmq/managementwire.h"
 #include "brokers/signin/httpsignin.h"
@@ -67,6 +68,8 @@ struct RabbitManagement::State
     ManagementSettings settings;
     HttpClient http;
     Result<void> usable;
+    std::shared_ptr<IdentityGuard> guard;
+    std::optional<bool> mayReadClusterId;
     std::optional<bool> decodesSlashes; //!< a gateway does, as nginx with a path in proxy_pass
 
     [[nodiscard]] Result<HttpRequest> requestOf(const ManagementCall &call) const;
@@ -152,7 +155,10 @@ QCoro::Task<Result<HttpResponse>> RabbitManagement::State::exchangeIntact(Shared
 
 QCoro::Task<Result<HttpResponse>> RabbitManagement::State::send(Shared state, ManagementCall call)
 {
-    auto response = co_await exchangeIntact(state, call);
+    const IdentityGuard::Request request = [&] { return exchangeIntact(state, call); };
+    const auto guard = state->guard;
+    auto sending = !guard ? request() : call.verb == "GET" ? guard->read(request) : guard->write(request);
+    auto response = co_await sending;
     if (response && response->status / 100 != 2)
         co_return fail(state->settings.signIn->hidden()->redacted(
             management::refusalOf(*response, call.verb == "GET", call.missing)));
@@ -268,9 +274,49 @@ QCoro::Task<Result<Overview>> RabbitManagement::overview()
 {
     return State::fetch(m_state,
                         {.path = {u"overview"_s},
-                         .query = "columns=product_name,rabbitmq_version,lavinmq_version,cluster_name",
+                         .query = "columns=product_name,rabbitmq_version,lavinmq_version,cluster_name,listeners",
                          .missing = managementcode::notManagementApi},
                         management::parseOverview);
+}
+
+QCoro::Task<Result<BrokerIdentity>> RabbitManagement::identity(Overview overview)
+{
+    const auto state = m_state;
+    const auto isLost = [](const auto &result) {
+        return !result && (isLinkError(result.error()) || result.error().kind == ErrorKind::Cancelled);
+    };
+    BrokerIdentity identity{.name = configuredName(overview.clusterName), .members = overview.nodes};
+    if (!state->mayReadClusterId) { // the server logs a warning for each refused request
+        const auto user = co_await whoami();
+        if (isLost(user))
+            co_return fail(user.error());
+        state->mayReadClusterId
+            = user && (user->tags.contains(u"administrator") || user->tags.contains(u"policymaker"));
+    }
+    if (identity.members.isEmpty()) {
+        const ManagementCall call{.path = {u"vhosts"_s}, .query = "columns=name,cluster_state"};
+        const auto nodes = co_await State::fetch(state, call, management::parseVhostNodes);
+        if (isLost(nodes))
+            co_return fail(nodes.error());
+        identity.members = nodes.value_or(QStringList());
+    }
+    identity.members.removeAll(QString());
+    identity.members.removeDuplicates();
+    identity.members.sort();
+    // An ID alone would be stored like one that every user can read.
+    if (*state->mayReadClusterId && !identity.isEmpty()) {
+        const ManagementCall call{.path = {u"global-parameters"_s, u"internal_cluster_id"_s}};
+        const auto id = co_await State::fetch(state, call, management::parseClusterId);
+        if (isLost(id))
+            co_return fail(id.error());
+        identity.id = id.value_or(QString());
+    }
+    co_return identity;
+}
+
+void RabbitManagement::setGuard(std::shared_ptr<IdentityGuard> guard)
+{
+    m_state->guard = std::move(guard);
 }
 
 QCoro::Task<Result<UserFacts>> RabbitManagement::whoami()

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/abilities.h"
+#include "brokers/identityguard.h"
 #include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/managementvalues.h"
 #include "brokers/rabbitmq/topology.h"
@@ -59,6 +60,9 @@ public:
     void close(); //!< pending and later calls are Cancelled
 
     QCoro::Task<Result<Overview>> overview();
+    //! As much as this user may read: the name, the nodes and, for administrators and policymakers, the ID.
+    QCoro::Task<Result<BrokerIdentity>> identity(Overview overview);
+    void setGuard(std::shared_ptr<IdentityGuard> guard); //!< for all later requests
     QCoro::Task<Result<UserFacts>> whoami();
     QCoro::Task<Result<std::optional<qint64>>> uptime(); //!< see management::parseUptime()
     QCoro::Task<Result<std::optional<qint64>>> uptimeOfAll(); //!< see management::parseUptimeOfAll()

@@ -57,23 +57,26 @@ Error unknownVhostError(const QString &vhost, QStringList visible, ErrorKind kin
         .kind = kind, .code = clienterror::unknownVhost, .serverText = visible.join(u'\n').left(Error::maxServerText)};
 }
 
-//! A cluster without a configured name may report the name of the responding node, which varies behind a load balancer.
-bool areDifferentClusters(const QString &one, const QString &other, bool doubtful)
+//! Behind a load balancer, the two ports may be served by different nodes.
+bool areDifferentClusters(const ProbeResponses &responses, bool doubtful)
 {
-    const bool nodeNames = one.contains(u'@') && other.contains(u'@');
-    return !one.isEmpty() && !other.isEmpty() && one != other && (doubtful || !nodeNames);
+    const QString &one = responses.amqp->clusterName;
+    const QString &other = responses.overview->clusterName;
+    ClusterNames names;
+    names.expect(responses.identity, other);
+    return !one.isEmpty() && !other.isEmpty() && one != other && (doubtful || !names.check(one));
 }
 
 std::optional<Error> managementErrorOf(const BrokerEndpoint &endpoint, const ProbeResponses &responses)
 {
-    const auto &[amqp, overview, vhosts] = responses;
+    const auto &[amqp, overview, vhosts, identity] = responses;
     if (!overview) {
         const Error &error = overview.error();
         if (error.httpStatus == 401 && amqp)
             return Error{.kind = ErrorKind::Forbidden, .code = clienterror::managementLogin};
         return error;
     }
-    if (amqp && areDifferentClusters(amqp->clusterName, overview->clusterName, isManagementUrlDoubtful(endpoint)))
+    if (amqp && areDifferentClusters(responses, isManagementUrlDoubtful(endpoint)))
         return Error{.kind = ErrorKind::Conflict,
                      .code = clienterror::otherCluster,
                      .serverText = amqp->clusterName + u'\n' + overview->clusterName};
@@ -83,7 +86,7 @@ std::optional<Error> managementErrorOf(const BrokerEndpoint &endpoint, const Pro
 //! Why the connection cannot go on with the management API alone.
 std::optional<Error> refusalWithoutAmqp(const BrokerEndpoint &endpoint, const ProbeResponses &responses)
 {
-    const auto &[amqp, overview, vhosts] = responses;
+    const auto &[amqp, overview, vhosts, identity] = responses;
     const Error &error = amqp.error();
     const QString vhost = vhostOf(endpoint.url);
     if (error.code == amqperror::vhostRefused)
@@ -115,6 +118,8 @@ Result<ProbeOutcome> judgeProbe(const BrokerEndpoint &endpoint, const ProbeRespo
     }
     BrokerInfo &info = outcome.info;
     info.product = u"RabbitMQ"_s;
+    info.identity = outcome.managementError ? BrokerIdentity{.name = configuredName(responses.amqp->clusterName)}
+                                            : responses.identity;
     info.version = responses.amqp ? responses.amqp->version : responses.overview->version;
     if (const auto version = QVersionNumber::fromString(info.version); !version.isNull())
         info.generation = u"%1.%2"_s.arg(version.majorVersion()).arg(version.minorVersion());

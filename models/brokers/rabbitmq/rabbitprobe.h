@@ -16,6 +16,7 @@ struct ProbeResponses
     Result<ServerFacts> amqp = {};
     Result<Overview> overview = {};
     std::optional<QStringList> vhosts = std::nullopt; //!< those that the user can see; empty: unknown
+    BrokerIdentity identity = {}; //!< by the management API
 };
 
 struct ProbeOutcome

@@ -76,6 +76,8 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<SqsConnection> sqs,
                      .traceHeader = item.traceId};
     if (facts->fifo && message.deduplicationId.isEmpty())
         message.deduplicationId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    if (item.withdrawal.stop_requested())
+        co_return fail(withdrawnError());
     const auto sent = co_await sqs->batcher->change(
         {.operation = operation::sendMessage, .body = writeSend(message), .queueUrl = facts->url},
         [&message](const QByteArray &body) { return readSent(body, message); });

@@ -178,7 +178,7 @@ private:
 class MarkStore final : public HandledMarks, public LogMarks, public std::enable_shared_from_this<MarkStore>
 {
 public:
-    MarkStore(Journal *journal, std::shared_ptr<MarksFile> readOnly, QString scope)
+    MarkStore(Journal *journal, std::shared_ptr<MarksFile> readOnly, SharedBrokerKey scope)
         : m_journal(journal)
         , m_readOnly(std::move(readOnly))
         , m_scope(std::move(scope))
@@ -186,7 +186,7 @@ public:
 
     [[nodiscard]] std::shared_ptr<LogMarks> logMarks(const QString &cluster) const override
     {
-        return std::make_shared<MarkStore>(m_journal, m_readOnly, cluster);
+        return std::make_shared<MarkStore>(m_journal, m_readOnly, std::make_shared<QString>(cluster));
     }
 
     QCoro::Task<Result<bool>> mark(LetterKey letter) override { return write<bool>(addMark, std::move(letter)); }
@@ -205,7 +205,7 @@ public:
     }
     QCoro::Task<Result<Changes>> changes(qint64 cursor) override
     {
-        return read<Changes>(u"log_marks"_s, std::bind_front(readLogChanges, m_scope, cursor));
+        return read<Changes>(u"log_marks"_s, std::bind_front(readLogChanges, *m_scope, cursor));
     }
 
     QCoro::Task<Result<QSet<LetterKey>>> markedAmong(std::vector<LetterKey> letters) override
@@ -216,7 +216,7 @@ public:
         for (std::size_t from = 0; from < letters.size(); from += atOnce) {
             const auto some = std::span(letters).subspan(from, std::min(atOnce, letters.size() - from));
             const auto found
-                = co_await read<QSet<LetterKey>>(u"handled_marks"_s, std::bind_front(readMarked, m_scope, some));
+                = co_await read<QSet<LetterKey>>(u"handled_marks"_s, std::bind_front(readMarked, *m_scope, some));
             if (!found)
                 co_return found;
             marked += *found;
@@ -226,7 +226,7 @@ public:
 
     QCoro::Task<Result<qint64>> count(QString queue) override
     {
-        return read<qint64>(u"handled_marks"_s, [values = QVariantList{m_scope, queue}](Database &database) {
+        return read<qint64>(u"handled_marks"_s, [values = QVariantList{*m_scope, queue}](Database &database) {
             return JournalQuery(database, u"SELECT count(*) FROM handled_marks WHERE broker=? AND queue=?"_s, values)
                 .number();
         });
@@ -247,22 +247,27 @@ private:
     {
         if (m_readOnly)
             co_return fail({.kind = ErrorKind::Rejected, .code = u"read-only"_s, .component = Component::Program});
-        co_return co_await callJournal<JournalAccess::Write>(m_journal, function, m_scope, std::move(arguments)...);
+        co_return co_await callJournal<JournalAccess::Write>(m_journal, function, *m_scope, std::move(arguments)...);
     }
 
     QPointer<Journal> m_journal;
     std::shared_ptr<MarksFile> m_readOnly;
-    QString m_scope;
+    SharedBrokerKey m_scope;
 };
 
 } // namespace
 
-std::shared_ptr<HandledMarks> handledMarks(Journal &journal, QString brokerKey)
+std::shared_ptr<HandledMarks> handledMarks(Journal &journal, SharedBrokerKey brokerKey)
 {
     return std::make_shared<MarkStore>(&journal, nullptr, std::move(brokerKey));
 }
 
-std::shared_ptr<HandledMarks> readOnlyMarks(const QString &file, QString brokerKey)
+std::shared_ptr<HandledMarks> handledMarks(Journal &journal, const QString &brokerKey)
+{
+    return handledMarks(journal, std::make_shared<QString>(brokerKey));
+}
+
+std::shared_ptr<HandledMarks> readOnlyMarks(const QString &file, SharedBrokerKey brokerKey)
 {
     return std::make_shared<MarkStore>(nullptr, std::make_shared<MarksFile>(file), std::move(brokerKey));
 }

@@ -281,7 +281,8 @@ QCoro::Task<bool> Preflight::prepare()
     }
     m_due = *due;
     m_known = *std::move(known);
-    m_context->report.findings.addIf(plan().account.isEmpty() && !broker()->info().identity.isEmpty(),
+    m_context->report.findings.addIf(plan().account.isEmpty() && !broker()->info().identity.id.isEmpty()
+                                         && broker()->info().identity.members.isEmpty(),
                                      finding::accountUnchecked);
     co_return true;
 }

@@ -18,7 +18,9 @@ public:
     explicit ScriptedQueen(Credential credential = {})
         : m_client(std::make_unique<queen::QueenClient>(BrokerEndpoint{
               .kind = QStringLiteral("queen"), .url = m_server.url(), .credential = std::move(credential)}))
-    { }
+    {
+        m_server.serveAside("/api/v1/resources/queues?stats=cached", R"({"queues":[]})"); // its identity
+    }
 
     //! "folder/name" of a recorded answer.
     ScriptedQueen &then(const QString &name)

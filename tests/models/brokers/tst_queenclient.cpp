@@ -20,6 +20,7 @@ private Q_SLOTS:
     void detailsOfWhatCannotBeAddressed();
     void refusedWithoutARequest_data();
     void refusedWithoutARequest();
+    void aWithdrawnPushIsNotSent();
     void pushSendsThePayload();
     void replayPerGeneration();
     void removeAddresses();
@@ -141,6 +142,17 @@ void TestQueenClient::refusedWithoutARequest()
     QCOMPARE(receipt.error().kind, ErrorKind::Rejected);
     QCOMPARE(receipt.error().code, code);
     QVERIFY(!receipt.error().mayHaveHappened);
+    QVERIFY(queen.asked().isEmpty());
+}
+
+void TestQueenClient::aWithdrawnPushIsNotSent()
+{
+    Queen queen(probe16);
+    std::stop_source stop;
+    auto pushing = queen.client().push(
+        {.to = {u"orders"_s, {}}, .transactionId = u"t"_s, .payload = "1", .withdrawal = stop.get_token()});
+    stop.request_stop();
+    QCOMPARE(await(std::move(pushing)).error().code, u"withdrawn"_s);
     QVERIFY(queen.asked().isEmpty());
 }
 

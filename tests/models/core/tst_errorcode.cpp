@@ -45,7 +45,8 @@ private Q_SLOTS:
                   "receive-count receive-response-lost redirect-refused run-not-kept settled tls-file too-deep "
                   "too-large too-many-keys too-many-redirects too-many-references too-many-rules unknown-queue "
                   "unknown-settings webhook-keychain webhook-many webhook-not-migrated webhook-not-saved "
-                  "webhook-refused webhook-status webhook-unreadable wrong-member")
+                  "webhook-refused webhook-status webhook-unreadable wrong-member "
+                  "kafka-other-cluster other-cluster secret-command sign-in-required withdrawn")
                   .split(u' ');
         for (int code = 0; code < int(ErrorCode::Other); ++code) {
             QVERIFY2(missing.removeOne(codeName(ErrorCode(code))), qPrintable(codeName(ErrorCode(code))));

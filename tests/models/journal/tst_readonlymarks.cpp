@@ -28,7 +28,7 @@ class TestReadOnlyMarks : public QObject, protected test::JournalFixture
     }
     void verifyMarks(int count) const
     {
-        const auto marks = readOnlyMarks(m_file, u"broker"_s);
+        const auto marks = readOnlyMarks(m_file, std::make_shared<QString>(u"broker"_s));
         const auto logs = marks->logMarks(u"cluster"_s);
         QCOMPARE(await(marks->count(u"orders"_s)), count);
         QCOMPARE(await(marks->markedAmong({m_letter})).value().size(), count);
@@ -86,9 +86,11 @@ private Q_SLOTS:
     void anUnusableJournalIsAnError()
     {
         std::ignore = test::peek(m_file, u"CREATE TABLE other (x)"_s);
-        QCOMPARE(await(readOnlyMarks(m_file, u"broker"_s)->count(u"orders"_s)).error().code, u"journal-foreign"_s);
+        QCOMPARE(await(readOnlyMarks(m_file, std::make_shared<QString>(u"broker"_s))->count(u"orders"_s)).error().code,
+                 u"journal-foreign"_s);
         QVERIFY(QFile::resize(m_file, 10));
-        QCOMPARE(await(readOnlyMarks(m_file, u"broker"_s)->count(u"orders"_s)).error().code, u"journal-corrupt"_s);
+        QCOMPARE(await(readOnlyMarks(m_file, std::make_shared<QString>(u"broker"_s))->count(u"orders"_s)).error().code,
+                 u"journal-corrupt"_s);
     }
 };
 

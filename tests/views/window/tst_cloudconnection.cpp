@@ -84,7 +84,8 @@ private Q_SLOTS:
 
         m_fixture->find<QAction>("actionEditConnection")->trigger();
         QCOMPARE(m_fixture->find<PlainLabel>("sqs.account")->text(), u"111122223333"_s);
-        m_fixture->find<QCheckBox>("connectionRebind")->setChecked(true);
+        for (auto *rebind : m_fixture->window->findChildren<QCheckBox *>(u"connectionRebind"_s))
+            rebind->setChecked(rebind->isVisible());
         m_fixture->find<QPushButton>("connectionSave")->click();
         QTRY_VERIFY(isIn(Session::State::Ready));
         QCOMPARE(storedOption(accountOption), u"444455556666"_s);
@@ -95,7 +96,7 @@ private Q_SLOTS:
         const StubbedSqs sqs;
         QVERIFY(m_fixture->profiles.put(sqsProfile(sqs.stub, u"OWN"_s)));
         ProfileStore other(m_fixture->dir.filePath(u"connections.json"_s));
-        QVERIFY(other.load() && other.bindAccount(m_id, u"444455556666"_s));
+        QVERIFY(other.load() && other.bind(m_id, {.identity = {.id = u"444455556666"_s}, .isAccount = true}));
         const QSignalSpy refused(&m_fixture->workspace, &Workspace::accountNotBound);
         m_fixture->workspace.open(m_id, {CredentialKind::AccessKey, u"OWN"_s, Secret("hush-hush-hush")}, false);
         QTRY_COMPARE(refused.size(), 1);

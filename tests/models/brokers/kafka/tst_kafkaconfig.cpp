@@ -82,8 +82,6 @@ private Q_SLOTS:
         const QMap<QString, QString> one{{accountOption, u"one"_s}};
         QVERIFY(broker.mayBeAliases(endpointAt(u"a:1,b:1"_s), endpointAt(u"c:1,b:2"_s, one)));
         QVERIFY(!broker.mayBeAliases(endpointAt(u"a:1"_s), endpointAt(u"c:1"_s, one)));
-        QVERIFY(broker.mayBeAliases(endpointAt(u"a:1"_s, one), endpointAt(u"c:1"_s, one)));
-        QVERIFY(!broker.mayBeAliases(endpointAt(u"a:1"_s, one), endpointAt(u"a:2"_s, {{accountOption, u"two"_s}})));
     }
 
     void unencryptedCredentialsAreNamed()

@@ -174,7 +174,9 @@ private Q_SLOTS:
         QCOMPARE(await(kafka::makeLedger(m_kafka, nullptr, {})->marks(desk.topic(), {})).error().code,
                  kafka::ledgererror::noJournal);
         Journal broken(desk.folder.path());
-        QCOMPARE(await(kafka::makeLedger(m_kafka, handledMarks(broken, {}), {})->marks(desk.topic(), {})).error().code,
+        QCOMPARE(await(kafka::makeLedger(m_kafka, handledMarks(broken, QString()), {})->marks(desk.topic(), {}))
+                     .error()
+                     .code,
                  u"journal"_s);
         const DeadLetter letter = desk.letter(0);
         m_kafka->failNext(Call::Offsets, {.kind = ErrorKind::Timeout, .code = u"slow"_s});
@@ -239,7 +241,7 @@ private Q_SLOTS:
     void aLocalReadKeepsItsPlaceAndChangesNothing()
     {
         LedgerDesk desk(m_kafka, m_dlq);
-        const auto marks = handledMarks(desk.journal, {})->logMarks(u"cluster"_s);
+        const auto marks = handledMarks(desk.journal, QString())->logMarks(u"cluster"_s);
         int changes = 0;
         const QObject context;
         connect(&desk.journal, &Journal::changed, &context, [&changes] { ++changes; });

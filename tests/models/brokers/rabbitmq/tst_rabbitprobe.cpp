@@ -95,12 +95,11 @@ private Q_SLOTS:
         QCOMPARE(failure(), amqperror::unreachable);
     }
 
-    void aManualProxyIsMentionedButIsNoOutage()
+    void aManualProxyIsNoLimitation()
     {
         m_endpoint.tls.proxy.setting = u"socks5://proxy:1080"_s;
         const BrokerInfo info = judged().value().info;
-        QCOMPARE(info.limitations.size(), 1U);
-        QVERIFY(!info.outage());
+        QVERIFY(info.limitations.empty());
     }
 
     void everyCodeHasAnExplanation()
