@@ -2,6 +2,17 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de_DE" sourcelanguage="en">
 <context>
+    <name>AddressMapText</name>
+    <message>
+        <source>Entry %1 of the address map must have the form HOST:PORT=HOST:PORT, with the real address first.</source>
+        <translation>Eintrag %1 der Adresszuordnung muss die Form HOST:PORT=HOST:PORT haben, mit der echten Adresse zuerst.</translation>
+    </message>
+    <message>
+        <source>The address map has two entries for %1.</source>
+        <translation>Die Adresszuordnung hat zwei Einträge für %1.</translation>
+    </message>
+</context>
+<context>
     <name>AddressTr</name>
     <message>
         <source>This was read as the management URL. Check the AMQP port (%1) and the vhost (%2).</source>
@@ -235,6 +246,14 @@
     <message>
         <source>Warning: %1:// sends the credentials unencrypted. Use %2 if the broker supports it.</source>
         <translation>Achtung: %1:// überträgt die Zugangsdaten unverschlüsselt. Verwenden Sie %2, wenn der Broker es unterstützt.</translation>
+    </message>
+    <message>
+        <source>Bound to:</source>
+        <translation>Gebunden an:</translation>
+    </message>
+    <message>
+        <source>Rebind to the cluster found at the next connection</source>
+        <translation>An den Cluster der nächsten Verbindung binden</translation>
     </message>
 </context>
 <context>
@@ -773,10 +792,6 @@
     <message>
         <source>Not checked: the permission to send. Without it, the messages stay in the DLQ.</source>
         <translation>Nicht geprüft: die Berechtigung zum Senden. Ohne sie bleiben die Nachrichten in der DLQ.</translation>
-    </message>
-    <message>
-        <source>Not checked: the plan does not specify which account it is for.</source>
-        <translation>Nicht geprüft: Der Plan gibt nicht an, für welches Konto er gilt.</translation>
     </message>
     <message>
         <source>Not checked: whether a server-side redrive of this DLQ is running.</source>
@@ -1573,6 +1588,10 @@
         <source>Not fully checked: whether someone else has redriven these messages. “%1” could not be read, or only in part.</source>
         <translation>Nicht vollständig geprüft: ob jemand anderes diese Nachrichten bereits zurückgeführt hat. „%1“ konnte nicht oder nur teilweise gelesen werden.</translation>
     </message>
+    <message>
+        <source>Not checked: the plan does not specify which cluster or account it is for.</source>
+        <translation>Nicht geprüft: Der Plan gibt nicht an, für welchen Cluster oder welches Konto er gilt.</translation>
+    </message>
 </context>
 <context>
     <name>FixesReader</name>
@@ -1926,6 +1945,70 @@
         <source>For records whose original partition is unknown. Java producers use murmur2, librdkafka crc32, and Sarama fnv1a.</source>
         <translation>Für Records, deren ursprüngliche Partition unbekannt ist. Java-Producer verwenden murmur2, librdkafka crc32 und Sarama fnv1a.</translation>
     </message>
+    <message>
+        <source>IAM role:</source>
+        <translation>IAM-Rolle:</translation>
+    </message>
+    <message>
+        <source>Role session name:</source>
+        <translation>Sitzungsname der Rolle:</translation>
+    </message>
+    <message>
+        <source>Role external ID:</source>
+        <translation>Externe ID der Rolle:</translation>
+    </message>
+    <message>
+        <source>STS region:</source>
+        <translation>STS-Region:</translation>
+    </message>
+    <message>
+        <source>OIDC audience:</source>
+        <translation>OIDC-Audience:</translation>
+    </message>
+    <message>
+        <source>CA (PEM):</source>
+        <translation>CA (PEM):</translation>
+    </message>
+    <message>
+        <source>Client certificate (PEM):</source>
+        <translation>Client-Zertifikat (PEM):</translation>
+    </message>
+    <message>
+        <source>Token URL CA file:</source>
+        <translation>CA-Datei der Token-URL:</translation>
+    </message>
+    <message>
+        <source>Token URL CA (PEM):</source>
+        <translation>CA der Token-URL (PEM):</translation>
+    </message>
+    <message>
+        <source>Registry CA (PEM):</source>
+        <translation>Registry-CA (PEM):</translation>
+    </message>
+    <message>
+        <source>Registry client certificate:</source>
+        <translation>Registry-Client-Zertifikat:</translation>
+    </message>
+    <message>
+        <source>Registry client (PEM):</source>
+        <translation>Registry-Client (PEM):</translation>
+    </message>
+    <message>
+        <source>Registry client key:</source>
+        <translation>Registry-Client-Schlüssel:</translation>
+    </message>
+    <message>
+        <source>Invalid role. Example: arn:aws:iam::123456789012:role/support.</source>
+        <translation>Ungültige Rolle. Beispiel: arn:aws:iam::123456789012:role/support.</translation>
+    </message>
+    <message>
+        <source>Invalid region. Example: eu-central-1.</source>
+        <translation>Ungültige Region. Beispiel: eu-central-1.</translation>
+    </message>
+    <message>
+        <source>Enter PEM certificates, without a private key.</source>
+        <translation>Geben Sie PEM-Zertifikate ohne privaten Schlüssel ein.</translation>
+    </message>
 </context>
 <context>
     <name>KafkaErrorText</name>
@@ -1952,14 +2035,6 @@
     <message>
         <source>Check the bootstrap servers, or edit the connection and rebind it.</source>
         <translation>Prüfen Sie die Bootstrap-Server oder bearbeiten Sie die Verbindung und binden Sie sie neu.</translation>
-    </message>
-    <message>
-        <source>Kafka brokers are reached directly, not through the proxy.</source>
-        <translation>Kafka-Broker werden direkt erreicht, nicht über den Proxy.</translation>
-    </message>
-    <message>
-        <source>The proxy applies only to token requests and the Schema Registry.</source>
-        <translation>Der Proxy gilt nur für Token-Anfragen und die Schema Registry.</translation>
     </message>
     <message>
         <source>The Kafka client rejected the connection settings.</source>
@@ -1990,10 +2065,6 @@
         <translation>Der Bootstrap-Server antwortet, aber die von ihm gemeldete Adresse %1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>Make that address reachable from this computer, or correct advertised.listeners on the broker.</source>
-        <translation>Machen Sie diese Adresse von diesem Computer aus erreichbar oder korrigieren Sie advertised.listeners auf dem Broker.</translation>
-    </message>
-    <message>
         <source>The server closed the connection without a response.</source>
         <translation>Der Server hat die Verbindung ohne Antwort geschlossen.</translation>
     </message>
@@ -2020,10 +2091,6 @@
     <message>
         <source>The broker&apos;s certificate is for another host name.</source>
         <translation>Das Zertifikat des Brokers gilt für einen anderen Hostnamen.</translation>
-    </message>
-    <message>
-        <source>Use a name from the certificate, as the bootstrap server and in advertised.listeners.</source>
-        <translation>Verwenden Sie einen Namen aus dem Zertifikat, als Bootstrap-Server und in advertised.listeners.</translation>
     </message>
     <message>
         <source>The broker closed the connection, probably because it requires a SASL login.</source>
@@ -2297,6 +2364,26 @@
         <source>Azure Event Hubs, older Redpanda and Kafka before 2.8 have no topic IDs. You can read and export, but not redrive or discard.</source>
         <translation>Azure Event Hubs, älteres Redpanda und Kafka vor 2.8 haben keine Topic-IDs. Lesen und Exportieren sind möglich, Redrive und Verwerfen nicht.</translation>
     </message>
+    <message>
+        <source>Check your tunnel, proxy and address map, or correct advertised.listeners on the broker.</source>
+        <translation>Prüfen Sie Tunnel, Proxy und Adresszuordnung oder korrigieren Sie advertised.listeners auf dem Broker.</translation>
+    </message>
+    <message>
+        <source>Use a name from the certificate, as the bootstrap server and in advertised.listeners. For a forwarded port, keep the real name and use the address map.</source>
+        <translation>Verwenden Sie einen Namen aus dem Zertifikat, als Bootstrap-Server und in advertised.listeners. Behalten Sie bei einem weitergeleiteten Port den echten Namen und verwenden Sie die Adresszuordnung.</translation>
+    </message>
+    <message>
+        <source>Cluster %1 advertises the address %3, which leads to cluster %2 from this computer.</source>
+        <translation>Cluster %1 meldet die Adresse %3, die von diesem Computer aus zu Cluster %2 führt.</translation>
+    </message>
+    <message>
+        <source>Check your forwarded ports and the address map.</source>
+        <translation>Prüfen Sie Ihre weitergeleiteten Ports und die Adresszuordnung.</translation>
+    </message>
+    <message>
+        <source>With one forwarded port for each broker, add this to the address map (option addressMap): %1</source>
+        <translation>Mit einem weitergeleiteten Port je Broker ergänzen Sie die Adresszuordnung (Option addressMap) um: %1</translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>
@@ -2552,6 +2639,13 @@
     </message>
 </context>
 <context>
+    <name>NamedSecretText</name>
+    <message>
+        <source>The value of %1 has a character that cannot be sent in a header.</source>
+        <translation>Der Wert von %1 enthält ein Zeichen, das in einem Header nicht gesendet werden kann.</translation>
+    </message>
+</context>
+<context>
     <name>NotesTr</name>
     <message>
         <source>Failed messages are lost: the dead-letter exchange “%1” does not exist.</source>
@@ -2734,20 +2828,8 @@
         <translation>Kerberos (GSSAPI) wird nicht unterstützt.</translation>
     </message>
     <message>
-        <source>The role in awsRoleArn is not assumed. Use an AWS profile with role_arn.</source>
-        <translation>Die Rolle in awsRoleArn wird nicht übernommen. Verwenden Sie ein AWS-Profil mit role_arn.</translation>
-    </message>
-    <message>
         <source>%1 must be an http:// or https:// URL.</source>
         <translation>%1 muss eine http://- oder https://-URL sein.</translation>
-    </message>
-    <message>
-        <source>%1 is a JKS or PKCS #12 store, but only PEM files are supported. Convert it with: %2</source>
-        <translation>%1 ist ein JKS- oder PKCS-#12-Store, unterstützt werden aber nur PEM-Dateien. Konvertieren Sie ihn mit: %2</translation>
-    </message>
-    <message>
-        <source>Encrypted client keys are not supported. Decrypt the key with: %1</source>
-        <translation>Verschlüsselte Client-Schlüssel werden nicht unterstützt. Entschlüsseln Sie den Schlüssel mit: %1</translation>
     </message>
     <message>
         <source>The file turns off TLS verification. It stays on.</source>
@@ -2764,6 +2846,26 @@
     <message>
         <source>The file is not valid UTF-8 at line %1, column %2, so it was read as ISO 8859-1, as Java reads it.</source>
         <translation>Die Datei ist in Zeile %1, Spalte %2 kein gültiges UTF-8 und wurde daher wie in Java als ISO 8859-1 gelesen.</translation>
+    </message>
+    <message>
+        <source>Signing in with %1 is not supported.</source>
+        <translation>Die Anmeldung mit %1 wird nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>awsRoleArn must be the ARN of an IAM role.</source>
+        <translation>awsRoleArn muss der ARN einer IAM-Rolle sein.</translation>
+    </message>
+    <message>
+        <source>The PEM text is incomplete. End each of its lines but the last with a backslash.</source>
+        <translation>Der PEM-Text ist unvollständig. Beenden Sie jede Zeile außer der letzten mit einem Backslash.</translation>
+    </message>
+    <message>
+        <source>Stores of type %1 are not supported.</source>
+        <translation>Stores vom Typ %1 werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>The client key has no certificate.</source>
+        <translation>Zum Client-Schlüssel fehlt das Zertifikat.</translation>
     </message>
 </context>
 <context>
@@ -3090,10 +3192,6 @@
         <translation>Prüfen Sie die URL und die Firewall.</translation>
     </message>
     <message>
-        <source>The proxy is used for the management API only. AMQP connects directly.</source>
-        <translation>Der Proxy gilt nur für die Management-API. AMQP verbindet sich direkt.</translation>
-    </message>
-    <message>
         <source>The vhost “%1” does not exist, or this user has no permissions in it.</source>
         <translation>Der Vhost „%1“ existiert nicht, oder dieser Benutzer hat darin keine Berechtigungen.</translation>
     </message>
@@ -3112,10 +3210,6 @@
     <message>
         <source>The AMQP port is unreachable.</source>
         <translation>Der AMQP-Port ist nicht erreichbar.</translation>
-    </message>
-    <message>
-        <source>Check that the broker is running, and the port in the URL. AMQP does not use the proxy.</source>
-        <translation>Prüfen Sie, ob der Broker läuft und der Port in der URL stimmt. AMQP verwendet den Proxy nicht.</translation>
     </message>
     <message>
         <source>The server did not respond in AMQP 0-9-1.</source>
@@ -3401,6 +3495,18 @@
         <source>The checks before a redrive are made for RabbitMQ. Use LavinMQ&apos;s own tools.</source>
         <translation>Die Prüfungen vor einem Redrive sind für RabbitMQ gemacht. Verwenden Sie die Werkzeuge von LavinMQ.</translation>
     </message>
+    <message>
+        <source>Check that the broker is running, and the port in the URL.</source>
+        <translation>Prüfen Sie, ob der Broker läuft und der Port in der URL stimmt.</translation>
+    </message>
+    <message>
+        <source>A gateway decodes the slash in the vhost or queue name, so the management API cannot be asked to do this.</source>
+        <translation>Ein Gateway dekodiert den Schrägstrich im Namen des Vhosts oder der Queue. Daher ist dies über die Management-API nicht möglich.</translation>
+    </message>
+    <message>
+        <source>Use a management URL without the gateway, or have the gateway pass the path unchanged.</source>
+        <translation>Verwenden Sie eine Management-URL ohne das Gateway, oder lassen Sie das Gateway den Pfad unverändert weitergeben.</translation>
+    </message>
 </context>
 <context>
     <name>RabbitPreview</name>
@@ -3516,6 +3622,25 @@
     </message>
 </context>
 <context>
+    <name>SecretCommandText</name>
+    <message>
+        <source>The secret command “%1” could not be started.</source>
+        <translation>Der Secret-Befehl „%1“ konnte nicht gestartet werden.</translation>
+    </message>
+    <message>
+        <source>The secret command did not finish in time.</source>
+        <translation>Der Secret-Befehl wurde nicht rechtzeitig fertig.</translation>
+    </message>
+    <message>
+        <source>The secret command failed.</source>
+        <translation>Der Secret-Befehl ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The secret command must print the secret alone, on one line.</source>
+        <translation>Der Secret-Befehl darf nur das Secret ausgeben, in einer Zeile.</translation>
+    </message>
+</context>
+<context>
     <name>SendErrorTr</name>
     <message>
         <source>The queue “%1” is full or is rejecting messages. The message was not added.</source>
@@ -3595,6 +3720,45 @@
     <message>
         <source>“%1” occurs twice.</source>
         <translation>„%1“ kommt zweimal vor.</translation>
+    </message>
+</context>
+<context>
+    <name>SignInText</name>
+    <message>
+        <source>Enter only the names of the headers, without their values.</source>
+        <translation>Geben Sie nur die Namen der Header ein, ohne ihre Werte.</translation>
+    </message>
+    <message>
+        <source>The header %1 is already in use.</source>
+        <translation>Der Header %1 wird bereits verwendet.</translation>
+    </message>
+    <message>
+        <source>Enter a header name, or a header such as “Cookie: session={secret}”.</source>
+        <translation>Geben Sie einen Header-Namen oder einen Header wie „Cookie: session={secret}“ ein.</translation>
+    </message>
+    <message>
+        <source>The secret command is empty or has an unclosed quote.</source>
+        <translation>Der Secret-Befehl ist leer oder enthält ein nicht geschlossenes Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>The secret command runs without a shell. Put a pipeline in a script.</source>
+        <translation>Der Secret-Befehl läuft ohne Shell. Schreiben Sie eine Pipeline in ein Skript.</translation>
+    </message>
+    <message>
+        <source>%1 does not support the option %2.</source>
+        <translation>%1 unterstützt die Option %2 nicht.</translation>
+    </message>
+    <message>
+        <source>Enter the secret command that gives the header its value.</source>
+        <translation>Geben Sie den Secret-Befehl ein, der den Wert des Headers liefert.</translation>
+    </message>
+    <message>
+        <source>The secret command needs authentication with a password or token, or a header to fill.</source>
+        <translation>Der Secret-Befehl benötigt eine Authentifizierung mit Passwort oder Token oder einen Header, den er füllt.</translation>
+    </message>
+    <message>
+        <source>Give the secret command&apos;s program by its full path, or by its name alone.</source>
+        <translation>Geben Sie das Programm des Secret-Befehls mit vollständigem Pfad oder nur mit seinem Namen an.</translation>
     </message>
 </context>
 <context>
@@ -3785,20 +3949,64 @@
 <context>
     <name>TlsFileText</name>
     <message>
-        <source>No valid certificate in PEM or DER format was found. Convert a PKCS #12 or JKS store to PEM.</source>
-        <translation>Es wurde kein gültiges Zertifikat im PEM- oder DER-Format gefunden. Konvertieren Sie PKCS-#12- oder JKS-Dateien in PEM.</translation>
-    </message>
-    <message>
-        <source>No private key in PEM or DER format was found, or its passphrase is missing or wrong.</source>
-        <translation>Es wurde kein privater Schlüssel im PEM- oder DER-Format gefunden, oder seine Passphrase fehlt oder ist falsch.</translation>
-    </message>
-    <message>
-        <source>Both a client certificate and its key are required.</source>
-        <translation>Client-Zertifikat und zugehöriger Schlüssel sind beide erforderlich.</translation>
-    </message>
-    <message>
         <source>The key does not match the certificate.</source>
         <translation>Der Schlüssel passt nicht zum Zertifikat.</translation>
+    </message>
+    <message>
+        <source>The store is damaged or incomplete.</source>
+        <translation>Der Store ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>The encryption or key type is not supported. Use an RSA or EC key, and AES or 3DES.</source>
+        <translation>Die Verschlüsselung oder der Schlüsseltyp wird nicht unterstützt. Verwenden Sie einen RSA- oder EC-Schlüssel und AES oder 3DES.</translation>
+    </message>
+    <message>
+        <source>The password&apos;s iteration count is above the limit of %L1.</source>
+        <translation>Die Iterationszahl des Passworts liegt über dem Limit von %L1.</translation>
+    </message>
+    <message>
+        <source>The trust store password is wrong, or the store is damaged.</source>
+        <translation>Das Truststore-Passwort ist falsch, oder der Store ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>The trust store password is missing.</source>
+        <translation>Das Truststore-Passwort fehlt.</translation>
+    </message>
+    <message>
+        <source>The key store password is wrong, or the store is damaged.</source>
+        <translation>Das Keystore-Passwort ist falsch, oder der Store ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>The key store password is missing.</source>
+        <translation>Das Keystore-Passwort fehlt.</translation>
+    </message>
+    <message>
+        <source>The key password is wrong.</source>
+        <translation>Das Schlüsselpasswort ist falsch.</translation>
+    </message>
+    <message>
+        <source>The private key is encrypted, and the key password is missing.</source>
+        <translation>Der private Schlüssel ist verschlüsselt, und das Schlüsselpasswort fehlt.</translation>
+    </message>
+    <message>
+        <source>No valid certificate in PEM, DER, PKCS #12 or JKS format was found.</source>
+        <translation>Es wurde kein gültiges Zertifikat im Format PEM, DER, PKCS #12 oder JKS gefunden.</translation>
+    </message>
+    <message>
+        <source>No private key was found. Both a client certificate and its key are required.</source>
+        <translation>Es wurde kein privater Schlüssel gefunden. Client-Zertifikat und Schlüssel sind beide erforderlich.</translation>
+    </message>
+    <message>
+        <source>Inline CA certificate: %1</source>
+        <translation>Eingebettetes CA-Zertifikat: %1</translation>
+    </message>
+    <message>
+        <source>Inline client key: %1</source>
+        <translation>Eingebetteter Client-Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Inline client certificate: %1</source>
+        <translation>Eingebettetes Client-Zertifikat: %1</translation>
     </message>
 </context>
 <context>
@@ -3875,10 +4083,6 @@
     <message>
         <source>Test: %1</source>
         <translation>Test: %1</translation>
-    </message>
-    <message>
-        <source>Connect to that account. %1</source>
-        <translation>Verbinden Sie sich mit diesem Konto. %1</translation>
     </message>
     <message>
         <source>The file could not be renamed. Earlier history is not shown, and new samples will be lost on exit.</source>
@@ -4126,10 +4330,6 @@
     <message>
         <source>Paused: the connection is now read-only.</source>
         <translation>Pausiert: Die Verbindung ist jetzt schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Paused: the plan was created for a different account.</source>
-        <translation>Pausiert: Der Plan wurde für ein anderes Konto erstellt.</translation>
     </message>
     <message>
         <source>Paused: someone else appears to be redriving the same messages.</source>
@@ -5139,10 +5339,6 @@
     <message>
         <source>The decrypted payload was omitted from the file.</source>
         <translation>Die entschlüsselte Payload wurde nicht in die Datei aufgenommen.</translation>
-    </message>
-    <message>
-        <source>The message belongs to a different account from the one this connection is signed in to.</source>
-        <translation>Die Nachricht gehört nicht zu dem Konto, bei dem diese Verbindung angemeldet ist.</translation>
     </message>
     <message>
         <source>The destination name has leading or trailing whitespace or contains a control character.</source>
@@ -8081,10 +8277,6 @@
         <translation>Diese Nachricht ist bereits bearbeitet. Öffnen Sie sie wieder, um sie erneut zu senden oder zu verwerfen.</translation>
     </message>
     <message>
-        <source>A scan of the destination showed that the message did not arrive.%1</source>
-        <translation>Die Suche im Ziel hat ergeben, dass die Nachricht nicht angekommen ist.%1</translation>
-    </message>
-    <message>
         <source>You can send it again, after any earlier messages of its run.</source>
         <translation>Sie können sie erneut senden, nach etwaigen früheren Nachrichten ihres Laufs.</translation>
     </message>
@@ -9136,6 +9328,66 @@
     <message>
         <source>%1: delete from %2</source>
         <translation>%1: aus %2 löschen</translation>
+    </message>
+    <message>
+        <source>This connection is bound to cluster %1, but its address leads to another one (%2).</source>
+        <translation>Diese Verbindung ist an Cluster %1 gebunden, aber ihre Adresse führt zu einem anderen (%2).</translation>
+    </message>
+    <message>
+        <source>without queues or a name</source>
+        <translation>ohne Queues oder Namen</translation>
+    </message>
+    <message>
+        <source>Check your tunnel. If the cluster was rebuilt or renamed, rebind the connection.</source>
+        <translation>Prüfen Sie Ihren Tunnel. Wurde der Cluster neu aufgesetzt oder umbenannt, binden Sie die Verbindung neu.</translation>
+    </message>
+    <message>
+        <source>A gateway asks for a sign-in at %1. The sign-in is missing or has expired.</source>
+        <translation>Ein Gateway verlangt eine Anmeldung unter %1. Die Anmeldung fehlt oder ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Sign in again, and renew the connection&apos;s token or secret header.</source>
+        <translation>Melden Sie sich erneut an und erneuern Sie das Token oder den geheimen Header der Verbindung.</translation>
+    </message>
+    <message>
+        <source>Run the command in a terminal. It may need you to sign in first.</source>
+        <translation>Führen Sie den Befehl in einem Terminal aus. Möglicherweise müssen Sie sich zuerst anmelden.</translation>
+    </message>
+    <message>
+        <source>The message belongs to a different account or cluster than this connection.</source>
+        <translation>Die Nachricht gehört zu einem anderen Konto oder Cluster als diese Verbindung.</translation>
+    </message>
+    <message>
+        <source>Paused: the plan was created for a different account or cluster.</source>
+        <translation>Pausiert: Der Plan wurde für ein anderes Konto oder einen anderen Cluster erstellt.</translation>
+    </message>
+    <message>
+        <source>Connect to that one. %1</source>
+        <translation>Verbinden Sie sich damit. %1</translation>
+    </message>
+    <message>
+        <source>Paused: connection lost.</source>
+        <translation>Pausiert: Verbindung verloren.</translation>
+    </message>
+    <message>
+        <source>A check with the broker showed that the message did not arrive.%1</source>
+        <translation>Die Prüfung beim Broker hat ergeben, dass die Nachricht nicht angekommen ist.%1</translation>
+    </message>
+    <message>
+        <source>%1 The dead letter has left the DLQ, as expected after its acknowledgement.</source>
+        <translation>%1 Der Dead Letter ist nicht mehr in der DLQ, wie nach seiner Bestätigung zu erwarten.</translation>
+    </message>
+    <message>
+        <source>Paused: the connection is back.</source>
+        <translation>Pausiert: Die Verbindung besteht wieder.</translation>
+    </message>
+    <message>
+        <source>Choose Resume to send the rest.</source>
+        <translation>Wählen Sie „Fortsetzen“, um den Rest zu senden.</translation>
+    </message>
+    <message>
+        <source>Check your network or tunnel. When the broker is back, you can resume the run.</source>
+        <translation>Prüfen Sie Ihr Netzwerk oder Ihren Tunnel. Sobald der Broker wieder erreichbar ist, können Sie den Lauf fortsetzen.</translation>
     </message>
 </context>
 <context>
@@ -11091,6 +11343,22 @@ Nicht verfügbar: %2</translation>
         <source>This connection has not been unlocked.</source>
         <translation>Diese Verbindung wurde nicht entsperrt.</translation>
     </message>
+    <message>
+        <source>Rebind connection</source>
+        <translation>Verbindung neu binden</translation>
+    </message>
+    <message>
+        <source>Use “%1” for the broker that its address leads to now?</source>
+        <translation>„%1“ für den Broker verwenden, zu dem die Adresse jetzt führt?</translation>
+    </message>
+    <message>
+        <source>Do this only if the broker was rebuilt or renamed. If a tunnel leads to the wrong place, correct the tunnel.</source>
+        <translation>Tun Sie das nur, wenn der Broker neu aufgesetzt oder umbenannt wurde. Führt ein Tunnel zum falschen Ziel, korrigieren Sie den Tunnel.</translation>
+    </message>
+    <message>
+        <source>&amp;Rebind</source>
+        <translation>&amp;Neu binden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionDialog</name>
@@ -11231,6 +11499,10 @@ Nicht verfügbar: %2</translation>
         <source>Cluster ID: %1.</source>
         <translation>Cluster-ID: %1.</translation>
     </message>
+    <message>
+        <source>Add to the address map and test again</source>
+        <translation>In die Adresszuordnung übernehmen und erneut testen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionForm</name>
@@ -11249,10 +11521,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Password or token</source>
         <translation>Passwort oder Token</translation>
-    </message>
-    <message>
-        <source>Certificates (*.pem *.crt *.cer);;All files (*)</source>
-        <translation>Zertifikate (*.pem *.crt *.cer);;Alle Dateien (*)</translation>
     </message>
     <message>
         <source>Client certificate</source>
@@ -11403,6 +11671,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Links</source>
         <translation>Links</translation>
+    </message>
+    <message>
+        <source>Certificates and stores (*.pem *.crt *.cer *.jks *.p12 *.pfx);;All files (*)</source>
+        <translation>Zertifikate und Stores (*.pem *.crt *.cer *.jks *.p12 *.pfx);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Sign-in</source>
+        <translation>Anmeldung</translation>
     </message>
 </context>
 <context>
@@ -16032,6 +16308,10 @@ Nicht verfügbar: %2</translation>
         <source>the DLQ may have changed, press F5</source>
         <translation>die DLQ kann sich geändert haben, F5 drücken</translation>
     </message>
+    <message>
+        <source>Rebind…</source>
+        <translation>Neu binden…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LimitationNotice</name>
@@ -17787,10 +18067,6 @@ Nicht verfügbar: %2</translation>
         <translation>DLQ erneut lesen</translation>
     </message>
     <message>
-        <source>The plan was created for a different account.</source>
-        <translation>Der Plan wurde für ein anderes Konto erstellt.</translation>
-    </message>
-    <message>
         <source>Could not check the effects of this action. %1</source>
         <translation>Die Auswirkungen dieser Aktion konnten nicht geprüft werden. %1</translation>
     </message>
@@ -17833,6 +18109,10 @@ Nicht verfügbar: %2</translation>
         <source>Send as plain text instead of encrypted</source>
         <translation>Im Klartext statt verschlüsselt senden</translation>
     </message>
+    <message>
+        <source>The plan was created for a different account or cluster.</source>
+        <translation>Der Plan wurde für ein anderes Konto oder einen anderen Cluster erstellt.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ProfileStore</name>
@@ -17871,10 +18151,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>dlo::ProxyForm</name>
-    <message>
-        <source>Proxy</source>
-        <translation>Proxy</translation>
-    </message>
     <message>
         <source>T&amp;ype:</source>
         <translation>T&amp;yp:</translation>
@@ -17950,6 +18226,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Uses the desktop&apos;s settings or, on Linux, https_proxy, except for local addresses.</source>
         <translation>Verwendet die Desktop-Einstellungen oder unter Linux https_proxy, außer für lokale Adressen.</translation>
+    </message>
+    <message>
+        <source>Proxy and forwarded ports</source>
+        <translation>Proxy und weitergeleitete Ports</translation>
+    </message>
+    <message>
+        <source>A&amp;ddress map:</source>
+        <translation>A&amp;dresszuordnung:</translation>
+    </message>
+    <message>
+        <source>Address map</source>
+        <translation>Adresszuordnung</translation>
+    </message>
+    <message>
+        <source>Where to connect in place of a real address. Certificates are checked against the real name.</source>
+        <translation>Wohin anstelle einer echten Adresse verbunden wird. Zertifikate werden gegen den echten Namen geprüft.</translation>
     </message>
 </context>
 <context>
@@ -19032,12 +19324,12 @@ Nicht verfügbar: %2</translation>
         <translation>Lauf &amp;verwerfen</translation>
     </message>
     <message>
-        <source>Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”.</source>
-        <translation>Nachrichten mit unbekanntem Ergebnis oder unvollständigem Redrive stehen unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>Out of order: this may overtake messages whose outcome is still unknown.</source>
         <translation>Falsche Reihenfolge: Dies kann Nachrichten überholen, deren Ergebnis noch unbekannt ist.</translation>
+    </message>
+    <message>
+        <source>Unknown outcomes and pending deletes are resolved first. What stays open is in “Unfinished actions”.</source>
+        <translation>Unbekannte Ergebnisse und ausstehende Löschungen werden zuerst geklärt. Was offen bleibt, steht unter „Offene Aktionen“.</translation>
     </message>
 </context>
 <context>
@@ -19453,6 +19745,41 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::SecretFields</name>
+    <message>
+        <source>%1 (registry)</source>
+        <translation>%1 (Registry)</translation>
+    </message>
+    <message>
+        <source>%1 (token URL)</source>
+        <translation>%1 (Token-URL)</translation>
+    </message>
+    <message>
+        <source>Trust store password</source>
+        <translation>Truststore-Passwort</translation>
+    </message>
+    <message>
+        <source>Key store password</source>
+        <translation>Keystore-Passwort</translation>
+    </message>
+    <message>
+        <source>Key password</source>
+        <translation>Schlüsselpasswort</translation>
+    </message>
+    <message>
+        <source>Client key (PEM text)</source>
+        <translation>Client-Schlüssel (PEM-Text)</translation>
+    </message>
+    <message>
+        <source>Leave empty to keep unchanged</source>
+        <translation>Zum Beibehalten leer lassen</translation>
+    </message>
+    <message>
+        <source>Enter the value of the header %1.</source>
+        <translation>Geben Sie den Wert des Headers %1 ein.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::SendController</name>
     <message>
         <source>Not sent. %1</source>
@@ -19494,6 +19821,41 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Nachricht wurde bereits oder möglicherweise bereits gesendet.</numerusform>
             <numerusform>%Ln Nachrichten wurden bereits oder möglicherweise bereits gesendet.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SignInForm</name>
+    <message>
+        <source>Secret from a command</source>
+        <translation>Secret aus einem Befehl</translation>
+    </message>
+    <message>
+        <source>The command prints the password or token, and runs again when that is rejected.</source>
+        <translation>Der Befehl gibt das Passwort oder Token aus und läuft erneut, wenn es abgelehnt wird.</translation>
+    </message>
+    <message>
+        <source>Co&amp;mmand:</source>
+        <translation>Be&amp;fehl:</translation>
+    </message>
+    <message>
+        <source>Send in &amp;header:</source>
+        <translation>Im &amp;Header senden:</translation>
+    </message>
+    <message>
+        <source>Optional, such as Cookie: session={secret}</source>
+        <translation>Optional, etwa Cookie: session={secret}</translation>
+    </message>
+    <message>
+        <source>Secret headers</source>
+        <translation>Geheime Header</translation>
+    </message>
+    <message>
+        <source>For a gateway in front of the broker. The values are saved in the system keychain.</source>
+        <translation>Für ein Gateway vor dem Broker. Die Werte werden im Schlüsselbund des Systems gespeichert.</translation>
+    </message>
+    <message>
+        <source>Header &amp;names:</source>
+        <translation>Header-&amp;Namen:</translation>
     </message>
 </context>
 <context>
@@ -20274,6 +20636,22 @@ Nicht verfügbar: %2</translation>
         <source>A message is sent again only if it is proven absent or the broker would recognise a duplicate.</source>
         <translation>Eine Nachricht wird nur erneut gesendet, wenn sie nachweislich fehlt oder der Broker ein Duplikat erkennen würde.</translation>
     </message>
+    <message>
+        <source>Is this the last message that arrived? %1</source>
+        <translation>Ist dies die letzte Nachricht, die angekommen ist? %1</translation>
+    </message>
+    <message>
+        <source>Marked as sent, and their dead letters deleted: %1. Marked as not sent, to be sent again: %2.</source>
+        <translation>Als gesendet markiert, ihre Dead Letters werden gelöscht: %1. Als nicht gesendet markiert, zum erneuten Senden: %2.</translation>
+    </message>
+    <message>
+        <source>This holds only if the run kept the order and the consumer has processed all that arrived. A wrong answer leaves messages out or delivers them twice.</source>
+        <translation>Das gilt nur, wenn der Lauf die Reihenfolge eingehalten und der Consumer alles Angekommene verarbeitet hat. Bei einer falschen Antwort fehlen Nachrichten oder werden doppelt zugestellt.</translation>
+    </message>
+    <message>
+        <source>&amp;Mark</source>
+        <translation>&amp;Markieren</translation>
+    </message>
 </context>
 <context>
     <name>dlo::UnfinishedDialog</name>
@@ -20383,6 +20761,10 @@ Nicht verfügbar: %2</translation>
         <source>Redrive ID: %1</source>
         <translation>Redrive-ID: %1</translation>
     </message>
+    <message>
+        <source>Arrived &amp;up to this one…</source>
+        <translation>&amp;Bis hier angekommen…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::UnlockDialog</name>
@@ -20407,6 +20789,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Connection name</source>
         <translation>Verbindungsname</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minute(s), enter that connection&apos;s name.</source>
+        <translation><numerusform>%1 führt möglicherweise zum selben Broker wie die geschützte Verbindung %2. Geben Sie deren Namen ein, um für %Ln Minute zu entsperren.</numerusform><numerusform>%1 führt möglicherweise zum selben Broker wie die geschützte Verbindung %2. Geben Sie deren Namen ein, um für %Ln Minuten zu entsperren.</numerusform></translation>
     </message>
 </context>
 <context>
