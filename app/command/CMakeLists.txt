@@ -53,6 +53,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         redriverecord.cpp
         redriverecord.h
         resolvecommand.cpp
+        resolvejob.cpp
+        resolvejob.h
         resumecommand.cpp
         runcommand.cpp
         runcommand.h

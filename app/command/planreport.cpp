@@ -3,9 +3,11 @@
 
 #include "command/planreport.h"
 
+#include "command/commandcontext.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/redriverecord.h"
+#include "command/repeatedoptions.h"
 #include "views/text/componentsentences.h"
 #include "command/preflightoutput.h"
 #include "views/text/preflightsentences.h"
@@ -87,6 +89,12 @@ ExitCode codeOf(HaltReason halt)
     }
 }
 } // namespace
+
+PlanReport::PlanReport(CommandContext &context, qsizetype letters)
+    : m_out(context.out())
+    , m_connectionOptions(repeatedConnection(context.arguments()) + repeatedOptions(context.arguments(), {u"unlock"_s}))
+    , m_told(std::size_t(letters))
+{ }
 
 void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)
 {
@@ -180,14 +188,16 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
     if (halt != HaltReason::None) {
         if (why.isEmpty() && error && halt != HaltReason::LeaseLost)
             why = sentences::ofError(*error).what;
-        const bool isElsewhere = error && isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error);
+        const bool isElsewhere
+            = error && (isIdentityError(*error) || (isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error)));
         code = m_out.fail(codeOf(halt),
                           QString((isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + u' ' + why).trimmed(),
                           error.value_or(Error{.code = codeName(halt)}));
     }
     const bool open = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved) > 0 || m_unresolved;
     if (open)
-        m_out.note(u"To resolve unknown outcomes and pending deletes: dead-letter-office resolve --all"_s);
+        m_out.note(u"To resolve unknown outcomes and pending deletes: dead-letter-office resolve --all"_s
+                   + m_connectionOptions);
     return open ? ExitCode::Unknown : code;
 }
 

@@ -13,14 +13,13 @@
 
 namespace dlo {
 
+class CommandContext;
+
 //! What is said of a plan that is carried out: a line for each letter, once, and a sum that adds up.
 class PlanReport
 {
 public:
-    PlanReport(CommandOutput &out, qsizetype letters)
-        : m_out(out)
-        , m_told(std::size_t(letters))
-    { }
+    PlanReport(CommandContext &context, qsizetype letters);
 
     //! Where a letter stands; told when it has come to its end and was not told before.
     void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun = false);
@@ -42,6 +41,7 @@ private:
     QMap<qsizetype, std::pair<LetterKey, RedriveRow>>
         m_deferred; //!< may still become Done; otherwise sum() prints them
     CommandOutput &m_out;
+    QString m_connectionOptions; //!< for the commands that it suggests
     std::vector<bool> m_told;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
     qsizetype m_withOthers = 0; //!< rows whose message was handled through another of its dead letters

@@ -22,7 +22,7 @@ PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const S
     : m_context(context)
     , m_connection(connection)
     , m_preflight(context, connection, plan)
-    , m_report(context.out(), qsizetype(plan.letters.size()))
+    , m_report(context, qsizetype(plan.letters.size()))
 {
     m_launcher = RunLauncher::create(plan, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
                                      RunKeeper::Attended::No);
@@ -32,7 +32,7 @@ PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const R
     : m_context(context)
     , m_connection(connection)
     , m_preflight(context, connection, rest.plan)
-    , m_report(context.out(), qsizetype(rest.plan.letters.size()))
+    , m_report(context, qsizetype(rest.plan.letters.size()))
     , m_skipping(preflightoutput::Skipping::Impossible)
 {
     m_launcher = RunLauncher::create(rest, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
@@ -163,7 +163,7 @@ void PlanRun::printNextSteps()
     CommandOutput &out = m_context.out();
     if (counts().of(RowState::Done) > 0 && m_runner->plan().action != RedriveAction::Remove)
         out.note(u"To see whether the fix holds: dead-letter-office verify "_s + run);
-    if (counts().of(RowState::NotStarted) == 0)
+    if (!m_launcher->keeper().hasRest())
         return;
     if (m_runner->haltReason() == HaltReason::CanaryUnchecked) // another canary would pause too
         out.note(u"To resume without a canary: %1 --canary 0"_s.arg(resume));

@@ -23,7 +23,7 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
     : m_context(context)
     , m_broker(connection.broker.get())
     , m_change(plan.head.change)
-    , m_report(context.out(), qsizetype(plan.letters.size()))
+    , m_report(context, qsizetype(plan.letters.size()))
     , m_trial(context.withKeys(plan.redrivePlan()), originOf(connection), context.journalForReading())
 {
     m_trial.setBroker(connection.broker.get());

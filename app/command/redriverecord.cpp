@@ -138,13 +138,15 @@ QByteArray ofEntry(const JournalEntry &entry)
     return record.take();
 }
 
-QByteArray ofVerdict(const Verdict &verdict, qint64 entry)
+QByteArray ofVerdict(const Verdict &verdict, qint64 entry, const std::optional<QString> &loggedId)
 {
     JsonRecord record;
     record.number("entry", entry)
         .text("outcome", nameOf(verdict.outcome))
         .text("code", codeName(verdict))
         .raw("letter", ofKey(verdict.letter));
+    if (loggedId)
+        record.text("loggedId", *loggedId);
     addVerdict(record, verdict);
     return record.take();
 }

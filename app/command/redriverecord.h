@@ -23,7 +23,8 @@ namespace redriverecord {
 [[nodiscard]] QByteArray ofKey(const LetterKey &letter);
 [[nodiscard]] QByteArray ofEntry(const JournalEntry &entry);
 //! \a entry: its id in the journal.
-[[nodiscard]] QByteArray ofVerdict(const Verdict &verdict, qint64 entry);
+[[nodiscard]] QByteArray ofVerdict(const Verdict &verdict, qint64 entry,
+                                   const std::optional<QString> &loggedId = std::nullopt);
 
 //! A letter of a run, by its place in the plan.
 [[nodiscard]] QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row);

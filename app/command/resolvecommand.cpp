@@ -5,11 +5,11 @@
 
 #include "command/connectionchoice.h"
 #include "command/jsonrecord.h"
-#include "command/origin.h"
 #include "command/redriverecord.h"
+#include "command/repeatedoptions.h"
+#include "command/resolvejob.h"
 #include "core/typedvalue.h"
 #include "redrive/redriver.h"
-#include "session/brokerkey.h"
 #include "views/text/sentences.h"
 #include "command/planopening.h"
 #include "redrive/unfinishedbatch.h"
@@ -25,6 +25,7 @@ namespace dlo {
 
 namespace {
 
+//! By the key of their broker. With a named connection there is one list, of all that may be its entries.
 using EntriesByBroker = std::map<QString, std::vector<JournalEntry>>;
 
 //! What needs a person most.
@@ -119,12 +120,12 @@ QCoro::Task<std::expected<EntriesByBroker, ExitCode>> wantedEntries(CommandConte
         std::erase_if(*unfinished, [&run](const JournalEntry &entry) { return entry.run != **run; });
     const QString scope = *run ? u"Run %1"_s.arg(**run) : u"The journal"_s;
     const bool named = connectionchoice::isNamed(context->arguments());
-    QString only;
+    std::optional<BrokerMatcher> only;
     if (named) {
         const auto profile = context->chosen();
         if (!profile)
             co_return std::unexpected(profile.error());
-        only = brokerKey(*profile);
+        only = context->matcher(*profile);
     }
     EntriesByBroker entries;
     for (const qint64 id : *ids) {
@@ -133,23 +134,24 @@ QCoro::Task<std::expected<EntriesByBroker, ExitCode>> wantedEntries(CommandConte
                 ExitCode::NotFound, u"%1 has no unfinished entry %2."_s.arg(scope).arg(id), {.code = u"no-entry"_s}));
     }
     for (const JournalEntry &entry : *unfinished) {
-        if (all ? only.isEmpty() || entry.broker == only : std::ranges::contains(*ids, entry.id))
-            entries[entry.broker].push_back(entry);
+        if (all ? !only || only->mayMatch(entry.broker, entry.account) : std::ranges::contains(*ids, entry.id))
+            entries[only ? QString() : entry.broker].push_back(entry);
     }
     co_return entries;
 }
 
-QCoro::Task<CommandContext::Opened> connectionFor(CommandContext *context, QString broker, QString profileId)
+QCoro::Task<CommandContext::Opened> connectionFor(CommandContext *context, JournalEntry entry)
 {
     if (connectionchoice::isNamed(context->arguments()))
         co_return co_await context->open();
     const auto saved = context->profiles();
     if (!saved)
         co_return std::unexpected(saved.error());
-    const ConnectionProfile *profile = connectionchoice::forBroker(*saved, broker, profileId);
+    const ConnectionProfile *profile
+        = connectionchoice::forBroker(*saved, entry.broker, entry.connection, entry.account);
     if (profile == nullptr)
         co_return std::unexpected(context->out().fail(
-            ExitCode::Usage, u"Broker \"%1\" has no saved connection. Save one, or use --url."_s.arg(broker),
+            ExitCode::Usage, u"Broker \"%1\" has no saved connection. Save one, or use --url."_s.arg(entry.broker),
             {.code = u"connection"_s}));
     // What the environment has is meant for one broker, and there may be several.
     const auto which
@@ -157,11 +159,11 @@ QCoro::Task<CommandContext::Opened> connectionFor(CommandContext *context, QStri
     co_return co_await context->open(*profile, which);
 }
 
-void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report)
+void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report, const QString &messageId)
 {
     const Verdict &verdict = report.verdict;
     if (out.isJson()) {
-        out.record(redriverecord::ofVerdict(verdict, report.entry));
+        out.record(redriverecord::ofVerdict(verdict, report.entry, messageId));
         return;
     }
     QString what = report.status == UnfinishedBatch::Status::KnownSent
@@ -171,8 +173,10 @@ void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report)
     if (verdict.code == VerdictCode::TooLate || verdict.code == VerdictCode::CopyUnprovable
         || verdict.code == VerdictCode::ScanFailed)
         what += u" Check the destination, then use `resolve %1 --as sent|not-sent`."_s.arg(report.entry);
-    out.line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
-             + verdict.letter.rowId + u"  "_s + what);
+    out.line(
+        QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
+        + (report.status == UnfinishedBatch::Status::Closed || messageId.isEmpty() ? verdict.letter.rowId : messageId)
+        + u"  "_s + what);
 }
 
 void warnOfWrongAnswer(CommandOutput &out, UnfinishedBatch::Mode mode)
@@ -203,42 +207,98 @@ void tellSummary(CommandOutput &out, const UnfinishedBatch::Summary &summary)
              JsonRecord().raw("summary", counts).take());
 }
 
-QCoro::Task<ExitCode> resolveAt(CommandContext *context, QString broker, std::vector<JournalEntry> entries,
-                                UnfinishedBatch::Mode mode, UnfinishedBatch::Summary *total)
+//! Of the candidates for --all. If the address leads to another broker now, its entries stay, to be refused.
+void keepOwnEntries(CommandContext &context, const CommandConnection &connection, std::vector<JournalEntry> &entries)
 {
-    const auto opened = co_await connectionFor(context, broker, entries.back().connection);
+    const BrokerMatcher matcher = context.matcher(connection.profile);
+    const bool hasOwn = std::ranges::contains(entries, *connection.key, &JournalEntry::broker);
+    std::erase_if(entries, [&](const JournalEntry &entry) {
+        return hasOwn ? entry.broker != *connection.key : !matcher.isAtAddress(entry.broker);
+    });
+}
+
+using LoggedIds = QHash<qint64, QString>; //!< by entry
+
+QCoro::Task<LoggedIds> readLoggedIds(Journal *journal, const std::vector<JournalEntry> *entries, Capabilities can)
+{
+    LoggedIds ids;
+    for (const JournalEntry &entry : *entries) {
+        if (const auto original = co_await journal->kept(entry.id))
+            ids.insert(entry.id, loggedId(entry, *original, can));
+    }
+    co_return ids;
+}
+
+//! For --arrived-up-to. The error is a sentence.
+std::expected<ArrivalSplit, QString> splitAtMessage(const QString &typed, const std::vector<JournalEntry> &entries,
+                                                    const LoggedIds &ids, const Capabilities &can)
+{
+    // A plain number is never an entry: message IDs can be numbers too.
+    const bool isEntry = typed.startsWith("entry:"_L1);
+    const auto named = isEntry ? QList{typed.section(u':', 1).toLongLong()} : ids.keys(typed);
+    if (named.size() > 1)
+        return std::unexpected(
+            u"Several unfinished messages have the ID \"%1\". Name one as entry:NUMBER."_s.arg(typed));
+    const auto last = std::ranges::find(entries, named.value(0), &JournalEntry::id);
+    if (last == entries.end())
+        return std::unexpected(
+            u"No unfinished message has the ID \"%1\". If none of them arrived, use --as not-sent."_s.arg(typed));
+    if (auto split = ArrivalSplit::at(*last, entries, can))
+        return *std::move(split);
+    return std::unexpected(u"These messages were not sent in one order. Use --as for each entry."_s);
+}
+
+QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntry> entries, UnfinishedBatch::Mode mode,
+                                UnfinishedBatch::Summary *total)
+{
+    const CommandArguments &arguments = context->arguments();
+    const auto opened = co_await connectionFor(context, entries.back());
+    if (opened && arguments.has(u"all"_s) && connectionchoice::isNamed(arguments))
+        keepOwnEntries(*context, **opened, entries);
+    total->notStarted += std::ssize(entries);
     if (!opened)
         co_return opened.error();
+    if (entries.empty()) {
+        context->out().note(u"No unfinished entries."_s);
+        co_return ExitCode::Done;
+    }
     const CommandConnection &connection = **opened;
     if (connection.lock)
         co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
-    Redriver redriver(originOf(connection), context->journal());
-    redriver.setBroker(connection.broker.get());
-    QObject::connect(&redriver, &Redriver::awaitingCopy, &redriver, [context](std::chrono::milliseconds wait) {
-        const qint64 seconds = std::chrono::ceil<std::chrono::seconds>(wait).count();
-        context->out().note(u"Waiting %1 s for requests that may still be in flight."_s.arg(seconds),
-                            JsonRecord().number("waitSeconds", seconds).take());
-    });
-    context->setSending(true);
+    const Capabilities can = connection.broker->info().capabilities;
+    const LoggedIds ids = co_await readLoggedIds(&context->journal(), &entries, can);
+    std::optional<ArrivalSplit> split;
+    if (arguments.has(u"arrived-up-to"_s)) {
+        const auto found = splitAtMessage(arguments.value(u"arrived-up-to"_s), entries, ids, can);
+        if (!found)
+            co_return context->out().failUsage(found.error());
+        split = *found;
+        warnOfWrongAnswer(context->out(), UnfinishedBatch::Mode::Sent);
+        warnOfWrongAnswer(context->out(), UnfinishedBatch::Mode::NotSent);
+    }
+
+    ResolveJob job(*context, connection);
+    UnfinishedBatch &batch = job.batch();
     auto code = ExitCode::Done;
-    UnfinishedBatch batch(redriver, context->journal());
-    QObject::connect(context, &CommandContext::interrupted, &batch, &UnfinishedBatch::stop);
-    QObject::connect(&batch, &UnfinishedBatch::reported, &batch,
-                     [context, &batch, &code](const UnfinishedBatch::Report &report) {
-                         tellResolved(context->out(), report);
-                         code = worse(code, codeFor(report));
-                         if (context->isInterrupted() || context->out().isBroken())
-                             batch.stop();
-                     });
-    if (context->isInterrupted() || context->out().isBroken())
-        batch.stop();
-    const auto summary = co_await batch.run(std::move(entries), mode);
-    context->setSending(false);
+    int undecided = 0;
+    QObject::connect(&batch, &UnfinishedBatch::reported, &batch, [&](const UnfinishedBatch::Report &report) {
+        tellResolved(context->out(), report, ids.value(report.entry));
+        code = worse(code, codeFor(report));
+        undecided += report.verdict.outcome == Outcome::Unknown && !report.verdict.error ? 1 : 0;
+        if (context->out().isBroken())
+            batch.stop();
+    });
+    auto working = split ? batch.settle(*split) : batch.run(entries, mode);
+    const auto summary = co_await working;
+    if (undecided > 1 && ArrivalSplit::at(entries.front(), {}, can))
+        context->out().note(u"The unknown outcomes are listed in the order of sending. Find the last of these IDs that "
+                            "the consumer has logged, then use: dead-letter-office resolve --all --arrived-up-to ID"_s
+                            + repeatedConnection(arguments) + repeatedOptions(arguments, {u"unlock"_s}));
     total->closed += summary.closed;
     total->stillOpen += summary.stillOpen;
     total->knownSent += summary.knownSent;
     total->notStarted -= summary.closed + summary.stillOpen + summary.knownSent;
-    co_return summary.notStarted > 0 ? ExitCode::Unknown : code;
+    co_return summary.closed + summary.stillOpen + summary.knownSent < std::ssize(entries) ? ExitCode::Unknown : code;
 }
 
 } // namespace
@@ -264,10 +324,14 @@ CommandPage resolvePage()
               "sends the messages, as does `resume` if their run is unfinished. If a message did in fact arrive, it is "
               "then delivered twice. An entry that the "
               "broker is known to have accepted is refused (code known-sent) and stays open.\n\n"
+              "--arrived-up-to ID: for a run that kept the order. Open entries are listed in the order of sending, by "
+              "the ID that a consumer sees. That message and those before it are marked as sent, and those after it as "
+              "not sent. Entries of other runs, partitions or destinations stay open.\n\n"
               "This command may send or delete, so it refuses read-only connections, and a production connection "
               "requires --unlock.\n\n"
               "JSON: one object per entry with entry, outcome (done, failed, gone, duplicate, refused, "
-              "sent-not-removed, unknown), code, action, letter, to, newTransactionId, newMessageId, letterGone and, "
+              "sent-not-removed, unknown), code, action, letter, loggedId, to, newTransactionId, newMessageId, "
+              "letterGone and, "
               "if there is one, error. The outcome failed means that the action had no effect. With --as, "
               "{\"summary\":{closed, stillOpen, knownSent, notStarted}} follows on standard error.\n\n"
               "Exit code 7 means that some entries are still open."_s,
@@ -275,6 +339,8 @@ CommandPage resolvePage()
             = std::vector<CommandOption>{{u"all"_s, {}, u"Resolve all unfinished entries."_s},
                                          {u"run"_s, u"N"_s, u"Only entries of this run, as numbered by `runs`."_s},
                                          {u"as"_s, u"ANSWER"_s, u"Record the outcome yourself: sent or not-sent."_s},
+                                         {u"arrived-up-to"_s, u"ID"_s,
+                                          u"The last message that arrived, or entry:NUMBER."_s},
                                          readAnywayOption(),
                                          unlockOption()}
                 + connectionOptions()};
@@ -285,6 +351,9 @@ QCoro::Task<ExitCode> runResolve(CommandContext *context)
     const auto mode = resolveModeOf(context->arguments());
     if (!mode)
         co_return context->out().failUsage(u"--as must be sent or not-sent."_s);
+    const bool splits = context->arguments().has(u"arrived-up-to"_s);
+    if (splits && *mode != UnfinishedBatch::Mode::FindOut)
+        co_return context->out().failUsage(u"--as and --arrived-up-to cannot be combined."_s);
     const auto entries = co_await wantedEntries(context);
     if (!entries)
         co_return entries.error();
@@ -292,14 +361,14 @@ QCoro::Task<ExitCode> runResolve(CommandContext *context)
         context->out().note(u"No unfinished entries."_s);
         co_return ExitCode::Done;
     }
+    if (splits && entries->size() > 1)
+        co_return context->out().failUsage(u"Several brokers have unfinished entries. Add --run or --connection."_s);
     warnOfWrongAnswer(context->out(), *mode);
     auto code = ExitCode::Done;
     UnfinishedBatch::Summary total;
-    for (const auto &[broker, those] : *entries) {
-        total.notStarted += qsizetype(those.size());
-        code = worse(code, co_await resolveAt(context, broker, those, *mode, &total));
-    }
-    if (*mode != UnfinishedBatch::Mode::FindOut)
+    for (const auto &[broker, those] : *entries)
+        code = worse(code, co_await resolveAt(context, those, *mode, &total));
+    if (*mode != UnfinishedBatch::Mode::FindOut || (splits && code != ExitCode::Usage))
         tellSummary(context->out(), total);
     co_return code;
 }

@@ -5,6 +5,7 @@
 
 #include "command/paceoptions.h"
 #include "command/planopening.h"
+#include "command/resolvejob.h"
 #include "core/typedvalue.h"
 #include "journal/journal.h"
 #include "core/errorcode.h"
@@ -57,19 +58,48 @@ QCoro::Task<ExitCode> abandonRun(CommandContext *context, qint64 id)
     co_return ExitCode::Done;
 }
 
+//! Resolves what it can of the run's open entries. Null if there are none, so that no connection was needed.
+QCoro::Task<CommandContext::Opened> resolveBeforeResuming(CommandContext *context, qint64 id)
+{
+    const auto runs = (co_await context->journal().interruptedRuns()).value_or(std::vector<RunRecord>());
+    const auto run = std::ranges::find(runs, id, &RunRecord::id);
+    const auto entries = co_await UnfinishedBatch::openEntriesOf(&context->journal(), id);
+    if (run == runs.end() || !entries || entries->empty())
+        co_return nullptr;
+    const auto opened = co_await openBrokerOfRun(context, *run);
+    if (!opened || (*opened)->lock)
+        co_return opened;
+    ResolveJob job(*context, **opened);
+    const auto summary = co_await job.batch().resolveRun(id);
+    if (!summary && summary.error().code == ErrorCode::NotSeen)
+        co_return std::unexpected(context->out().fail(
+            ExitCode::Unknown,
+            u"Nothing was sent. Some messages of the DLQ are still held, probably by the lost connection. Resume again "
+            "when the broker has released them, usually within two minutes."_s,
+            summary.error()));
+    if (!summary)
+        co_return std::unexpected(context->out().fail(summary.error(), context->journalFile()));
+    context->out().note(u"Resolved %1 of %2 unfinished actions."_s.arg(summary->closed).arg(entries->size()));
+    co_return opened;
+}
+
 QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
 {
+    auto opened = co_await resolveBeforeResuming(context, id);
+    if (!opened)
+        co_return opened.error();
     auto rest = co_await RunKeeper::take(&context->journal(), id);
     if (!rest)
         co_return failRunNotTaken(context, id, rest.error());
     if (rest->plan.letters.empty()) { // it died between its last letter and its own line
-        PlanReport report(context->out(), 0);
+        PlanReport report(*context, 0);
         report.sum(id, rest->before, HaltReason::None);
         co_return report.result(rest->before, HaltReason::None, std::nullopt);
     }
     if (const auto applied = paceoptions::apply(context->arguments(), rest->plan.head); !applied)
         co_return context->out().failUsage(applied.error());
-    const auto opened = co_await openBrokerOf(context, rest->plan.head);
+    if (*opened == nullptr)
+        opened = co_await openBrokerOf(context, rest->plan.head, PlanUse::Run);
     if (!opened)
         co_return opened.error();
     if ((*opened)->lock)
@@ -94,8 +124,9 @@ CommandPage resumePage()
             .summary = u"Resume an interrupted run."_s,
             .description
             = u"RUN is a number from `runs --unfinished`. Finished messages are not processed again. Messages that "
-              "were not started, or whose attempts are known to have had no effect, are processed. Messages with an "
-              "unknown outcome are not sent: use `resolve` first. --stop abandons the run instead, and its remaining "
+              "were not started, or whose attempts are known to have had no effect, are processed. Unknown outcomes "
+              "and pending deletes are resolved first, as by `resolve`. A message whose outcome stays unknown is not "
+              "sent. --stop abandons the run instead, and its remaining "
               "messages are not processed.\n\n"
               "Output and exit codes are the same as for `redrive`. The summary covers the whole run; row numbers "
               "count only the remaining messages."_s,

@@ -217,6 +217,13 @@ RedriveCounts RunKeeper::counts() const
     return all;
 }
 
+bool RunKeeper::hasRest() const
+{
+    const RedriveCounts all = counts();
+    return all.of(RowState::NotStarted) > 0
+        || (m_run->state() != RedriveRunner::State::Finished && all.of(RowState::Unknown) > 0);
+}
+
 QCoro::Task<Result<void>> RunKeeper::settle()
 {
     m_ended = true;
@@ -224,7 +231,7 @@ QCoro::Task<Result<void>> RunKeeper::settle()
     if (!m_journal)
         co_return runStopped();
     const RedriveCounts all = counts();
-    if (all.of(RowState::NotStarted) > 0)
+    if (hasRest())
         co_return co_await m_journal->noteRun(m_record.id, RunRecord::State::Open, all);
     co_return co_await close(m_journal, m_record, RunRecord::State::Ended, all);
 }
@@ -284,7 +291,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
                 co_return fail(
                     {.kind = ErrorKind::Conflict, .code = ErrorCode::OrderInDoubt, .component = Component::Program});
             }
-            if (rest.plan.letters.empty())
+            if (rest.plan.letters.empty() && rest.before.of(RowState::Unknown) == 0)
                 co_await close(journal, *taken, RunRecord::State::Ended, rest.before);
             co_return rest;
         }

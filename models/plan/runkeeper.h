@@ -54,14 +54,16 @@ public:
     QCoro::Task<Result<void>> settle();
     //! The run will not be started: leaves it to be resumed, whatever becomes of the runner.
     void leave();
+    //! Messages are left, or the run was interrupted and some may turn out not to have been sent.
+    [[nodiscard]] bool hasRest() const;
     [[nodiscard]] RedriveCounts counts() const; //!< of the whole, also of what had ended before goOn()
     [[nodiscard]] const RedriveCounts &before() const { return m_before; } //!< changes when a deferred delete completes
 
     /*! Takes over an interrupted run and reads what is left of it: no letters, when nothing is; then it is Ended now
-        and not held any more. Conflict "claimed" (another process works on it), "settled" (it has ended before, or
-        there is none), "run-not-kept" (see begin(); 0.1.0 also kept no large plans), "order-in-doubt"
-       (RunOptions::stopPartition, and letters wait behind one of unknown outcome); the codes of PlanFault when the
-       plan's file cannot be read. After an error it is as it was. */
+        and not held any more, unless an outcome is still unknown. Conflict "claimed" (another process works on it),
+       "settled" (it has ended before, or there is none), "run-not-kept" (see begin(); 0.1.0 also kept no large plans),
+       "order-in-doubt" (RunOptions::stopPartition, and letters wait behind one of unknown outcome); the codes of
+       PlanFault when the plan's file cannot be read. After an error it is as it was. */
     static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id);
     //! Ends an interrupted run for good; its letters are left as they are. Conflict as take().
     static QCoro::Task<Result<void>> giveUp(QPointer<Journal> journal, qint64 id);

@@ -1,5 +1,7 @@
 dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        arrivalsplit.cpp
+        arrivalsplit.h
         fidelity.cpp
         fidelity.h
         plannedletters.cpp

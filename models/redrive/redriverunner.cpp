@@ -235,6 +235,9 @@ void RedriveRunner::resume()
 {
     if (m_state != State::Paused)
         return;
+    if (m_link == Link::Restored || !m_restoreLink)
+        m_link = Link::Up;
+    m_linkError.reset();
     if (!m_openEntries.isEmpty())
         readResolutions(m_haltReason == HaltReason::OrderInDoubt);
     if (std::exchange(m_haltReason, HaltReason::None) == HaltReason::SecondOperator)
@@ -248,7 +251,39 @@ void RedriveRunner::resume()
     m_policy->reset(m_sender->latestNumber());
     m_tally->restartRate(m_clock->now());
     m_state = m_canary->phase() == CanaryTrial::Phase::Waiting ? State::Watching : State::Running;
+    const QPointer<RedriveRunner> self(this);
     checkBeforeSending();
+    if (self)
+        restoreLink();
+}
+
+QCoro::Task<> RedriveRunner::restoreLink()
+{
+    if (m_link != Link::Lost || !m_restoreLink || std::exchange(m_isRestoring, true))
+        co_return;
+    const QPointer<RedriveRunner> self(this);
+    const auto restored = co_await m_restoreLink();
+    if (self && restored && !m_openEntries.isEmpty())
+        co_await readResolutions();
+    if (!self)
+        co_return;
+    m_isRestoring = false;
+    if (restored) {
+        m_link = m_state == State::Paused || m_state == State::Pausing ? Link::Restored : Link::Up;
+    } else {
+        HaltReason reason = ruleOn({.outcome = Outcome::Failed, .error = restored.error()}).halt;
+        if (reason == HaltReason::None)
+            reason = restored.error().code == ErrorCode::NotSeen ? HaltReason::HeldByAnother : HaltReason::Network;
+        if (m_state == State::Paused) {
+            m_haltReason = reason;
+            m_haltError = restored.error();
+        }
+        halt(reason, restored.error());
+    }
+    if (self)
+        Q_EMIT progressed({});
+    if (self)
+        pump();
 }
 
 //! Reads the journal, because another process may have resolved the entries. Nothing is sent meanwhile.
@@ -295,6 +330,8 @@ void RedriveRunner::halt(HaltReason reason, const std::optional<Error> &error)
         return;
     m_haltReason = reason;
     m_haltError = error;
+    if (error && (reason == HaltReason::Network || reason == HaltReason::OtherAccount || reason == HaltReason::Auth))
+        m_link = Link::Lost;
     stopSending(State::Pausing);
 }
 
@@ -457,6 +494,16 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
     const QPointer<RedriveRunner> self(this);
     const RetryDecision decision = ruleOn(verdict);
     m_tally->noteSideEffects(row, verdict);
+    if (decision.trouble == HaltReason::Network) {
+        m_linkError = verdict.error;
+        m_linkErrorNumber = m_sender->latestNumber();
+    }
+    // Each further message would wait for its own timeout, and held messages are lost with their connection.
+    if (decision.trouble == HaltReason::Network
+        && (verdict.error->kind == ErrorKind::Timeout || verdict.settlement == Settlement::Acknowledge))
+        halt(HaltReason::Network, verdict.error);
+    if (!self)
+        return;
     if (decision.state == RowState::NotStarted || decision.mayTryAgain)
         m_order->noteAttemptFailed(row);
     if (decision.state == RowState::NotStarted) {
@@ -464,8 +511,11 @@ void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
     } else {
         m_tally->edit(row).verdict = std::make_shared<const Verdict>(verdict);
         const bool wasOutage = m_policy->trouble() > 1 || m_scheduler->parked() > 1;
-        if (m_policy->noteResponse(verdict, decision, number, m_sender->latestNumber(), m_clock->now()))
+        if (m_policy->noteResponse(verdict, decision, number, m_sender->latestNumber(), m_clock->now())) {
+            if (number > m_linkErrorNumber)
+                m_linkError.reset();
             failParked(wasOutage);
+        }
         if (decision.mayTryAgain)
             tryAgain(row, decision);
         else
@@ -535,7 +585,7 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
     if (m_canary->phase() == CanaryTrial::Phase::Sending)
         m_canary->noteEnded(m_tally->row(row), m_plan->letters[row]);
     if (state != RowState::Skipped && m_policy->noteEnded(isFailure(state) && why.code != VerdictCode::RemovalDeferred))
-        halt(HaltReason::FailureLimit);
+        halt(m_linkError ? HaltReason::Network : HaltReason::FailureLimit, m_linkError);
 }
 
 void RedriveRunner::onIdle()
@@ -549,7 +599,10 @@ void RedriveRunner::onIdle()
             m_scheduler->retry(row, later); // those behind them wait for their end
     }
     if (isSending() && m_order->isHeldBack() && m_scheduler->hasMore() && !m_scheduler->nextDue(now))
-        halt(HaltReason::OrderInDoubt);
+        halt(m_linkError ? HaltReason::Network : HaltReason::OrderInDoubt, m_linkError);
+    // Some of these may turn out not to have been sent, and an ended run could not send them.
+    if (isSending() && m_linkError && !m_scheduler->hasMore() && counts().of(RowState::Unknown) > 0)
+        halt(HaltReason::Network, m_linkError);
     if (isSending() && m_scheduler->hasMore() && m_canary->phase() == CanaryTrial::Phase::Sending) {
         if (!m_canary->review(now))
             halt(HaltReason::CanaryFailed);

@@ -73,6 +73,20 @@ public:
     void setUnverifiable(QSet<QString> destinations) { m_plan->unverifiable = std::move(destinations); }
     //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
+    //! Waits for the broker and resolves what it can of the run's open entries.
+    using LinkRestorer = std::function<QCoro::Task<Result<void>>()>;
+    //! After a lost link, resume() sends nothing until \a restore has succeeded.
+    void setLinkRestorer(LinkRestorer restore) { m_restoreLink = std::move(restore); }
+    enum class Link : std::uint8_t
+    {
+        Up,
+        Lost, //!< the run has paused because the broker was unreachable, was another one, or wanted a new sign-in
+        Restored,
+    };
+    [[nodiscard]] Link link() const { return m_link; }
+    //! While the link is Lost: tries the restorer once. The run stays paused.
+    QCoro::Task<> restoreLink();
+
     void start(); //!< when Ready
     //! When Ready: schedules start(). The wall clock is polled every second, which survives sleep and clock changes.
     void startAt(EpochMs at);
@@ -115,7 +129,8 @@ private:
     [[nodiscard]] qsizetype underWay() const { return counts().of(RowState::UnderWay); }
     [[nodiscard]] bool isSending() const
     {
-        return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && !m_closing;
+        return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && m_link == Link::Up
+            && !m_closing;
     }
     [[nodiscard]] bool isHeld() const { return heldFor().count() > 0; }
     [[nodiscard]] bool mayLaunch() const;
@@ -163,6 +178,11 @@ private:
     std::optional<EpochMs> m_startsAt;
     HaltReason m_haltReason = HaltReason::None;
     std::optional<Error> m_haltError;
+    std::optional<Error> m_linkError; //!< of the latest attempt that reached the network
+    quint64 m_linkErrorNumber = 0; //!< attempts up to this one began before that error
+    LinkRestorer m_restoreLink;
+    Link m_link = Link::Up;
+    bool m_isRestoring = false;
     Time m_lastProgress;
     std::optional<Time> m_alarm;
     bool m_isChecking = false;

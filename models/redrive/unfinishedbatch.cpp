@@ -139,6 +139,16 @@ QCoro::Task<> shareListing(BatchTools tools, const std::vector<JournalEntry> *en
     tools.pass->presence->setSelection(std::make_shared<const Selection>(PlannedLetters(std::move(letters))));
 }
 
+//! The broker is unreachable or another one, or has not yet taken back what the lost connection held.
+bool awaitsLink(const Verdict &verdict)
+{
+    const auto &error = verdict.error;
+    if (!error || error->code == ErrorCode::ListTooLong)
+        return false;
+    return isLinkError(*error) || isIdentityError(*error)
+        || (error->code == ErrorCode::NotSeen && verdict.settlement == Settlement::Acknowledge);
+}
+
 QCoro::Task<UnfinishedBatch::Report> reportBusy(JournalEntry entry)
 {
     co_return UnfinishedBatch::Report{.entry = entry.id, .verdict = leftAlone(entry, VerdictCode::Busy)};
@@ -189,10 +199,55 @@ QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEn
         summary.closed += report.status == Status::Closed ? 1 : 0;
         summary.stillOpen += report.status == Status::StillOpen ? 1 : 0;
         summary.knownSent += report.status == Status::KnownSent ? 1 : 0;
+        if (report.status == Status::StillOpen && awaitsLink(report.verdict)) {
+            summary.linkError = report.verdict.error;
+            // Each of the others would take as long, or fail alike.
+            if (summary.linkError->kind == ErrorKind::Timeout || isIdentityError(*summary.linkError))
+                next = entries.size();
+        }
         if (self)
             Q_EMIT reported(report);
     }
     tools.pass.reset();
+    co_return summary;
+}
+
+QCoro::Task<Result<std::vector<JournalEntry>>> UnfinishedBatch::openEntriesOf(Journal *journal, qint64 run)
+{
+    auto entries = co_await journal->unfinished();
+    if (entries) {
+        std::erase_if(*entries, [run](const JournalEntry &entry) { // the rest of the run completes a deferred delete
+            return run == 0 || entry.run != run || verdictCodeOf(entry.note) == VerdictCode::RemovalDeferred;
+        });
+    }
+    co_return entries;
+}
+
+QCoro::Task<Result<UnfinishedBatch::Summary>> UnfinishedBatch::resolveRun(qint64 id)
+{
+    const QPointer<UnfinishedBatch> self(this);
+    auto entries = co_await openEntriesOf(m_journal, id);
+    if (!self || !entries)
+        co_return fail(entries.error_or(closedError()));
+    const Summary summary = co_await run(*std::move(entries), Mode::FindOut);
+    if (!summary.linkError)
+        co_return summary;
+    Error error = *summary.linkError;
+    error.mayHaveHappened = false; // the entries record that
+    co_return fail(error);
+}
+
+QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::settle(ArrivalSplit split)
+{
+    const QPointer<UnfinishedBatch> self(this);
+    Summary summary = co_await run(std::move(split.arrived), Mode::Sent);
+    Summary rest{.notStarted = std::ssize(split.missing)};
+    if (self)
+        rest = co_await run(std::move(split.missing), Mode::NotSent);
+    summary.closed += rest.closed;
+    summary.stillOpen += rest.stillOpen;
+    summary.knownSent += rest.knownSent;
+    summary.notStarted += rest.notStarted;
     co_return summary;
 }
 

@@ -5,6 +5,7 @@
 
 #include "journal/journal.h"
 #include "journal/verdict.h"
+#include "redrive/arrivalsplit.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -49,13 +50,20 @@ public:
         qsizetype closed = 0;
         qsizetype stillOpen = 0;
         qsizetype knownSent = 0;
-        qsizetype notStarted = 0; //!< after stop()
+        qsizetype notStarted = 0; //!< after stop(), or after \c linkError
+        std::optional<Error> linkError = std::nullopt; //!< why resolving has to be repeated later
     };
 
     UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *parent = nullptr);
 
     //! Destroying the batch is the same as stop().
     QCoro::Task<Summary> run(std::vector<JournalEntry> entries, Mode mode);
+    //! Mode::FindOut for the open entries of one run, before it continues.
+    QCoro::Task<Result<Summary>> resolveRun(qint64 id);
+    //! The entries that resolveRun() would work on.
+    static QCoro::Task<Result<std::vector<JournalEntry>>> openEntriesOf(Journal *journal, qint64 run);
+    //! Mode::Sent for what has arrived, then Mode::NotSent for the rest.
+    QCoro::Task<Summary> settle(ArrivalSplit split);
     //! The entries in progress are finished; no other is started.
     void stop() { m_stopped = true; }
 

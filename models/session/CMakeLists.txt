@@ -8,6 +8,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         brokerkey.h
         brokermatcher.cpp
         brokermatcher.h
+        linkrecovery.cpp
+        linkrecovery.h
         connectionprofile.h
         decryptionkeys.cpp
         decryptionkeys.h

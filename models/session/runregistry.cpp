@@ -5,6 +5,7 @@
 
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
+#include "session/linkrecovery.h"
 #include "session/session.h"
 #include "session/schemastore.h"
 #include "journal/journal.h"
@@ -78,6 +79,7 @@ RedriveRunner *RunRegistry::make(RedrivePlan plan)
     run->redriver().shareUnwritten(m_session.redriver());
     if (m_session.isReady())
         run->redriver().setBroker(m_session.client());
+    new LinkRecovery(m_session, *run);
     std::erase(m_runs, nullptr);
     m_runs.emplace_back(run);
     connect(&run->redriver(), &Redriver::finished, &m_session.counts(), &DeadLetterCounts::noteAction);

@@ -109,6 +109,11 @@ bool RunPane::isOpen() const
         && m_run->state() != RedriveRunner::State::Cancelled;
 }
 
+bool RunPane::isReadyToResume() const
+{
+    return m_run->link() == RedriveRunner::Link::Restored && m_run->counts().of(RowState::Unknown) == 0;
+}
+
 RunStatus RunPane::status() const
 {
     using Kind = RunStatus::Kind;
@@ -125,7 +130,7 @@ RunStatus RunPane::status() const
                     .arg(runtexts::state(*m_run),
                          runtexts::title(m_run->plan().action, counts.matched(), runtexts::settlement(*m_run)))};
     if (const auto why = runtexts::halt(*m_run); m_run->state() == RedriveRunner::State::Paused && !why.what.isEmpty())
-        return {Kind::Halted, why.what, why.next};
+        return {isReadyToResume() ? Kind::Incomplete : Kind::Halted, why.what, why.next};
     if (m_run->state() == RedriveRunner::State::Watching && m_run->canaryStatus())
         return {Kind::Running, runtexts::state(*m_run)};
     const QLocale locale;
@@ -172,7 +177,7 @@ ProgressPane::Controls RunPane::controls() const
     if (m_run->startsAt())
         controls.toggle = tr("Start now");
     else if (m_run->state() == RedriveRunner::State::Paused)
-        controls.toggle = m_run->haltReason() == HaltReason::None ? tr("Resume") : QString();
+        controls.toggle = m_run->haltReason() == HaltReason::None || isReadyToResume() ? tr("Resume") : QString();
     else if (m_pause->isEnabled())
         controls.toggle = tr("Pause");
     return controls;
@@ -237,11 +242,12 @@ void RunPane::reflect()
         m_clock.start();
     else if (!ticks)
         m_clock.stop();
-    const std::tuple shown(state, counts.of(RowState::Unknown), counts.of(RowState::SentNotRemoved));
+    const std::tuple shown(state, m_run->link(), m_run->haltReason(), counts.of(RowState::Unknown),
+                           counts.of(RowState::SentNotRemoved));
     if (std::exchange(m_shown, shown) != shown) {
         auto why = runtexts::halt(*m_run);
-        if (const auto unknown = int(counts.of(RowState::Unknown));
-            unknown > 0 && m_run->haltReason() != HaltReason::OrderInDoubt)
+        if (const auto unknown = int(counts.of(RowState::Unknown)); unknown > 0
+            && m_run->haltReason() != HaltReason::OrderInDoubt && m_run->link() != RedriveRunner::Link::Lost)
             why.next.prepend(runtexts::resolveHint(unknown) + u' ');
         if (m_run->overtaken() > 0)
             why.what = QString(why.what + u' ' + sentences::overtaken(m_run->overtaken())).trimmed();

@@ -50,6 +50,7 @@ Q_SIGNALS:
     void trashRequested();
 
 private:
+    [[nodiscard]] bool isReadyToResume() const; //!< after a lost link
     void buildLayout();
     void reflect();
     void reflectTable();
@@ -79,7 +80,8 @@ private:
     RedriveCounts m_earlier;
     qsizetype m_died = 0;
     QTimer m_clock; //!< the time that is left changes also while nothing ends
-    std::tuple<RedriveRunner::State, qsizetype, qsizetype> m_shown; //!< what the banner depends on
+    std::tuple<RedriveRunner::State, RedriveRunner::Link, HaltReason, qsizetype, qsizetype>
+        m_shown; //!< what the banner depends on
 };
 
 } // namespace dlo

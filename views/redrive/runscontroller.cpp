@@ -6,6 +6,7 @@
 #include "core/displaytime.h"
 #include "journal/journal.h"
 #include "session/brokerkey.h"
+#include "session/linkrecovery.h"
 #include "session/session.h"
 #include "views/text/sentences.h"
 #include "views/send/questiondialog.h"
@@ -36,7 +37,11 @@ void RunsController::setSession(Session *session)
         return;
     if (m_question)
         m_question->reject();
+    if (m_session)
+        m_session->disconnect(this);
     m_session = session;
+    if (session)
+        connect(session, &Session::brokerChanged, this, [this] { look(m_session); });
     if (m_dialog)
         m_dialog->setSession(session);
     setInterrupted(0);
@@ -89,7 +94,8 @@ QCoro::Task<void> RunsController::take(RunRecord run)
     m_taking = false;
     if (!rest)
         say(rest.error());
-    else if (rest->plan.letters.empty()) // it died between its last letter and its own line
+    else if (rest->plan.letters.empty()
+             && rest->before.of(RowState::Unknown) == 0) // it died between its last letter and its own line
         say({.kind = ErrorKind::Conflict, .code = ErrorCode::Settled, .component = Component::Journal});
     else if (!m_session || m_session->broker() != run.broker)
         co_await m_journal.leaveRun(run.id);
@@ -108,7 +114,7 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
                 .arg(runtexts::counts(rest.before, settlementOf(rest.run.broker, rest.plan.letters.anyKey()))));
     if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0)
         lines.append(
-            tr("Messages whose outcome is unknown or whose redrive is incomplete are in “Unfinished actions”."));
+            tr("Unknown outcomes and pending deletes are resolved first. What stays open is in “Unfinished actions”."));
     if (rest.plan.head.pace.keepOrder && rest.before.of(RowState::Unknown) > 0)
         lines.append(tr("Out of order: this may overtake messages whose outcome is still unknown."));
     lines.append(tr("Remaining: %1. The run resumes with the same changes, destination and options.")
@@ -129,16 +135,40 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
     const auto answered = std::make_shared<bool>(false);
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, rest, answered] {
         *answered = true;
-        setInterrupted(std::max(0, m_interrupted - 1));
-        Q_EMIT resumeRequested(rest);
-        if (m_dialog)
-            m_dialog->reject();
+        resume(rest);
     });
     connect(dialog, &QObject::destroyed, &m_journal, [journal = &m_journal, id = rest.run.id, answered] {
         if (!*answered)
             journal->leaveRun(id);
     });
     dialog->open();
+}
+
+//! What turns out not to have been sent goes first, so the rest is taken again after resolving.
+QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest)
+{
+    if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0) {
+        const QPointer<RunsController> self(this);
+        const QPointer<Journal> journal(&m_journal);
+        const auto recovered = co_await LinkRecovery::resolve(m_session, rest.run.id);
+        if (journal)
+            co_await journal->leaveRun(rest.run.id);
+        Result<RunKeeper::Rest> again = fail(recovered.error_or(closedError()));
+        if (self && journal && recovered)
+            again = co_await RunKeeper::take(journal, rest.run.id);
+        if (!self)
+            co_return;
+        if (!again)
+            co_return say(again.error());
+        rest = *std::move(again);
+    }
+    setInterrupted(std::max(0, m_interrupted - 1));
+    if (rest.plan.letters.empty())
+        m_journal.leaveRun(rest.run.id);
+    else
+        Q_EMIT resumeRequested(rest);
+    if (m_dialog)
+        m_dialog->reject();
 }
 
 void RunsController::askToGiveUp(const RunRecord &run)

@@ -43,6 +43,7 @@ private:
     QCoro::Task<void> take(RunRecord run);
     QCoro::Task<void> giveUp(RunRecord run);
     void askToResume(const RunKeeper::Rest &rest);
+    QCoro::Task<void> resume(RunKeeper::Rest rest);
     void askToGiveUp(const RunRecord &run);
     void say(const Error &error);
 

@@ -82,7 +82,33 @@ void UnfinishedBatchPane::ask(const std::vector<JournalEntry> &entries, Unfinish
     auto asked = question(entries, mode);
     asked.whyNot = [this, mode] { return whyNot(mode); };
     auto *dialog = new QuestionDialog(asked, m_session, this); // deletes itself when closed
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, entries, mode] { run(entries, mode); });
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, entries, mode] {
+        run(std::ssize(entries), mode, [entries, mode](UnfinishedBatch &batch) { return batch.run(entries, mode); });
+    });
+    dialog->open();
+}
+
+void UnfinishedBatchPane::ask(const ArrivalSplit &split, const QString &name)
+{
+    if (!m_session || isRunning())
+        return;
+    const CarefulQuestion asked{
+        .name = u"batch"_s,
+        .title = tr("Unfinished actions"),
+        .subject = tr("Is this the last message that arrived? %1").arg(name),
+        .lines = {tr("Marked as sent, and their dead letters deleted: %1. Marked as not sent, to be sent again: %2.")
+                      .arg(split.arrived.size())
+                      .arg(split.missing.size()),
+                  tr("This holds only if the run kept the order and the consumer has processed all that arrived. "
+                     "A wrong answer leaves messages out or delivers them twice.")},
+        .confirm = tr("&Mark"),
+        .whyNot = [this] { return whyNot(UnfinishedBatch::Mode::Sent); }};
+    auto *dialog = new QuestionDialog(asked, m_session, this);
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, split] {
+        run(std::ssize(split.arrived) + std::ssize(split.missing),
+            split.missing.empty() ? UnfinishedBatch::Mode::Sent : UnfinishedBatch::Mode::NotSent,
+            [split](UnfinishedBatch &batch) { return batch.settle(split); });
+    });
     dialog->open();
 }
 
@@ -104,12 +130,11 @@ sentences::Message UnfinishedBatchPane::summaryText(const UnfinishedBatch::Summa
     return {what.join(u' '), next.join(u' ')};
 }
 
-QCoro::Task<void> UnfinishedBatchPane::run(std::vector<JournalEntry> entries, UnfinishedBatch::Mode mode)
+QCoro::Task<void> UnfinishedBatchPane::run(qsizetype count, UnfinishedBatch::Mode mode, Work work)
 {
     if (!m_session || isRunning())
         co_return;
     const QPointer<UnfinishedBatchPane> self(this);
-    const auto count = qsizetype(entries.size());
     m_batch = new UnfinishedBatch(m_session->redriver(), m_session->journal(), this);
     connect(m_stop, &QPushButton::clicked, m_batch, [this] {
         m_batch->stop();
@@ -125,7 +150,7 @@ QCoro::Task<void> UnfinishedBatchPane::run(std::vector<JournalEntry> entries, Un
     m_stop->setEnabled(true);
     show();
     Q_EMIT started();
-    const auto summary = co_await m_batch->run(std::move(entries), mode);
+    const auto summary = co_await work(*m_batch);
     if (!self)
         co_return;
     delete std::exchange(m_batch, nullptr);

@@ -26,6 +26,8 @@ public:
 
     //! Opens the confirmation, objectName "batchDialog".
     void ask(const std::vector<JournalEntry> &entries, UnfinishedBatch::Mode mode);
+    //! The same for "arrived up to this one". \a name: of that message.
+    void ask(const ArrivalSplit &split, const QString &name);
     [[nodiscard]] bool isRunning() const { return m_batch != nullptr; }
     //! Why \a mode is not possible now; empty: it is.
     [[nodiscard]] QString whyNot(UnfinishedBatch::Mode mode) const;
@@ -39,7 +41,8 @@ private:
     [[nodiscard]] static CarefulQuestion question(const std::vector<JournalEntry> &entries, UnfinishedBatch::Mode mode);
     [[nodiscard]] static sentences::Message summaryText(const UnfinishedBatch::Summary &summary,
                                                         UnfinishedBatch::Mode mode);
-    QCoro::Task<void> run(std::vector<JournalEntry> entries, UnfinishedBatch::Mode mode);
+    using Work = std::function<QCoro::Task<UnfinishedBatch::Summary>(UnfinishedBatch &)>;
+    QCoro::Task<void> run(qsizetype count, UnfinishedBatch::Mode mode, Work work);
 
     QPointer<Session> m_session;
     QProgressBar *m_progress;

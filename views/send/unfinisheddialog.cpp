@@ -34,6 +34,7 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     , m_findOut(plainButton("unfinishedFindOut"_L1, tr("&Resolve…"), this))
     , m_arrived(plainButton("unfinishedArrived"_L1, {}, this))
     , m_notArrived(plainButton("unfinishedNotArrived"_L1, {}, this))
+    , m_arrivedUpTo(plainButton("unfinishedArrivedUpTo"_L1, tr("Arrived &up to this one…"), this))
     , m_batch(new UnfinishedBatchPane(session, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -44,6 +45,10 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     connect(m_findOut, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::FindOut); });
     connect(m_arrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::Sent); });
     connect(m_notArrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::NotSent); });
+    connect(m_arrivedUpTo, &QPushButton::clicked, this, [this] {
+        if (const auto split = splitAtCurrent())
+            m_batch->ask(*split, messageName(current()->letter));
+    });
     connect(m_batch, &UnfinishedBatchPane::started, this, [this] {
         m_banner->dismiss();
         updateButtons();
@@ -79,7 +84,7 @@ void UnfinishedDialog::buildLayout()
     label->setBuddy(m_list);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    for (auto *button : {m_findOut, m_arrived, m_notArrived})
+    for (auto *button : {m_findOut, m_arrived, m_notArrived, m_arrivedUpTo})
         ways->addWidget(button);
     ways->addStretch(1);
     auto *column = dialogColumn(this);
@@ -120,6 +125,12 @@ void UnfinishedDialog::request(UnfinishedBatch::Mode mode)
         Q_EMIT settleRequested(entries.front(), mode == UnfinishedBatch::Mode::Sent);
 }
 
+std::optional<ArrivalSplit> UnfinishedDialog::splitAtCurrent() const
+{
+    const auto entry = current();
+    return entry && m_session ? ArrivalSplit::at(*entry, m_entries, m_session->info().capabilities) : std::nullopt;
+}
+
 void UnfinishedDialog::showVerdict(Banner::Kind kind, const Verdict &verdict)
 {
     if (m_batch->isRunning()) // its summary follows
@@ -138,6 +149,12 @@ void UnfinishedDialog::fill()
     const auto before = current();
     const int row = m_list->currentRow();
     m_entries = m_session->policy().unfinished();
+    for (auto first = m_entries.begin(); first != m_entries.end();) { // the messages of a run in the order of sending
+        const qint64 run = first->run;
+        const auto last = std::find_if(first + 1, m_entries.end(),
+                                       [run](const JournalEntry &each) { return run == 0 || each.run != run; });
+        std::reverse(std::exchange(first, last), last);
+    }
     const auto isChosen = [this](const JournalEntry &entry) { return entry.id == m_chosen; };
     // What is being found out has left the list until that is done; another one must not stand in its place meanwhile.
     if (before && isChosen(*before) && m_session->redriver().isBusy(before->letter)
@@ -172,8 +189,12 @@ QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
         const auto letter = co_await m_session->journal().kept(entry.id);
         if (!self || !m_session)
             co_return;
-        if (letter)
-            m_names.insert(entry.letter, letter->name());
+        if (!letter)
+            continue;
+        m_names.insert(entry.letter, letter->name());
+        if (const QString id = loggedId(entry, *letter, m_session->info().capabilities);
+            entry.run != 0 && id != letter->name())
+            m_loggedIds.insert(entry.letter, id);
     }
     if (m_names.size() == known)
         co_return;
@@ -190,8 +211,10 @@ QString UnfinishedDialog::messageName(const LetterKey &letter) const
 
 QString UnfinishedDialog::rowText(const JournalEntry &entry) const
 {
+    const QString id = m_loggedIds.value(entry.letter);
+    const QString copy = id.isEmpty() ? QString() : u" → "_s + visible(id);
     return tr("%1  %2: %3", "time, action, dead letter")
-        .arg(sentences::localTime(entry.at), entrytexts::action(entry), messageName(entry.letter));
+        .arg(sentences::localTime(entry.at), entrytexts::action(entry), messageName(entry.letter) + copy);
 }
 
 //! Selects those of \a entries that are still listed, if there are any.
@@ -268,6 +291,7 @@ void UnfinishedDialog::updateButtons()
     m_findOut->setToolTip(why);
     m_arrived->setEnabled(any && !busy && whyNotArrived.isEmpty());
     m_arrived->setToolTip(whyNotArrived);
+    m_arrivedUpTo->setEnabled(any && !busy && why.isEmpty() && splitAtCurrent());
     m_notArrived->setEnabled(any && !busy && !sent);
     m_notArrived->setToolTip(sent ? tr("The broker accepted the message. Only deleting the original is pending.")
                                   : QString());

@@ -47,6 +47,7 @@ private:
     void buildLayout();
     [[nodiscard]] std::vector<JournalEntry> selected() const;
     void request(UnfinishedBatch::Mode mode);
+    [[nodiscard]] std::optional<ArrivalSplit> splitAtCurrent() const;
     void fill();
     QCoro::Task<> loadNames(QList<JournalEntry> entries);
     [[nodiscard]] QString messageName(const LetterKey &letter) const;
@@ -58,6 +59,7 @@ private:
     QPointer<Session> m_session;
     QList<JournalEntry> m_entries; //!< as listed
     QHash<LetterKey, QString> m_names; //!< from the trash; empty while it is being read
+    QHash<LetterKey, QString> m_loggedIds; //!< of the copies of a run, where they differ from the names
     qint64 m_chosen = 0; //!< the entry that a person chose or is shown first; it leaves the list while it is worked on
     Banner *m_banner;
     QListWidget *m_list;
@@ -66,6 +68,7 @@ private:
     QPushButton *m_findOut;
     QPushButton *m_arrived;
     QPushButton *m_notArrived;
+    QPushButton *m_arrivedUpTo;
     UnfinishedBatchPane *m_batch;
 };
 

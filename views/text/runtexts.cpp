@@ -327,12 +327,16 @@ sentences::Message halt(const RedriveRunner &run)
     const auto resume = Tr::tr("Then choose Resume.");
     if (code == HaltReason::None)
         return {};
+    if (run.link() == RedriveRunner::Link::Restored)
+        return {Tr::tr("Paused: the connection is back."), Tr::tr("Choose Resume to send the rest.")};
     if (const auto &error = run.haltError();
-        error && isConnectionTrouble(code) && !sentences::isBrokerFailure(*error)) {
+        error && (isIdentityError(*error) || (isConnectionTrouble(code) && !sentences::isBrokerFailure(*error)))) {
         const auto why = sentences::ofError(*error);
         return {Tr::tr("Paused. %1").arg(why.what), (why.next + u' ' + resume).trimmed()};
     }
     sentences::Message message = sentences::ofHalt(code, run.canaryDied());
+    if (code == HaltReason::Network)
+        return {message.what, Tr::tr("Check your network or tunnel. When the broker is back, you can resume the run.")};
     if (const auto canary = run.canaryStatus(); canary && !canary->error && code == HaltReason::CanaryUnchecked)
         return {message.what + u' ' + canary->text() + u'.', QString(canary->advice() + u' ' + message.next).trimmed()};
     const auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};

@@ -183,12 +183,8 @@ private Q_SLOTS:
         QCOMPARE(doubt.code, 7);
         const qint64 id = interruptedRun();
         QVERIFY(id > 0);
-        QCOMPARE(resume(id).code, 7); // all but those in doubt
-        const Ended resolved = run({u"resolve"_s, u"--all"_s, u"--json"_s});
-        QVERIFY2(resolved.code == 0, resolved.out.constData());
-        QCOMPARE(resolved.lines().size(), doubt.lines().size());
-        if (const qint64 left = interruptedRun(); left > 0)
-            QCOMPARE(resume(left).code, 0);
+        QCOMPARE(resume(id).code, 0); // it resolves those in doubt first
+        QCOMPARE(m_program->run({u"journal"_s, u"--unfinished"_s}).code, 0);
         expectOnceEach();
     }
 

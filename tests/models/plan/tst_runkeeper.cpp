@@ -331,6 +331,13 @@ void RunKeeperTest::nothingLeftIsAnEnd()
     }
     QVERIFY(rest);
     QCOMPARE(rest->before.matched(), 10);
+    QCOMPARE(record().state, RunRecord::State::Open); // an unknown one may yet have to be sent
+    QVERIFY(await(m_journal->leaveRun(id)));
+    Redriver redriver(origin, *m_journal);
+    const auto unknown = await(m_journal->unfinished());
+    for (const JournalEntry &entry : unknown.value())
+        await(redriver.settle(entry, true));
+    QVERIFY(takeOnly());
     QCOMPARE(record().state, RunRecord::State::Ended);
     QCOMPARE(record().counts.matched(), 10);
     QCOMPARE(files(), QStringList());

@@ -23,7 +23,7 @@ class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
         return numbers;
     }
 
-    void loseResponse(int number, bool isStored)
+    void loseResponse(int number, bool isStored, ErrorKind kind = ErrorKind::Network)
     {
         m_broker->pushes.always(
             [=, this, isLost = std::make_shared<bool>()](const PushItem &item) -> Result<PushReceipt> {
@@ -31,7 +31,7 @@ class BatchSenderTest : public QObject, protected test::redrive::RunnerFixture
                     return m_broker->store(item);
                 if (isStored)
                     std::ignore = m_broker->store(item);
-                return fail({.kind = ErrorKind::Network, .mayHaveHappened = true});
+                return fail({.kind = kind, .mayHaveHappened = true});
             });
     }
 
@@ -189,7 +189,7 @@ private Q_SLOTS:
         info.capabilities.pushed.keepsOrder = isPipelined;
         m_broker->setInfo(info);
         m_plan.pace.concurrency = 1;
-        loseResponse(2, wasStored);
+        loseResponse(2, wasStored, ErrorKind::Malformed);
         make().start();
         QVERIFY(reaches(RedriveRunner::State::Paused));
         QCOMPARE(m_runner->haltReason(), HaltReason::OrderInDoubt);
@@ -211,7 +211,7 @@ private Q_SLOTS:
 
     void aMessageThatHadArrivedWasNotOvertaken()
     {
-        loseResponse(2, true);
+        loseResponse(2, true, ErrorKind::Malformed);
         make().start();
         QVERIFY(reaches(RedriveRunner::State::Paused));
         m_runner->resume();
@@ -228,7 +228,7 @@ private Q_SLOTS:
             if (number < messages - 2)
                 return m_broker->store(item);
             const bool isLast = number == messages - 1;
-            return fail({.kind = isLast ? ErrorKind::Network : ErrorKind::Rejected, .mayHaveHappened = isLast});
+            return fail({.kind = isLast ? ErrorKind::Malformed : ErrorKind::Rejected, .mayHaveHappened = isLast});
         });
         make();
         QVERIFY(runs());
@@ -236,9 +236,21 @@ private Q_SLOTS:
         QCOMPARE(m_runner->overtaken(), 1);
     }
 
-    void finishedRunOffersAnUnsentMessageForRetry()
+    void aLinkLostAtTheLastMessageLeavesTheRunOpen()
     {
         loseResponse(messages - 1, false);
+        make().start();
+        QVERIFY(reaches(RedriveRunner::State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::Network);
+        mark(*m_journal, false);
+        m_runner->resume();
+        QVERIFY(reaches(RedriveRunner::State::Finished));
+        QCOMPARE(stored().size(), messages);
+    }
+
+    void finishedRunOffersAnUnsentMessageForRetry()
+    {
+        loseResponse(messages - 1, false, ErrorKind::Malformed);
         make();
         QVERIFY(runs());
         Journal other(m_file);

@@ -273,6 +273,8 @@ void RedriveRunnerTest::onlyWhatIsSafeIsTriedAgain()
         return ReplayReceipt{.rowRemoved = true};
     });
     make();
+    connect(m_runner.get(), &RedriveRunner::stateChanged, m_runner.get(), &RedriveRunner::resume,
+            Qt::QueuedConnection); // a timeout pauses the run
     QVERIFY(runs());
     for (const int number : {20, 30, 50, 60})
         QCOMPARE(tries[u"row-%1"_s.arg(number)], 1);

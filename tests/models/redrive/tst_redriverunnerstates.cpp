@@ -155,7 +155,7 @@ void RedriveRunnerStatesTest::haltsAndGoesOn()
     QCOMPARE(peek(m_file, u"SELECT count(*) FROM entries WHERE step='done'"_s), QStringList(u"60"_s));
 }
 
-//! Each time-out may have happened: not one more than those that were under way in five rounds.
+//! The first timeout pauses the run, so only the requests in flight are unknown.
 void RedriveRunnerStatesTest::deadNetworkWithRequestsUnderWay()
 {
     tearDown();
@@ -166,9 +166,8 @@ void RedriveRunnerStatesTest::deadNetworkWithRequestsUnderWay()
     QVERIFY(reaches(State::Paused));
     QCOMPARE(codeName(m_runner->haltReason()), u"network"_s);
     QCOMPARE(count(RowState::Unknown) + count(RowState::NotStarted), 150);
-    QVERIFY(count(RowState::Unknown) >= 5);
-    // Sending continues while a failure waits for the journal, so on a slow disk a round is up to six windows.
-    QCOMPARE_LE(count(RowState::Unknown), 5 * 6 * 3);
+    QVERIFY(count(RowState::Unknown) >= 1);
+    QCOMPARE_LE(count(RowState::Unknown), 3);
     const int before = sent();
     m_runner->cancel();
     QCOMPARE(m_runner->state(), State::Cancelled);

@@ -208,7 +208,7 @@ private Q_SLOTS:
     void theBannerFollowsAResolution()
     {
         begin(1);
-        m_broker->pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
+        m_broker->pushes.failNext({.kind = ErrorKind::Malformed, .mayHaveHappened = true});
         start(RedriveAction::Republish);
         finish();
         QVERIFY(text("bannerText").startsWith(u"0 of 1"_s));
