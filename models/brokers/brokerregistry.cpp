@@ -106,7 +106,7 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
     routed.tls.proxy.addressMap = endpoint.options.value(addressMapOption, endpoint.tls.proxy.addressMap);
     if (const auto rules = ProxyRules::parse(routed.tls.proxy); !rules)
         return fail(rules.error());
-    routed.tls = tlssettings::ofBroker(endpoint);
+    routed.tls = tlssettings::ofBroker(routed);
     auto broker = descriptor.create(routed);
     if (broker) {
         (*broker)->setFailureRules(FailureRules::fromOptions(endpoint.options));
