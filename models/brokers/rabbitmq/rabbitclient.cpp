@@ -17,6 +17,8 @@
 #include "core/errorcode.h"
 #include "brokers/rabbitmq/rabbittargets.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 #include <utility>
 
@@ -28,14 +30,6 @@ namespace {
 
 //! A firewall that drops one of the two ports delays every connection by this much.
 constexpr std::chrono::seconds probeTimeout{10};
-
-std::shared_ptr<RabbitManagement> makeProbeApi(const BrokerEndpoint &endpoint,
-                                               const std::shared_ptr<HttpSignIn> &signIn)
-{
-    ManagementSettings settings = managementSettingsOf(endpoint, signIn);
-    settings.timeout = probeTimeout;
-    return std::make_shared<RabbitManagement>(std::move(settings));
-}
 
 //! Nodes may have joined since the probe, so \a names learns them.
 QCoro::Task<Result<BrokerIdentity>> rereadIdentity(std::shared_ptr<RabbitManagement> api,
@@ -57,16 +51,14 @@ RabbitClient::RabbitClient(const BrokerEndpoint &endpoint, QObject *parent)
     , m_endpoint(endpoint)
     , m_rabbit(std::make_shared<RabbitConnection>(this, endpoint))
     , m_passes(std::make_shared<RabbitPasses>(m_rabbit))
-    , m_probeApi(makeProbeApi(endpoint, m_rabbit->signIn))
+    , m_probeApi(std::make_shared<RabbitManagement>(managementSettingsOf(endpoint, m_rabbit->signIn)))
 {
-    // It waits as long as any other request, unlike the probe.
-    m_identityApi = std::make_shared<RabbitManagement>(managementSettingsOf(endpoint, m_rabbit->signIn));
-    m_guard = std::make_shared<IdentityGuard>(
-        endpoint.options.value(accountOption),
-        std::bind_front(rereadIdentity, m_identityApi, m_rabbit->settings.clusterNames));
+    m_guard
+        = std::make_shared<IdentityGuard>(endpoint.options.value(accountOption),
+                                          std::bind_front(rereadIdentity, m_probeApi, m_rabbit->settings.clusterNames));
     m_rabbit->management->setGuard(m_guard);
     m_rabbit->setPorts(std::nullopt, managementRefusal(endpoint));
-    for (const auto &api : {m_rabbit->management, m_probeApi, m_identityApi})
+    for (const auto &api : {m_rabbit->management, m_probeApi})
         connect(&api->http(), &HttpClient::exchanged, this, &Broker::exchanged);
     setAddedQueues(enteredQueues(endpoint.options));
     setDeadLetterMarks(dlo::deadLetterMarks(endpoint.options));
@@ -83,7 +75,6 @@ void RabbitClient::close()
     m_passes->close();
     m_rabbit->close();
     m_probeApi->close();
-    m_identityApi->close();
 }
 
 Result<void> RabbitClient::setTls(const TlsOptions &options)
@@ -96,6 +87,9 @@ QCoro::Task<Result<BrokerInfo>> RabbitClient::probe()
     const auto rabbit = m_rabbit;
     const auto api = m_probeApi;
     const auto guard = m_guard;
+    // The guard's later checks use this connection too, and wait as long as any other request.
+    api->setTimeout(probeTimeout);
+    const auto restoreTimeout = qScopeGuard([api] { api->setTimeout(ManagementSettings().timeout); });
     const auto holder = rabbit->newHolder(probeTimeout);
     auto opening = holder->open();
     ProbeResponses responses;

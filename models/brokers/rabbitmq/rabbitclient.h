@@ -57,8 +57,7 @@ private:
     //! A coroutine works on copies of these pointers, because the client may be destroyed while it waits.
     const std::shared_ptr<RabbitConnection> m_rabbit;
     const std::shared_ptr<RabbitPasses> m_passes;
-    const std::shared_ptr<RabbitManagement> m_probeApi; //!< with a shorter timeout
-    std::shared_ptr<RabbitManagement> m_identityApi;
+    const std::shared_ptr<RabbitManagement> m_probeApi; //!< reads the identity, so it has no guard
     std::shared_ptr<IdentityGuard> m_guard;
 };
 

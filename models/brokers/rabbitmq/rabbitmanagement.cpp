@@ -314,6 +314,11 @@ QCoro::Task<Result<BrokerIdentity>> RabbitManagement::identity(Overview overview
     co_return identity;
 }
 
+void RabbitManagement::setTimeout(std::chrono::milliseconds timeout)
+{
+    m_state->settings.timeout = timeout;
+}
+
 void RabbitManagement::setGuard(std::shared_ptr<IdentityGuard> guard)
 {
     m_state->guard = std::move(guard);

@@ -62,6 +62,7 @@ public:
     QCoro::Task<Result<Overview>> overview();
     //! As much as this user may read: the name, the nodes and, for administrators and policymakers, the ID.
     QCoro::Task<Result<BrokerIdentity>> identity(Overview overview);
+    void setTimeout(std::chrono::milliseconds timeout); //!< for all later requests
     void setGuard(std::shared_ptr<IdentityGuard> guard); //!< for all later requests
     QCoro::Task<Result<UserFacts>> whoami();
     QCoro::Task<Result<std::optional<qint64>>> uptime(); //!< see management::parseUptime()
