@@ -20792,7 +20792,10 @@ Nicht verfügbar: %2</translation>
     </message>
     <message numerus="yes">
         <source>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minute(s), enter that connection&apos;s name.</source>
-        <translation><numerusform>%1 führt möglicherweise zum selben Broker wie die geschützte Verbindung %2. Geben Sie deren Namen ein, um für %Ln Minute zu entsperren.</numerusform><numerusform>%1 führt möglicherweise zum selben Broker wie die geschützte Verbindung %2. Geben Sie deren Namen ein, um für %Ln Minuten zu entsperren.</numerusform></translation>
+        <translation>
+            <numerusform>%1 führt möglicherweise zum selben Broker wie die geschützte Verbindung %2. Geben Sie deren Namen ein, um für %Ln Minute zu entsperren.</numerusform>
+            <numerusform>%1 führt möglicherweise zum selben Broker wie die geschützte Verbindung %2. Geben Sie deren Namen ein, um für %Ln Minuten zu entsperren.</numerusform>
+        </translation>
     </message>
 </context>
 <context>

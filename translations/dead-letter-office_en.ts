@@ -1964,7 +1964,10 @@
     </message>
     <message numerus="yes">
         <source>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minute(s), enter that connection&apos;s name.</source>
-        <translation><numerusform>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minute, enter that connection&#x27;s name.</numerusform><numerusform>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minutes, enter that connection&#x27;s name.</numerusform></translation>
+        <translation>
+            <numerusform>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minute, enter that connection&apos;s name.</numerusform>
+            <numerusform>%1 may lead to the same broker as the protected connection %2. To unlock it for %Ln minutes, enter that connection&apos;s name.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
