@@ -86,6 +86,10 @@ class IdentityTest(unittest.TestCase):
             exit_codes=(code,),
         )
 
+    def unfinished(self):
+        words = ("journal", "--unfinished", "--json")
+        return self.program.run(*words, exit_codes=(7,)).stdout
+
     def plan(self, action="republish"):
         self.program.run(
             "plan", "orders.dlq", "plan.jsonl", "--action", action, *self.address
@@ -134,7 +138,7 @@ class IdentityTest(unittest.TestCase):
             lambda: self.staging.total("orders") == 3, "the copies before the held one"
         )
         self.staging.close_connections()
-        unfinished = self.program.run("journal", "--unfinished", "--json").stdout
+        unfinished = self.unfinished()
 
         self.lead_to(self.production)
         for command in (
@@ -146,9 +150,7 @@ class IdentityTest(unittest.TestCase):
         self.program.run(
             "resolve", "--all", "--as", "sent", *self.address, exit_codes=(7,)
         )
-        self.assertEqual(
-            self.program.run("journal", "--unfinished", "--json").stdout, unfinished
-        )
+        self.assertEqual(self.unfinished(), unfinished)
         self.assertEqual(self.production.total("orders"), 0)
 
         self.open_tunnels()
