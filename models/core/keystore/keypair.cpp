@@ -90,6 +90,7 @@ Outcome<KeyPair> clientKeyPair(const Store &store, const Password &password)
 {
     const auto clear = qScopeGuard([] { ERR_clear_error(); }); // as in read()
     std::vector<OwnedCertificate> certificates;
+    certificates.reserve(store.certificates.size());
     for (const Certificate &each : store.certificates)
         certificates.emplace_back(fromDer(d2i_X509, each.der));
     std::erase(certificates, nullptr);
