@@ -16,6 +16,7 @@
 #include <QScopeGuard>
 #include <QSslConfiguration>
 #include <QTimer>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <optional>
@@ -27,6 +28,8 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
+
+constexpr auto untilDecrypted = std::chrono::milliseconds::max();
 
 struct PendingWait
 {
@@ -114,6 +117,7 @@ public:
     std::shared_ptr<TlsSessions> sessions = std::make_shared<TlsSessions>();
     //! Unless it names files, made for the first HTTPS request: even an empty one makes Qt parse all system CAs.
     std::optional<QSslConfiguration> tls;
+    std::optional<QFuture<Result<QSslConfiguration>>> decryptedTls; //!< becomes tls
     std::vector<std::shared_ptr<HttpTransfer>> transfers;
     std::vector<std::shared_ptr<PendingWait>> waits;
     //! How many ends of transfers are on the stack. Outlives this object, which may be deleted from one of them.
@@ -213,7 +217,11 @@ HttpClient::~HttpClient()
 Result<void> HttpClient::setTls(const TlsOptions &options)
 {
     std::optional<QSslConfiguration> tls;
-    if (hasOwnAuthorities(options) || hasClientCertificate(options)) {
+    const bool hasFiles = hasOwnAuthorities(options) || hasClientCertificate(options);
+    const bool isEncrypted = hasFiles
+        && !(options.keyStorePassword.isEmpty() && options.trustStorePassword.isEmpty()
+             && options.clientKeyPassphrase.isEmpty());
+    if (hasFiles && !isEncrypted) {
         auto loaded = loadTls(options);
         if (!loaded)
             return std::unexpected(std::move(loaded).error());
@@ -222,6 +230,17 @@ Result<void> HttpClient::setTls(const TlsOptions &options)
     if (auto proxy = d->proxies.setOptions(options.proxy); !proxy)
         return proxy;
     d->tls = std::move(tls);
+    d->decryptedTls.reset();
+    if (isEncrypted) {
+        // Deriving a key from a password is slow by design, so a worker does it, and send() reports its error.
+        d->decryptedTls = QtConcurrent::run(loadTls, options);
+        d->decryptedTls->then(this, [this](const Result<QSslConfiguration> &) {
+            for (const auto &pending : d->waits) {
+                if (!pending->timer.isActive())
+                    pending->timer.start(0);
+            }
+        });
+    }
     // Kept connections and sessions were made under the old rules.
     d->sessions = std::make_shared<TlsSessions>();
     for (QNetworkAccessManager *old : std::exchange(d->shared, {})) {
@@ -242,6 +261,17 @@ QCoro::Task<Result<HttpResponse>> HttpClient::send(HttpRequest request)
         co_return fail(*std::move(error));
 
     const QPointer<HttpClient> self(this);
+    while (d->decryptedTls) {
+        if (d->decryptedTls->isFinished()) {
+            const auto loaded = d->decryptedTls->result();
+            if (!loaded)
+                co_return fail(loaded.error());
+            d->tls = *loaded;
+            d->decryptedTls.reset();
+        } else if (!co_await wait(untilDecrypted)) {
+            co_return fail(refused(ErrorKind::Cancelled, u"closed"_s));
+        }
+    }
     auto origin = Private::Origin::Home;
     for (int followed = 0;; ++followed) {
         const auto transfer = d->start(request, origin);
@@ -278,7 +308,8 @@ QCoro::Task<bool> HttpClient::wait(std::chrono::milliseconds duration)
         strong->elapsed = true;
         strong->done.open(); // this object may be gone afterwards
     });
-    pending->timer.start(duration);
+    if (duration != untilDecrypted)
+        pending->timer.start(duration);
     co_await pending->done;
     co_return pending->elapsed;
 }

@@ -59,7 +59,7 @@ public:
     ~HttpClient() override;
 
     //! Reads the files. Error Tls with code "tls-file" and the file's name when one cannot be read, or Rejected
-    //! "bad-proxy"; then nothing has changed.
+    //! "bad-proxy"; then nothing has changed. Files with a password are read on a worker, and send() has their error.
     [[nodiscard]] Result<void> setTls(const TlsOptions &options);
 
     /*! Sends; resumes the caller with the answer (any status) or the reason why there is none.

@@ -37,6 +37,7 @@ private Q_SLOTS:
     void refusalTellsWhoseCertificateItWas();
     void clientCertificateIsShown_data();
     void clientCertificateIsShown();
+    void aWrongPasswordFailsEveryRequest();
     void missingClientCertificateIsRefused();
     void clientCertificateStaysAtHome();
     void plainServerIsNotTls();
@@ -203,6 +204,20 @@ void tst_HttpTls::clientCertificateIsShown()
         = dlo::test::await(client.send({.verb = "POST", .url = server.url(), .body = "x", .idempotent = false}));
     QVERIFY2(response, response ? "" : qPrintable(response.error().serverText));
     QCOMPARE(response->body, "known");
+}
+
+void tst_HttpTls::aWrongPasswordFailsEveryRequest()
+{
+    const RawServer server(serverSide(u"server"_s, true));
+    HttpClient client;
+    QVERIFY(client.setTls({.clientCertificateFile = path(u"client.pem"_s),
+                           .clientKeyFile = path(u"locked.key"_s),
+                           .clientKeyPassphrase = dlo::Secret("wrong")}));
+    for (int attempt = 0; attempt < 2; ++attempt) {
+        const auto error = dlo::test::await(client.send({.url = server.url()})).error_or(dlo::Error());
+        QCOMPARE(error.code, u"tls-file"_s);
+        QVERIFY(error.serverText.contains(u"password is wrong"_s) && !error.mayHaveHappened);
+    }
 }
 
 void tst_HttpTls::missingClientCertificateIsRefused()
