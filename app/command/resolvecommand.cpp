@@ -230,8 +230,8 @@ QCoro::Task<LoggedIds> readLoggedIds(Journal *journal, const std::vector<Journal
 }
 
 //! For --arrived-up-to. The error is a sentence.
-std::expected<ArrivalSplit, QString> splitAtMessage(const QString &typed, const std::vector<JournalEntry> &entries,
-                                                    const LoggedIds &ids, const Capabilities &can)
+std::expected<JournalEntry, QString> entryOfMessage(const QString &typed, const std::vector<JournalEntry> &entries,
+                                                    const LoggedIds &ids)
 {
     // A plain number is never an entry: message IDs can be numbers too.
     const bool isEntry = typed.startsWith("entry:"_L1);
@@ -243,9 +243,7 @@ std::expected<ArrivalSplit, QString> splitAtMessage(const QString &typed, const 
     if (last == entries.end())
         return std::unexpected(
             u"No unfinished message has the ID \"%1\". If none of them arrived, use --as not-sent."_s.arg(typed));
-    if (auto split = ArrivalSplit::at(*last, entries, can))
-        return *std::move(split);
-    return std::unexpected(u"These messages were not sent in one order. Use --as for each entry."_s);
+    return *last;
 }
 
 QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntry> entries, UnfinishedBatch::Mode mode,
@@ -269,10 +267,16 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
     const LoggedIds ids = co_await readLoggedIds(&context->journal(), &entries, can);
     std::optional<ArrivalSplit> split;
     if (arguments.has(u"arrived-up-to"_s)) {
-        const auto found = splitAtMessage(arguments.value(u"arrived-up-to"_s), entries, ids, can);
+        const auto found = entryOfMessage(arguments.value(u"arrived-up-to"_s), entries, ids);
         if (!found)
             co_return context->out().failUsage(found.error());
-        split = *found;
+        const auto ordered = co_await ArrivalSplit::at(&context->journal(), *found, entries, can);
+        if (!ordered)
+            co_return context->out().fail(ordered.error());
+        split = *ordered;
+        if (!split)
+            co_return context->out().failUsage(
+                u"These messages were not sent in one order. Use --as for each entry."_s);
         warnOfWrongAnswer(context->out(), UnfinishedBatch::Mode::Sent);
         warnOfWrongAnswer(context->out(), UnfinishedBatch::Mode::NotSent);
     }
@@ -290,7 +294,8 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
     });
     auto working = split ? batch.settle(*split) : batch.run(entries, mode);
     const auto summary = co_await working;
-    if (undecided > 1 && ArrivalSplit::at(entries.front(), {}, can))
+    if (undecided > 1
+        && (co_await ArrivalSplit::at(&context->journal(), entries.front(), {}, can)).value_or(std::nullopt))
         context->out().note(u"The unknown outcomes are listed in the order of sending. Find the last of these IDs that "
                             "the consumer has logged, then use: dead-letter-office resolve --all --arrived-up-to ID"_s
                             + repeatedConnection(arguments) + repeatedOptions(arguments, {u"unlock"_s}));

@@ -40,6 +40,7 @@ struct RunRecord
     QString planFile = {}; //!< where the plan lies, for going on after a crash; empty: it does not
     qint64 diedAgain
         = 0; //!< entries of it of which it is known that what they sent died again; counted when it is read
+    bool keepsOrder = false; //!< RunOptions::keepOrder; false if an earlier release began the run
     bool isWorkedOn = false; //!< by a living process; not written
     LetterKey firstLetter = {}; //!< of its first entry, if it has one; looked up when it is read
 };

@@ -7,6 +7,7 @@
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "core/errorcode.h"
+#include "journal/journalworker.h"
 #include "journal/outcometable.h"
 
 #include <QDateTime>
@@ -34,6 +35,9 @@ constexpr std::array otherCounts = {std::pair("possible-duplicates"_L1, &Redrive
 //! A skipped message is checked again on resume. So is any refused delete, whose note holds the user's reason instead.
 constexpr auto resumedStep = "iif(step='refused' AND (note='side-effects' OR action='remove'), 'failed', step)"_L1;
 
+//! Stored after the counts, where earlier releases ignore it.
+constexpr auto orderedMark = " ordered=1"_L1;
+
 QString runStateName(RunRecord::State state)
 {
     return stateNames[std::size_t(state)];
@@ -60,6 +64,11 @@ QString textOf(const RedriveCounts &counts)
             parts.append(u"%1=%2"_s.arg(name).arg(counts.*count));
     }
     return parts.join(u' ');
+}
+
+QString textOf(const RunRecord &run)
+{
+    return textOf(run.counts) + (run.keepsOrder ? orderedMark : ""_L1);
 }
 
 RedriveCounts countsOf(const QString &text)
@@ -127,6 +136,7 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
                       .counts = countsOf(row.value(10).toString()),
                       .planFile = currentPlanFile(row.value(11).toString(), file.path()),
                       .diedAgain = row.value(13).toLongLong(),
+                      .keepsOrder = row.value(10).toString().contains(orderedMark),
                       .isWorkedOn = file.isWorkedOn(row.value(12).toString())};
         run.counts.alsoRemoved = row.value(14).toLongLong();
         run.firstLetter = readLetterKey(row.value(15).toString()).value_or(LetterKey());
@@ -165,7 +175,7 @@ Result<qint64> begin(JournalFile &file, const RunRecord &run)
         .query(u"INSERT INTO runs (at, changed_at, broker, connection, connection_name, who, name, action, state, "
                "counts, plan_file, owner) VALUES (?,?,?,?,?,?,?,?,?,?,?,?)"_s,
                {run.at > 0 ? run.at : now, now, run.broker, run.connection, run.connectionName, journalrow::userName(),
-                run.name, journalrow::nameOf(run.action), runStateName(RunRecord::State::Open), textOf(run.counts),
+                run.name, journalrow::nameOf(run.action), runStateName(RunRecord::State::Open), textOf(run),
                 run.planFile, file.owner()})
         .insertedId();
 }
@@ -173,8 +183,8 @@ Result<qint64> begin(JournalFile &file, const RunRecord &run)
 Result<void> note(JournalFile &file, qint64 id, RunRecord::State state, const RedriveCounts &counts)
 {
     const auto changed
-        = file.query(u"UPDATE runs SET state=?, counts=?, changed_at=?, owner=CASE WHEN ? THEN owner END "
-                     "WHERE id=? AND owner=?"_s,
+        = file.query(u"UPDATE runs SET state=?, counts=? || iif(instr(counts, '%1'), '%1', ''), changed_at=?, "
+                     "owner=CASE WHEN ? THEN owner END WHERE id=? AND owner=?"_s.arg(orderedMark),
                      {runStateName(state), textOf(counts), QDateTime::currentMSecsSinceEpoch(),
                       state == RunRecord::State::Open, id, file.owner()})
               .changedRows();
@@ -198,8 +208,7 @@ Result<RunRecord> takeOver(JournalFile &file, qint64 id)
         return fail(journalConflict(ErrorCode::Settled));
     if (std::exchange(found->front().isWorkedOn, true))
         return fail(journalConflict(ErrorCode::Claimed));
-    return file
-        .query(u"UPDATE runs SET owner=?, counts=? WHERE id=?"_s, {file.owner(), textOf(found->front().counts), id})
+    return file.query(u"UPDATE runs SET owner=?, counts=? WHERE id=?"_s, {file.owner(), textOf(found->front()), id})
         .result(found->front());
 }
 
@@ -214,6 +223,27 @@ Result<std::vector<RunRecord>> interrupted(JournalFile &file)
     if (open)
         std::erase_if(*open, [](const RunRecord &run) { return run.isWorkedOn; });
     return open;
+}
+
+QCoro::Task<Result<std::optional<Stretch>>> stretchAround(Journal *journal, const JournalEntry &entry)
+{
+    return callJournal(journal, [entry](JournalFile &file) -> Result<std::optional<Stretch>> {
+        auto run = file.query(u"SELECT counts FROM runs WHERE id=?"_s, {entry.run});
+        if (!run.next() || !run.value(0).toString().contains(orderedMark))
+            return run.result(std::optional<Stretch>());
+        auto rows
+            = file.query(u"SELECT id, letter_key FROM entries WHERE run=? AND run<>0 AND NOT side_effect AND "
+                         "step IN ('sent', 'removing', 'done') AND to_queue=? AND to_partition=? ORDER BY id DESC"_s,
+                         {entry.run, entry.to.queue, entry.to.partition});
+        Stretch stretch;
+        while (stretch.after == 0 && rows.next()) {
+            const qint64 id = rows.value(0).toLongLong();
+            const LetterKey key = readLetterKey(rows.value(1).toString()).value_or(entry.letter);
+            if (key.queue == entry.letter.queue && key.partitionId == entry.letter.partitionId)
+                (id > entry.id ? stretch.before : stretch.after) = id;
+        }
+        return rows.result(std::optional(stretch));
+    });
 }
 
 Result<QHash<QString, Step>> steps(JournalFile &file, qint64 id)

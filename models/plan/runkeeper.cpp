@@ -114,6 +114,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     const QPointer<Journal> journal(m_journal);
     m_record.action = plan.head.action;
     m_record.name = plan.head.name;
+    m_record.keepsOrder = plan.head.pace.keepOrder;
     m_record.counts = {};
     m_record.counts.add(qsizetype(plan.letters.size()));
     if (const auto purged = co_await journalqueries::isBeingPurged(journal, m_record.broker, plan.letters);

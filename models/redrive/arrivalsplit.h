@@ -6,8 +6,6 @@
 #include "brokers/capabilities.h"
 #include "journal/journal.h"
 
-#include <span>
-
 namespace dlo {
 
 //! The ID by which a consumer's log knows the copy that \a entry sent for \a original.
@@ -19,11 +17,12 @@ struct ArrivalSplit
     std::vector<JournalEntry> arrived = {};
     std::vector<JournalEntry> missing = {};
 
-    /*! Splits those of \a unfinished that have the run, the source partition and the destination of \a last. Nothing
-        if the broker keeps no order, or \a last is not a publish of a run. Pure. */
-    [[nodiscard]] static std::optional<ArrivalSplit> at(const JournalEntry &last,
-                                                        std::span<const JournalEntry> unfinished,
-                                                        const Capabilities &can);
+    //! \a entry is a publish of a run, to a destination that keeps the order.
+    [[nodiscard]] static bool isPossible(const JournalEntry &entry, const Capabilities &can);
+    /*! Splits those of \a unfinished that have the run, the source partition and the destination of \a last, and were
+        left by the same interruption. Nothing if they were not sent in one order. */
+    static QCoro::Task<Result<std::optional<ArrivalSplit>>> at(Journal *journal, JournalEntry last,
+                                                               std::vector<JournalEntry> unfinished, Capabilities can);
 };
 
 } // namespace dlo

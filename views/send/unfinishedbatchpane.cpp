@@ -99,7 +99,7 @@ void UnfinishedBatchPane::ask(const ArrivalSplit &split, const QString &name)
         .lines = {tr("Marked as sent, and their dead letters deleted: %1. Marked as not sent, to be sent again: %2.")
                       .arg(split.arrived.size())
                       .arg(split.missing.size()),
-                  tr("This holds only if the run kept the order and the consumer has processed all that arrived. "
+                  tr("This holds only if the consumer has processed all that arrived. "
                      "A wrong answer leaves messages out or delivers them twice.")},
         .confirm = tr("&Mark"),
         .whyNot = [this] { return whyNot(UnfinishedBatch::Mode::Sent); }};

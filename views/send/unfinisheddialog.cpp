@@ -45,10 +45,7 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     connect(m_findOut, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::FindOut); });
     connect(m_arrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::Sent); });
     connect(m_notArrived, &QPushButton::clicked, this, [this] { request(UnfinishedBatch::Mode::NotSent); });
-    connect(m_arrivedUpTo, &QPushButton::clicked, this, [this] {
-        if (const auto split = splitAtCurrent())
-            m_batch->ask(*split, messageName(current()->letter));
-    });
+    connect(m_arrivedUpTo, &QPushButton::clicked, this, &UnfinishedDialog::askArrivedUpTo);
     connect(m_batch, &UnfinishedBatchPane::started, this, [this] {
         m_banner->dismiss();
         updateButtons();
@@ -71,7 +68,7 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     fill();
     m_list->setFocus();
-    resize(640, 460);
+    resize(900, 520);
 }
 
 void UnfinishedDialog::buildLayout()
@@ -125,10 +122,23 @@ void UnfinishedDialog::request(UnfinishedBatch::Mode mode)
         Q_EMIT settleRequested(entries.front(), mode == UnfinishedBatch::Mode::Sent);
 }
 
-std::optional<ArrivalSplit> UnfinishedDialog::splitAtCurrent() const
+QCoro::Task<> UnfinishedDialog::askArrivedUpTo()
 {
     const auto entry = current();
-    return entry && m_session ? ArrivalSplit::at(*entry, m_entries, m_session->info().capabilities) : std::nullopt;
+    if (!entry || !m_session)
+        co_return;
+    const QPointer self(this);
+    const auto found = co_await ArrivalSplit::at(&m_session->journal(), *entry, {m_entries.cbegin(), m_entries.cend()},
+                                                 m_session->info().capabilities);
+    if (!self)
+        co_return;
+    if (!found)
+        m_banner->show(Banner::Kind::Error, sentences::ofError(found.error()));
+    else if (const auto &split = *found)
+        m_batch->ask(*split, messageName(entry->letter));
+    else
+        m_banner->show(Banner::Kind::Warning,
+                       {tr("These messages were not sent in one order."), tr("Mark each one as sent or not sent.")});
 }
 
 void UnfinishedDialog::showVerdict(Banner::Kind kind, const Verdict &verdict)
@@ -291,7 +301,8 @@ void UnfinishedDialog::updateButtons()
     m_findOut->setToolTip(why);
     m_arrived->setEnabled(any && !busy && whyNotArrived.isEmpty());
     m_arrived->setToolTip(whyNotArrived);
-    m_arrivedUpTo->setEnabled(any && !busy && why.isEmpty() && splitAtCurrent());
+    m_arrivedUpTo->setEnabled(any && !busy && why.isEmpty() && !several && m_session
+                              && ArrivalSplit::isPossible(entries.front(), m_session->info().capabilities));
     m_notArrived->setEnabled(any && !busy && !sent);
     m_notArrived->setToolTip(sent ? tr("The broker accepted the message. Only deleting the original is pending.")
                                   : QString());

@@ -47,7 +47,7 @@ private:
     void buildLayout();
     [[nodiscard]] std::vector<JournalEntry> selected() const;
     void request(UnfinishedBatch::Mode mode);
-    [[nodiscard]] std::optional<ArrivalSplit> splitAtCurrent() const;
+    QCoro::Task<> askArrivedUpTo();
     void fill();
     QCoro::Task<> loadNames(QList<JournalEntry> entries);
     [[nodiscard]] QString messageName(const LetterKey &letter) const;

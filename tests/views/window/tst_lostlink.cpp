@@ -5,11 +5,13 @@
 
 #include "plan/savedplan.h"
 #include "practice/practicebroker.h"
+#include "redrive/arrivalsplit.h"
 #include "redrive/redriverunner.h"
 #include "support/await.h"
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
+#include "views/redrive/runscontroller.h"
 #include "views/send/unfinisheddialog.h"
 
 #include <QAction>
@@ -72,14 +74,14 @@ class TestLostLink : public QObject
     [[nodiscard]] QString cardText() const { return m_fixture->find<PlainLabel>("runCardText")->fullText(); }
     static QByteArray payload(int number) { return R"({"n":)" + QByteArray::number(number) + '}'; }
 
-    RedriveRunner *republishUntilTheLinkDrops()
+    RedriveRunner *republishUntilTheLinkDrops(bool keepOrder = true)
     {
         auto letters = await(session()->read({})->next()).value().letters;
         std::ranges::reverse(letters);
         m_forward->dropsAt = payload(messages / 2);
         auto *controller = m_fixture->window->findChild<BulkRedriveController *>();
         SavedPlan plan{.head = {.action = RedriveAction::Republish}, .letters = std::move(letters)};
-        plan.head.pace.keepOrder = true;
+        plan.head.pace.keepOrder = keepOrder;
         plan.head.pace.concurrency = 8;
         controller->begin(plan);
         RedriveRunner *run = controller->current()->run();
@@ -174,6 +176,60 @@ private Q_SLOTS:
         QTRY_COMPARE(list->count(), 0);
         QCOMPARE(m_staging->deadLetters(), messages - arrived - 1);
         QCOMPARE(std::ssize(m_staging->messages(u"parcels"_s)), arrived);
+    }
+
+    void theRunsListResolvesBeforeItResumes()
+    {
+        republishUntilTheLinkDrops();
+        m_profile.url = m_staging->url();
+        m_fixture->workspace.close(m_profile.id);
+        QTRY_VERIFY(!session());
+        QVERIFY(m_fixture->workspace.save(m_profile, std::nullopt, false));
+        m_fixture->workspace.open(m_profile.id);
+        auto *runs = m_fixture->window->findChild<RunsController *>();
+        QTRY_VERIFY(session() && session()->isReady() && runs->interruptedRuns() == 1);
+        runs->open();
+        for (const char *name : {"runsGoOn", "goOnConfirm"}) {
+            QTRY_VERIFY(m_fixture->find<QPushButton>(name) && m_fixture->find<QPushButton>(name)->isEnabled());
+            m_fixture->find<QPushButton>(name)->click();
+        }
+        verifyAllArrivedOnceInOrder();
+    }
+
+    void anUnorderedRunHasNoLastArrival()
+    {
+        republishUntilTheLinkDrops(false);
+        QTRY_VERIFY(!session()->policy().unfinished().isEmpty());
+        const JournalEntry entry = session()->policy().unfinished().first();
+        QVERIFY(ArrivalSplit::isPossible(entry, session()->info().capabilities));
+        QVERIFY(
+            !await(ArrivalSplit::at(&session()->journal(), entry, {entry}, session()->info().capabilities)).value());
+    }
+
+    void theLastArrivalSaysNothingAboutOtherInterruptions()
+    {
+        Journal &journal = session()->journal();
+        const qint64 run = await(journal.beginRun({.broker = session()->broker(), .keepsOrder = true})).value();
+        const auto letters = await(session()->read({})->next()).value().letters;
+        std::vector<JournalEntry> open;
+        for (std::size_t number = 0; number < 6; ++number) {
+            JournalEntry entry{.broker = session()->broker(),
+                               .action = RedriveAction::Republish,
+                               .step = Step::Sending,
+                               .letter = letters[number].key(),
+                               .to = {.queue = u"parcels"_s},
+                               .run = run};
+            entry.id = await(journal.claimAll({{&entry, &letters[number]}})).value().front().value();
+            if (number == 1 || number == 4)
+                QVERIFY(await(journal.updateAll({{.id = entry.id, .step = Step::Done}})).value().front());
+            else
+                open.push_back(entry);
+        }
+        const auto split = await(ArrivalSplit::at(&journal, open[1], open, session()->info().capabilities))
+                               .value()
+                               .value_or(ArrivalSplit());
+        QVERIFY(std::ranges::equal(split.arrived, std::array{open[1].id}, {}, &JournalEntry::id));
+        QVERIFY(std::ranges::equal(split.missing, std::array{open[2].id}, {}, &JournalEntry::id));
     }
 
     void aSwitchWhileIdleIsReportedAndCanBeRebound()
