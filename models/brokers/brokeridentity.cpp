@@ -3,6 +3,7 @@
 
 #include "brokers/brokeridentity.h"
 
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -15,6 +16,13 @@ namespace {
 
 constexpr auto composedIdentity = "cluster:"_L1;
 constexpr qsizetype storedMembers = 8;
+
+//! A member that is named by its address says nothing about its host's name.
+bool mayBeNode(const QString &member, const QString &node)
+{
+    static const QRegularExpression address(uR"(@(localhost|\d+([.-]\d+){3}.*)\z)"_s);
+    return member.contains(address) && member.section(u'@', 0, 0) == node.section(u'@', 0, 0);
+}
 
 } // namespace
 
@@ -40,9 +48,17 @@ QString BrokerIdentity::toString() const
 
 QString BrokerIdentity::label() const
 {
-    if (!name.isEmpty())
-        return name;
+    if (!name.isEmpty() || isEmpty())
+        return name.isEmpty() ? node : name;
     return members.isEmpty() ? id : members.constFirst();
+}
+
+bool BrokerIdentity::hasNode(const QString &nodeName) const
+{
+    return std::ranges::any_of(members, [sought = QString(nodeName + u'.')](const QString &member) {
+        const QString whole = member + u'.';
+        return sought.startsWith(whole, Qt::CaseInsensitive) || whole.startsWith(sought, Qt::CaseInsensitive);
+    });
 }
 
 BrokerIdentity::Match BrokerIdentity::compare(const BrokerIdentity &other) const
@@ -66,6 +82,12 @@ bool BrokerIdentity::contradicts(const QString &stored) const
     thread_local std::pair<QString, BrokerIdentity> parsed;
     if (parsed.first != stored)
         parsed = {stored, fromString(stored)};
+    if (const BrokerIdentity &expected = parsed.second; isEmpty() && !node.isEmpty()) {
+        const auto mayBeThis = [this](const QString &member) { return mayBeNode(member, node); };
+        return !expected.name.isEmpty()
+            || (!expected.members.isEmpty() && !expected.hasNode(node)
+                && std::ranges::none_of(expected.members, mayBeThis));
+    }
     // A broker that is known by an ID alone reports it to every user.
     return stored.startsWith(composedIdentity) ? compare(parsed.second) == Match::Different : stored != id;
 }

@@ -27,6 +27,8 @@ struct BrokerIdentity
     //! Nodes or queue IDs, the most lasting first. One in common is enough. A single empty string says that the broker
     //! has none: it differs from every broker that has some, but toString() has nothing to store.
     QStringList members = {};
+    //! The node that answered, as "name@host", where the members cannot be read. Only contradicts() uses it.
+    QString node = {};
 
     //! Any text is valid. One that toString() did not compose is an ID.
     [[nodiscard]] static BrokerIdentity fromString(const QString &stored);
@@ -35,6 +37,8 @@ struct BrokerIdentity
     //! Short, for display.
     [[nodiscard]] QString label() const;
     [[nodiscard]] bool isEmpty() const { return id.isEmpty() && name.isEmpty() && members.isEmpty(); }
+    //! Host names may include more or less of their domain.
+    [[nodiscard]] bool hasNode(const QString &nodeName) const;
     [[nodiscard]] Match compare(const BrokerIdentity &other) const;
     //! What was planned or recorded for the broker \a stored must not be applied to this one.
     [[nodiscard]] bool contradicts(const QString &stored) const;

@@ -113,6 +113,22 @@ class IdentityTest(unittest.TestCase):
         self.purge("--connection", "monitoring", code=0)
         self.assertEqual(self.production.total("orders.dlq"), 0)
 
+    def test_the_amqp_port_alone_leads_to_another_cluster(self):
+        self.addCleanup(self.second.api, "PUT", "cluster-name", {"name": "production"})
+        self.second.api("PUT", "cluster-name", {"name": "prod@elsewhere"})
+        self.plan()
+        self.save("staging", "staging")
+        run = ("redrive", "plan.jsonl", "--run", "--read-anyway")
+        self.tunnels[0].target = self.second.settings["amqpPort"]
+        for management in PORTS[::-1]:  # the second one does not speak HTTP
+            self.tunnels[1].target = self.staging.server.settings[management]
+            for connection in (self.address, ("--connection", "staging")):
+                self.program.run(*run, *connection, exit_codes=(5,))
+        self.assertEqual(self.production.total("orders.dlq"), COUNT)
+        self.tunnels[0].target = self.staging.server.settings["amqpPort"]
+        self.program.run(*run, "--connection", "staging")
+        self.assertEqual(self.staging.bodies("orders"), bodies(COUNT))
+
     def test_the_production_lock_follows_the_cluster(self):
         self.lead_to(self.production)
         self.save("production", "production")

@@ -7,19 +7,6 @@
 
 namespace dlo::rabbitmq {
 
-namespace {
-
-//! A node and its default cluster name differ in how much of the host's domain they include.
-bool isNameOfANode(const QString &clusterName, const QStringList &nodes)
-{
-    return std::ranges::any_of(nodes, [name = QString(clusterName + u'.')](const QString &node) {
-        const QString whole = node + u'.';
-        return name.startsWith(whole, Qt::CaseInsensitive) || whole.startsWith(name, Qt::CaseInsensitive);
-    });
-}
-
-} // namespace
-
 QString configuredName(const QString &clusterName)
 {
     return clusterName.contains(u'@') ? QString() : clusterName;
@@ -39,8 +26,7 @@ Result<void> ClusterNames::check(const QString &clusterName) const
         return {};
     if (configuredName(clusterName).isEmpty() && configuredName(m_reportedName).isEmpty()) {
         // Nodes that are named by IP address, for example, cannot be told from their host names.
-        const QStringList &nodes = m_identity.members;
-        if (isNameOfANode(clusterName, nodes) || (nodes.size() != 1 && !isNameOfANode(m_reportedName, nodes)))
+        if (m_identity.hasNode(clusterName) || (m_identity.members.size() != 1 && !m_identity.hasNode(m_reportedName)))
             return {};
     }
     return fail(otherClusterError({.name = m_reportedName}, {.name = clusterName}));

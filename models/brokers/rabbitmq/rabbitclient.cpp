@@ -117,7 +117,12 @@ QCoro::Task<Result<BrokerInfo>> RabbitClient::probe()
         co_return fail(outcome.error());
     const QString clusterName
         = outcome->managementError ? responses.amqp->clusterName : responses.overview->clusterName;
-    if (!guard->expected().name.isEmpty() && outcome->info.identity.isEmpty())
+    // If the API is the bound cluster's and the two ports disagree, it is the AMQP port that leads elsewhere.
+    const bool isAmqpElsewhere = responses.overview && outcome->managementError && !isManagementUrlDoubtful(m_endpoint)
+        && responses.identity.compare(guard->expected()) == BrokerIdentity::Match::Same
+        && !guard->expected().hasNode(clusterName);
+    if (outcome->info.identity.isEmpty()
+        && (isAmqpElsewhere || outcome->info.identity.contradicts(guard->expected().toString())))
         co_return fail(otherClusterError(guard->expected(), {.name = clusterName}));
     if (const auto accepted = guard->accept(outcome->info.identity); !accepted)
         co_return fail(accepted.error());

@@ -118,8 +118,9 @@ Result<ProbeOutcome> judgeProbe(const BrokerEndpoint &endpoint, const ProbeRespo
     }
     BrokerInfo &info = outcome.info;
     info.product = u"RabbitMQ"_s;
-    info.identity = outcome.managementError ? BrokerIdentity{.name = configuredName(responses.amqp->clusterName)}
-                                            : responses.identity;
+    info.identity = outcome.managementError
+        ? BrokerIdentity{.name = configuredName(responses.amqp->clusterName), .node = responses.amqp->clusterName}
+        : responses.identity;
     info.version = responses.amqp ? responses.amqp->version : responses.overview->version;
     if (const auto version = QVersionNumber::fromString(info.version); !version.isNull())
         info.generation = u"%1.%2"_s.arg(version.majorVersion()).arg(version.minorVersion());
