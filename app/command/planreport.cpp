@@ -190,7 +190,7 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
             why = sentences::ofError(*error).what;
         const bool isElsewhere
             = error && (isIdentityError(*error) || (isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error)));
-        code = m_out.fail(codeOf(halt),
+        code = m_out.fail(error && isReadRisk(*error) ? ExitCode::Incomplete : codeOf(halt),
                           QString((isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + u' ' + why).trimmed(),
                           error.value_or(Error{.code = codeName(halt)}));
     }

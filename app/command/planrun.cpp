@@ -169,6 +169,8 @@ void PlanRun::printNextSteps()
         out.note(u"To resume without a canary: %1 --canary 0"_s.arg(resume));
     else
         out.note(u"To resume: "_s + resume);
+    if (m_runner->plan().pace.keepOrder && counts().of(RowState::Unknown) > 0)
+        out.note(u"To keep the order, resume only after `resolve` has left no unknown outcome."_s);
 }
 
 void PlanRun::onState()

@@ -75,7 +75,7 @@ QCoro::Task<CommandContext::Opened> resolveBeforeResuming(CommandContext *contex
         co_return std::unexpected(context->out().fail(
             ExitCode::Unknown,
             u"Nothing was sent. Some messages of the DLQ are still held, probably by the lost connection. Resume again "
-            "when the broker has released them, usually within two minutes."_s,
+            "when the broker has released them, usually within two minutes. If the DLQ has a consumer of its own, add --read-anyway."_s,
             summary.error()));
     if (!summary)
         co_return std::unexpected(context->out().fail(summary.error(), context->journalFile()));

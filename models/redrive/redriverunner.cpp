@@ -492,7 +492,11 @@ void RedriveRunner::onFinished(const Batch &batch)
 void RedriveRunner::onVerdict(Row row, quint64 number, const Verdict &verdict)
 {
     const QPointer<RedriveRunner> self(this);
-    const RetryDecision decision = ruleOn(verdict);
+    RetryDecision decision = ruleOn(verdict);
+    if (decision.state == RowState::Refused && verdict.error && isHeldByConsumer(*verdict.error)) {
+        decision.state = RowState::NotStarted; // or later messages would overtake it once the consumer has gone
+        decision.halt = HaltReason::HeldByAnother;
+    }
     m_tally->noteSideEffects(row, verdict);
     if (decision.trouble == HaltReason::Network) {
         m_linkError = verdict.error;

@@ -8,6 +8,7 @@
 #include "redrive/recoverypass.h"
 #include "redrive/redriver.h"
 #include "redrive/selection.h"
+#include "redrive/send/action.h"
 
 #include <QLockFile>
 
@@ -145,7 +146,7 @@ bool awaitsLink(const Verdict &verdict)
     const auto &error = verdict.error;
     if (!error || error->code == ErrorCode::ListTooLong)
         return false;
-    return isLinkError(*error) || isIdentityError(*error)
+    return isLinkError(*error) || isIdentityError(*error) || isHeldByConsumer(*error)
         || (error->code == ErrorCode::NotSeen && verdict.settlement == Settlement::Acknowledge);
 }
 
@@ -232,6 +233,8 @@ QCoro::Task<Result<UnfinishedBatch::Summary>> UnfinishedBatch::resolveRun(qint64
     const Summary summary = co_await run(*std::move(entries), Mode::FindOut);
     if (!summary.linkError)
         co_return summary;
+    if (isHeldByConsumer(*summary.linkError))
+        co_return fail({.kind = ErrorKind::Unavailable, .code = ErrorCode::NotSeen});
     Error error = *summary.linkError;
     error.mayHaveHappened = false; // the entries record that
     co_return fail(error);

@@ -60,6 +60,23 @@ class Transactions(RabbitDropCase):
         self.drop()
         self.assert_finishes()
 
+    def test_resume_waits_while_the_dlq_has_a_consumer(self):
+        """As it has while the broker still counts the lost connection."""
+        self.fill()
+        self.run_until_commit()
+        self.drop()
+        for code in (7, 6):  # with and without open entries
+            arrived = list(self.arrived())
+            channel = self.rabbit.channel.connection.channel()
+            channel.basic_qos(prefetch_count=1)
+            channel.basic_consume(self.dlq, lambda *_: None)
+            self.command("resume", "1", exit_codes=(code,))
+            self.assertEqual(self.arrived(), arrived)
+            channel.close()
+            self.wait_for(lambda: not self.rabbit.unacked(self.dlq), "the requeue")
+            self.resolve()
+        self.assert_finishes()
+
     def test_witnesses_that_a_colleague_removed_prove_nothing(self):
         self.fill()
         self.run_until_commit()

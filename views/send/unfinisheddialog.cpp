@@ -68,7 +68,7 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     fill();
     m_list->setFocus();
-    resize(900, 520);
+    resize(640, 460);
 }
 
 void UnfinishedDialog::buildLayout()

@@ -112,7 +112,9 @@ std::optional<Message> ofSharedCode(const Error &error)
                        Tr::tr("Sign in again, and renew the connection's token or secret header.")};
     }
     case ErrorCode::SecretCommand:
-        return Message{said, Tr::tr("Run the command in a terminal. It may need you to sign in first.")};
+        return Message{said,
+                       Tr::tr("Run the command in a terminal. It may need you to sign in first. Here it has no shell, "
+                              "so no ~, variables or pipes.")};
     case ErrorCode::BadToken:
         return Message{said, {}};
     case ErrorCode::BadOption:

@@ -36,6 +36,11 @@ bool isOutage(const Error &error)
     return (isLinkError(error) && error.code != ErrorCode::ListTooLong) || isIdentityError(error);
 }
 
+bool isHeldByConsumer(const Error &error)
+{
+    return error.code == QLatin1StringView("reading-competes-with-consumers");
+}
+
 VerdictCode Action::stopReason() const
 {
     return hasSeenOutage || (isLaneInterrupted && *isLaneInterrupted) ? VerdictCode::Cancelled : context->stopReason();

@@ -82,5 +82,7 @@ using Batch = std::vector<std::shared_ptr<Action>>;
 [[nodiscard]] bool mayHaveHiddenCopy(const JournalEntry &entry);
 //! Every other request would fail too: the link is lost, or leads to another broker.
 [[nodiscard]] bool isOutage(const Error &error);
+//! The DLQ was not read because it has a consumer. After a lost link, that is our own until the broker notices.
+[[nodiscard]] bool isHeldByConsumer(const Error &error);
 
 } // namespace dlo

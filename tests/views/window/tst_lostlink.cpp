@@ -171,6 +171,7 @@ private Q_SLOTS:
         const auto arrived = std::ssize(m_staging->messages(u"parcels"_s));
         QCOMPARE(dialog->current()->letter.transactionId, u"t%1"_s.arg(arrived));
         m_fixture->find<QPushButton>("unfinishedArrivedUpTo")->click();
+        QTRY_VERIFY(dialog->findChild<QPushButton *>("batchConfirm"_L1));
         QTRY_VERIFY(m_fixture->find<QPushButton>("batchConfirm")->isEnabled());
         m_fixture->find<QPushButton>("batchConfirm")->click();
         QTRY_COMPARE(list->count(), 0);
@@ -190,7 +191,8 @@ private Q_SLOTS:
         QTRY_VERIFY(session() && session()->isReady() && runs->interruptedRuns() == 1);
         runs->open();
         for (const char *name : {"runsGoOn", "goOnConfirm"}) {
-            QTRY_VERIFY(m_fixture->find<QPushButton>(name) && m_fixture->find<QPushButton>(name)->isEnabled());
+            QTRY_VERIFY(m_fixture->window->findChild<QPushButton *>(name)
+                        && m_fixture->find<QPushButton>(name)->isEnabled());
             m_fixture->find<QPushButton>(name)->click();
         }
         verifyAllArrivedOnceInOrder();
