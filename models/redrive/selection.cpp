@@ -38,7 +38,14 @@ std::optional<size_t> Selection::rowOf(const LetterKey &key) const
 
 bool Selection::contains(const LetterEntry &entry) const
 {
-    return m_index->byKey.find(entry.keyHash(), [&](quint64 row) { return m_letters.key(row) == entry.key(); });
+    const auto matches = [&entry]<typename Stored>(const Stored &planned) {
+        if constexpr (std::is_same_v<Stored, LetterEntry>) {
+            if (planned == entry) // spares unpacking both keys
+                return true;
+        }
+        return planned.key() == entry.key();
+    };
+    return m_index->byKey.find(entry.keyHash(), [&](quint64 row) { return m_letters.visit(row, matches); });
 }
 
 bool Selection::needs(const DeadLetter &row) const

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/failures/failure.h"
+#include "core/needle.h"
 
 #include <QByteArrayView>
 
@@ -18,6 +19,17 @@ class JsonValue;
 }
 
 namespace dlo::failures {
+
+//! Bytes that are looked for in every body. An empty one is in all.
+struct Marker : Needle
+{
+    Marker(QByteArrayView bytes = {})
+        : Needle(bytes, Case::Exact)
+    { }
+    Marker(const char *bytes)
+        : Needle(bytes, Case::Exact)
+    { }
+};
 
 class MessageFields;
 
@@ -81,7 +93,7 @@ struct Packing
     using Unpack = std::vector<Header> (*)(QByteArrayView body);
 
     QString header = {}; //!< must be present
-    QByteArrayView marker = {}; //!< as in Format
+    Marker marker = {}; //!< as in Format
     Source object = {}; //!< a JSON object with one member for each header, unless \c unpack is set
     QString valuePointer = {}; //!< into each member
     Unpack unpack = nullptr;
@@ -98,7 +110,7 @@ struct Caution
 struct Format
 {
     QString name = {};
-    QByteArrayView marker = {}; //!< bytes that the body must contain, checked before it is parsed
+    Marker marker = {}; //!< bytes that the body must contain, checked before it is parsed
     Sources required = {}; //!< all of them
     Sources oneOf = {}; //!< headers, of which at least one must be present
     Sources error = {};

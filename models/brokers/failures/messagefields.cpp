@@ -240,14 +240,12 @@ bool MessageFields::mayMatch(const Format &format) const
 {
     const auto mayBeThere = [this](const Source &source) { return source.header.isEmpty() || header(source.header); };
     return std::ranges::all_of(format.required, mayBeThere)
-        && (format.oneOf.empty() || std::ranges::any_of(format.oneOf, mayBeThere))
-        && (format.marker.isEmpty() || m_body.contains(format.marker));
+        && (format.oneOf.empty() || std::ranges::any_of(format.oneOf, mayBeThere)) && format.marker.isIn(m_body);
 }
 
 bool MessageFields::mayMatch(const Packing &packing) const
 {
-    return (packing.header.isEmpty() || header(packing.header))
-        && (packing.marker.isEmpty() || m_body.contains(packing.marker));
+    return (packing.header.isEmpty() || header(packing.header)) && packing.marker.isIn(m_body);
 }
 
 bool MessageFields::matches(const Format &format)

@@ -328,9 +328,9 @@ Permission QueenClient::addressable(const DeadLetter &letter) const
         return {Reason::PartitionReclaimed};
     // Asked of each of a million letters: most ids need no URL to be tried with.
     const auto isPlain = [](const QString &id) {
-        return !id.isEmpty() && std::ranges::all_of(id, [](QChar c) {
-            // By a table, since branches on random IDs are mispredicted: the bits of "-0-9" and "A-Z_a-z".
-            constexpr std::array<quint64, 2> plain{0x03ff'2000'0000'0000, 0x07ff'fffe'87ff'fffe};
+        return !id.isEmpty() && !id.startsWith(u'.') && std::ranges::all_of(id, [](QChar c) {
+            // By a table, since branches on random IDs are mispredicted: the bits of "-.0-9:" and "A-Z_a-z".
+            constexpr std::array<quint64, 2> plain{0x07ff'6000'0000'0000, 0x07ff'fffe'87ff'fffe};
             return c.unicode() < 0x80 && ((plain[c.unicode() / 64] >> (c.unicode() % 64)) & 1U) != 0;
         });
     };

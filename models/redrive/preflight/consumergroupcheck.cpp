@@ -5,6 +5,9 @@
 
 #include "brokers/brokerregistry.h"
 
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
 namespace dlo {
 
 void ConsumerGroupCheck::add(const CheckedMessage &message)
@@ -14,17 +17,17 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
     Target &target = m_targets[message.queue()];
     target.rows.push_back(message.row);
     const DeadLetter &letter = message.letter();
-    const QString &id = letter.messageId.isEmpty() ? letter.rowId : letter.messageId;
-    target.messages.insert(id);
+    const size_t id = qHash(letter.messageId.isEmpty() ? letter.rowId : letter.messageId);
+    target.messages.push_back(id);
     target.partitions.insert(plan().destinationOf(letter).partition);
     const Address &from = letter.address;
     // A broker may list other failures, such as those of its timers, under a name of its own.
     if (from.queue != message.queue() || from.group.isEmpty() || from.group == u"__timer__")
         return;
     target.rowsOfGroup[from.group].push_back(message.row);
-    target.failedIn[from.group].insert(id);
+    target.failedIn[from.group].push_back(id);
     for (const QString &group : message.otherFailedGroups)
-        target.failedIn[group].insert(id);
+        target.failedIn[group].push_back(id);
 }
 
 void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
@@ -37,7 +40,9 @@ void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
             continue;
         readers.insert(group.name);
         // In another queue, the copy is new to every group.
-        if (const auto processed = target.messages.size() - target.failedIn.value(group.name).size();
+        const auto failed = target.failedIn.constFind(group.name);
+        if (const auto processed
+            = std::ssize(target.messages) - (failed == target.failedIn.cend() ? 0 : std::ssize(*failed));
             processed > 0 && !target.failedIn.isEmpty())
             duplicates.insert(group.name, processed);
     }
@@ -55,7 +60,7 @@ void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
 QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, ConsumerGroup group)
 {
     std::vector<PartitionLag> lags;
-    if (broker() && target->partitions.size() == target->messages.size())
+    if (broker() && target->partitions.size() == std::ssize(target->messages))
         lags = (co_await broker()->partitionLags(group.queue, group.name)).value_or(lags);
     const auto caughtUp = std::ranges::count_if(lags, [target](const PartitionLag &each) {
         return each.lag == 0 && target->partitions.contains(each.partition);
@@ -66,11 +71,25 @@ QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, Consumer
 
 QCoro::Task<> ConsumerGroupCheck::finish()
 {
+    if (m_targets.isEmpty())
+        co_return;
+    auto counting = QtConcurrent::run([targets = std::move(m_targets)] mutable {
+        const auto removeRepeats = [](Messages &messages) {
+            std::ranges::sort(messages);
+            messages.erase(std::ranges::unique(messages).begin(), messages.end());
+        };
+        for (Target &target : targets) {
+            removeRepeats(target.messages);
+            std::ranges::for_each(target.failedIn, removeRepeats);
+        }
+        return targets;
+    });
     auto &groups = context().readings->groups;
-    if (!m_targets.isEmpty() && !groups && broker() && can().can(Ability::ListGroups)) {
+    if (!groups && broker() && can().can(Ability::ListGroups)) {
         if (auto listed = co_await broker()->groups())
             groups = *std::move(listed);
     }
+    m_targets = co_await qCoro(counting).takeResult();
     for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange()) {
         if (groups) {
             checkTarget(queue, target, *groups);

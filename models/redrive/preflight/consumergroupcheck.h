@@ -20,11 +20,13 @@ public:
     QCoro::Task<> finish() override;
 
 private:
+    //! Hashes of IDs. A set of a million would stall the window, so finish() removes the repeats on a worker.
+    using Messages = std::vector<size_t>;
     struct Target
     {
         Finding::Rows rows = {};
-        QSet<QString> messages = {}; //!< one message has a row for each group that failed it
-        QHash<QString, QSet<QString>> failedIn = {}; //!< the messages, by group
+        Messages messages = {}; //!< one message has a row for each group that failed it
+        QHash<QString, Messages> failedIn = {}; //!< the messages, by group
         QSet<QString> partitions = {};
         QMap<QString, Finding::Rows> rowsOfGroup = {}; //!< of those that go back to their queue
     };

@@ -118,9 +118,32 @@ void OvertakeCheck::addLeft(const DeadLetter &letter, std::optional<Row> place)
     Lane *lane = laneFor(letter, false, std::nullopt);
     if (!lane)
         return;
-    if (auto position = positionOf(letter, at); !lane->oldestLeft || position < *lane->oldestLeft)
+    SourcePosition position = positionOf(letter, at);
+    Partition &partition = m_partitions[RedriveLanes::partitionOf(letter)];
+    partition.leavesCopies = partition.leavesCopies || knownRedrives(letter) > 0;
+    if (!partition.oldestLeft || position < *partition.oldestLeft)
+        partition.oldestLeft = position;
+    if (!lane->oldestLeft || position < *lane->oldestLeft)
         lane->oldestLeft = std::move(position);
     lane->earliestLeft = std::min(lane->earliestLeft, comparableTime(letter, false).value_or(lane->earliestLeft));
+}
+
+bool OvertakeCheck::mayMatter(const LetterEntry &entry) const
+{
+    if (m_order == RedriveLanes::Order::OfLog)
+        return true;
+    const auto found = m_partitions.find(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry)));
+    if (found == m_partitions.end() || !found->second.oldestLeft)
+        return false;
+    const Partition &partition = found->second;
+    if (entry.group().isEmpty() || partition.leavesCopies || partition.sent.empty()
+        || !partition.groups.contains(entry.group()) || knownRedrives({.transactionId = entry.transactionId()}) > 0)
+        return true;
+    // The part of a position that all dead letters of one message share.
+    const auto ofMessage = [](const SourcePosition &at) {
+        return std::tie(std::get<0>(at), std::get<1>(at), std::get<2>(at), std::get<3>(at));
+    };
+    return ofMessage(sourcePositionOf(entry, entry.listPosition(), m_order)) >= ofMessage(*partition.oldestLeft);
 }
 
 std::optional<OvertakeCheck::Message> OvertakeCheck::Partition::oldestLeftInAllGroups() const

@@ -50,6 +50,8 @@ public:
     //! was sent earlier.
     void addSent(const DeadLetter &letter, std::optional<Row> row, std::optional<Row> place = std::nullopt);
     void addLeft(const DeadLetter &letter, std::optional<Row> place = std::nullopt);
+    //! After the last addLeft(). False if addSent() of \a entry would not change the result.
+    [[nodiscard]] bool mayMatter(const LetterEntry &entry) const;
     [[nodiscard]] Overtaking result(const PlannedLetters &letters) const;
 
 private:
@@ -67,6 +69,8 @@ private:
         std::map<std::pair<QString, QString>, std::map<int, Lane>> lanes; //!< by source and group, then by redrives
         QSet<QString> groups;
         bool hasPositions = true;
+        std::optional<SourcePosition> oldestLeft; //!< of all its lanes
+        bool leavesCopies = false; //!< a message that has failed again stays
         std::vector<Message> sent, left;
 
         [[nodiscard]] std::optional<Message> oldestLeftInAllGroups() const;
