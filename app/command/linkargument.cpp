@@ -37,7 +37,8 @@ std::expected<QStringList, QString> expandLink(const CommandPage &page, QStringL
     CommandPage lenient = page;
     lenient.least = 0;
     const auto given = lenient.read(words);
-    if (!given || !given->startsWithQueue || !given->words.constFirst().startsWith("dlo://"_L1, Qt::CaseInsensitive))
+    const bool describesQueues = page.arguments == u"[QUEUE …]";
+    if (!given || !(given->startsWithQueue || describesQueues) || !DeepLink::isIn(given->words.value(0)))
         return words;
     const auto link = DeepLink::parse(given->words.constFirst());
     if (!link)
@@ -59,9 +60,10 @@ std::expected<QStringList, QString> expandLink(const CommandPage &page, QStringL
     const std::array<std::pair<QString, QString>, 3> narrowing{
         {{u"group"_s, link->group}, {u"filter"_s, link->filterLine()}, {u"id"_s, message}}};
     for (const auto &[name, value] : narrowing) {
-        if (value.isEmpty())
+        const bool hasOption = std::ranges::contains(page.options, name, &CommandOption::name);
+        if (value.isEmpty() || (describesQueues && !hasOption))
             continue;
-        if (!std::ranges::contains(page.options, name, &CommandOption::name))
+        if (!hasOption)
             return std::unexpected(
                 u"The link names only a part of queue \"%1\", and %2 has no --%3. For one message, use show."_s.arg(
                     link->queue, page.name, name));

@@ -35,8 +35,14 @@ constexpr std::array linkParameters{
     LinkParameter{"filter"_L1, &DeepLink::filter},   LinkParameter{"group"_L1, &DeepLink::group},
     LinkParameter{"queue"_L1, &DeepLink::queue}};
 
-QString firstLinkIn(const QString &text)
+QString firstLinkIn(QString text)
 {
+    // In angle brackets, mail may have wrapped and quoted it (RFC 3986, appendix C).
+    static const QRegularExpression bracketed(uR"(<dlo://(?:[^<>\n]|\n(?:[> ]+(?=[^\s>]))?)*+>)"_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression wrapping(uR"(\n[> ]+(?=.)|\s)"_s);
+    if (const auto match = bracketed.match(text); match.hasMatch())
+        text.replace(match.capturedStart(), match.capturedLength(), match.captured().remove(wrapping));
     static const QRegularExpression link(u"(?:\\A|[\\s<(\\[|`])(dlo://[^\\s<>()\\[\\]|`\"]*)"_s,
                                          QRegularExpression::CaseInsensitiveOption);
     return link.match(text).captured(1);
@@ -100,10 +106,11 @@ std::expected<DeepLink, QString> DeepLink::parse(const QString &text)
 
 QString DeepLink::toString() const
 {
+    // All is encoded, because ticket systems would make a link of a readable address.
     QByteArrayList parts;
     for (const auto &[parameter, member] : linkParameters) {
         if (!(this->*member).isEmpty())
-            parts.append(QByteArrayView(parameter).toByteArray() + '=' + QUrl::toPercentEncoding(this->*member, ":/"));
+            parts.append(QByteArrayView(parameter).toByteArray() + '=' + QUrl::toPercentEncoding(this->*member));
     }
     QByteArray query = parts.join('&');
     // Ticket systems leave it out of the link.

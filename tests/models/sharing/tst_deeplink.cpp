@@ -39,7 +39,7 @@ private Q_SLOTS:
     {
         QCOMPARE(
             sample().toString(),
-            u"dlo://rabbitmq?broker=amqps://mq.example:5671/shop&name=Shop&cause=version%20%3Cn%3E&queue=orders.dlq"_s);
+            u"dlo://rabbitmq?broker=amqps%3A%2F%2Fmq.example%3A5671%2Fshop&name=Shop&cause=version%20%3Cn%3E&queue=orders.dlq"_s);
     }
 
     void anyTextSurvives_data()
@@ -91,7 +91,7 @@ private Q_SLOTS:
     {
         ConnectionProfile withSecrets = profile(u"a"_s, u"queen"_s, u"https://ana:hunter2@q.example?token=hunter2"_s);
         withSecrets.user = withSecrets.proxy = withSecrets.clientKeyFile = u"hunter2"_s;
-        QCOMPARE(DeepLink::to(withSecrets).toString(), u"dlo://queen?broker=https://q.example:443&name=a"_s);
+        QCOMPARE(DeepLink::to(withSecrets).toString(), u"dlo://queen?broker=https%3A%2F%2Fq.example%3A443&name=a"_s);
     }
 
     void findsTheColleaguesConnection()
