@@ -10,6 +10,7 @@
 #include "command/readwarnings.h"
 #include "letters/groups/searchline.h"
 #include "session/groupnotesfile.h"
+#include "session/notelookup.h"
 #include "views/text/causetexts.h"
 #include "views/text/sentences.h"
 #include "platform/interruption.h"
@@ -42,8 +43,6 @@ LetterGroups causesOf(const EntryList &failures)
                         *QThreadPool::globalInstance(), cancelled)
         .value_or(LetterGroups());
 }
-
-using CauseNotes = QHash<QByteArray, CauseNote>;
 
 //! What the window has stored for the connection. Notes that cannot be read do not fail the command.
 CauseNotes notesOf(CommandContext &context, const ConnectionProfile &profile)
@@ -156,7 +155,12 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     }
     auto grouping = QtConcurrent::run(causesOf, failures);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
-    const ExitCode printed = printCauses(context->out(), causes, filter.line(), notesOf(*context, (*opened)->profile));
+    auto matching = QtConcurrent::run([failures, stored = notesOf(*context, (*opened)->profile)] {
+        const auto legacy = findLegacyCauses(failures, {stored.keyBegin(), stored.keyEnd()}, false);
+        return withLegacyNotes(stored, legacy.value_or(LegacyCauses()));
+    });
+    const CauseNotes notes = co_await qCoro(matching).takeResult();
+    const ExitCode printed = printCauses(context->out(), causes, filter.line(), notes);
     filter.report(stream);
     if (QDateTime::currentDateTime(filter.zone()).offsetFromUtc() != 0)
         context->out().warn(u"filter-reading"_s,

@@ -26,7 +26,7 @@
 #include "storage/lockedfile.h"
 #include "views/text/sentences.h"
 #include "verification/verifier.h"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 #include "session/schemastore.h"
 #include "core/errorcode.h"
 

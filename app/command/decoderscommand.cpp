@@ -6,7 +6,7 @@
 #include "app/command/commandfiles.h"
 #include "app/command/jsonrecord.h"
 #include "app/command/queuecheck.h"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 #include "views/text/schemafilesentences.h"
 
 #include <QDir>
@@ -86,7 +86,7 @@ CommandPage decodersPage()
         {u"not-encrypted"_s, {}, u"The codec's output may be written to files."_s},
         {u"schema"_s, u"FILE"_s,
          u"The .proto file, descriptor set or .avsc file of the decoder schema. A copy is stored."_s},
-        {u"type"_s, u"NAME"_s, u"The Protobuf message, if the schema has several."_s},
+        {u"type"_s, u"NAME"_s, u"The Protobuf message or Avro type, if the schema has several."_s},
         {u"schema-id"_s, u"ID"_s, u"The Schema Registry IDs that the file is for, separated by commas."_s},
         {u"remove"_s, {}, u"Remove the queue's decoders."_s}};
     return {.name = u"decoders"_s,
@@ -96,7 +96,7 @@ CommandPage decodersPage()
             .summary = u"Show or set how a queue's payloads are decoded."_s,
             .description
             = u"Give the decoders in order, outermost first: %1. They are saved on this computer, and the "
-              u"window and all commands use them. See \"Queue decoders\" in the manual.\n\n"
+              u"window and all commands use them. See \"Payloads\" in the manual.\n\n"
               "JSON: one object with queue, decoders, codec, schema, type and schemaIds."_s.arg(allDecoderNames()),
             .options = options + connectionOptions()};
 }

@@ -8,6 +8,7 @@
 #include "command/jsonrecord.h"
 #include "command/planoutput.h"
 #include "command/progressline.h"
+#include "content/maskmarker.h"
 #include "plan/importtarget.h"
 #include "views/text/preflightsentences.h"
 #include "command/stoponinterrupt.h"
@@ -44,6 +45,10 @@ void reportImportLines(CommandOutput &out, const ImportRequest &request, const I
         - std::ssize(imported.changed);
     if (unlisted > 0)
         out.warn(u"lines-not-listed"_s, u"%1 more rejected or changed lines are not listed."_s.arg(unlisted));
+    if (imported.masked > 0 && !request.acceptsMasked)
+        out.warn(maskmarker::refusalCode,
+                 u"Left out %1 with masked text. To send that text to consumers, use --accept-masked."_s.arg(
+                     counted(imported.masked, u"message", u"messages")));
     if (imported.repeated > 0)
         out.warn(u"message-repeated"_s,
                  u"Left out %1 of messages that occur earlier in the file."_s.arg(
@@ -128,6 +133,7 @@ CommandPage importPage()
                                          {u"accept-changes"_s,
                                           {},
                                           u"Import edited payloads, and accept a modified file."_s},
+                                         {u"accept-masked"_s, {}, u"Import messages that contain masked text."_s},
                                          {u"no-headers"_s, {}, u"Publish the payloads without headers and keys."_s},
                                          {u"decrypted"_s, {}, u"Include decrypted payloads."_s}}
                 + pushPlanOptions() + connectionOptions()};
@@ -140,7 +146,8 @@ QCoro::Task<ExitCode> runImport(CommandContext *context)
     const ImportRequest request{.file = arguments.words.constFirst(),
                                 .source = userfile::Source::Any,
                                 .format = ImportFormat::withId(arguments.value(u"format"_s)),
-                                .acceptsChanges = arguments.has(u"accept-changes"_s)};
+                                .acceptsChanges = arguments.has(u"accept-changes"_s),
+                                .acceptsMasked = arguments.has(u"accept-masked"_s)};
     if (const auto claimed = commandfiles::claim(*context, request.file); !claimed)
         co_return claimed.error();
     const auto done = std::make_shared<std::atomic<qint64>>();

@@ -3,7 +3,7 @@
 
 #include "command/letterfilter.h"
 
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "core/typedvalue.h"
@@ -124,7 +124,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next
         const QString read = u"Reading: "_s + counted(stream->read(), u"message", u"messages");
         return m_search.isEmpty() ? read : read + u", %1 matched"_s.arg(m_matched);
     };
-    m_search.setDecoding(RepublishRules::of(&stream->broker()).payloadDecoding());
+    m_search.setDecoder(MessageDecoder::of(&stream->broker()));
     m_progress.follow(progress);
     while (m_matched < m_limit) {
         auto page = co_await stream->next();
@@ -188,7 +188,7 @@ QCoro::Task<std::vector<std::optional<QByteArray>>> LetterFilter::decoded(const 
     auto decoding = QtConcurrent::run([this, page, withDecrypted = m_context.arguments().has(u"decrypted"_s)] {
         std::vector<std::optional<QByteArray>> texts(page->size());
         std::ranges::transform(*page, texts.begin(), [&](const DeadLetter &letter) {
-            return m_search.decoding().forExport(letter, withDecrypted);
+            return m_search.decoder().forExport(letter, withDecrypted);
         });
         return texts;
     });

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] const QTimeZone &zone() const { return m_zone; } //!< of the times in line()
     [[nodiscard]] qint64 matched() const { return m_matched; }
 
-    //! PayloadDecoding::forExport() of each message from next(), by --decrypted.
+    //! MessageDecoder::forExport() of each message from next(), by --decrypted.
     QCoro::Task<std::vector<std::optional<QByteArray>>> decoded(const std::vector<DeadLetter> *page) const;
 
 private:

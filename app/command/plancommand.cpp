@@ -3,7 +3,7 @@
 
 #include "command/command.h"
 
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 #include "command/acceptedmapping.h"
 #include "redrive/preflight/frameworkcheck.h"
 #include "command/counted.h"
@@ -83,7 +83,7 @@ QCoro::Task<> markChange(CommandContext *context, Broker *broker, SavedPlan *pla
         co_return;
     const auto survey = [&, rules = RepublishRules::of(broker)] {
         for (const DeadLetter &letter : others)
-            rules.learnSpelling(letter);
+            rules.decoder().learnSpelling(letter);
         return DecoderUse::of(plan->letters, rules);
     };
     auto surveying = QtConcurrent::run(survey);
@@ -103,7 +103,8 @@ QCoro::Task<> markChange(CommandContext *context, Broker *broker, SavedPlan *pla
 //! Only a plan sees all of its messages before any is changed.
 ExitCode checkSchemaIds(CommandOutput &out, const SavedPlan &plan, const RepublishRules &rules)
 {
-    const auto chain = plan.head.change == Change() || plan.letters.empty() ? nullptr : rules.chainOf(plan.letters[0]);
+    const auto chain
+        = plan.head.change == Change() || plan.letters.empty() ? nullptr : rules.decoder().chainOf(plan.letters[0]);
     const QString conflict = chain ? chain->schemaConflict() : QString();
     return conflict.isEmpty()
         ? ExitCode::Done

@@ -9,7 +9,7 @@
 #include "command/preflightoutput.h"
 #include "command/progressline.h"
 #include "command/rewritewarning.h"
-#include "change/decodedpayload.h"
+#include "content/decodedmessage.h"
 #include "payload/decode/recordenvelope.h"
 #include "session/schemastore.h"
 
@@ -72,7 +72,7 @@ QCoro::Task<ExitCode> PlanTrial::run()
     PreflightReport report = m_trial.report();
     for (PreflightReport::Sample &sample : report.samples) {
         for (QByteArray *payload : {&sample.before, &sample.after}) {
-            if (const auto decoded = DecodedPayload::of(*payload, m_change.specification().decoders))
+            if (const auto decoded = DecodedMessage::through(*payload, m_change.specification().decoders))
                 *payload = decoded->text();
         }
         const auto before = RecordEnvelope::of(sample.before);

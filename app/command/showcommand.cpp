@@ -3,7 +3,7 @@
 
 #include "command/command.h"
 
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "command/jsonrecord.h"
 #include "command/letterfilter.h"
 #include "command/lettertext.h"
@@ -127,28 +127,33 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
         {.code = u"no-letter"_s}));
 }
 
-//! Nothing if the payload names no schema, or with a warning if it cannot be decoded.
-QCoro::Task<std::optional<SchemaPayload>> decodeBySchema(CommandContext *context, Broker *broker, DeadLetter letter)
+//! Nothing if the payload needs no decoding, or cannot be decoded. Warns if a configured layer fails.
+QCoro::Task<std::optional<DecodedMessage>> decodeShown(CommandContext *context, Broker *broker, DeadLetter letter)
 {
-    const auto rules = RepublishRules::of(broker);
-    if (rules.chainOf(letter))
-        letter = rules.unwrapped(letter);
-    const SchemaContext schemas = rules.schemasOf(letter);
-    if (context->arguments().has(u"payload"_s) || !SchemaPayload::appliesTo(letter.payload.view(), schemas))
+    if (context->arguments().has(u"payload"_s))
         co_return std::nullopt;
-    auto decoding = QtConcurrent::run(SchemaPayload::of, letter.payload.bytes(), schemas);
+    auto decoding = QtConcurrent::run([decoder = MessageDecoder::of(broker), letter] {
+        return decoder.decode(letter).or_else([&](const Refusal &refusal) -> DecodedMessage::Outcome {
+            if (refusal.code != Refusal::Code::NotDecodable)
+                return std::unexpected(refusal);
+            const DeadLetter original = decoder.unwrapped(letter); // binary content is shown as far as it decodes
+            return DecodedMessage::configured(original.payload.bytes(), decoder.contextOf(original));
+        });
+    });
     auto decoded = co_await qCoro(decoding).takeResult();
     if (decoded && !decoded->encryptedFields().isEmpty())
         context->out().warn(u"payload-not-decoded"_s,
                             u"No key decrypts %1."_s.arg(decoded->encryptedFields().join(u", ")));
     if (decoded)
-        co_return decoded->stack().layers().empty() ? std::nullopt : std::optional(*std::move(decoded));
+        co_return decoded->outer().layers().empty() && decoded->text() == letter.payload.view()
+            ? std::nullopt
+            : std::optional(*std::move(decoded));
     context->out().warn(u"payload-not-decoded"_s,
                         changesentences::ofSchemaRefusal(decoded.error()) + u" Showing the raw payload."_s);
     co_return std::nullopt;
 }
 
-QByteArray decodedJson(const SchemaPayload &decoded)
+QByteArray decodedJson(const DecodedMessage &decoded)
 {
     using Name = DecodedFact::Name;
     const QString typeName = QString::fromUtf8(decoded.fact(Name::TypeName));
@@ -157,11 +162,11 @@ QByteArray decodedJson(const SchemaPayload &decoded)
         .text("schemaType", QString::fromUtf8(decoded.fact(Name::SchemaType)))
         .textOrNull("typeName", typeName);
     // A JSON Schema payload may be broken, or span several lines.
-    QByteArray value = jsontext::validate(decoded.json()) ? decoded.json() : QByteArray("null");
+    QByteArray value = jsontext::validate(decoded.text()) ? decoded.text() : QByteArray("null");
     return record.raw("value", value.replace('\n', ' ').replace('\r', ' ')).take();
 }
 
-void printDecoded(CommandOutput &out, const SchemaPayload &decoded)
+void printDecoded(CommandOutput &out, const DecodedMessage &decoded)
 {
     out.line({});
     out.line(decoded.fact(DecodedFact::Name::SchemaId).isEmpty()
@@ -169,7 +174,7 @@ void printDecoded(CommandOutput &out, const SchemaPayload &decoded)
                  : u"Decoded payload (%1, schema ID %2):"_s.arg(
                        QString::fromUtf8(decoded.fact(DecodedFact::Name::SchemaType)),
                        QString::fromUtf8(decoded.fact(DecodedFact::Name::SchemaId))));
-    const QStringList lines = QString::fromUtf8(jsontext::indent(decoded.json()).value_or(decoded.json())).split(u'\n');
+    const QStringList lines = QString::fromUtf8(jsontext::indent(decoded.text()).value_or(decoded.text())).split(u'\n');
     for (const QString &line : lines)
         out.line(u"  "_s + line);
 }
@@ -187,7 +192,7 @@ void printRecord(CommandOutput &out, const RecordEnvelope &record)
 }
 
 ExitCode showLetter(CommandContext *context, const DeadLetter &letter, const FailureRules &rules,
-                    const std::optional<SchemaPayload> &decoded)
+                    const std::optional<DecodedMessage> &decoded)
 {
     if (context->arguments().has(u"payload"_s)) {
         if (!letter.payload.isPresent())
@@ -204,9 +209,10 @@ ExitCode showLetter(CommandContext *context, const DeadLetter &letter, const Fai
     } else {
         lettertext::show(context->out(), letter,
                          rules.read(letter.headers, letter.payload.view(), letter.address.queue));
-        if (decoded)
+        const auto record = RecordEnvelope::of(letter.payload.view());
+        if (decoded && (!record || record->value != decoded->text()))
             printDecoded(context->out(), *decoded);
-        if (const auto record = RecordEnvelope::of(letter.payload.view()))
+        if (record)
             printRecord(context->out(), *record);
     }
     return context->out().drain() ? ExitCode::Done : ExitCode::Output;
@@ -236,7 +242,7 @@ QCoro::Task<ExitCode> runShow(CommandContext *context)
     }
     const DeadLetter shown = details.value_or(*letter);
     const FailureRules rules = broker->failureRules();
-    const auto decoded = co_await decodeBySchema(context, broker, shown);
+    const auto decoded = co_await decodeShown(context, broker, shown);
     co_return showLetter(context, shown, rules, decoded);
 }
 

@@ -5,78 +5,24 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         changejson.cpp
         changejson.h
         changespecification.h
-        exactstring.cpp
-        exactstring.h
-        jsondecimal.cpp
-        jsondecimal.h
         jsonedit.cpp
         jsonedit.h
-        jsonequal.cpp
-        jsonequal.h
         jsonpatch.cpp
         jsonpatch.h
-        jsonpath/evaluation.cpp
-        jsonpath/evaluation.h
-        jsonpath/iregexp.cpp
-        jsonpath/iregexp.h
-        jsonpath/parser.cpp
-        jsonpath/parser.h
-        jsonpath/query.cpp
-        jsonpath/query.h
-        jsonpath/reader.cpp
-        jsonpath/reader.h
-        jsonpath/select.cpp
-        jsonpath/select.h
         mergepatch.cpp
         mergepatch.h
-        pointerpath.cpp
-        pointerpath.h
-        refusal.h
         replacement.cpp
         replacement.h
         specificationtext.cpp
         specificationtext.h
         textreplacement.cpp
         textreplacement.h
-        work.h
-        decodedpayload.cpp
-        decodedpayload.h
         derivedfix.cpp
         derivedfix.h
         fixsummary.cpp
         fixsummary.h
         guardeddiff.cpp
         guardeddiff.h
-        schemapayload.cpp
-        schemapayload.h
-        readablepayload.cpp
-        readablepayload.h
-        jsonsplice.cpp
-        jsonsplice.h
-        payloadspelling.cpp
-        payloadspelling.h
-        chain/cipherlayout.cpp
-        chain/cipherlayout.h
-        chain/schemamatch.cpp
-        chain/schemamatch.h
-        chain/encryptedvalue.cpp
-        chain/encryptedvalue.h
-        chain/decryption.cpp
-        chain/decryption.h
-        chain/keyring.cpp
-        chain/keyring.h
-        chain/codecprotocol.cpp
-        chain/codecprotocol.h
-        chain/codecprocess.cpp
-        chain/codecprocess.h
-        chain/externalcodec.cpp
-        chain/externalcodec.h
-        chain/chainsettings.cpp
-        chain/chainsettings.h
-        chain/decoderchain.cpp
-        chain/decoderchain.h
-        chain/queuedecoders.cpp
-        chain/queuedecoders.h
         values/csvreader.cpp
         values/csvreader.h
         values/lookupfield.cpp
@@ -87,4 +33,4 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         values/conversion.h
         values/valuelookup.cpp
         values/valuelookup.h
-    LINK dlo_payload dlo_storage dlo_core)
+    LINK dlo_content)

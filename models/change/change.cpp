@@ -4,18 +4,16 @@
 #include "change/change.h"
 
 #include "change/changejson.h"
-#include "change/decodedpayload.h"
+#include "content/decodedmessage.h"
 #include "change/jsonpatch.h"
 #include "change/mergepatch.h"
 #include "change/replacement.h"
-#include "change/schemapayload.h"
 #include "change/specificationtext.h"
 #include "payload/decode/registrycodec.h"
 #include "payload/decode/recordenvelope.h"
-#include "change/readablepayload.h"
 #include "change/values/conversion.h"
 #include "change/values/valuelookup.h"
-#include "change/chain/decoderchain.h"
+#include "content/chain/decoderchain.h"
 
 #include <algorithm>
 
@@ -178,20 +176,20 @@ std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload, c
     auto changed = applyThrough(specification.decoders, payload, schemas);
     if (changed || !specification.decoders.empty() || !mayBeEncoded(changed.error()))
         return changed;
-    const auto guessed = guessEncoding(payload);
-    return guessed && !guessed->decoders.empty() && startsLikeJson(guessed->text)
-            && guessed->decoders.front() != DecoderId::Confluent
-        ? applyThrough(guessed->decoders, payload, schemas)
-        : changed;
+    const auto detected = DecodedMessage::of(payload);
+    const auto decoders
+        = detected && startsLikeJson(detected->text()) ? detected->decoders() : std::vector<DecoderId>();
+    return !decoders.empty() && decoders.front() != DecoderId::Confluent ? applyThrough(decoders, payload, schemas)
+                                                                         : changed;
 }
 
 std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<DecoderId> &decoders,
                                                            const QByteArray &payload,
                                                            const SchemaContext &schemas) const
 {
-    const auto decoded = DecodedPayload::of(payload, decoders, values, schemas.spelling.payload);
+    const auto decoded = DecodedMessage::through(payload, decoders, values, schemas.spelling.payload);
     if (!decoded) {
-        return std::unexpected(Refusal{.code = decoded.error()});
+        return std::unexpected(decoded.error());
     }
     const auto changed = applyToJson(decoded->text(), schemas);
     if (!changed) {
@@ -199,7 +197,7 @@ std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<Dec
     }
     auto encoded = decoded->encode(changed->bytes);
     if (!encoded) {
-        return std::unexpected(Refusal{.code = encoded.error()});
+        return std::unexpected(encoded.error());
     }
     return Changed{.bytes = std::move(*encoded), .places = changed->places, .decoders = decoders};
 }
@@ -207,18 +205,18 @@ std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<Dec
 bool Change::Made::needsSchema(const QByteArray &payload, const SchemaContext &schemas) const
 {
     if ((!patch && !mergePatch && !replacement && !lookup && !conversion)
-        || !SchemaPayload::appliesTo(payload, schemas)) {
+        || !DecodedMessage::isConfigured(payload, schemas)) {
         return false;
     }
     // A prefix is only a hint: the change's own decoders come first.
     return registry::isInHeader(schemas) || specification.decoders.empty()
-        || (schemas.chain && schemas.chain->mayDecrypt()) || !DecodedPayload::of(payload, specification.decoders);
+        || (schemas.chain && schemas.chain->mayDecrypt()) || !DecodedMessage::through(payload, specification.decoders);
 }
 
 std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &payload,
                                                             const SchemaContext &schemas) const
 {
-    const auto decoded = SchemaPayload::of(payload, schemas);
+    const auto decoded = DecodedMessage::configured(payload, schemas);
     if (!decoded) {
         return std::unexpected(decoded.error());
     }
@@ -228,11 +226,11 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
             return std::unexpected(Refusal{.code = Refusal::Code::LeavesEncryption, .pointer = from});
     }
     SchemaContext inner{.headerValue = schemas.headerValue,
-                        .spelling = decoded->stack().hasBase64() ? Spelling() : schemas.spelling};
+                        .spelling = decoded->outer().hasBase64() ? Spelling() : schemas.spelling};
     inner.rejectsType = [&](const QByteArray &json, const QString &pointer) {
         return decoded->rejects(json, pointer) || (schemas.rejectsType && schemas.rejectsType(json, pointer));
     };
-    return apply(decoded->json(), inner).and_then([&](const Changed &changed) {
+    return apply(decoded->text(), inner).and_then([&](const Changed &changed) {
         return decoded->encode(changed.bytes).transform([&](QByteArray &&bytes) {
             return Changed{.bytes = std::move(bytes), .places = changed.places, .decoders = changed.decoders};
         });
@@ -352,6 +350,14 @@ std::expected<Changed, Refusal> Change::apply(const QByteArray &payload, const S
         changed.unchanged = changed.bytes == payload;
         return std::move(changed);
     });
+}
+
+DecodedMessage::Outcome Change::decoded(const QByteArray &payload, std::span<const DecoderId> decoders,
+                                        const SchemaContext &schemas) const
+{
+    const bool hasOuter = specification().decoders.empty() || m_made->needsSchema(payload, schemas);
+    return DecodedMessage::configured(payload, hasOuter ? schemas : SchemaContext())
+        .and_then([decoders](const DecodedMessage &outer) { return outer.withInner(decoders); });
 }
 
 Change Change::marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling) const

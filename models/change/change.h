@@ -4,7 +4,8 @@
 #pragma once
 
 #include "change/changespecification.h"
-#include "change/refusal.h"
+#include "content/decodedmessage.h"
+#include "content/refusal.h"
 #include "core/registeredschema.h"
 
 #include <QByteArray>
@@ -43,14 +44,14 @@ struct Changed
    once more as a check. Compression rewrites all of its bytes; a payload that the change leaves as it is keeps them.
     Without decoders, a change that finds nothing to work on is tried through the suggested ones.
 
-   A SchemaPayload is decoded and encoded outside of the change's own decoders. The change
+   The configured layers (DecodedMessage::outer()) lie outside of the change's own decoders. The change
    does not name the schema, so it applies to payloads of any schema ID. apply() may then wait for the registry.
 
    A payload is never discarded by accident. A patch or value that would replace every payload with a constant is
    rejected by of(), and a payload that a merge patch or a text replacement would wipe out is refused. Kind Payload is
    the explicit way to send one payload in place of all.
 
-   JSONPath is read by our own reader (change/jsonpath), not by jsoncons, whose dialect has what RFC 9535 has not
+   JSONPath is read by our own reader (content/jsonpath), not by jsoncons, whose dialect has what RFC 9535 has not
    (parent
    "^", "@.length", arithmetic, its own functions, a filter's truth by value) and which keeps one of two members of the
    same name, compares by double and works by recursion. What only older dialects know is refused when the change is
@@ -76,6 +77,10 @@ public:
     [[nodiscard]] Change marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling = {}) const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload,
                                                         const SchemaContext &schemas = {}) const;
+
+    //! \a payload as apply() sees it. \a decoders: Changed::decoders.
+    [[nodiscard]] DecodedMessage::Outcome decoded(const QByteArray &payload, std::span<const DecoderId> decoders,
+                                                  const SchemaContext &schemas) const;
 
     //! One line of JSON, in the oldest version that can express it; see models/plan/FORMAT.md.
     [[nodiscard]] QByteArray toJson() const;

@@ -3,7 +3,7 @@
 
 #include "change/changejson.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonindex.h"
 #include "json/utf8.h"
 

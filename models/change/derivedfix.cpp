@@ -3,9 +3,9 @@
 
 #include "change/derivedfix.h"
 
-#include "change/decodedpayload.h"
+#include "content/decodedmessage.h"
 #include "change/guardeddiff.h"
-#include "change/jsonequal.h"
+#include "content/jsonequal.h"
 
 namespace dlo {
 
@@ -37,9 +37,9 @@ std::optional<NoFix> faultOfFix(const Change &fix, const PayloadEdit &edit, cons
     if (!changed) {
         return noFixOf(changed.error().code);
     }
-    const auto decoded = DecodedPayload::of(changed->bytes, edit.decoders);
+    const auto decoded = DecodedMessage::through(changed->bytes, edit.decoders);
     if (!decoded) {
-        return noFixOf(decoded.error());
+        return noFixOf(decoded.error().code);
     }
     const auto result = JsonIndex::of(decoded->text());
     if (!result) {
@@ -81,10 +81,10 @@ std::expected<Change, NoFix> deriveFix(const PayloadEdit &edit)
                           .decoders = {edit.decoders.begin() + std::ssize(edit.queueLayers), edit.decoders.end()},
                           .decrypted = edit.decrypted || before.plainText()});
     }
-    const auto original = DecodedPayload::of(edit.original, edit.decoders);
-    const auto edited = DecodedPayload::of(edit.edited, edit.decoders);
+    const auto original = DecodedMessage::through(edit.original, edit.decoders);
+    const auto edited = DecodedMessage::through(edit.edited, edit.decoders);
     if (!original || !edited) {
-        return std::unexpected(noFixOf(original ? edited.error() : original.error()));
+        return std::unexpected(noFixOf((original ? edited : original).error().code));
     }
     if (!original->hasSchemasOf(*edited)) {
         return std::unexpected(NoFix::NotReproducible);

@@ -3,7 +3,7 @@
 
 #include "change/fixsummary.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "change/jsonpatch.h"
 
 #include <algorithm>
@@ -54,7 +54,10 @@ std::vector<FixOperation> summariseFix(const Change &change)
         case JsonPatch::Kind::Replace:
         case JsonPatch::Kind::Remove:
             if (!previous || previous->kind != JsonPatch::Kind::Test || previous->path != operation.path) {
-                return {};
+                if (operation.kind == JsonPatch::Kind::Replace)
+                    return {};
+                steps.push_back({.kind = Kind::Discard, .path = path});
+                break;
             }
             steps.back().kind = Kind::Remove;
             if (operation.kind == JsonPatch::Kind::Replace) {
@@ -73,8 +76,12 @@ std::vector<FixOperation> summariseFix(const Change &change)
         case JsonPatch::Kind::Rename:
             steps.push_back({.kind = Kind::Rename, .path = pointerpath::write(operation.from), .newPath = path});
             break;
-        case JsonPatch::Kind::Move:
         case JsonPatch::Kind::Copy:
+            std::erase(steps,
+                       FixOperation{.kind = Kind::Add, .path = path, .newValue = QStringLiteral("null")}); // its guard
+            steps.push_back({.kind = Kind::Copy, .path = pointerpath::write(operation.from), .newPath = path});
+            break;
+        case JsonPatch::Kind::Move:
             return {};
         }
         previous = &operation;

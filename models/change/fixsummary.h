@@ -19,7 +19,9 @@ struct FixOperation
         Add, //!< newValue is added as a member, or inserted into an array
         Remove, //!< oldValue is removed
         Rename, //!< the member moves to newPath and keeps its value
-        Require //!< nothing changes, but the value must be oldValue
+        Require, //!< nothing changes, but the value must be oldValue
+        Copy, //!< its value is also put at newPath
+        Discard //!< it is removed whatever its value is
     };
     static constexpr qsizetype longestValue = 200; //!< characters; a longer value is cut and ends in an ellipsis
 
@@ -33,7 +35,8 @@ struct FixOperation
 };
 
 //! The steps of a change from deriveFix(), also after it was saved and read again. Empty for a change that cannot be
-//! described this way, such as a merge patch or an unguarded JSON Patch. Parses the patch, so call it on a worker.
+//! described this way, such as a merge patch or a JSON Patch that overwrites values without a test. Parses the patch,
+//! so call it on a worker.
 [[nodiscard]] std::vector<FixOperation> summariseFix(const Change &change);
 
 } // namespace dlo

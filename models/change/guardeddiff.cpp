@@ -3,8 +3,9 @@
 
 #include "change/guardeddiff.h"
 
-#include "change/exactstring.h"
-#include "change/jsonequal.h"
+#include "content/exactstring.h"
+#include "content/jsonequal.h"
+#include "content/maskmarker.h"
 #include "json/jsonpointer.h"
 #include "payload/sequencediff.h"
 
@@ -28,6 +29,7 @@ public:
     std::expected<QByteArray, NoFix> run()
     {
         compare({}, 0, 0, 0);
+        copyMaskedValues();
         if (m_failure) {
             return std::unexpected(*m_failure);
         }
@@ -113,17 +115,105 @@ private:
         }
     }
 
-    [[nodiscard]] QByteArray newValue(Token value) const { return ", \"value\": " + minified(m_after, value); }
+    static bool hasMarker(const JsonIndex &index, Token value)
+    {
+        return index.value(value).contains(maskmarker::bytes);
+    }
+
+    static bool isWithin(const QByteArray &path, const QByteArray &parent)
+    {
+        return path == parent || path.startsWith(QByteArray(parent + '/'));
+    }
+
+    //! A masked value is written as null, and copied there in the end.
+    [[nodiscard]] QByteArray newValue(Token value)
+    {
+        QByteArray text = ", \"value\": ";
+        for (Token token = value; token <= m_after.last(value); ++token) {
+            const bool isMasked = m_after.isString(token) && !m_after.isName(token) && hasMarker(m_after, token);
+            text += isMasked ? QByteArrayView("null") : m_after.token(token);
+            if (isMasked)
+                m_copies.push_back(token);
+        }
+        return text;
+    }
 
     void require(const QByteArray &path, Token value)
     {
-        write("test", path, ", \"value\": " + minified(m_before, value));
+        if (!hasMarker(m_before, value))
+            return write("test", path, ", \"value\": " + minified(m_before, value));
+        if (!m_before.isContainer(value))
+            return;
+        size_t index = 0;
+        m_before.forEach(value, [&](Token name, Token child) {
+            require(name == child ? pathOf(path, index++) : pathOf(path, exactstring::unescape(m_before.token(name))),
+                    child);
+            return true;
+        });
     }
 
     void remove(const QByteArray &path, Token value)
     {
         require(path, value);
         write("remove", path);
+    }
+
+    void rename(const QByteArray &from, const QByteArray &to)
+    {
+        write("rename", to, ", \"from\": " + exactstring::quoted(from));
+        m_renamed.emplace_back(from, to);
+    }
+
+    void replace(const QByteArray &path, Token before, Token after)
+    {
+        if (!hasMarker(m_before, before)) {
+            require(path, before);
+        } else if (!hasMarker(m_after, after) && !m_after.isNull(after)) {
+            m_failure = NoFix::MaskedValue; // it would give every message the same value
+        } else if (!m_after.isNull(after)) { // the old value is put aside, because it may be copied
+            const QByteArray aside = path + " (old)";
+            const QByteArray name = exactstring::unescape(
+                before > 1 && m_before.isName(before - 2) ? m_before.token(before - 2) : "\"\"");
+            rename(path, aside);
+            write("create", path,
+                  newValue(after) + ", \"before\": " + exactstring::quoted(QByteArray(name + " (old)")));
+            m_removedLast.push_back(aside);
+            return;
+        }
+        write("replace", path, newValue(after));
+    }
+
+    //! Where the masked text \a copy of the edit is after the other operations. Empty unless that is one place.
+    [[nodiscard]] QByteArray sourceOf(Token copy) const
+    {
+        QByteArrayList places;
+        for (Token token = 0; token < m_before.count() && places.size() < 2; ++token) {
+            if (m_before.token(token) == m_after.token(copy) && !m_before.isName(token))
+                places += m_before.pointerOf(token).toUtf8();
+        }
+        QByteArray path = places.size() == 1 ? places.constFirst() : QByteArray();
+        const auto renamed
+            = std::ranges::find_if(m_renamed, [&path](const auto &each) { return isWithin(path, each.first); });
+        return renamed == m_renamed.end() ? path : path.replace(0, renamed->first.size(), renamed->second);
+    }
+
+    void copyMaskedValues()
+    {
+        for (const Token copy : m_copies) {
+            const QByteArray source = m_failure ? QByteArray() : sourceOf(copy);
+            if (source.isEmpty()) {
+                m_failure = m_failure.value_or(NoFix::MaskedValue);
+                return;
+            }
+            const QByteArray target = m_after.pointerOf(copy).toUtf8();
+            if (m_after.kind(copy - 1) != JsonTokenKind::Colon) // in an array, "copy" inserts
+                write("remove", target);
+            write("copy", target, ", \"from\": " + exactstring::quoted(source));
+        }
+        for (const QByteArray &path : m_removedLast)
+            write("remove", path);
+        if (!m_failure && m_patch.contains(maskmarker::bytes)) // in a name
+            m_failure = NoFix::MaskedValue;
     }
 
     [[nodiscard]] bool same(Token before, Token after) const
@@ -144,8 +234,7 @@ private:
         } else if (m_before.isArray(before) && m_after.isArray(after)) {
             compareArrays(path, before, after, depth + 1);
         } else {
-            require(path, before);
-            write("replace", path, newValue(after));
+            replace(path, before, after);
         }
     }
 
@@ -211,8 +300,10 @@ private:
                 }
             } else if (renamed != renames.end()) {
                 present.insert(renamed->second);
-                write("rename", pathOf(path, renamed->second),
-                      ", \"from\": " + exactstring::quoted(pathOf(path, name)));
+                rename(pathOf(path, name), pathOf(path, renamed->second));
+            } else if (hasMarker(m_before, value)) {
+                require(pathOf(path, name), value);
+                m_removedLast.push_back(pathOf(path, name));
             } else {
                 remove(pathOf(path, name), value);
             }
@@ -295,6 +386,9 @@ private:
 
     const JsonIndex &m_before;
     const JsonIndex &m_after;
+    std::vector<Token> m_copies; //!< masked values in m_after
+    std::vector<std::pair<QByteArray, QByteArray>> m_renamed;
+    std::vector<QByteArray> m_removedLast; //!< with masked values, which may have to be copied first
     QByteArray m_patch;
     std::optional<NoFix> m_failure;
 };

@@ -3,8 +3,8 @@
 
 #include "change/jsonedit.h"
 
-#include "change/exactstring.h"
-#include "change/pointerpath.h"
+#include "content/exactstring.h"
+#include "content/pointerpath.h"
 
 namespace dlo {
 

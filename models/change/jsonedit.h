@@ -3,11 +3,11 @@
 
 #pragma once
 
-#include "change/jsonequal.h"
+#include "content/jsonequal.h"
 #include "json/jsonindex.h"
 #include "json/jsonlayout.h"
-#include "change/refusal.h"
-#include "change/work.h"
+#include "content/refusal.h"
+#include "content/work.h"
 
 #include <deque>
 #include <span>

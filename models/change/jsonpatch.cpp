@@ -3,7 +3,7 @@
 
 #include "change/jsonpatch.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "change/specificationtext.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 
 #include "change/changespecification.h"
 #include "change/jsonedit.h"
-#include "change/pointerpath.h"
+#include "content/pointerpath.h"
 
 namespace dlo {
 

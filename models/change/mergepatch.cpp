@@ -3,9 +3,9 @@
 
 #include "change/mergepatch.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "change/jsonpatch.h"
-#include "change/pointerpath.h"
+#include "content/pointerpath.h"
 #include "change/specificationtext.h"
 
 #include <QSet>

@@ -3,10 +3,10 @@
 
 #include "change/replacement.h"
 
-#include "change/exactstring.h"
-#include "change/jsonequal.h"
-#include "change/jsonpath/parser.h"
-#include "change/jsonpath/select.h"
+#include "content/exactstring.h"
+#include "content/jsonequal.h"
+#include "content/jsonpath/parser.h"
+#include "content/jsonpath/select.h"
 #include "change/specificationtext.h"
 
 namespace dlo {

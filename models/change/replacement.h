@@ -6,11 +6,11 @@
 #include "change/changespecification.h"
 #include "json/jsonindex.h"
 #include "json/jsonlayout.h"
-#include "change/jsonpath/query.h"
-#include "change/pointerpath.h"
-#include "change/refusal.h"
+#include "content/jsonpath/query.h"
+#include "content/pointerpath.h"
+#include "content/refusal.h"
 #include "change/textreplacement.h"
-#include "change/work.h"
+#include "content/work.h"
 
 namespace dlo {
 

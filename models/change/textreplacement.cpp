@@ -3,9 +3,9 @@
 
 #include "change/textreplacement.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonindex.h"
-#include "change/jsonpath/iregexp.h"
+#include "content/jsonpath/iregexp.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "change/changespecification.h"
-#include "change/refusal.h"
-#include "change/work.h"
+#include "content/refusal.h"
+#include "content/work.h"
 
 #include <QRegularExpression>
 

@@ -53,7 +53,7 @@ Result<void> exportLine(LettersWriter &writer, const DeadLetter &letter, const L
 {
     const bool leaveOut = letter.payload.isPresent() && isDecrypted(letter.protection) && !what.decrypted;
     auto done = writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written,
-                           what.decoding.forExport(letter, what.decrypted));
+                           what.decoder.forExport(letter, what.decrypted));
     if (done) {
         count(outcome.written, payloadOf(letter), letter.protection);
         outcome.leftOut += leaveOut ? 1 : 0;

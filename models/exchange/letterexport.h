@@ -9,7 +9,7 @@
 #include "exchange/lettersfile.h"
 #include "brokers/blocks/letterentry.h"
 #include "letters/letterlist.h"
-#include "letters/payloaddecoding.h"
+#include "content/messagedecoder.h"
 
 #include <QStringList>
 
@@ -52,7 +52,7 @@ struct LettersExport
     LetterList letters = {}; //!< CSV keeps this order. A file that can be imported has the broker's.
     std::shared_ptr<const CsvColumns> columns = {}; //!< of format Csv, besides its own; null: none
     qsizetype longestLine = lettersfile::longestLine;
-    PayloadDecoding decoding = {};
+    MessageDecoder decoder = {};
     QByteArray incidentHead = {}; //!< the first line of format Incident
     std::function<DeadLetter(const LetterEntry &)> convert = &LetterEntry::letter; //!< to what is written
 };

@@ -25,8 +25,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         groups/lettergroupsmodel.h
         groups/lettersnapshot.cpp
         groups/lettersnapshot.h
-        groups/payloadvalue.cpp
-        groups/payloadvalue.h
         groups/searchline.cpp
         groups/searchline.h
         headerdifference.cpp
@@ -58,14 +56,10 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         lettertablerows.cpp
         payloadcells.cpp
         payloadcells.h
-        payloadpath.cpp
-        payloadpath.h
         selectiontally.cpp
         selectiontally.h
         serialindex.cpp
         serialindex.h
-        search/jsonplace.cpp
-        search/jsonplace.h
         search/jsontest.cpp
         search/jsontest.h
         search/lettersearch.cpp
@@ -104,20 +98,18 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/legacysearch.h
         search/searchphrase.cpp
         search/searchphrase.h
-        headerfield.cpp
-        headerfield.h
         statedredrive.cpp
         statedredrive.h
         traceid.cpp
         traceid.h
-        payloaddecoding.cpp
-        payloaddecoding.h
         payloadpreview.cpp
         payloadpreview.h
         queuetail.cpp
         queuetail.h
         columnsurvey.cpp
         columnsurvey.h
+        cellvalue.cpp
+        cellvalue.h
     OPTIMISE entrylist.cpp letterordering.cpp lettersorter.cpp letterstore.cpp serialindex.cpp textorder.cpp
         groups/groupreader.cpp groups/lettergroups.cpp search/jsontest.cpp search/lettersearch.cpp search/textpattern.cpp
     LINK dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -15,7 +15,7 @@ namespace dlo {
 
 namespace {
 
-void surveySample(ColumnSurvey &survey, const EntryList &letters)
+void surveySample(ColumnSurvey &survey, const EntryList &letters, const MessageDecoder &decoder)
 {
     using enum LetterTableModel::Column;
     const size_t count = std::min(letters.size(), ColumnSurvey::sampleSize);
@@ -33,7 +33,9 @@ void surveySample(ColumnSurvey &survey, const EntryList &letters)
             if (text.size() > survey.longest.value(column).size())
                 survey.longest.insert(column, lettercell::firstLine(text));
         }
-        const PayloadPreview fields = previewOf(letter.payload().value_or(QByteArrayView()));
+        // Only the emphasis of fields depends on this, which is not worth a request.
+        FieldReader message(letter, decoder);
+        const PayloadPreview fields = previewOf(decoder.isQuick(letter) ? message.text() : message.stored());
         for (const PreviewField &field : fields) {
             if (++occurrences[{field.name, field.value}] == commonFrom)
                 survey.commonFields.append(field);
@@ -49,7 +51,8 @@ void surveySample(ColumnSurvey &survey, const EntryList &letters)
 
 } // namespace
 
-std::optional<ColumnSurvey> ColumnSurvey::of(const EntryList &letters, const std::atomic_bool &cancelled)
+std::optional<ColumnSurvey> ColumnSurvey::of(const EntryList &letters, const std::atomic_bool &cancelled,
+                                             const MessageDecoder &decoder)
 {
     using enum LetterTableModel::Column;
     ColumnSurvey survey;
@@ -81,7 +84,7 @@ std::optional<ColumnSurvey> ColumnSurvey::of(const EntryList &letters, const std
     compare(Group, std::mem_fn(&LetterEntry::failedGroup));
     compare(Retries, std::mem_fn(&LetterEntry::retries));
     compare(Size, [](const LetterEntry &letter) { return letter.payload().value_or(QByteArrayView()).size(); });
-    surveySample(survey, letters);
+    surveySample(survey, letters, decoder);
     return cancelled ? std::nullopt : std::optional(std::move(survey));
 }
 
@@ -107,9 +110,8 @@ void ColumnSurveyor::start()
         return m_follower.end();
     m_job.start(
         *QThreadPool::globalInstance(), this,
-        [letters = m_follower.letters()->store().snapshot()](const std::atomic_bool &cancelled) {
-            return ColumnSurvey::of(*letters, cancelled);
-        },
+        [letters = m_follower.letters()->store().snapshot(), decoder = m_follower.letters()->decoder()](
+            const std::atomic_bool &cancelled) { return ColumnSurvey::of(*letters, cancelled, decoder); },
         [this](const ColumnSurvey &survey) {
             m_follower.end();
             Q_EMIT surveyed(survey);

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "core/latestjob.h"
 #include "letters/groups/letterfollower.h"
 #include "letters/payloadpreview.h"
@@ -25,7 +26,8 @@ struct ColumnSurvey
     PayloadPreview commonFields = {}; //!< that an eighth of the sample has, such as a currency; not masked either
 
     //! For a worker. Record keys are judged by the sample. Nothing if it was cancelled.
-    [[nodiscard]] static std::optional<ColumnSurvey> of(const EntryList &letters, const std::atomic_bool &cancelled);
+    [[nodiscard]] static std::optional<ColumnSurvey> of(const EntryList &letters, const std::atomic_bool &cancelled,
+                                                        const MessageDecoder &decoder = {});
 
     bool operator==(const ColumnSurvey &) const = default;
 };

@@ -161,7 +161,7 @@ bool isNumber(int column)
 QString recordKey(const std::vector<Header> &headers)
 {
     const auto row = std::ranges::find(headers, recordKeyRow, &Header::name);
-    return row != headers.end() && row->value ? QString::fromUtf8(PayloadPath::preview(*row->value)).left(longestCell)
+    return row != headers.end() && row->value ? QString::fromUtf8(payloadStart(*row->value)).left(longestCell)
                                               : QString();
 }
 

@@ -3,6 +3,7 @@
 
 #include "letters/lettersorter.h"
 
+#include "letters/groups/chunks.h"
 #include "letters/lettercell.h"
 #include "letters/lettertablemodel.h"
 #include "letters/textorder.h"
@@ -21,11 +22,6 @@ namespace {
 bool isNumber(const QString &text)
 {
     return !text.isEmpty() && std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
-}
-
-QByteArrayView viewOf(const LetterEntry &letter)
-{
-    return letter.payload().value_or(QByteArrayView());
 }
 
 //! What is sorted as a number; unknown is the least.
@@ -133,8 +129,9 @@ Observed LetterSorter::test(const LetterEntry &letter) const
 bool LetterSorter::isBefore(const LetterEntry &a, const LetterEntry &b) const
 {
     if (m_column.path) {
-        return isValueBefore(m_column.path->in(viewOf(a), a.headers()), m_column.path->in(viewOf(b), b.headers()),
-                             m_column.order);
+        FieldReader first(a, m_search.decoder());
+        FieldReader second(b, m_search.decoder());
+        return isValueBefore(sortValue(first, *m_column.path), sortValue(second, *m_column.path), m_column.order);
     }
     const int column = m_column.column;
     const auto result = isNumberColumn(column) ? numberOf(a, column) <=> numberOf(b, column)
@@ -190,21 +187,44 @@ void LetterSorter::sortByText(Rows &rows, const Letters &letters, const std::ato
         std::less<>());
 }
 
+void LetterSorter::sortByField(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const
+{
+    using enum PayloadValue::Kind;
+    std::vector<PayloadValue> values(rows.size());
+    QThreadPool &pool = *QThreadPool::globalInstance();
+    forEachChunk(pool, chunksOf(rows.size(), pool), [&](const Chunk &chunk) {
+        for (size_t at = chunk.from; at < chunk.to && !cancelled; ++at) {
+            FieldReader message(letters[rows[at]], m_search.decoder());
+            values[at] = sortValue(message, *m_column.path);
+        }
+    });
+    const Qt::SortOrder order = m_column.order;
+    Rows sorted; // indexes into rows and values
+    sorted.reserve(rows.size());
+    for (const auto kind : order == Qt::AscendingOrder ? std::array{Number, Text, Other, Missing}
+                                                       : std::array{Other, Text, Number, Missing}) {
+        const size_t first = sorted.size();
+        for (quint32 at = 0; at < values.size(); ++at) {
+            if (values[at].kind == kind)
+                sorted.push_back(at);
+        }
+        const auto ofKind = std::span(sorted).subspan(first);
+        if (kind == Number && !cancelled)
+            std::ranges::stable_sort(ofKind,
+                                     [&](quint32 a, quint32 b) { return isValueBefore(values[a], values[b], order); });
+        else if (kind != Missing)
+            TextOrder([&values](quint32 at) { return QString::fromUtf8(values[at].bytes); }, order, cancelled)
+                .sort(ofKind);
+    }
+    for (quint32 &at : sorted)
+        at = rows[at];
+    rows = std::move(sorted);
+}
+
 void LetterSorter::sort(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const
 {
-    if (const auto &path = m_column.path) {
-        // The order is in the comparison, because of what is missing: twice turned round is as it was.
-        const auto order = m_column.order;
-        sortBy<PayloadValue>(
-            rows, letters, cancelled,
-            [&](const LetterEntry &letter) {
-                return path->in(viewOf(m_search.decoding().decoded(letter)), letter.headers());
-            },
-            [order](const PayloadValue &a, const PayloadValue &b) {
-                return order == Qt::AscendingOrder ? isValueBefore(a, b, order) : isValueBefore(b, a, order);
-            });
-        return;
-    }
+    if (m_column.path)
+        return sortByField(rows, letters, cancelled);
     const int column = m_column.column;
     if (isNumberColumn(column)) {
         sortBy<qint64>(

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/letterstore.h"
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 #include "letters/queuetail.h"
 #include "letters/search/lettersearch.h"
 
@@ -28,7 +28,7 @@ public:
     struct Column
     {
         int column = 0;
-        std::optional<PayloadPath> path = std::nullopt;
+        std::optional<FieldPath> path = std::nullopt;
         Qt::SortOrder order = Qt::AscendingOrder;
     };
 
@@ -52,6 +52,7 @@ private:
     template <typename Key, typename KeyOf, typename Before>
     void sortBy(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled, const KeyOf &keyOf,
                 const Before &before) const;
+    void sortByField(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const;
     void sortByText(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const;
 
     LetterSearch m_search;

@@ -13,12 +13,12 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-const std::vector<PayloadPath> &LetterTableModel::payloadPaths() const
+const std::vector<FieldPath> &LetterTableModel::payloadPaths() const
 {
     return m_cells->paths();
 }
 
-void LetterTableModel::setPayloadPaths(const std::vector<PayloadPath> &paths)
+void LetterTableModel::setPayloadPaths(const std::vector<FieldPath> &paths)
 {
     for (int at = int(payloadPaths().size()) - 1; at >= 0; --at) {
         if (!std::ranges::contains(paths, payloadPaths()[size_t(at)])) {

@@ -73,11 +73,11 @@ LetterTableModel::~LetterTableModel()
 
 LetterSorter LetterTableModel::sorter() const
 {
-    std::optional<PayloadPath> path;
+    std::optional<FieldPath> path;
     if (m_sortColumn >= ColumnCount)
         path = payloadPaths()[size_t(m_sortColumn - ColumnCount)];
     else if (m_sortColumn == Preview)
-        path = PayloadPath::read(QStringLiteral("payload"));
+        path = *FieldPath::parse(previewColumnPath);
     return {m_search,
             m_failedBetween,
             {.column = m_sortColumn, .path = path, .order = m_sortOrder},
@@ -90,10 +90,12 @@ bool LetterTableModel::isSmall(qsizetype firstRow, bool readsPayloads) const
     if (!readsPayloads) {
         return true;
     }
+    const bool sortsByPayload = sorter().sortsByPayload();
     qsizetype bytes = 0;
     for (auto row = firstRow; row < m_store.size() && bytes <= inlineBytes; ++row) {
         bytes += m_store.entry(row).payload().value_or(QByteArrayView()).size();
-        if (bytes <= inlineBytes && !m_search.isQuickFor(m_store.entry(row))) {
+        if (bytes <= inlineBytes
+            && !(sortsByPayload ? m_decoder.isQuick(m_store.entry(row)) : m_search.isQuickFor(m_store.entry(row)))) {
             return false;
         }
     }

@@ -3,6 +3,7 @@
 
 #include "letters/lettertablemodel.h"
 
+#include "content/headerfield.h"
 #include "core/displaytime.h"
 #include "letters/lettercell.h"
 #include "letters/letterdifference.h"
@@ -179,16 +180,16 @@ void LetterTableModel::setFilter(const QString &line)
     m_filterError = search ? std::nullopt : std::optional(search.error());
     if (search) {
         m_search = *search;
-        m_search.setDecoding(m_decoding);
+        m_search.setDecoder(m_decoder);
         reorder(true);
     }
 }
 
-void LetterTableModel::setDecoding(PayloadDecoding decoding)
+void LetterTableModel::setDecoder(MessageDecoder decoder)
 {
-    m_decoding = std::move(decoding);
-    m_search.setDecoding(m_decoding);
-    m_cells->setDecoding(m_decoding);
+    m_decoder = std::move(decoder);
+    m_search.setDecoder(m_decoder);
+    m_cells->setDecoder(m_decoder);
     if (rowCount() > 0)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
     if (m_search.needsPayload() || m_sortColumn >= Preview) {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/letterstore.h"
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 #include "letters/queuetail.h"
 #include "letters/search/lettersearch.h"
 
@@ -107,12 +107,12 @@ public:
     //! The broker reports no error and no failure time. Renames columns, and takes effect with the next range.
     void setCountsOnlyReceives(bool counts);
     [[nodiscard]] bool rangeUsesSendTime() const { return m_countsOnlyReceives; }
-    void setDecoding(PayloadDecoding decoding);
+    void setDecoder(MessageDecoder decoder);
     void setPartitionTitle(const QString &title) { m_partitionTitle = title; }
     void setHasTopics(bool has); //!< renames the Queue column
     //! For RedrivesRole, which is DeadLetter::redrives without one. It is called for each row that is painted.
     void setRedriveCounter(std::function<int(const DeadLetter &)> counter);
-    [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
+    [[nodiscard]] const MessageDecoder &decoder() const { return m_decoder; }
     //! Hidden because the filter could not be tested on them, see SearchGap.
     [[nodiscard]] qsizetype untested() const { return std::min(m_untested, m_store.size() - rowCount()); }
     //! Why filter() cannot be read; set before setFilter() returns.
@@ -134,8 +134,8 @@ public:
     [[nodiscard]] bool isPartial() const { return m_partial; }
     //! Places in payloads, each a column behind the others. Those that stay keep their columns, as far as their order
     //! is the same. When the one by which is sorted goes, the newest letters come first again.
-    void setPayloadPaths(const std::vector<PayloadPath> &paths);
-    [[nodiscard]] const std::vector<PayloadPath> &payloadPaths() const;
+    void setPayloadPaths(const std::vector<FieldPath> &paths);
+    [[nodiscard]] const std::vector<FieldPath> &payloadPaths() const;
     //! An open letter was here, since clear(), of which it is known when it expires.
     [[nodiscard]] bool knowsExpiry() const { return m_knowsExpiry; }
     [[nodiscard]] int sortColumn() const { return m_sortColumn; }
@@ -209,7 +209,7 @@ private:
     std::vector<quint32> m_order; //!< rows of the store, as shown
     QString m_filter;
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
-    PayloadDecoding m_decoding;
+    MessageDecoder m_decoder;
     QString m_partitionTitle = tr("Partition");
     bool m_countsOnlyReceives = false;
     bool m_hasTopics = false;

@@ -5,7 +5,7 @@
 
 #include "core/workerresult.h"
 #include "masking/maskedmessage.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "letters/lettercell.h"
 
 #include <QFuture>
@@ -16,27 +16,20 @@ namespace dlo {
 
 namespace {
 
-PayloadCells::Cells cellsOf(const LetterEntry &letter, const std::vector<PayloadPath> &paths, const MaskRules &masks)
+PayloadCells::Cells cellsOf(const LetterEntry &letter, const MessageDecoder &decoder,
+                            const std::vector<FieldPath> &paths, const MaskRules &masks)
 {
-    QStringList cells;
-    const auto payload = letter.payload().value_or(QByteArrayView());
-    const auto headers = letter.headers();
-    const auto values = PayloadPath::allIn(payload, paths, headers);
-    for (const PayloadValue &value : values)
-        cells.append(value.shown());
-    if (masks.isEmpty())
-        return {.ofPaths = cells, .key = lettercell::recordKey(headers), .preview = previewOf(payload)};
-    const DeadLetter masked = maskedCopy(masks, letter.letter());
-    const auto maskedValues = PayloadPath::allIn(masked.payload.view(), paths, masked.headers);
-    for (size_t i = 0; i < values.size(); ++i) {
-        if (maskedValues[i] != values[i]) // missing if it lies inside a masked value
-            cells[qsizetype(i)] = maskedValues[i].kind == PayloadValue::Kind::Missing ? QString(maskmarker::text)
-                                                                                      : maskedValues[i].shown();
+    ShownMessage shown(letter, decoder, masks);
+    PayloadCells::Cells cells{.error = masks.isEmpty() ? QString() : shown->letter().error(),
+                              .key = lettercell::recordKey(shown->letter().headers()),
+                              .preview = previewOf(shown->text())};
+    FieldReader real(letter, decoder);
+    for (const FieldPath &path : paths) {
+        const PayloadValue value = cellValue(*shown, path);
+        const bool isInMaskedValue = !masks.isEmpty() && value == PayloadValue() && cellValue(real, path) != value;
+        cells.ofPaths.append(isInMaskedValue ? QString(maskmarker::text) : value.shown());
     }
-    return {.ofPaths = cells,
-            .error = masked.error,
-            .key = lettercell::recordKey(masked.headers),
-            .preview = previewOf(masked.payload.view())};
+    return cells;
 }
 
 } // namespace
@@ -46,7 +39,7 @@ PayloadCells::PayloadCells(QThreadPool &pool, QObject *parent)
     , m_pool(pool)
 { }
 
-void PayloadCells::setPaths(const std::vector<PayloadPath> &paths)
+void PayloadCells::setPaths(const std::vector<FieldPath> &paths)
 {
     m_paths = paths;
     m_rows.clear();
@@ -65,11 +58,11 @@ std::optional<PayloadCells::Cells> PayloadCells::of(quint64 serial, const Letter
     if (const Row *known = m_rows.object(serial); known && known->letter == letter)
         return known->cells;
     const auto payload = letter.payload().value_or(QByteArrayView());
-    if (payload.size() > small || m_decoding.hasChain(letter) || (m_masks.masksPayloads() && !isQuickToMask(payload))) {
+    if (payload.size() > small || !m_decoder.isQuick(letter) || (!m_masks.isEmpty() && !isQuickToMask(payload))) {
         ask(serial, letter);
         return std::nullopt;
     }
-    Cells cells = cellsOf(letter, m_paths, m_masks);
+    Cells cells = cellsOf(letter, m_decoder, m_paths, m_masks);
     m_rows.insert(serial, new Row{letter, cells});
     return cells;
 }
@@ -80,8 +73,8 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     if (m_asked.contains(serial) || m_asked.size() >= mostAsked)
         return;
     m_asked.insert(serial);
-    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks, decoding = m_decoding] {
-        return cellsOf(decoding.decoded(letter), paths, masks);
+    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks, decoder = m_decoder] {
+        return cellsOf(letter, decoder, paths, masks);
     }).then(this, [this, serial, letter, generation = m_generation](const Cells &cells) {
         if (generation != m_generation)
             return;
@@ -91,9 +84,9 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     });
 }
 
-void PayloadCells::setDecoding(const PayloadDecoding &decoding)
+void PayloadCells::setDecoder(const MessageDecoder &decoder)
 {
-    m_decoding = decoding;
+    m_decoder = decoder;
     setPaths(m_paths);
 }
 

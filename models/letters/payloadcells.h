@@ -4,9 +4,9 @@
 #pragma once
 
 #include "letters/letterstore.h"
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 #include "masking/maskrules.h"
-#include "letters/payloaddecoding.h"
+#include "content/messagedecoder.h"
 #include "letters/payloadpreview.h"
 
 #include <QCache>
@@ -34,10 +34,10 @@ public:
     //! \a pool must outlive it.
     explicit PayloadCells(QThreadPool &pool, QObject *parent = nullptr);
 
-    void setPaths(const std::vector<PayloadPath> &paths);
-    [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
+    void setPaths(const std::vector<FieldPath> &paths);
+    [[nodiscard]] const std::vector<FieldPath> &paths() const { return m_paths; }
     void setMasks(const MaskRules &masks);
-    void setDecoding(const PayloadDecoding &decoding);
+    void setDecoder(const MessageDecoder &decoder);
     [[nodiscard]] bool isMasking() const { return !m_masks.isEmpty(); }
 
     //! All of it is masked.
@@ -63,9 +63,9 @@ private:
     void ask(quint64 serial, const LetterStore::Entry &letter);
 
     QThreadPool &m_pool;
-    std::vector<PayloadPath> m_paths;
+    std::vector<FieldPath> m_paths;
     MaskRules m_masks;
-    PayloadDecoding m_decoding;
+    MessageDecoder m_decoder;
     QCache<quint64, Row> m_rows{mostKept};
     QSet<quint64> m_asked;
     quint64 m_generation = 0; //!< of the paths; answers for others are late

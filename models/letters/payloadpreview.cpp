@@ -3,7 +3,7 @@
 
 #include "letters/payloadpreview.h"
 
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 
 #include <QRegularExpression>
 #include <QStringList>
@@ -18,7 +18,7 @@ PayloadPreview previewOf(QByteArrayView payload)
 {
     constexpr qsizetype longestPreview = 600;
     static const QRegularExpression token(uR"re((?|"((?:\\.|[^"\\])*)"?|([^\s{}\[\],:"]+))(\s*:)?)re"_s);
-    QString start = QString::fromUtf8(PayloadPath::preview(payload)).left(longestPreview);
+    QString start = QString::fromUtf8(payloadStart(payload)).left(longestPreview);
     if (start.isEmpty())
         return {};
     if (start.back().isHighSurrogate())

@@ -3,7 +3,7 @@
 
 #include "letters/statedredrive.h"
 
-#include "letters/headerfield.h"
+#include "content/headerfield.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "letters/traceid.h"
 
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 
 #include <QRegularExpression>
 

@@ -6,10 +6,22 @@ dlo_add_library(NAME masking ROOT ${PROJECT_SOURCE_DIR}/models
         markdown.h
         maskedmessage.cpp
         maskedmessage.h
-        maskmarker.cpp
-        maskmarker.h
         maskrules.cpp
         maskrules.h
         maskstore.cpp
         maskstore.h
-    LINK dlo_change dlo_payload dlo_brokers dlo_core)
+        maskedvalues.cpp
+        maskedvalues.h
+        maskrule.cpp
+        maskrule.h
+        maskscan.cpp
+        maskscan.h
+        masksurvey.cpp
+        masksurvey.h
+        messagemasker.cpp
+        messagemasker.h
+        privatedata.cpp
+        privatedata.h
+        redaction.cpp
+        redaction.h
+    LINK dlo_content)

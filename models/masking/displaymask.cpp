@@ -21,6 +21,11 @@ MaskRules DisplayMask::activeFor(const QString &connection)
     return instance().m_revealed ? MaskRules() : instance().rules(connection);
 }
 
+MessageDecoder DisplayMask::decoderFor(const QString &connection)
+{
+    return instance().m_decoders ? instance().m_decoders(connection) : MessageDecoder();
+}
+
 void DisplayMask::setRules(const QHash<QString, MaskRules> &rules)
 {
     const bool hadRules = hasRules();

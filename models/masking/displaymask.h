@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "masking/maskrules.h"
 
 #include <QHash>
@@ -22,6 +23,9 @@ public:
     //! The same for views that show messages of any connection, by profile ID.
     [[nodiscard]] static MaskRules activeFor(const QString &connection);
 
+    //! What the rules of \a connection see its messages through.
+    [[nodiscard]] static MessageDecoder decoderFor(const QString &connection = instance().connection());
+
     [[nodiscard]] MaskRules rules(const QString &connection) const { return m_rules.value(connection); }
     [[nodiscard]] bool hasRules() const { return !m_rules.isEmpty(); } //!< for any connection
     [[nodiscard]] const QString &connection() const { return m_connection; }
@@ -29,6 +33,10 @@ public:
 
     void setRules(const QHash<QString, MaskRules> &rules); //!< by profile ID; ends revealing
     void setConnection(const QString &connection); //!< ends revealing if it is another one
+    void setDecoders(std::function<MessageDecoder(const QString &connection)> source)
+    {
+        m_decoders = std::move(source);
+    }
     void setRevealed(bool revealed);
 
 Q_SIGNALS:
@@ -38,6 +46,7 @@ private:
     DisplayMask() = default;
 
     QHash<QString, MaskRules> m_rules;
+    std::function<MessageDecoder(const QString &)> m_decoders;
     QString m_connection;
     bool m_revealed = false;
 };

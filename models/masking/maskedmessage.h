@@ -3,33 +3,21 @@
 
 #pragma once
 
-#include "brokers/values.h"
-#include "masking/maskrules.h"
-#include "payload/decode/decoder.h"
+#include "content/fieldreader.h"
+#include "masking/messagemasker.h"
 
-#include <QSet>
-
-// Applies masking rules. The results are for display only and must never be sent. Pure functions, any thread.
+// Masked messages for the screen and for tickets. The results must never be sent. Any thread; decoding may wait.
 namespace dlo {
 
 struct MaskedPayload
 {
-    enum class State : std::uint8_t
-    {
-        Unchanged, //!< there are no path rules, or the payload is empty
-        Masked, //!< the rules were evaluated, whether or not they selected anything
-        // Hidden whole:
-        Missing,
-        Encrypted,
-        NotJson, //!< no JSON object or array, even after decoding
-        NotEvaluated //!< see MaskRules::select()
-    };
+    using State = MaskState;
     State state = State::Unchanged;
-    QByteArray bytes = {}; //!< the original bytes apart from the masked values; only the marker if hidden whole
-    std::vector<DecoderId> decoders = {}; //!< that led to \c bytes
-    QSet<QString> values = {}; //!< the strings and numbers that were masked
+    QByteArray bytes = {}; //!< the decoded message without the masked values; only the marker if hidden whole
+    std::vector<DecoderId> decoders = {}; //!< that were detected on the way to \c bytes
+    MaskedValues values = {};
 
-    [[nodiscard]] bool isHidden() const { return state != State::Unchanged && state != State::Masked; }
+    [[nodiscard]] bool isHidden() const { return state > State::Masked; }
     //! Indented if it is JSON, and cut with an ellipsis after \a longest characters.
     [[nodiscard]] QString text(qsizetype longest) const;
 };
@@ -39,23 +27,39 @@ struct MaskedMessage
     MaskedPayload payload = {};
     std::vector<Header> headers = {};
     QString error = {};
+
+    [[nodiscard]] static MaskedMessage of(const MaskScan &scan, const MessageDecoder &decoder,
+                                          const MaskedValues &known = {});
 };
 
-//! Decodes \a payload until it is a JSON object or array and replaces each selected value by the marker. Other fields
-//! that equal a masked value or one of \a known are masked too, unless the value is very short.
+[[nodiscard]] MaskedMessage maskMessage(const MaskRules &rules, const DeadLetter &letter,
+                                        const MessageDecoder &decoder = {});
+//! \a known values are masked too.
 [[nodiscard]] MaskedPayload maskPayload(const MaskRules &rules, const QByteArray &payload,
-                                        const QSet<QString> &known = {});
-//! Masked values are also masked where they occur in the error text and in other headers. If the payload's values
-//! cannot be read, the error text loses the words that occur in the payload, or is hidden whole.
-[[nodiscard]] MaskedMessage maskMessage(const MaskRules &rules, const DeadLetter &letter);
-//! \a id without the values that were masked in \a payload, for a file or ticket that leaves the team.
-[[nodiscard]] QString maskInId(const QString &id, const MaskedPayload &payload);
-//! For analysing masked messages. A payload that is hidden or had to be decoded is absent.
-[[nodiscard]] DeadLetter maskedCopy(const MaskRules &rules, DeadLetter letter);
-//! Whether the payload is small and needs no decoding, so that the GUI thread may mask it.
+                                        const MaskedValues &known = {});
+//! MessageMasker::letter() at its real address, to be read with MessageDecoder::forPortable().
+[[nodiscard]] DeadLetter maskedCopy(const MaskRules &rules, const DeadLetter &letter, const MessageDecoder &decoder);
+
+//! The fields of a message as the screen may show them.
+class ShownMessage
+{
+public:
+    ShownMessage(const LetterEntry &letter, const MessageDecoder &decoder, const MaskRules &rules);
+    FieldReader &operator*() { return m_reader; }
+    FieldReader *operator->() { return &m_reader; }
+    [[nodiscard]] DeadLetter decodedLetter(); //!< with FieldReader::text() as its payload
+
+private:
+    LetterEntry m_letter;
+    MessageDecoder m_decoder;
+    FieldReader m_reader{m_letter, m_decoder};
+};
+
+//! Whether the payload is small JSON that needs no key or schema, so that the GUI thread may mask it.
 [[nodiscard]] bool isQuickToMask(QByteArrayView payload);
+[[nodiscard]] bool isQuickToMask(const DeadLetter &letter, const MessageDecoder &decoder);
 //! The masked error text, or only the marker unless isQuickToMask().
-[[nodiscard]] QString quickMaskedError(const MaskRules &rules, const DeadLetter &letter);
+[[nodiscard]] QString quickMaskedError(const MaskRules &rules, const DeadLetter &letter, const MessageDecoder &decoder);
 //! Whether \a derived, such as a failure cause, contains a word that masking removed from \a error.
 [[nodiscard]] bool repeatsMaskedWord(const QString &derived, const QString &error, const QString &maskedError);
 

@@ -3,129 +3,194 @@
 
 #include "masking/maskrules.h"
 
-#include "change/exactstring.h"
-#include "change/jsonpath/parser.h"
-#include "change/jsonpath/select.h"
-#include "change/pointerpath.h"
+#include "content/exactstring.h"
+#include "content/fieldpath.h"
+#include "content/maskmarker.h"
+#include "content/work.h"
+#include "masking/privatedata.h"
 
-#include <algorithm>
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-QStringList withoutBlanks(const QStringList &entries)
+struct MaskRules::Paths
 {
-    QStringList result;
-    for (const QString &entry : entries) {
-        if (!entry.trimmed().isEmpty())
-            result.append(entry.trimmed());
-    }
-    result.removeDuplicates();
-    return result;
-}
-
-//! Follows every member of a name, because an object may repeat it.
-std::vector<JsonIndex::Token> valuesAtPointer(const JsonIndex &document, const pointerpath::Segments &pointer)
-{
-    std::vector<JsonIndex::Token> values{0};
-    for (const QByteArray &segment : pointer) {
-        const auto index = pointerpath::index(segment);
-        std::vector<JsonIndex::Token> children;
-        for (const auto parent : values) {
-            if (!document.isContainer(parent))
-                continue;
-            size_t position = 0;
-            document.forEach(parent, [&](JsonIndex::Token name, JsonIndex::Token value) {
-                if (document.isObject(parent) ? exactstring::means(document.token(name), segment) : index == position++)
-                    children.push_back(value);
-                return true;
-            });
-        }
-        values = std::move(children);
-    }
-    return values;
-}
-
-} // namespace
-
-struct MaskRules::Parsed
-{
-    std::vector<pointerpath::Segments> pointers;
-    std::vector<jsonpath::Query> queries;
+    struct Path
+    {
+        MaskRule rule;
+        FieldPath exact;
+        FieldPath lowerCase;
+    };
+    std::vector<Path> all;
+    QHash<QString, MaskRule> anywhere; //!< those like "$..email", by their normalised name
     bool isValid = true;
 
-    explicit Parsed(const QStringList &paths)
+    void add(const MaskRule &rule)
     {
-        for (const QString &path : paths) {
-            if (auto pointer = path.startsWith(u'/') ? pointerpath::parse(path.toUtf8()) : std::nullopt)
-                pointers.push_back(*std::move(pointer));
-            else if (auto query = jsonpath::parse(path.toUtf8()))
-                queries.push_back(*std::move(query));
-            else
-                isValid = false;
+        auto path = FieldPath::parse(rule.name);
+        if (path && path->segments().size() == 1 && !rule.name.startsWith(u'/')) // one word, at any depth
+            path = FieldPath::parse(u"$..['%1']"_s.arg(rule.name));
+        isValid = isValid && path;
+        if (!path)
+            return;
+        all.push_back(
+            {rule, *path, FieldPath::parse(QString::fromUtf8(path->text().toUtf8().toLower())).value_or(*path)});
+        if (!path->text().startsWith("$.."_L1) || path->query()->segments.size() != 1)
+            return;
+        for (const jsonpath::Selector &selector : path->query()->segments.front().selectors) {
+            if (const QString name = privatedata::normalised(QString::fromUtf8(selector.name)); !name.isEmpty())
+                anywhere.insert(name, rule);
         }
     }
 };
 
 MaskRules::MaskRules(const QStringList &paths, const QStringList &headers)
-    : m_paths(withoutBlanks(paths))
-    , m_headers(withoutBlanks(headers))
-    , m_parsed(m_paths.isEmpty() ? nullptr : std::make_shared<const Parsed>(m_paths))
-{ }
+{
+    QList<MaskRule> rules;
+    for (const QString &path : paths) {
+        const MaskRule rule = MaskRule::ofId(path.trimmed());
+        rules.append(rule.isPattern() ? MaskRule{MaskRule::Kind::Field, path.trimmed()} : rule);
+    }
+    for (const QString &header : headers)
+        rules.append({MaskRule::Kind::Header, header.trimmed()});
+    *this = of(rules);
+}
+
+MaskRules MaskRules::of(const QList<MaskRule> &rules)
+{
+    MaskRules result;
+    const auto paths = std::make_shared<Paths>();
+    for (const MaskRule &rule : rules) {
+        if (result.m_rules.contains(rule) || (!rule.isPattern() && rule.name.isEmpty()))
+            continue;
+        result.m_rules.append(rule);
+        if (rule.kind == MaskRule::Kind::Field) {
+            paths->add(rule);
+            result.m_paths = paths;
+        }
+    }
+    return result;
+}
+
+MaskRules MaskRules::ofIds(const QStringList &ids)
+{
+    QList<MaskRule> rules;
+    std::ranges::transform(ids, std::back_inserter(rules), MaskRule::ofId);
+    return of(rules);
+}
+
+MaskRules MaskRules::builtIn()
+{
+    using enum MaskRule::Kind;
+    return of({{Email}, {Card}, {Secret}});
+}
+
+MaskRules MaskRules::suspicious()
+{
+    using enum MaskRule::Kind;
+    MaskRules rules = builtIn() + of({{Phone}, {Iban}, {IpAddress}});
+    rules.m_findsPersonalNames = true;
+    return rules;
+}
 
 bool MaskRules::isValidPath(const QString &path)
 {
-    return Parsed({path.trimmed()}).isValid;
+    return FieldPath::parse(path).has_value();
 }
 
-bool MaskRules::masksHeader(const QString &name) const
+QStringList MaskRules::ids() const
 {
-    return m_headers.contains(name.trimmed(), Qt::CaseInsensitive);
+    QStringList ids;
+    std::ranges::transform(m_rules, std::back_inserter(ids), &MaskRule::id);
+    return ids;
 }
 
-std::optional<std::vector<JsonIndex::Token>> MaskRules::select(const JsonIndex &document) const
+QStringList MaskRules::namesOf(MaskRule::Kind kind) const
 {
-    std::vector<JsonIndex::Token> selected;
-    if (!m_parsed)
-        return selected;
-    if (!m_parsed->isValid)
-        return std::nullopt;
-    for (const auto &pointer : m_parsed->pointers) {
-        const auto values = valuesAtPointer(document, pointer);
-        selected.insert(selected.end(), values.begin(), values.end());
+    QStringList names;
+    for (const MaskRule &rule : m_rules) {
+        if (rule.kind == kind)
+            names.append(rule.name);
     }
+    return names;
+}
+
+bool MaskRules::hasPatterns() const
+{
+    return std::ranges::any_of(m_rules, &MaskRule::isPattern);
+}
+
+std::optional<MaskRule> MaskRules::ruleForHeader(const QString &name) const
+{
+    for (const MaskRule &rule : m_rules) {
+        if (rule.kind == MaskRule::Kind::Header && rule.name.compare(name.trimmed(), Qt::CaseInsensitive) == 0)
+            return rule;
+    }
+    return std::nullopt;
+}
+
+std::optional<MaskRule> MaskRules::ruleForName(QStringView name, QStringView value) const
+{
+    if (privatedata::isPlaceholder(value) || (value.startsWith(u'*') && maskmarker::isMarker(value.toString())))
+        return std::nullopt;
+    const QString key = privatedata::normalised(name);
+    if (m_paths && m_paths->anywhere.contains(key))
+        return m_paths->anywhere.value(key);
+    for (const MaskRule &rule : m_rules) {
+        if (privatedata::isNamed(rule.kind, key, value))
+            return rule;
+    }
+    if (!m_findsPersonalNames || key.isEmpty() || !privatedata::looksPersonal(key, value))
+        return std::nullopt;
+    static const QRegularExpression word(uR"(\A[A-Za-z_]\w*\z)"_s);
+    return MaskRule{MaskRule::Kind::Field,
+                    name.contains(word) ? name.toString()
+                                        : u"$..[%1]"_s.arg(QString::fromUtf8(exactstring::quoted(name.toUtf8())))};
+}
+
+std::optional<std::vector<std::pair<JsonIndex::Token, MaskRule>>> MaskRules::select(const JsonIndex &document) const
+{
+    std::vector<std::pair<JsonIndex::Token, MaskRule>> selected;
+    if (!m_paths)
+        return selected;
+    const auto lowerCase = JsonIndex::of(document.text().toLower()); // has the same tokens
+    if (!m_paths->isValid || !lowerCase)
+        return std::nullopt;
     // In proportion to the payload, because small ones are masked while their rows are painted.
-    Work work(std::min(Work::most, 1'000'000 + 100 * qint64(document.text().size())));
-    for (const auto &query : m_parsed->queries) {
-        const auto values = jsonpath::select(document, query, work);
-        if (!values)
+    const qint64 steps = std::min(Work::most, FieldPath::workForOne + 100 * qint64(document.text().size()));
+    for (const Paths::Path &path : m_paths->all) {
+        auto values = path.lowerCase.select(*lowerCase, steps);
+        const auto exact = path.exact.select(document, steps);
+        if (!exact)
             return std::nullopt;
-        selected.insert(selected.end(), values->begin(), values->end());
+        for (const auto &tokens : {*exact, std::move(values).value_or(FieldPath::Tokens())}) {
+            for (const JsonIndex::Token token : tokens)
+                selected.emplace_back(token, path.rule);
+        }
     }
     return selected;
 }
 
 bool MaskRules::mayMask(const QString &pointer, bool isContainer) const
 {
-    if (!m_parsed)
+    if (!m_paths)
         return false;
-    const auto segments = pointerpath::parse(pointer.toUtf8());
-    if (!m_parsed->isValid || !segments)
+    const auto segments = pointerpath::parse(pointer.toUtf8().toLower());
+    if (!m_paths->isValid || !segments
+        || m_paths->anywhere.contains(privatedata::normalised(pointer.section(u'/', -1))))
         return true;
-    const auto overlaps = [&](const pointerpath::Segments &rule) {
-        const auto [inRule, inPointer] = std::ranges::mismatch(rule, *segments);
-        return inRule == rule.end() || inPointer == segments->end();
-    };
     // A query selects only values whose pointers contain all of its names.
     const auto isPossible = [&](const jsonpath::Segment &step) {
         return std::ranges::any_of(step.selectors, [&](const jsonpath::Selector &selector) {
             return selector.kind != jsonpath::Selector::Kind::Name || std::ranges::contains(*segments, selector.name);
         });
     };
-    const auto maySelect
-        = [&](const jsonpath::Query &query) { return isContainer || std::ranges::all_of(query.segments, isPossible); };
-    return std::ranges::any_of(m_parsed->pointers, overlaps) || std::ranges::any_of(m_parsed->queries, maySelect);
+    return std::ranges::any_of(m_paths->all, [&](const Paths::Path &path) {
+        if (const auto *query = path.lowerCase.query())
+            return isContainer || std::ranges::all_of(query->segments, isPossible);
+        const auto [inRule, inPointer] = std::ranges::mismatch(path.lowerCase.segments(), *segments);
+        return inRule == path.lowerCase.segments().end() || inPointer == segments->end();
+    });
 }
 
 } // namespace dlo

@@ -4,46 +4,58 @@
 #pragma once
 
 #include "json/jsonindex.h"
+#include "masking/maskrule.h"
 
 #include <QStringList>
 
 #include <memory>
-#include <optional>
-#include <vector>
 
 namespace dlo {
 
-//! Which payload fields and headers of a connection are personal data. Immutable, cheap to copy; any thread.
+//! What counts as private data. Immutable, cheap to copy; any thread.
 class MaskRules
 {
 public:
     MaskRules() = default;
     //! Entries are trimmed, and empty ones are dropped. An invalid path is kept and hides every payload.
     MaskRules(const QStringList &paths, const QStringList &headers);
-
-    //! A JSON Pointer (RFC 6901) that starts with "/", or a JSONPath (RFC 9535).
+    [[nodiscard]] static MaskRules of(const QList<MaskRule> &rules);
+    [[nodiscard]] static MaskRules ofIds(const QStringList &ids);
+    //! For whatever is handed over: e-mail addresses, card numbers and secrets.
+    [[nodiscard]] static MaskRules builtIn();
+    //! Finds what still looks private in a masked message: every pattern, and fields with personal names.
+    [[nodiscard]] static MaskRules suspicious();
     [[nodiscard]] static bool isValidPath(const QString &path);
 
-    [[nodiscard]] const QStringList &paths() const { return m_paths; }
-    [[nodiscard]] const QStringList &headers() const { return m_headers; }
-    [[nodiscard]] bool isEmpty() const { return m_paths.isEmpty() && m_headers.isEmpty(); }
-    [[nodiscard]] bool masksPayloads() const { return !m_paths.isEmpty(); }
-    [[nodiscard]] bool masksHeader(const QString &name) const; //!< ignores case
+    [[nodiscard]] const QList<MaskRule> &list() const { return m_rules; }
+    [[nodiscard]] QStringList ids() const;
+    [[nodiscard]] QStringList paths() const { return namesOf(MaskRule::Kind::Field); }
+    [[nodiscard]] QStringList headers() const { return namesOf(MaskRule::Kind::Header); }
+    [[nodiscard]] bool isEmpty() const { return m_rules.isEmpty(); }
+    [[nodiscard]] bool masksPayloads() const { return m_paths != nullptr; } //!< it has paths
+    [[nodiscard]] bool hasPatterns() const;
+    [[nodiscard]] bool masksHeader(const QString &name) const { return ruleForHeader(name).has_value(); }
 
-    //! The first token of each selected value, in no particular order. Nothing if a path is invalid, ambiguous in this
+    [[nodiscard]] std::optional<MaskRule> ruleForHeader(const QString &name) const; //!< ignores case
+    //! The rule that hides \a value wherever it stands beside \a name: a pattern, or a path such as "$..email".
+    [[nodiscard]] std::optional<MaskRule> ruleForName(QStringView name, QStringView value) const;
+    //! The values that the paths select, in any case of their names. Nothing if a path is invalid, ambiguous in this
     //! document or too expensive to evaluate.
-    [[nodiscard]] std::optional<std::vector<JsonIndex::Token>> select(const JsonIndex &document) const;
-    //! For a value without its document: false only if no rule can select it, a part of it or one of its parents.
+    [[nodiscard]] std::optional<std::vector<std::pair<JsonIndex::Token, MaskRule>>> select(
+        const JsonIndex &document) const;
+    //! For a value without its document: false only if no path can select it, a part of it or one of its parents.
     [[nodiscard]] bool mayMask(const QString &pointer, bool isContainer) const;
 
-    bool operator==(const MaskRules &other) const { return m_paths == other.m_paths && m_headers == other.m_headers; }
+    MaskRules operator+(const MaskRules &other) const { return of(m_rules + other.m_rules); }
+    bool operator==(const MaskRules &other) const { return m_rules == other.m_rules; }
 
 private:
-    struct Parsed;
+    struct Paths;
+    [[nodiscard]] QStringList namesOf(MaskRule::Kind kind) const;
 
-    QStringList m_paths;
-    QStringList m_headers;
-    std::shared_ptr<const Parsed> m_parsed; //!< null without paths
+    QList<MaskRule> m_rules;
+    std::shared_ptr<const Paths> m_paths; //!< null without any
+    bool m_findsPersonalNames = false;
 };
 
 } // namespace dlo

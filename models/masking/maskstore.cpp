@@ -10,6 +10,25 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::maskstore {
 
+namespace {
+
+QString handOverKey(const QString &connection)
+{
+    return "handOverMasking/"_L1 + QString::fromLatin1(QUrl::toPercentEncoding(connection));
+}
+
+} // namespace
+
+MaskRules loadForHandOver(const QSettings &settings, const QString &connection)
+{
+    return MaskRules::builtIn() + MaskRules::ofIds(settings.value(handOverKey(connection)).toStringList());
+}
+
+void saveForHandOver(QSettings &settings, const QString &connection, const MaskRules &rules)
+{
+    settings.setValue(handOverKey(connection), rules.ids());
+}
+
 QHash<QString, MaskRules> load(QSettings &settings)
 {
     QHash<QString, MaskRules> rules;

@@ -3,16 +3,16 @@
 
 #include "plan/changescope.h"
 
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "brokers/failures/errorsignature.h"
 #include "payload/decode/registrycodec.h"
-#include "change/chain/decoderchain.h"
+#include "content/chain/decoderchain.h"
 
 namespace dlo {
 
 bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules)
 {
-    const DeadLetter unwrapped = rules.unwrapped(letter);
+    const DeadLetter unwrapped = rules.decoder().unwrapped(letter);
     const auto payload = RedrivePlan::ownPayload(unwrapped);
     if (!payload)
         return true;
@@ -39,17 +39,17 @@ bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules
 {
     for (std::size_t row = 0; row < plan.letters.size() && !stop.stop_requested(); ++row) {
         const DeadLetter letter = plan.letters[row];
-        if (const auto context = rules.schemasOf(letter);
+        if (const auto context = rules.decoder().contextOf(letter);
             !context.source && !(context.chain && context.chain->settings().has(DecoderId::LocalSchema)))
             continue;
         const auto request = plan.requestFor(letter, rules);
         if (!request)
             continue;
         const OutgoingMessage message = rules.messageOf(*request);
-        const SchemaContext schemas = rules.schemasOf(rules.unwrapped(request->letter));
-        if (message.payload == message.unedited || !SchemaPayload::appliesTo(message.unedited, schemas))
+        const SchemaContext schemas = rules.decoder().contextOf(rules.decoder().unwrapped(request->letter));
+        if (message.payload == message.unedited || !DecodedMessage::isConfigured(message.unedited, schemas))
             continue;
-        if (const auto decoded = SchemaPayload::of(message.unedited, schemas); decoded && decoded->rewrites())
+        if (const auto decoded = DecodedMessage::configured(message.unedited, schemas); decoded && decoded->rewrites())
             return true;
     }
     return false;
@@ -59,14 +59,14 @@ DecoderUse DecoderUse::of(const PlannedLetters &letters, const RepublishRules &r
 {
     DecoderUse use{.hasQueueDecoders = !letters.empty()};
     for (const DeadLetter &letter : letters) {
-        const auto chain = letter.protection == Protection::Envelope ? nullptr : rules.chainOf(letter);
+        const auto chain = letter.protection == Protection::Envelope ? nullptr : rules.decoder().chainOf(letter);
         use.mayDecrypt = use.mayDecrypt || (chain && chain->mayDecrypt());
         use.hasQueueDecoders = use.hasQueueDecoders && chain && !chain->isAutomatic();
     }
     for (std::size_t row = 0; row < std::min(letters.size(), SpellingSurvey::sampleSize); ++row)
-        rules.learnSpelling(letters[row]);
+        rules.decoder().learnSpelling(letters[row]);
     if (!letters.empty())
-        use.spelling = rules.schemasOf(letters[0]).spelling;
+        use.spelling = rules.decoder().contextOf(letters[0]).spelling;
     return use;
 }
 

@@ -25,7 +25,7 @@ struct FixScope
 [[nodiscard]] FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLetter> candidates,
                                   const RepublishRules &rules, const std::stop_token &stop);
 
-//! Whether \a plan changes any payload for which SchemaPayload::rewrites().
+//! Whether \a plan changes any payload for which DecodedMessage::rewrites().
 [[nodiscard]] bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules,
                                           const std::stop_token &stop);
 

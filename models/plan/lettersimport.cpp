@@ -3,6 +3,7 @@
 
 #include "plan/lettersimport.h"
 
+#include "content/maskmarker.h"
 #include "exchange/payloadspool.h"
 #include "core/errorcode.h"
 
@@ -50,6 +51,14 @@ public:
             noteChange(read);
             if (!m_request.acceptsChanges)
                 return std::nullopt;
+        }
+        if (maskmarker::isIn(letter)) {
+            ++m_result.masked;
+            if (!m_request.acceptsMasked) {
+                reject({.line = read.line,
+                        .detail = tr("The message has %1 in place of a real value.").arg(maskmarker::text)});
+                return std::nullopt;
+            }
         }
         m_result.plan.payloadBytes += letter.payload.size();
         m_result.plan.leftOut += read.payloadLeftOut ? 1 : 0;

@@ -18,6 +18,7 @@ struct ImportRequest
     userfile::Source source = userfile::Source::RegularFile;
     std::optional<ImportFormat> format = std::nullopt; //!< empty: detect it
     bool acceptsChanges = false; //!< otherwise a message whose payload changed is left out
+    bool acceptsMasked = false; //!< otherwise a message with masked text is rejected
     qint64 payloadsHeld = planfile::payloadsHeld; //!< the rest goes to a PayloadSpool
     qint64 mostLetters = planfile::mostLetters;
     qint64 mostHeld = planfile::mostHeld;
@@ -42,6 +43,7 @@ struct ImportedLetters
     std::vector<FileFault> rejected = {}; //!< the first mostListed
     std::vector<ChangedPayload> changed = {}; //!< the first mostListed
     qint64 changedCount = 0;
+    qint64 masked = 0; //!< messages with masked text, accepted or not
     qint64 repeated = 0; //!< further copies of a message with a unique ID, which are left out
 };
 

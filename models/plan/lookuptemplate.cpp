@@ -3,7 +3,7 @@
 
 #include "plan/lookuptemplate.h"
 
-#include "change/readablepayload.h"
+#include "content/decodedmessage.h"
 #include "change/values/lookuptable.h"
 #include "exchange/csvrow.h"
 #include "storage/lockedfile.h"
@@ -24,16 +24,16 @@ LookupTemplate LookupTemplate::of(const std::vector<LookupField> &fields, const 
     const LookupField &match = fields.front();
     QSet<QByteArray> keys;
     for (const DeadLetter &planned : plan.letters) {
-        const DeadLetter letter = rules.unwrapped(plan.wholeOf(planned).value_or(planned));
+        const DeadLetter letter = rules.decoder().unwrapped(plan.wholeOf(planned).value_or(planned));
         const SchemaContext context = rules.changeContextOf(letter);
-        const auto read = match.path.empty() ? std::nullopt : readPayload(letter.payload.bytes(), context);
-        const auto json = JsonIndex::of(read ? read->text : QByteArray());
-        const auto key = match.keyIn(json ? &*json : nullptr, context);
+        const auto read
+            = match.path.empty() ? std::unexpected(Refusal()) : DecodedMessage::of(letter.payload.bytes(), context);
+        const auto key = match.keyIn(read ? read->json() : nullptr, context);
         result.withoutKey += key ? 0 : 1;
         if (!key || keys.contains(*key))
             continue;
         keys.insert(*key);
-        result.hasDecryptedKeys |= read && (read->isDecrypted || letter.protection != Protection::Plain);
+        result.hasDecryptedKeys |= read && (read->isDecrypted() || letter.protection != Protection::Plain);
         CsvRow row;
         row.text(LookupTable::protectedKey(QString::fromUtf8(*key)));
         for (std::size_t i = 1; i < fields.size(); ++i)

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/refusal.h"
+#include "content/refusal.h"
 #include "journal/verdict.h"
 
 namespace dlo {

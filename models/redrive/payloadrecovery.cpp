@@ -6,7 +6,7 @@
 #include "payload/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
-#include "change/chain/decryption.h"
+#include "content/chain/decryption.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

@@ -67,7 +67,7 @@ private:
             return true;
         const auto identityOf = [this](size_t at) {
             const DeadLetter each = load(at);
-            return each.payload.isPresent() ? recordIdentity(each, m_rules.unwrapped(each).payload.view())
+            return each.payload.isPresent() ? recordIdentity(each, m_rules.decoder().unwrapped(each).payload.view())
                                             : QByteArray();
         };
         const auto [first, isNew] = m_firstAt.try_emplace(

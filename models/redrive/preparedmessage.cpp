@@ -3,16 +3,15 @@
 
 #include "redrive/preparedmessage.h"
 
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
 #include "journal/entries/recordorigin.h"
-#include "change/chain/decoderchain.h"
-#include "change/schemapayload.h"
+#include "content/chain/decoderchain.h"
+#include "content/decodedmessage.h"
 #include "redrive/changerefusal.h"
-#include "change/chain/encryptedvalue.h"
-#include "change/readablepayload.h"
-#include "change/chain/decryption.h"
+#include "content/chain/encryptedvalue.h"
+#include "content/chain/decryption.h"
 
 #include <algorithm>
 #include <QRegularExpression>
@@ -61,9 +60,9 @@ QSet<QString> encryptedPlacesOf(const DecoderStack &stack)
 bool replacesCipherText(const OutgoingMessage &content, const SchemaContext &context)
 {
     if (context.chain->settings().has(DecoderId::Codec) || EncryptedValue::mayBeIn(content.payload)
-        || !readablePayload(content.payload))
+        || !decodedText(content.payload))
         return false;
-    const auto before = SchemaPayload::of(content.unedited, context);
+    const auto before = DecodedMessage::configured(content.unedited, context);
     return before && before->isDecrypted();
 }
 
@@ -77,10 +76,10 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
     DeadLetter original = request.letter;
     original.payload = Slice::of(content.unedited.isEmpty() ? content.payload : content.unedited);
     original.headers = content.ownHeaders;
-    const SchemaContext context = rules.schemasOf(original);
+    const SchemaContext context = rules.decoder().contextOf(original);
     if (!context.chain)
         return wantsPlainText ? letterRefusalOf({.code = Refusal::Code::NotDecrypted}) : LetterRefusal();
-    const auto decoded = SchemaPayload::of(content.payload, context);
+    const auto decoded = DecodedMessage::configured(content.payload, context);
     if (!(decoded && decoded->isDecrypted()) && replacesCipherText(content, context)) {
         content.plainText = content.payload;
         content.isSentDecrypted = true;
@@ -90,7 +89,7 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
         return wantsPlainText || context.chain->settings().has(DecoderId::Codec) ? letterRefusalOf(decoded.error())
                                                                                  : LetterRefusal();
     if (decoded->isDecrypted())
-        content.plainText = *decoded->stack().plainText();
+        content.plainText = *decoded->outer().plainText();
     if (wantsPlainText && (!content.plainText || !decoded->encryptedFields().isEmpty()))
         return letterRefusalOf({.code = Refusal::Code::NotDecrypted});
     content.isSentDecrypted = wantsPlainText;
@@ -104,15 +103,15 @@ LetterRefusal applyDecoders(OutgoingMessage &content, const RedriveRequest &requ
                  .detail = Decryption::tr("Plain text would lose the fields beside the cipher text.")});
         content.payload = *plain;
     } else {
-        content.encryptedPlaces = encryptedPlacesOf(decoded->stack());
-        for (const auto &layer : decoded->stack().layers())
+        content.encryptedPlaces = encryptedPlacesOf(decoded->outer());
+        for (const auto &layer : decoded->outer().layers())
             setCodecHeaders(content.headers, layer.decoded.newHeaders, can.headers);
     }
-    if (!maskmarker::isIntroduced({}, decoded->json(), {}))
+    if (!maskmarker::isIntroduced({}, decoded->text(), {}))
         return {};
-    const auto before = SchemaPayload::of(content.unedited, context);
-    original.payload = Slice::of(before ? before->json() : QByteArray());
-    return maskmarker::isIntroduced(original, decoded->json(), {})
+    const auto before = DecodedMessage::configured(content.unedited, context);
+    original.payload = Slice::of(before ? before->text() : QByteArray());
+    return maskmarker::isIntroduced(original, decoded->text(), {})
         ? LetterRefusal{VerdictCode::BrokerRule, maskmarker::refusalCode}
         : LetterRefusal();
 }
@@ -123,11 +122,11 @@ bool isEncodedWrapper(DeadLetter letter, const RepublishRules &rules)
     const QByteArray stored = letter.payload.bytes();
     const auto encoding = QStringConverter::encodingForData(stored, u'{');
     const auto text = encoding ? QString(QStringDecoder(*encoding).decode(stored)).toUtf8()
-                               : readablePayload(stored, rules.schemasOf(letter));
+                               : decodedText(stored, rules.decoder().contextOf(letter));
     if (!text || *text == letter.payload.view())
         return false;
     letter.payload = Slice::of(*text);
-    return rules.originalOf(letter).has_value();
+    return rules.decoder().originalOf(letter).has_value();
 }
 
 void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteArray &sent,

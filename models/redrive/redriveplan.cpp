@@ -63,7 +63,7 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     if (!kept)
         return std::unexpected(kept.error());
     const DeadLetter &body = readable ? *readable : *kept;
-    const auto original = pushes() && payload && changesOriginal ? rules.originalOf(body) : std::nullopt;
+    const auto original = pushes() && payload && changesOriginal ? rules.decoder().originalOf(body) : std::nullopt;
     const auto changedPayload = [&](const DeadLetter &of) {
         return payloadBySchema && of.payload.isPresent()
             ? payloadBySchema(of, rules.changeContextOf(of, to ? to->queue : QString()))
@@ -75,7 +75,7 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     if (!bytes)
         return std::unexpected(bytes.error());
     std::optional<QByteArray> wrapped;
-    if (original && !rules.chainOf(body)) {
+    if (original && !rules.decoder().chainOf(body)) {
         if (auto changed = payloadOf(body))
             wrapped = *std::move(changed);
     }

@@ -236,8 +236,9 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
                 attachMessage(*action, prepareMessage(action->request, shared->can, check, key, republish),
                               shared->can);
         };
-        const auto mayWait
-            = [&republish](const auto &action) { return republish.chainOf(action->request.letter) != nullptr; };
+        const auto mayWait = [&republish](const auto &action) {
+            return republish.decoder().chainOf(action->request.letter) != nullptr;
+        };
         if (cost > largestOnThisThread || std::ranges::any_of(batch, mayWait))
             co_await QtConcurrent::run(work);
         else

@@ -4,14 +4,10 @@
 #include "redrive/republishrules.h"
 
 #include "brokers/broker.h"
-#include "brokers/schemaregistry.h"
-#include "payload/decode/registrycodec.h"
 #include "brokers/failures/retrystate.h"
-#include "change/payloadspelling.h"
-#include "change/readablepayload.h"
 #include "letters/search/lettersearch.h"
-#include "change/chain/queuedecoders.h"
-#include "letters/headerfield.h"
+#include "content/chain/queuedecoders.h"
+#include "content/headerfield.h"
 #include "redrive/preflight/payloadchecks.h"
 
 #include <algorithm>
@@ -20,73 +16,31 @@
 
 namespace dlo {
 
-DeadLetter withOriginal(DeadLetter letter, const std::optional<WrappedMessage> &original)
-{
-    if (!original)
-        return letter;
-    letter.payload = Slice::of(original->payload);
-    if (original->headers)
-        letter.headers = *original->headers;
-    return letter;
-}
-
 RepublishRules RepublishRules::of(const Broker *broker, IdScheme ids)
 {
     RepublishRules rules;
     rules.m_numbersPartitions = broker && broker->info().capabilities.numbersPartitions;
-    rules.m_decoders = broker ? broker->decoders() : nullptr;
-    if (rules.m_decoders && rules.m_decoders->schemaFiles())
-        rules.m_attached = std::make_shared<AttachedSchemas>(rules.m_decoders->schemaFiles());
-    // The accessor changes nothing; like the other abilities it is not const.
-    if (const auto schemas = broker ? const_cast<Broker *>(broker)->schemaRegistry() : nullptr)
-        rules.m_schemas = schemas->source();
-    if (!broker || ids == IdScheme::PerJournal)
+    if (!broker)
         return rules;
+    rules.m_decoder = MessageDecoder::of(broker);
+    const MessageDecoder::Settings &settings = rules.m_decoder.settings();
+    if (settings.decoders && settings.decoders->schemaFiles())
+        rules.m_attached = std::make_shared<AttachedSchemas>(settings.decoders->schemaFiles());
+    if (ids == IdScheme::PerJournal) {
+        rules.m_decoder = MessageDecoder({.decoders = settings.decoders, .schemas = settings.schemas});
+        return rules;
+    }
     rules.m_resetsPayloads = !broker->failureRules().keepsFailureData();
     if (!broker->info().capabilities.deadLetterQueues)
         return rules;
-    if (!broker->failureRules().keepsFailureData())
-        rules.m_failures = broker->failureRules();
+    rules.m_failures = settings.failures;
     rules.m_reading = broker->failureRules();
-    rules.m_headerTypes = broker->info().capabilities.headers.types;
-    rules.m_marks = broker->deadLetterMarks();
     return rules;
-}
-
-SchemaContext RepublishRules::schemasOf(const DeadLetter &letter, const QString &destination) const
-{
-    if (!letter.payload.isPresent())
-        return {};
-    SchemaContext context{.source = m_schemas, .chain = chainOf(letter)};
-    if (m_decoders)
-        context.spelling = m_decoders->spellingOf(letter.address.queue);
-    if (m_schemas) {
-        static const QRegularExpression dlqAffix(QStringLiteral("^dlq[-.]|[-._](dlt|dlq|dead-letter)$"),
-                                                 QRegularExpression::CaseInsensitiveOption);
-        QString topic = letter.sourceQueue.isEmpty() ? m_marks.value(letter.address.queue) : letter.sourceQueue;
-        if (topic.isEmpty())
-            topic = destination.isEmpty() ? QString(letter.address.queue).remove(dlqAffix) : destination;
-        context.subject = topic + QStringLiteral("-value");
-    }
-    for (const Header &header : letter.headers) {
-        if (header.name == registry::valueHeader) // the last one counts
-            context.header = header.value.value_or(QByteArray());
-        if (context.chain && header.value)
-            context.headers.insert(header.name, *header.value);
-    }
-    return context;
-}
-
-std::shared_ptr<const DecoderChain> RepublishRules::chainOf(const DeadLetter &letter) const
-{
-    if (letter.payload.size() == 0 && std::ranges::contains(letter.headers, nullPayloadRow, &Header::name))
-        return nullptr; // Protobuf would read a tombstone as a message of defaults
-    return m_decoders ? m_decoders->chainFor(letter.address.queue, letter.sourceQueue, letter.payload.view()) : nullptr;
 }
 
 SchemaContext RepublishRules::changeContextOf(const DeadLetter &letter, const QString &destination) const
 {
-    SchemaContext context = schemasOf(letter, destination);
+    SchemaContext context = m_decoder.contextOf(letter, destination);
     const QString partition = m_numbersPartitions ? QString() : letter.address.partition.value_or(QString());
     context.headerValue = [headers = letter.headers, partition](const QString &name) -> std::optional<QByteArray> {
         if (!name.isEmpty())
@@ -100,67 +54,6 @@ SchemaContext RepublishRules::changeContextOf(const DeadLetter &letter, const QS
             &AttachedSchemas::rejectsType, m_attached,
             QStringList{letter.address.queue, destination.isEmpty() ? letter.home().queue : destination});
     return context;
-}
-
-PayloadDecoding RepublishRules::payloadDecoding() const
-{
-    const auto decode = [rules = *this](const DeadLetter &letter) -> std::optional<ReadablePayload> {
-        const Failure wrapper = rules.wrapperOf(letter);
-        if (wrapper.wrapped)
-            return readPayload(wrapper.wrapped->payload, rules.schemasOf(withOriginal(letter, wrapper.wrapped)));
-        auto read = wrapper.lacksOriginal ? std::nullopt : readPayload(letter.payload.bytes(), rules.schemasOf(letter));
-        return read && letter.protection == Protection::Envelope && !read->isDecrypted ? std::nullopt : read;
-    };
-    return {decode, bool(m_schemas), mayUnwrap(), m_decoders};
-}
-
-//! \a own: the rows of the wrapper, whose key and properties apply unless the mapping names others.
-std::vector<Header> RepublishRules::mappedHeaders(const WrappedMessage &original, const std::vector<Header> &own) const
-{
-    std::vector<Header> rows = original.headers.value_or(own);
-    if (original.headers && !m_headerTypes.empty()) {
-        for (Header &row : rows)
-            row.type = m_headerTypes.front().name;
-        std::ranges::copy_if(own, std::back_inserter(rows), [this](const Header &row) {
-            const auto type = std::ranges::find(m_headerTypes, row.type, &HeaderType::name);
-            return type != m_headerTypes.end() && !type->names.isEmpty();
-        });
-    }
-    const QString recordType = QStringLiteral("record");
-    if (original.hasKey && m_numbersPartitions) {
-        std::erase_if(rows, [&](const Header &row) { return row.name == recordKeyRow && row.type == recordType; });
-        rows.push_back({recordKeyRow, recordType, original.key});
-    }
-    if (original.isNull)
-        rows.push_back({nullPayloadRow, recordType});
-    return rows;
-}
-
-//! Failure::wrapped is set only if it is sent in place of \a letter.
-Failure RepublishRules::wrapperOf(const DeadLetter &letter) const
-{
-    if (!m_failures || !letter.payload.isPresent() || letter.protection == Protection::Envelope
-        || !m_failures->mayBeWrapped(letter))
-        return {};
-    Failure failure = m_failures->read(letter.headers, letter.payload.view());
-    auto &original = failure.wrapped;
-    if (original && original->redrive != WrappedMessage::Redrive::Original)
-        return {};
-    if (original && original->isNull && !m_numbersPartitions)
-        return {.lacksOriginal = true};
-    if (original && original->isMapped && (original->headers || original->hasKey || original->isNull))
-        original->headers = mappedHeaders(*original, letter.headers);
-    return failure;
-}
-
-std::optional<WrappedMessage> RepublishRules::originalOf(const DeadLetter &letter) const
-{
-    return wrapperOf(letter).wrapped;
-}
-
-DeadLetter RepublishRules::unwrapped(const DeadLetter &letter) const
-{
-    return withOriginal(letter, originalOf(letter));
 }
 
 std::vector<Header> RepublishRules::withoutFailureHeaders(std::vector<Header> headers,
@@ -193,14 +86,6 @@ MappingProposal RepublishRules::proposeMapping(const std::vector<DeadLetter> &sa
     return m_failures ? MappingProposal::of(sample, *m_failures) : MappingProposal();
 }
 
-void RepublishRules::learnSpelling(const DeadLetter &letter) const
-{
-    if (!m_decoders || !letter.payload.isPresent() || letter.protection == Protection::Envelope)
-        return;
-    const DeadLetter original = unwrapped(letter);
-    m_decoders->noteSpelling(letter.address.queue, spellingOf(original.payload.bytes(), schemasOf(original)));
-}
-
 void RepublishRules::resetPayload(OutgoingMessage &message, const RedriveRequest &request) const
 {
     QByteArray reset = message.payload;
@@ -212,7 +97,7 @@ void RepublishRules::resetPayload(OutgoingMessage &message, const RedriveRequest
 
 QString RepublishRules::defaultDestination(const DeadLetter &letter) const
 {
-    return letter.sourceQueue.isEmpty() ? m_marks.value(letter.address.queue) : QString();
+    return letter.sourceQueue.isEmpty() ? m_decoder.settings().marks.value(letter.address.queue) : QString();
 }
 
 void RepublishRules::address(RedriveRequest &request) const
@@ -276,12 +161,12 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
     if (!m_failures || (restoresToDlq && !request.isUnwrapped))
         return message;
 
-    Failure wrapper = wrapperOf(letter);
+    Failure wrapper = m_decoder.wrapperOf(letter);
     const auto original = wrapper.wrapped;
     if (isEdited && !request.isUnwrapped && (original || wrapper.lacksOriginal || !letter.payload.isPresent())) {
         DeadLetter edited = letter; // the whole record was edited
         edited.payload = Slice::of(request.payload);
-        wrapper = wrapperOf(edited);
+        wrapper = m_decoder.wrapperOf(edited);
     }
     message.lacksOriginal = wrapper.lacksOriginal || wasReadWithOtherMapping(request, wrapper);
     const auto &sent = wrapper.wrapped;

@@ -5,6 +5,7 @@
 
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/mappingproposal.h"
+#include "content/messagedecoder.h"
 #include "core/registeredschema.h"
 #include "redrive/redriverequest.h"
 #include "brokers/headerrules.h"
@@ -13,9 +14,6 @@
 namespace dlo {
 
 class AttachedSchemas;
-class Broker;
-class QueueDecoders;
-struct PayloadDecoding;
 
 //! The message that a request publishes.
 struct OutgoingMessage
@@ -54,12 +52,8 @@ public:
 
     [[nodiscard]] bool numbersPartitions() const { return m_numbersPartitions; } //!< Capabilities::numbersPartitions
     [[nodiscard]] const FailureRules &reading() const { return m_reading; }
-    [[nodiscard]] bool mayUnwrap() const { return m_failures.has_value(); }
+    [[nodiscard]] const MessageDecoder &decoder() const { return m_decoder; }
     [[nodiscard]] QString mappingDigest() const { return m_failures ? m_failures->mappingDigest() : QString(); }
-    //! The message that is sent in place of \a letter, if its body only reports a failure.
-    [[nodiscard]] std::optional<WrappedMessage> originalOf(const DeadLetter &letter) const;
-    //! What edits and changes apply to: \a letter with the payload and headers of its original, if it has one.
-    [[nodiscard]] DeadLetter unwrapped(const DeadLetter &letter) const;
     //! \a headers without the failure headers of \a own, and with its retry counts reset. One that the user edited or
     //! added stays.
     [[nodiscard]] std::vector<Header> withoutFailureHeaders(std::vector<Header> headers,
@@ -72,18 +66,9 @@ public:
     //! The retry state in \a payload that a republish resets and a replay keeps.
     [[nodiscard]] QStringList retryStateIn(QByteArrayView payload) const;
     [[nodiscard]] MappingProposal proposeMapping(const std::vector<DeadLetter> &sample) const;
-    //! Notes how \a letter spells Base64, for the repairs in its queue. May wait for a codec or a registry.
-    void learnSpelling(const DeadLetter &letter) const;
     [[nodiscard]] MessageOrigin originOf(const DeadLetter &letter) const { return m_reading.originOf(letter); }
-    //! For decoding the payload of \a letter. \a destination stands in for a source that it does not name.
-    [[nodiscard]] SchemaContext schemasOf(const DeadLetter &letter, const QString &destination = {}) const;
-
-    //! The same with what Change::apply() needs besides.
+    //! MessageDecoder::contextOf(), with what Change::apply() needs besides.
     [[nodiscard]] SchemaContext changeContextOf(const DeadLetter &letter, const QString &destination = {}) const;
-    [[nodiscard]] std::shared_ptr<const DecoderChain> chainOf(const DeadLetter &letter) const; //!< may be null
-    //! So that filters see what changes apply to.
-    [[nodiscard]] PayloadDecoding payloadDecoding() const;
-
     //! The digest of the failure mapping, or "-" for none. Empty where no mapping applies.
     [[nodiscard]] QString trashMapping() const;
     [[nodiscard]] bool lacksMappingOf(const DeadLetter &trashed) const;
@@ -91,22 +76,13 @@ public:
 private:
     [[nodiscard]] bool wasReadWithOtherMapping(const RedriveRequest &request, const Failure &wrapper) const;
     void resetPayload(OutgoingMessage &message, const RedriveRequest &request) const;
-    [[nodiscard]] Failure wrapperOf(const DeadLetter &letter) const;
-    [[nodiscard]] std::vector<Header> mappedHeaders(const WrappedMessage &original,
-                                                    const std::vector<Header> &own) const;
 
     FailureRules m_reading; //!< also where failure data is kept
-    std::vector<HeaderType> m_headerTypes;
-    SchemaSource m_schemas;
-    std::shared_ptr<const QueueDecoders> m_decoders;
+    MessageDecoder m_decoder;
     std::shared_ptr<AttachedSchemas> m_attached;
     std::optional<FailureRules> m_failures;
-    DeadLetterMarks m_marks;
     bool m_numbersPartitions = false;
     bool m_resetsPayloads = false;
 };
-
-//! \a letter with the payload of \a original, and with its headers if it has them.
-[[nodiscard]] DeadLetter withOriginal(DeadLetter letter, const std::optional<WrappedMessage> &original);
 
 } // namespace dlo

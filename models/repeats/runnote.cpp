@@ -5,7 +5,7 @@
 
 #include "change/fixsummary.h"
 #include "plan/savedplan.h"
-#include "change/chain/encryptedvalue.h"
+#include "content/chain/encryptedvalue.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -31,7 +31,10 @@ QString notedOperation(const FixOperation &operation)
         return u"%1: %2 → %3"_s.arg(operation.path, before, after);
     case FixOperation::Kind::Add:
         return u"+ %1: %2"_s.arg(operation.path, after);
+    case FixOperation::Kind::Copy:
+        return u"+ %1: %2"_s.arg(operation.newPath, operation.path);
     case FixOperation::Kind::Remove:
+    case FixOperation::Kind::Discard:
         return u"− "_s + operation.path;
     case FixOperation::Kind::Rename:
         return u"%1 → %2"_s.arg(operation.path, operation.newPath);

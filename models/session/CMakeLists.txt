@@ -88,4 +88,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         profileentry.h
         queueselection.cpp
         queueselection.h
+        notelookup.cpp
+        notelookup.h
     LINK dlo_letters dlo_redrive dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)

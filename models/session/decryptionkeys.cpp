@@ -5,7 +5,7 @@
 
 #include "core/typedvalue.h"
 #include "session/secretstore.h"
-#include "change/chain/keyring.h"
+#include "content/chain/keyring.h"
 #include "payload/aesgcm.h"
 #include "core/errorcode.h"
 

@@ -27,8 +27,9 @@ std::optional<LinkTemplate::Placeholder> LinkTemplate::placeholderOf(const QStri
             return std::nullopt;
         return FailureTime{match.captured(1) == "-"_L1 ? -offset->count() : offset->count(), match.hasCaptured(3)};
     }
-    const auto path = text.trimmed() == "payload"_L1 ? std::nullopt : PayloadPath::read(text);
-    return path ? std::optional<Placeholder>(*path) : std::nullopt;
+    const auto path = FieldPath::parse(text);
+    const bool isOneWord = path && path->segments().size() == 1 && !text.startsWith(u'/'); // a misspelt placeholder
+    return path && !isOneWord ? std::optional<Placeholder>(*path) : std::nullopt;
 }
 
 QString LinkTemplate::readPattern()

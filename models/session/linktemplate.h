@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -35,7 +35,7 @@ public:
         EpochMs offset = 0;
         bool isEpoch = false; //!< milliseconds instead of ISO 8601
     };
-    using Placeholder = std::variant<TraceId, FailureTime, PayloadPath>;
+    using Placeholder = std::variant<TraceId, FailureTime, FieldPath>;
     //! The bytes that stand for a placeholder. Empty: the message has none.
     using Values = std::function<QByteArray(const Placeholder &)>;
 

@@ -3,10 +3,11 @@
 
 #include "session/messagelinks.h"
 
-#include "change/readablepayload.h"
+#include "content/decodedmessage.h"
+#include "content/headerfield.h"
 #include "letters/traceid.h"
 #include "masking/maskedmessage.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 
 #include <QDateTime>
 #include <QTimeZone>
@@ -21,28 +22,16 @@ namespace {
 class LinkValues
 {
 public:
-    LinkValues(const DeadLetter &letter, const MaskRules &masks, const SchemaContext &schemas)
+    LinkValues(const DeadLetter &letter, const MaskRules &masks, const MessageDecoder &decoder)
         : m_letter(letter)
         , m_masks(masks)
-        , m_schemas(schemas)
-        , m_headers(letter.headers)
-    {
-        if (masks.isEmpty())
-            return;
-        MaskedMessage masked = maskMessage(masks, letter);
-        m_headers = std::move(masked.headers);
-        m_hidden = masked.payload.values;
-        for (const Header &header : letter.headers) {
-            if (header.value && masks.masksHeader(header.name))
-                m_hidden.insert(QString::fromUtf8(*header.value).trimmed());
-        }
-        if (masks.masksPayloads())
-            m_payload = masked.payload.bytes;
-    }
+        , m_shown(LetterEntry::of(letter), decoder, masks)
+    { }
 
-    QByteArray operator()(const LinkTemplate::TraceId & /*placeholder*/) const
+    QByteArray operator()(const LinkTemplate::TraceId & /*placeholder*/)
     {
-        return unlessMasked(traceid::of(m_letter, m_masks).toUtf8());
+        const QString id = traceid::of(m_letter, m_masks);
+        return id == traceid::of(m_shown->letter().letter(), m_masks) ? unlessMasked(id.toUtf8()) : QByteArray();
     }
 
     QByteArray operator()(const LinkTemplate::FailureTime &placeholder) const
@@ -55,41 +44,32 @@ public:
         return QDateTime::fromMSecsSinceEpoch(at, QTimeZone::UTC).toString(Qt::ISODateWithMs).toLatin1();
     }
 
-    QByteArray operator()(const PayloadPath &path)
+    QByteArray operator()(const FieldPath &path)
     {
-        if (const QString header = headerNameIn(path.text()); !header.isEmpty())
-            return unlessMasked(headerValue(m_headers, header).value_or(QByteArray()));
-        if (!m_payload)
-            m_payload = readablePayload(m_letter.payload.bytes(), m_schemas).value_or(QByteArray());
-        const PayloadValue value = path.in(*m_payload);
+        if (!path.header().isEmpty())
+            return unlessMasked(headerValue(m_shown->letter().headers(), path.header()).value_or(QByteArray()));
+        const PayloadValue value = cellValue(*m_shown, path);
         const bool isScalar = value.kind == PayloadValue::Kind::Text || value.kind == PayloadValue::Kind::Number;
         return isScalar ? unlessMasked(value.bytes) : QByteArray();
     }
 
 private:
-    [[nodiscard]] QByteArray unlessMasked(const QByteArray &value) const
+    [[nodiscard]] static QByteArray unlessMasked(const QByteArray &value)
     {
-        constexpr qsizetype distinctive = 4; // a shorter value is in many others by chance
-        const QString text = QString::fromUtf8(value);
-        const auto isIn
-            = [&text](const QString &hidden) { return hidden.size() >= distinctive && text.contains(hidden); };
-        return text.contains(maskmarker::text) || std::ranges::any_of(m_hidden, isIn) ? QByteArray() : value;
+        return value.contains(QByteArrayView(maskmarker::text)) ? QByteArray() : value;
     }
 
     const DeadLetter &m_letter;
     const MaskRules &m_masks;
-    const SchemaContext &m_schemas;
-    std::vector<Header> m_headers;
-    std::optional<QByteArray> m_payload; //!< decoded when it is first needed
-    QSet<QString> m_hidden;
+    ShownMessage m_shown;
 };
 
 } // namespace
 
 std::vector<MessageLink> messageLinks(const std::vector<LinkTemplate> &templates, const DeadLetter &letter,
-                                      const MaskRules &masks, const SchemaContext &schemas)
+                                      const MaskRules &masks, const MessageDecoder &decoder)
 {
-    LinkValues values(letter, masks, schemas);
+    LinkValues values(letter, masks, decoder);
     const auto valueOf = [&values](const LinkTemplate::Placeholder &each) { return std::visit(values, each); };
     std::vector<MessageLink> links;
     for (const LinkTemplate &each : templates) {

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "core/registeredschema.h"
 #include "masking/maskrules.h"
 #include "session/linktemplate.h"
@@ -19,6 +20,6 @@ struct MessageLink
     counts as missing. It may decode the payload, so call it on a worker. */
 [[nodiscard]] std::vector<MessageLink> messageLinks(const std::vector<LinkTemplate> &templates,
                                                     const DeadLetter &letter, const MaskRules &masks = {},
-                                                    const SchemaContext &schemas = {});
+                                                    const MessageDecoder &decoder = {});
 
 } // namespace dlo

@@ -3,7 +3,7 @@
 
 #include "session/savedfixesfile.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonindex.h"
 #include "storage/lockedfile.h"
 #include "core/errorcode.h"

@@ -8,7 +8,7 @@
 #include "journal/entries/journalrescues.h"
 #include "redrive/redriverunner.h"
 #include "session/brokerkey.h"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 #include "session/brokermatcher.h"
 #include "session/profilestore.h"
 #include "session/schemastore.h"
@@ -97,7 +97,7 @@ Result<void> Session::setFailureMapping(const QString &mapping)
     if (!m_broker)
         return {};
     m_broker->setFailureRules(FailureRules::fromOptions(m_profile.options));
-    m_letters.setDecoding(RepublishRules::of(m_broker.get()).payloadDecoding());
+    m_letters.setDecoder(MessageDecoder::of(m_broker.get()));
     m_letters.clear();
     loader().refresh();
     return {};
@@ -257,7 +257,7 @@ void Session::attachDecoders(Broker &broker)
 {
     broker.setDecoders(std::make_shared<QueueDecoders>(m_journal.file(), brokerKey(m_profile), m_keys,
                                                        SchemaStore::filesOf(m_journal.file(), {m_profile.id})));
-    m_letters.setDecoding(RepublishRules::of(&broker).payloadDecoding());
+    m_letters.setDecoder(MessageDecoder::of(&broker));
 }
 
 void Session::setKeyRing(const std::shared_ptr<KeyRing> &keys)
@@ -268,7 +268,7 @@ void Session::setKeyRing(const std::shared_ptr<KeyRing> &keys)
 
 void Session::reloadDecoders()
 {
-    m_letters.setDecoding(m_letters.decoding());
+    m_letters.setDecoder(m_letters.decoder());
     Q_EMIT decodersChanged();
 }
 

@@ -35,7 +35,7 @@ void SpellingWatch::survey()
         sample.push_back(entries[at]);
     QThreadPool::globalInstance()->start([sample, rules = RepublishRules::of(m_session.client())] {
         for (const LetterEntry &entry : sample)
-            rules.learnSpelling(entry.letter());
+            rules.decoder().learnSpelling(entry.letter());
     });
 }
 

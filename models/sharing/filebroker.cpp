@@ -181,6 +181,7 @@ FileBroker::FileBroker(FileSummary summary)
     can.numbersPartitions = m_summary.hasLogRecords;
     can.headers.carried = m_summary.hasHeaders;
     can.marksDecrypted = true;
+    setFailureRules(FailureRules::fromOptions(m_summary.incident.failureOptions));
 }
 
 const FileBroker *FileBroker::of(const Session *session)

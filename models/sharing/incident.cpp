@@ -4,6 +4,7 @@
 #include "sharing/incident.h"
 
 #include "brokers/failures/errorsignature.h"
+#include "content/exactstring.h"
 #include "exchange/jsonmemberwrite.h"
 #include "exchange/jsonobject.h"
 #include "exchange/letterline.h"
@@ -156,6 +157,13 @@ QByteArray Incident::toJson() const
     appendText(out, "link", link.toString());
     appendText(out, "author", author);
     appendFlag(out, "masked", isMasked);
+    appendName(out, "maskRules");
+    QByteArrayList rules;
+    for (const QString &rule : maskRules)
+        rules += exactstring::quoted(rule.toUtf8());
+    out += '[' + rules.join(',') + ']';
+    appendText(out, "failureMapping", failureOptions.value(failureMappingOption));
+    appendFlag(out, "keepFailureData", FailureRules::fromOptions(failureOptions).keepsFailureData());
     appendFlag(out, "allRuns", hasAllRuns);
     appendObjects(out, "causes", causes, appendCause);
     return out + '}';
@@ -177,32 +185,21 @@ std::expected<Incident, QString> Incident::fromJson(QByteArrayView json)
                       .isMasked = object->flag("masked").value_or(true),
                       .hasAllRuns = object->flag("allRuns").value_or(false),
                       .causes = readObjects(*object, "causes", readCause)};
+    constexpr size_t mostRules = 10'000;
+    const auto rules = jsonvalue::elements(object->given("maskRules").value_or("[]"), mostRules);
+    for (const QByteArrayView rule : rules.value_or(std::vector<QByteArrayView>()))
+        incident.maskRules += QString::fromUtf8(jsonvalue::bytes(rule).value_or(QByteArray()));
+    if (!rules || incident.maskRules.contains(QString()))
+        object->note(LineProblem::Code::WrongMember, "maskRules");
+    incident.failureOptions
+        = {{failureMappingOption, object->text("failureMapping")},
+           {keepFailureDataOption, object->flag("keepFailureData").value_or(false) ? u"yes"_s : QString()}};
     if (auto broker = JsonObject::read(object->given("broker").value_or("{}")))
         incident.head.source = letterline::readSource(*broker);
     if (const auto &problem = object->problem())
         return std::unexpected(
             tr("The incident's field “%1” is invalid or from a newer version.").arg(problem->member));
     return incident;
-}
-
-QByteArray causeNoteKey(const QString &cause)
-{
-    return GroupValue::ofText(cause == errorSignature({}) ? QString() : cause).key;
-}
-
-CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
-{
-    if (ours.text.contains(theirs.text))
-        theirs.text = ours.text;
-    else if (!theirs.text.contains(ours.text))
-        theirs.text = QString(ours.text + u" · "_s + theirs.text).left(CauseNote::longestText);
-    if (theirs.status == CauseStatus::None)
-        theirs.status = ours.status;
-    if (theirs.owner.isEmpty())
-        theirs.owner = ours.owner;
-    if (theirs.ticket.isEmpty())
-        theirs.ticket = ours.ticket;
-    return theirs;
 }
 
 } // namespace dlo

@@ -6,7 +6,9 @@
 #include "change/change.h"
 #include "exchange/lettersfile.h"
 #include "journal/entries/causeactions.h"
+#include "masking/maskrules.h"
 #include "session/causenote.h"
+#include "session/notelookup.h"
 #include "sharing/deeplink.h"
 
 #include <expected>
@@ -43,6 +45,9 @@ public:
     DeepLink link = {}; //!< to where the messages came from
     QString author = {};
     bool isMasked = false;
+    QStringList maskRules = {}; //!< MaskRule::id() of those that were applied; earlier releases named none
+    //! The source's failureMappingOption and keepFailureDataOption, which say where a message's original is.
+    QMap<QString, QString> failureOptions = {};
     bool hasAllRuns = true; //!< false: the journal could not be read to its end
     std::vector<IncidentCause> causes = {};
 
@@ -50,10 +55,5 @@ public:
     //! The error is a sentence.
     [[nodiscard]] static std::expected<Incident, QString> fromJson(QByteArrayView json);
 };
-
-//! The key of \a cause in GroupNotes.
-[[nodiscard]] QByteArray causeNoteKey(const QString &cause);
-//! \a theirs, with what only \a ours has.
-[[nodiscard]] CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs);
 
 } // namespace dlo

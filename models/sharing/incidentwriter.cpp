@@ -4,10 +4,10 @@
 #include "sharing/incidentwriter.h"
 
 #include "brokers/failures/errorsignature.h"
-#include "change/fixsummary.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/maskedmessage.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
+#include "sharing/fixprivacy.h"
 
 #include <algorithm>
 #include <map>
@@ -17,78 +17,93 @@ namespace dlo {
 
 namespace {
 
-//! With a payload that can be read without this computer's keys, codecs and registry.
-DeadLetter selfContained(const LetterEntry &entry, const PayloadDecoding &decoding)
+//! Masks every text of one file. A value that is masked in one message is removed from all the others.
+class FileMasking
 {
-    DeadLetter letter = decoding.decoded(entry).letter();
-    if (!decoding.mayWait || !letter.payload.isPresent() || !letter.payload.view().startsWith('\0'))
-        return letter;
-    if (const auto read = decoding.read(entry, false)) {
-        letter.payload = Slice::of(read->text);
-        letter.protection = read->isDecrypted ? Protection::DecryptedHere : letter.protection;
-    }
-    return letter;
-}
+public:
+    FileMasking(MaskRules rules, MessageDecoder decoder)
+        : m_rules(std::move(rules))
+        , m_decoder(std::move(decoder))
+    { }
 
-DeadLetter maskedForIncident(DeadLetter letter, const MaskRules &rules)
-{
-    if (rules.isEmpty())
-        return letter;
-    MaskedMessage masked = maskMessage(rules, letter);
-    if (letter.payload.isPresent())
-        letter.payload = Slice::of(masked.payload.bytes);
-    // These were read from headers or fields, which may be masked ones.
-    if (masked.error != letter.error)
-        letter.exceptionType.clear();
-    for (size_t at = 0; at < letter.headers.size(); ++at) {
-        if (masked.headers[at] == letter.headers[at])
-            continue;
-        for (QString *copy : {&letter.traceId, &letter.producer, &letter.exceptionType}) {
-            if (letter.headers[at].value.value_or(QByteArray()).contains(copy->toUtf8()))
-                copy->clear();
-        }
+    //! Call it for each message before any of the others.
+    void scan(const LetterEntry &entry)
+    {
+        if (m_rules.isEmpty())
+            return;
+        const MaskScan scan(m_rules, entry.letter(), m_decoder);
+        m_values.add(scan.values());
+        m_originals.insert(scan.originalPointer());
+        if (const QString error = MessageMasker(scan).failure(entry.error()); error != entry.error())
+            m_errors.insert({&entry.block(), entry.at()}, error);
     }
-    letter.messageId = maskInId(letter.messageId, masked.payload);
-    letter.transactionId = maskInId(letter.transactionId, masked.payload);
-    if (auto &partition = letter.address.partition)
-        partition = maskInId(*partition, masked.payload);
-    letter.headers = std::move(masked.headers);
-    letter.error = masked.error;
-    return letter;
-}
 
-bool mayRevealMaskedValue(const Change &fix, const MaskRules &rules)
-{
-    if (!rules.masksPayloads() || fix.specification().kind == ChangeSpecification::Kind::Convert)
-        return false;
-    const auto isContainer = [](const QString &value) { return value.startsWith(u'{') || value.startsWith(u'['); };
-    const auto steps = summariseFix(fix);
-    return steps.empty() || std::ranges::any_of(steps, [&](const FixOperation &step) {
-               return step.kind != FixOperation::Kind::Rename
-                   && rules.mayMask(step.path, isContainer(step.oldValue) || isContainer(step.newValue));
-           });
-}
+    [[nodiscard]] QString error(const LetterEntry &entry) const
+    {
+        return m_values.removedFrom(m_errors.value({&entry.block(), entry.at()}, entry.error()));
+    }
+
+    [[nodiscard]] DeadLetter letter(const LetterEntry &entry)
+    {
+        if (m_rules.isEmpty())
+            return m_decoder.portable(entry.letter());
+        const MaskScan scan(m_rules, entry.letter(), m_decoder);
+        MessageMasker masker(scan, m_values, MessageMasker::Markers::Numbered);
+        DeadLetter masked = masker.letter();
+        masked.error = error(entry);
+        if (masker.text(masked.rowId) != masked.rowId) // it has to stay unique
+            masked.rowId = QString::fromLatin1(maskmarker::numbered(++m_maskedRows));
+        return masked;
+    }
+
+    [[nodiscard]] QString text(const QString &text) const
+    {
+        const MaskScan nothing(m_rules, {}, {});
+        return MessageMasker(nothing, m_values).text(text);
+    }
+
+    //! The owner's own address stays.
+    [[nodiscard]] CauseNote note(const CauseNote &note) const
+    {
+        return {text(note.text), note.status, m_values.removedFrom(note.owner), text(note.ticket)};
+    }
+
+    [[nodiscard]] bool isRevealedBy(const Change &fix) const
+    {
+        return mayRevealMaskedValue(fix, m_rules, m_values, m_originals);
+    }
+
+private:
+    MaskRules m_rules;
+    MessageDecoder m_decoder;
+    MaskedValues m_values;
+    QSet<QString> m_originals;
+    QHash<std::pair<const LetterBlock *, quint32>, QString> m_errors; //!< those that their own message changes
+    qsizetype m_maskedRows = 0;
+};
 
 //! Groups the messages by failure cause, and attaches the notes, fixes and runs.
 class IncidentCauses
 {
 public:
-    IncidentCauses(const LettersExport &what, const IncidentSources &sources)
+    IncidentCauses(const LettersExport &what, const IncidentSources &sources, const FileMasking &masking)
         : m_what(what)
         , m_sources(sources)
+        , m_masking(masking)
     { }
 
     void add(const LetterEntry &entry)
     {
         const QString &own = entry.signatures().current;
         IncidentCause names{.queue = entry.queue(), .cause = own, .sourceCause = own};
-        if (!m_sources.rules.isEmpty()) {
-            const QString masked = maskMessage(m_sources.rules, selfContained(entry, m_what.decoding)).error;
+        if (const QString masked = m_masking.error(entry); masked != entry.error()) {
             names.cause = errorSignature(masked);
             names.sourceCause = maskedCause(entry.error(), masked);
         }
         IncidentCause &cause = m_causes.try_emplace({names.queue, names.cause, names.sourceCause}, names).first->second;
         ++cause.messages;
+        if (const CauseNote note = noteOf(m_sources.notes, entry.signatures()); !note.isEmpty() && note != cause.note)
+            cause.note = mergeNotes(cause.note, note);
         if (m_described.insert({names.queue, names.cause, own}).second) // masking may join several causes
             describe(cause, own);
     }
@@ -98,7 +113,7 @@ public:
         std::vector<IncidentCause> all;
         all.reserve(m_causes.size());
         for (const auto &[key, cause] : m_causes)
-            all.push_back(cause);
+            all.emplace_back(cause).note = m_masking.note(cause.note);
         std::ranges::stable_sort(all, std::ranges::greater(), &IncidentCause::messages);
         return all;
     }
@@ -108,7 +123,6 @@ public:
 private:
     void describe(IncidentCause &cause, const QString &own)
     {
-        cause.note = mergeNotes(cause.note, m_sources.notes.value(causeNoteKey(own)));
         for (const IncidentCause &earlier : m_sources.base.causes) {
             if (earlier.queue != cause.queue || earlier.cause != own)
                 continue;
@@ -129,15 +143,16 @@ private:
     void addFix(IncidentCause &cause, const IncidentFix &fix)
     {
         const ChangeSpecification &change = fix.change.specification();
-        if ((change.decrypted && !m_what.decrypted) || change.text.contains(QByteArrayView(maskmarker::text))
-            || mayRevealMaskedValue(fix.change, m_sources.rules))
+        if ((change.decrypted && !m_what.decrypted) || change.text.contains(maskmarker::bytes)
+            || m_masking.isRevealedBy(fix.change))
             m_leftOut.insert(fix.change.toJson());
         else if (!std::ranges::contains(cause.fixes, fix.change, &IncidentFix::change))
-            cause.fixes.push_back(fix);
+            cause.fixes.push_back({m_masking.text(fix.name), fix.change});
     }
 
     const LettersExport &m_what;
     const IncidentSources &m_sources;
+    const FileMasking &m_masking;
     std::map<std::tuple<QString, QString, QString>, IncidentCause> m_causes;
     std::set<std::tuple<QString, QString, QString>> m_described;
     std::set<QByteArray> m_leftOut;
@@ -148,21 +163,26 @@ private:
 IncidentOutcome writeIncident(LettersExport what, const IncidentSources &sources, const std::stop_token &stop,
                               std::atomic<qint64> *done)
 {
-    IncidentCauses causes(what, sources);
+    // Without a decoder, the export adds no decoded copy, which would not be masked.
+    FileMasking masking(sources.rules, std::exchange(what.decoder, {}));
+    for (auto it = what.letters.begin(); it != what.letters.end() && !stop.stop_requested(); ++it)
+        masking.scan(*it);
+    IncidentCauses causes(what, sources, masking);
     for (auto it = what.letters.begin(); it != what.letters.end() && !stop.stop_requested(); ++it)
         causes.add(*it);
     IncidentOutcome outcome{.incident = sources.base, .fixesLeftOut = causes.fixesLeftOut()};
     outcome.incident.head.program = what.head.program;
     outcome.incident.head.exportedAt = what.head.exportedAt;
     outcome.incident.isMasked = sources.base.isMasked || !sources.rules.isEmpty();
+    for (const MaskRule &rule : sources.rules.list()) // a path may quote a value
+        outcome.incident.maskRules
+            += rule.name.contains(u'[') || rule.name.contains(u'@') ? masking.text(rule.id()) : rule.id();
+    outcome.incident.maskRules.removeDuplicates();
     outcome.incident.causes = causes.causes();
 
     what.format = ExportFormat::Incident;
     what.incidentHead = outcome.incident.toJson();
-    // Without a decoding, the export adds no decoded copy, which would not be masked.
-    what.convert = [decoding = std::exchange(what.decoding, {}), &sources](const LetterEntry &entry) {
-        return maskedForIncident(selfContained(entry, decoding), sources.rules);
-    };
+    what.convert = std::bind_front(&FileMasking::letter, &masking);
     outcome.file = exportLetters(what, stop, done);
     return outcome;
 }

@@ -5,7 +5,7 @@
 
 #include "alerts/alertwebhook.h"
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
 #include "session/workspace.h"

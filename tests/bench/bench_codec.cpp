@@ -6,7 +6,7 @@
 #include "benchtools.h"
 #include "brokers/broker.h"
 #include "brokers/brokerregistry.h"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 #include "letters/lettertablemodel.h"
 #include "redrive/republishrules.h"
 
@@ -60,7 +60,7 @@ int main(int argc, char **argv)
     (*broker)->setDecoders(std::make_shared<QueueDecoders>(folder.filePath(u"journal"_s), QString(), nullptr));
     require((*broker)->decoders()->save(u"orders"_s, {{DecoderId::Codec}, command}).has_value(), "saving");
     LetterTableModel model(nullptr);
-    model.setDecoding(RepublishRules::of(broker->get()).payloadDecoding());
+    model.setDecoder(MessageDecoder::of(broker->get()));
     model.append(encryptedLetters(command, requestFile));
     waitUntil([&model] { return !model.isBusy(); });
 

@@ -29,28 +29,34 @@ const QHash<QString, QStringList> &allowed()
         {u"models/storage"_s, {u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
         {u"models/brokers"_s, {u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
         {u"models/exchange"_s,
-         {u"models/exchange"_s, u"models/letters"_s, u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
+         {u"models/exchange"_s, u"models/content"_s, u"models/letters"_s, u"models/brokers"_s, u"models/json"_s,
+          u"models/core"_s}},
         {u"models/payload"_s, {u"models/payload"_s, u"models/json"_s, u"models/core"_s}},
+        {u"models/content"_s,
+         {u"models/content"_s, u"models/payload"_s, u"models/brokers"_s, u"models/storage"_s, u"models/json"_s,
+          u"models/core"_s}},
         {u"models/change"_s,
-         {u"models/change"_s, u"models/payload"_s, u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
+         {u"models/change"_s, u"models/content"_s, u"models/payload"_s, u"models/storage"_s, u"models/json"_s,
+          u"models/core"_s}},
         {u"models/masking"_s,
-         {u"models/masking"_s, u"models/change"_s, u"models/payload"_s, u"models/brokers"_s, u"models/json"_s,
+         {u"models/masking"_s, u"models/content"_s, u"models/payload"_s, u"models/brokers"_s, u"models/json"_s,
           u"models/core"_s}},
         {u"models/letters"_s,
-         {u"models/letters"_s, u"models/masking"_s, u"models/change"_s, u"models/payload"_s, u"models/brokers"_s,
-          u"models/json"_s, u"models/core"_s}},
+         {u"models/letters"_s, u"models/content"_s, u"models/masking"_s, u"models/change"_s, u"models/payload"_s,
+          u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
         {u"models/journal"_s,
          {u"models/journal"_s, u"models/exchange"_s, u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s,
           u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
         {u"models/verification"_s,
          {u"models/verification"_s, u"models/journal"_s, u"models/letters"_s, u"models/brokers"_s, u"models/core"_s}},
         {u"models/redrive"_s,
-         {u"models/redrive"_s, u"models/verification"_s, u"models/journal"_s, u"models/masking"_s, u"models/change"_s,
-          u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/plan"_s,
-         {u"models/plan"_s, u"models/redrive"_s, u"models/journal"_s, u"models/change"_s, u"models/exchange"_s,
-          u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s, u"models/storage"_s, u"models/json"_s,
+         {u"models/redrive"_s, u"models/content"_s, u"models/verification"_s, u"models/journal"_s, u"models/masking"_s,
+          u"models/change"_s, u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s, u"models/json"_s,
           u"models/core"_s}},
+        {u"models/plan"_s,
+         {u"models/plan"_s, u"models/content"_s, u"models/redrive"_s, u"models/journal"_s, u"models/change"_s,
+          u"models/exchange"_s, u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s, u"models/storage"_s,
+          u"models/json"_s, u"models/core"_s}},
         {u"models/drafts"_s,
          {u"models/drafts"_s, u"models/journal"_s, u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s,
           u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
@@ -239,11 +245,22 @@ private Q_SLOTS:
         }
     }
 
+    void onlyOnePlaceDetectsEncodings()
+    {
+        QStringList callers;
+        for (const auto &file : sources()) {
+            if (!file.startsWith(u"tests/"_s) && contents(file).replace("suggest()", "").contains("decoder::suggest("))
+                callers << file;
+        }
+        QCOMPARE(callers, {u"models/content/encodingdetection.cpp"_s});
+    }
+
     void noPayloadMeetsQJson()
     {
         for (const auto &include : includes()) {
             const bool exact = include.file.startsWith(u"models/brokers/"_s)
                 || include.file.startsWith(u"models/payload/"_s) || include.file.startsWith(u"models/change/"_s)
+                || include.file.startsWith(u"models/content/"_s) || include.file.startsWith(u"models/masking/"_s)
                 || include.file.startsWith(u"models/exchange/"_s) || include.file.startsWith(u"models/plan/"_s)
                 || include.file.startsWith(u"models/letters/"_s) || include.file.startsWith(u"models/redrive/"_s)
                 || include.file.startsWith(u"views/"_s);

@@ -14,7 +14,7 @@ namespace {
 const QList<std::pair<QString, QString>> limitRows{
     {u"Patch or replacement value"_s, u"change/change.h:maxSpecification,maxSpecificationDepth"_s},
     {u"JSON Patch"_s, u"change/jsonpatch.h:maxOperations"_s},
-    {u"JSONPath"_s, u"change/jsonpath/parser.h:maxQuery,maxNesting"_s},
+    {u"JSONPath"_s, u"content/jsonpath/parser.h:maxQuery,maxNesting"_s},
     {u"Find and replace"_s, u"change/textreplacement.h:maxExpression,maxWith"_s},
     {u"Payload in a bulk change"_s, u"change/change.h:maxPayload json/jsontext.h:maxDepth"_s},
     {u"Payload that replaces others"_s, u"change/change.h:maxEditedPayload"_s},

@@ -5,7 +5,7 @@
 
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/text/visibletext.h"
 #include "alerts/alertcommand.h"
 #include "alerts/alertwebhook.h"

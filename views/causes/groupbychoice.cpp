@@ -75,7 +75,7 @@ void GroupByChoice::readField()
     if (m_kind->currentIndex() != fieldIndex)
         return;
     const QString field = m_field->text().trimmed();
-    if (m_by && m_by->kind == GroupBy::Kind::Field && m_by->field == field)
+    if (m_by && m_by->kind == GroupBy::Kind::Field && m_by->field.text() == field)
         return; // left, not changed
     const auto by = fieldlimit::exceeds(m_field) ? std::unexpected(ChangeError{}) : GroupBy::ofField(field);
     m_by = by ? std::optional(*by) : std::nullopt;

@@ -89,7 +89,7 @@ QString by(const GroupBy &by)
     case GroupBy::Kind::Field:
         break;
     }
-    return visible(by.field);
+    return visible(by.field.text());
 }
 
 QString value(const GroupBy &by, const GroupValue &value)

@@ -14,4 +14,8 @@ dlo_add_library(NAME views_export ROOT ${PROJECT_SOURCE_DIR}
         ticketcontroller.h
         tickettext.cpp
         tickettext.h
+        maskreview.cpp
+        maskreview.h
+        maskreviewmodel.cpp
+        maskreviewmodel.h
     LINK dlo_views_list dlo_views_letter dlo_views_common dlo_sharing)

@@ -70,7 +70,7 @@ void ExportController::open(const LetterList &selected, const LetterList &all, c
         .shown = all,
         .head = headOf(*m_session),
         .columns = columnsOf(m_pane, *m_session),
-        .decoding = m_session->letters().decoding(),
+        .decoder = m_session->letters().decoder(),
         .isComplete = loader.state() == LetterLoader::State::Complete && loader.unseen().value_or(0) == 0,
         .unreadable = loader.unreadable(),
         .place = place,
@@ -102,7 +102,7 @@ std::shared_ptr<const CsvColumns> ExportController::columnsOf(LettersPane &pane,
 {
     const LetterColumns &shown = pane.table()->columns();
     return withHandledColumns(session.info().capabilities,
-                              LetterCsvColumns::of(shown.paths(), shown.showsExpiry(), session.letters().decoding()));
+                              LetterCsvColumns::of(shown.paths(), shown.showsExpiry(), session.letters().decoder()));
 }
 
 bool ExportController::isExporting() const

@@ -6,11 +6,12 @@
 #include "exchange/exportname.h"
 #include "masking/displaymask.h"
 #include "core/workerresult.h"
-#include "session/fileconnection.h"
+#include "masking/maskstore.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
+#include "views/export/maskreview.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/export/exporttexts.h"
@@ -84,6 +85,8 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_asCsv(new QRadioButton(tr("&Table (CSV)"), this))
     , m_asIncident(new QRadioButton(tr("I&ncident file, for a colleague"), this))
     , m_masked(checkBox("exportMasked", tr("&Mask personal data"), this))
+    , m_review(new MaskReview(DisplayMask::instance().rules(m_offer.connection.id), // also while revealed
+                              maskstore::loadForHandOver(settings, m_offer.connection.id), m_offer.decoder, this))
     , m_ofMasking(wrappedLabel("exportUnmasked", this))
     , m_ofFormat(wrappedLabel("exportOfFormat", this))
     , m_ofPayloads(wrappedLabel("exportOfPayloads", this))
@@ -107,17 +110,21 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     setUpDelay(m_growTimer, 0ms, this, &ExportDialog::grow);
     connect(&m_progressTimer, &QTimer::timeout, this, &ExportDialog::showProgress);
     for (auto *button : {m_takeSelected, m_takeShown})
-        connect(button, &QRadioButton::toggled, this, &ExportDialog::reflect);
+        connect(button, &QRadioButton::toggled, this, &ExportDialog::updateReview);
     for (auto *button : {m_asLetters, m_asCsv, m_asIncident})
         connect(button, &QRadioButton::toggled, this, &ExportDialog::chooseFormat);
     m_masked->setChecked(true);
-    connect(m_masked, &QCheckBox::toggled, this, &ExportDialog::reflect);
+    connect(m_review, &MaskReview::changed, this, [this] {
+        if (isMasking())
+            reflect();
+    });
+    connect(m_masked, &QCheckBox::toggled, this, &ExportDialog::updateReview);
     connect(m_file, &QLineEdit::textChanged, this, [this] {
         m_replace->hide(); // it was asked for another name
         m_replace->setChecked(false);
         reflect();
     });
-    connect(m_decrypted, &QCheckBox::toggled, this, &ExportDialog::reflect);
+    connect(m_decrypted, &QCheckBox::toggled, this, &ExportDialog::updateReview);
     connect(m_export, &QPushButton::clicked, this, &ExportDialog::start);
     connect(m_cancel, &QPushButton::clicked, this, &ExportDialog::reject);
     const bool several = m_offer.selected.size() > 1;
@@ -207,8 +214,9 @@ void ExportDialog::addChoices(QVBoxLayout *column)
         inWhich->addWidget(widget);
     auto *as = new QGroupBox(tr("Format"), m_form);
     auto *inAs = new QVBoxLayout(as);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_asLetters, m_asCsv, m_asIncident, m_ofFormat, m_masked,
-                                                            m_ofMasking, m_ofPayloads, m_ofDecrypted, m_decrypted})
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{m_asLetters, m_asCsv, m_asIncident, m_ofFormat, m_masked, m_review,
+                                          m_ofMasking, m_ofPayloads, m_ofDecrypted, m_decrypted})
         inAs->addWidget(widget);
     column->addWidget(which);
     column->addWidget(as);
@@ -318,20 +326,26 @@ void ExportDialog::chooseFormat()
         m_file->setText(text.chopped(before.size()) + m_proposedName);
     else if (text.endsWith(suffix))
         m_file->setText(text.chopped(suffix.size()) + u'.' + exportSuffix(format()));
+    updateReview();
+}
+
+bool ExportDialog::isMasking() const
+{
+    return format() == ExportFormat::Incident && m_masked->isChecked();
+}
+
+void ExportDialog::updateReview()
+{
+    if (isMasking())
+        m_review->setMessages(letters(), m_decrypted->isChecked());
     reflect();
 }
 
 QString ExportDialog::maskingNote() const
 {
     const bool hasRules = !DisplayMask::instance().rules(m_offer.connection.id).isEmpty();
-    const bool isIncident = format() == ExportFormat::Incident;
-    if (hasRules)
-        return isIncident && m_masked->isChecked()
-            ? QString()
-            : tr("Masking rules do not apply: the file will contain the real values.");
-    return isIncident && !isFileConnection(m_offer.connection)
-        ? tr("This connection has no masking rules, so the file will contain the real values. To hide personal data, "
-             "first choose Message → Masking → Masking rules.")
+    return !isMasking() && (hasRules || format() == ExportFormat::Incident)
+        ? tr("Masking rules do not apply: the file will contain the real values.")
         : QString();
 }
 
@@ -359,7 +373,8 @@ void ExportDialog::reflect()
 {
     const qint64 decrypted = survey() && format() != ExportFormat::Csv ? survey()->decrypted : 0;
     const bool isIncident = format() == ExportFormat::Incident;
-    m_masked->setVisible(isIncident && !DisplayMask::instance().rules(m_offer.connection.id).isEmpty());
+    m_masked->setVisible(isIncident);
+    m_review->setVisible(isMasking());
     showLine(m_ofMasking, maskingNote());
     showLine(m_note, note());
     showLine(m_ofFormat, exporttexts::ofFormat(format(), m_offer.columns != nullptr));
@@ -369,9 +384,10 @@ void ExportDialog::reflect()
                  : survey() ? exporttexts::ofPayloads(*survey(), format())
                             : QString());
     showLine(m_ofDecrypted, decrypted > 0 ? u"⚠ "_s + exporttexts::ofDecrypted(decrypted) : QString());
-    m_decrypted->setVisible(decrypted > 0 || (format() != ExportFormat::Csv && m_offer.decoding.hasDecrypted()));
+    m_decrypted->setVisible(decrypted > 0 || (format() != ExportFormat::Csv && m_offer.decoder.hasDecrypted()));
     showLine(m_whyNot, whyNot());
-    m_export->setEnabled(!m_running && survey() && whyNot().isEmpty() && (!isIncident || m_incident));
+    m_export->setEnabled(!m_running && survey() && whyNot().isEmpty() && (!isIncident || m_incident)
+                         && (!isMasking() || m_review->isSettled()));
     m_export->setDefault(true);
     m_banner->dismiss(); // it was about what stood here before
     m_growTimer.start();
@@ -399,9 +415,9 @@ void ExportDialog::start()
                        .decrypted = m_decrypted->isChecked() && m_decrypted->isVisibleTo(this),
                        .head = m_offer.head,
                        .columns = m_offer.columns,
-                       .decoding = m_offer.decoding};
+                       .decoder = m_offer.decoder};
     what.head.exportedAt = QDateTime::currentMSecsSinceEpoch();
-    if (!what.decrypted && what.decoding.hasDecrypted())
+    if (!what.decrypted && what.decoder.hasDecrypted())
         what.head.filter.clear(); // it may quote a decrypted value
     m_mayReplace.clear();
     m_running = std::make_shared<Writing>();
@@ -411,8 +427,10 @@ void ExportDialog::start()
     reflectRunning();
     what.letters = letters();
     IncidentSources sources = m_incident.value_or(IncidentSources());
-    if (m_masked->isChecked())
-        sources.rules = DisplayMask::instance().rules(m_offer.connection.id); // also while revealed
+    if (isMasking())
+        sources.rules = m_review->model().rules();
+    if (isMasking() && !m_offer.connection.temporary)
+        maskstore::saveForHandOver(m_settings, m_offer.connection.id, m_review->model().chosen());
     onWorker([what = std::move(what), sources = std::move(sources), writing = m_running] {
         const auto stop = writing->stop.get_token();
         return what.format == ExportFormat::Incident ? writeIncident(what, sources, stop, &writing->done)

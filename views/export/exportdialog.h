@@ -28,6 +28,7 @@ class QVBoxLayout;
 namespace dlo {
 
 class Banner;
+class MaskReview;
 class PlainLabel;
 
 /*! Asks which letters go into which file, writes them on a worker, and says what was written and what was not. The
@@ -45,7 +46,7 @@ public:
         LetterList shown = {};
         LettersHead head = {}; //!< without the time
         std::shared_ptr<const CsvColumns> columns = {}; //!< of a table, besides its own
-        PayloadDecoding decoding = {};
+        MessageDecoder decoder = {};
         bool isComplete = true; //!< the list was read to its end
         qint64 unreadable = 0; //!< rows of the broker's answer that are not in the list
         QString place = {}; //!< not empty: \c shown is every dead letter of this queue or group, unfiltered
@@ -78,6 +79,8 @@ private:
     void grow();
     void surveyAll();
     void chooseFormat();
+    void updateReview();
+    [[nodiscard]] bool isMasking() const;
     void reflect();
     void reflectRunning();
     void browse();
@@ -107,6 +110,7 @@ private:
     QRadioButton *m_asCsv;
     QRadioButton *m_asIncident;
     QCheckBox *m_masked;
+    MaskReview *m_review;
     PlainLabel *m_ofMasking;
     PlainLabel *m_ofFormat;
     PlainLabel *m_ofPayloads;

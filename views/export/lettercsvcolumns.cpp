@@ -2,16 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/export/lettercsvcolumns.h"
+#include "content/chain/decoderchain.h"
 #include "exchange/letterline.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-std::shared_ptr<const CsvColumns> LetterCsvColumns::of(const std::vector<PayloadPath> &paths, bool expiry,
-                                                       const PayloadDecoding &decoding)
+std::shared_ptr<const CsvColumns> LetterCsvColumns::of(const std::vector<FieldPath> &paths, bool expiry,
+                                                       const MessageDecoder &decoder)
 {
-    return paths.empty() && !expiry ? nullptr : std::make_shared<const LetterCsvColumns>(paths, expiry, decoding);
+    return paths.empty() && !expiry ? nullptr : std::make_shared<const LetterCsvColumns>(paths, expiry, decoder);
 }
 
 QStringList LetterCsvColumns::names() const
@@ -19,7 +20,7 @@ QStringList LetterCsvColumns::names() const
     QStringList names;
     if (m_expiry)
         names.append(u"expires at"_s);
-    for (const PayloadPath &path : m_paths)
+    for (const FieldPath &path : m_paths)
         names.append(path.text());
     return names;
 }
@@ -28,10 +29,18 @@ void LetterCsvColumns::add(CsvRow &row, const DeadLetter &letter) const
 {
     if (m_expiry)
         row.time(letter.expiresAt);
-    const bool decrypted = isDecrypted(letter.protection);
-    const auto decoded = m_paths.empty() ? std::nullopt : m_decoding.forExport(letter, false);
-    const auto payload = decrypted ? QByteArrayView() : decoded ? QByteArrayView(*decoded) : letter.payload.view();
-    for (const PayloadValue &value : PayloadPath::allIn(payload, m_paths, letter.headers)) {
+    if (m_paths.empty())
+        return;
+    const LetterEntry entry = LetterEntry::of(letter);
+    FieldReader message(entry, m_decoder);
+    const MessageDecoder withoutKeys;
+    FieldReader stored(entry, withoutKeys);
+    const auto chain = m_decoder.chainOf(letter);
+    const bool isEncrypted = (chain && chain->mayDecrypt()) || (message.decoded() && message.decoded()->isDecrypted());
+    for (const FieldPath &path : m_paths) {
+        const PayloadValue value = isDecrypted(letter.protection) && path.header().isEmpty()
+            ? PayloadValue()
+            : cellValue(isEncrypted ? stored : message, path);
         if (value.kind == PayloadValue::Kind::Number)
             row.word(value.bytes); // exactly, and with its sign no formula
         else if (value.kind == PayloadValue::Kind::Missing)

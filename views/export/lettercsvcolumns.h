@@ -4,8 +4,8 @@
 #pragma once
 
 #include "exchange/lettercsv.h"
-#include "letters/payloadpath.h"
-#include "letters/payloaddecoding.h"
+#include "letters/cellvalue.h"
+#include "content/messagedecoder.h"
 
 #include <memory>
 #include <vector>
@@ -17,22 +17,22 @@ namespace dlo {
 class LetterCsvColumns final : public CsvColumns
 {
 public:
-    LetterCsvColumns(std::vector<PayloadPath> paths, bool expiry, PayloadDecoding decoding = {})
+    LetterCsvColumns(std::vector<FieldPath> paths, bool expiry, MessageDecoder decoder = {})
         : m_paths(std::move(paths))
         , m_expiry(expiry)
-        , m_decoding(std::move(decoding))
+        , m_decoder(std::move(decoder))
     { }
     //! Null when there is nothing besides.
-    [[nodiscard]] static std::shared_ptr<const CsvColumns> of(const std::vector<PayloadPath> &paths, bool expiry,
-                                                              const PayloadDecoding &decoding = {});
+    [[nodiscard]] static std::shared_ptr<const CsvColumns> of(const std::vector<FieldPath> &paths, bool expiry,
+                                                              const MessageDecoder &decoder = {});
 
     [[nodiscard]] QStringList names() const override;
     void add(CsvRow &row, const DeadLetter &letter) const override;
 
 private:
-    std::vector<PayloadPath> m_paths;
+    std::vector<FieldPath> m_paths;
     bool m_expiry;
-    PayloadDecoding m_decoding;
+    MessageDecoder m_decoder;
 };
 
 } // namespace dlo

@@ -7,6 +7,7 @@
 #include "core/workerresult.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
+#include "masking/maskstore.h"
 #include "session/groupnotes.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
@@ -30,12 +31,13 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 TicketController::TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter,
-                                   const GroupNotes &notes, QWidget *window)
+                                   const GroupNotes &notes, const QSettings &settings, QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_letters(letters)
     , m_letter(letter)
     , m_notes(notes)
+    , m_settings(settings)
     , m_window(window)
     , m_action(new QAction(lineIcon(u"copy"_s), tr("Copy for t&icket"), this))
     , m_causeLink(new QAction(lineIcon(u"link"_s), tr("Copy lin&k to failure cause"), this))
@@ -82,6 +84,12 @@ void TicketController::rememberSample()
     updateAction();
 }
 
+//! They apply also while the screen is revealed.
+MaskRules TicketController::rulesOf(const QString &connection) const
+{
+    return maskstore::loadForHandOver(m_settings, connection) + DisplayMask::instance().rules(connection);
+}
+
 void TicketController::start()
 {
     rememberSample(); // its details may have arrived since it was selected
@@ -92,13 +100,13 @@ void TicketController::start()
         .connection = session->profile().name,
         .at = QDateTime::currentMSecsSinceEpoch(),
         .sample = *m_sample,
-        .rules = DisplayMask::instance().rules(session->profile().id), // also while revealed
+        .rules = rulesOf(session->profile().id),
+        .decoder = session->letters().decoder(),
         .loaded = session->letters().store().snapshot(),
         .isListComplete
         = session->loader().state() == LetterLoader::State::Complete && session->loader().query().range.isDefault(),
         .link = linkToList(*session),
-        .note
-        = m_notes.notes(session->profile().id, GroupBy().id()).value(causeNoteKey(errorSignature(m_sample->error)))};
+        .note = noteOf(m_notes.notes(session->profile().id, GroupBy().id()), errorSignatures(m_sample->error))};
     if (ticket.hasDecryptedSample())
         askAboutDecrypted(ticket);
     else
@@ -111,7 +119,7 @@ void TicketController::copyCauseLink()
     Session *session = m_workspace.current();
     if (!session || !m_sample)
         return;
-    onWorker(linkToCause, linkToList(*session), *m_sample, DisplayMask::instance().rules(session->profile().id))
+    onWorker(linkToCause, linkToList(*session), *m_sample, rulesOf(session->profile().id), session->letters().decoder())
         .then(this, [this, generation = ++m_generation](const DeepLink &link) {
             if (generation != m_generation)
                 return;
@@ -129,8 +137,7 @@ void TicketController::askAboutDecrypted(const Ticket &ticket)
                                 QMessageBox::Cancel, m_window);
     box->setObjectName("ticketDecrypted"_L1);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setInformativeText(ticket.rules.isEmpty() ? tr("This connection has no masking rules.")
-                                                   : tr("The masking rules apply either way."));
+    box->setInformativeText(tr("The masking rules apply either way."));
     QPushButton *omit = box->addButton(tr("&Omit"), QMessageBox::AcceptRole);
     omit->setObjectName("ticketOmit"_L1);
     QPushButton *include = box->addButton(tr("&Include"), QMessageBox::AcceptRole);
@@ -154,13 +161,14 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
     if (actions)
         ticket.actions = *actions;
     auto writing = QtConcurrent::run(ticketText, ticket);
-    const QString text = co_await writing;
+    const TicketText text = co_await writing;
     if (!self || generation != m_generation)
         co_return;
-    QGuiApplication::clipboard()->setText(text);
-    Q_EMIT told(ticket.rules.isEmpty()
-                    ? tr("Ticket text copied. Nothing is masked: this connection has no masking rules.")
-                    : tr("Ticket text copied with the masking rules applied."));
+    QGuiApplication::clipboard()->setText(text.markdown);
+    Q_EMIT told(
+        !text.suspects.isEmpty()
+            ? tr("Ticket text copied. Still readable, and perhaps private: %1.").arg(text.suspects.join(", "_L1))
+            : tr("Ticket text copied with the masking rules applied."));
 }
 
 } // namespace dlo

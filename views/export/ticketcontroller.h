@@ -8,6 +8,7 @@
 #include <QObject>
 
 class QAction;
+class QSettings;
 
 namespace dlo {
 
@@ -23,7 +24,7 @@ class TicketController final : public QObject
     Q_OBJECT
 public:
     TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter, const GroupNotes &notes,
-                     QWidget *window);
+                     const QSettings &settings, QWidget *window);
 
     [[nodiscard]] QAction *action() const { return m_action; }
     [[nodiscard]] QAction *causeLinkAction() const { return m_causeLink; } //!< copies only the link
@@ -34,6 +35,7 @@ Q_SIGNALS:
 private:
     void updateAction();
     void rememberSample();
+    [[nodiscard]] MaskRules rulesOf(const QString &connection) const;
     void start();
     void copyCauseLink();
     void askAboutDecrypted(const Ticket &ticket);
@@ -43,6 +45,7 @@ private:
     LettersPane &m_letters;
     const LetterPane &m_letter;
     const GroupNotes &m_notes;
+    const QSettings &m_settings;
     QWidget *m_window;
     QAction *m_action;
     QAction *m_causeLink;

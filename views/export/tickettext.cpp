@@ -4,9 +4,11 @@
 #include "views/export/tickettext.h"
 
 #include "brokers/failures/errorsignature.h"
+#include "content/chain/decoderchain.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/markdown.h"
+#include "masking/masksurvey.h"
 #include "views/text/causetexts.h"
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
@@ -83,17 +85,17 @@ QStringList ticketCounts(const Ticket &ticket)
     return blocks;
 }
 
-QStringList ticketSample(const Ticket &ticket, const MaskedMessage &masked)
+QStringList ticketSample(const Ticket &ticket, const MaskScan &scan, const MaskedMessage &masked)
 {
-    const DeadLetter &letter = ticket.sample;
+    const DeadLetter &letter = scan.letter();
     QStringList blocks{
         "### "_L1 + TicketTr::tr("Sample message"),
         markdown::table({{TicketTr::tr("ID"), TicketTr::tr("Failed"), TicketTr::tr("Retries")},
-                         {visible(maskInId(letter.name(), masked.payload)), ticketTime(letter.failureTime()),
+                         {visible(MessageMasker(scan).text(letter.name())), ticketTime(letter.failureTime()),
                           letter.retries ? QString::number(*letter.retries) : u"–"_s}})};
     if (!masked.error.isEmpty())
         blocks << TicketTr::tr("Error:") << ticketBlock(masked.error);
-    if (ticket.hasDecryptedSample() && !ticket.includesDecrypted)
+    if (isDecrypted(letter.protection) && !ticket.includesDecrypted)
         return blocks << TicketTr::tr("The payload and headers are omitted because the message was decrypted.");
     if (!masked.headers.empty())
         blocks << TicketTr::tr("Headers:") << ticketBlock(masktexts::headers(masked.headers));
@@ -138,11 +140,11 @@ QString causeActionName(const CauseAction &row)
     return row.run == 0 ? name : TicketTr::tr("%1 (run %2)").arg(name, QString::number(row.run));
 }
 
-DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules)
+DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules, const MessageDecoder &decoder)
 {
     list.queue = sample.address.queue;
     const QString cause = errorSignature(sample.error);
-    if (rules.isEmpty() || maskedCause(sample.error, maskMessage(rules, sample).error) == cause)
+    if (rules.isEmpty() || maskedCause(sample.error, maskMessage(rules, sample, decoder).error) == cause)
         list.cause = cause;
     else
         list.message = sample.rowId;
@@ -151,18 +153,22 @@ DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &r
 
 bool Ticket::hasDecryptedSample() const
 {
-    return isDecrypted(sample.protection);
+    const auto chain = sample.protection == Protection::Plain ? decoder.chainOf(sample) : nullptr;
+    return isDecrypted(sample.protection) || (chain && chain->hasDecrypted());
 }
 
-QString ticketText(const Ticket &ticket)
+TicketText ticketText(const Ticket &ticket)
 {
-    const MaskedMessage masked = maskMessage(ticket.rules, ticket.sample);
+    const MaskScan scan(ticket.rules, ticket.sample, ticket.decoder);
+    const MaskedMessage masked = MaskedMessage::of(scan, ticket.decoder);
     const QString queue = markdown::escaped(visible(ticket.sample.address.queue));
     QStringList blocks{
         "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
         TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
         ticketBlock(maskedCause(ticket.sample.error, masked.error))};
     CauseNote note = ticket.note;
+    for (QString *text : {&note.text, &note.ticket})
+        *text = MessageMasker(scan).text(*text);
     if (const auto url = note.ticketUrl()) { // escaping would break it
         blocks.append(u'<' + url->toString(QUrl::FullyEncoded) + u'>');
         note.ticket.clear();
@@ -170,11 +176,17 @@ QString ticketText(const Ticket &ticket)
     if (!note.isEmpty())
         blocks.append(markdown::escaped(causetexts::line(note)));
     if (!ticket.link.kind.isEmpty())
-        blocks.append(TicketTr::tr("Open in Dead Letter Office: %1")
-                          .arg(u'<' + linkToCause(ticket.link, ticket.sample, ticket.rules).toString() + u'>'));
-    return (blocks + ticketCounts(ticket) + ticketSample(ticket, masked) + ticketActions(ticket.actions))
-               .join("\n\n"_L1)
-        + u'\n';
+        blocks.append(
+            TicketTr::tr("To open it, paste this into the filter of Dead Letter Office: %1")
+                .arg(u'<' + linkToCause(ticket.link, ticket.sample, ticket.rules, ticket.decoder).toString() + u'>'));
+    blocks += ticketCounts(ticket) + ticketSample(ticket, scan, masked) + ticketActions(ticket.actions);
+    blocks.append(markdown::escaped(masktexts::appliedRules(ticket.rules.ids())));
+    TicketText text{.markdown = blocks.join("\n\n"_L1) + u'\n'};
+    MaskSurvey survey;
+    survey.add(scan, ticket.decoder, ticket.includesDecrypted);
+    for (const auto &[rule, suspect] : survey.suspects)
+        text.suspects << visible(rule.title());
+    return text;
 }
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "journal/entries/causeactions.h"
 #include "letters/entrylist.h"
 #include "masking/maskrules.h"
@@ -19,6 +20,7 @@ struct Ticket
     DeadLetter sample = {}; //!< names the queue and the failure cause
     bool includesDecrypted = false; //!< otherwise the payload and headers of a decrypted sample are omitted
     MaskRules rules = {};
+    MessageDecoder decoder = {};
     std::shared_ptr<const EntryList> loaded = std::make_shared<const EntryList>();
     bool isListComplete = true;
     std::optional<CauseActions> actions = std::nullopt; //!< nothing: the journal could not be read
@@ -28,11 +30,17 @@ struct Ticket
     [[nodiscard]] bool hasDecryptedSample() const;
 };
 
+struct TicketText
+{
+    QString markdown = {};
+    QStringList suspects = {}; //!< what still looks private in the sample
+};
 //! Markdown with the failure cause, counts, a masked sample and the actions taken. Times are in UTC, because the reader
 //! may be anywhere. Reads every loaded message, so call it on a worker.
-[[nodiscard]] QString ticketText(const Ticket &ticket);
+[[nodiscard]] TicketText ticketText(const Ticket &ticket);
 //! \a list narrowed to the failure cause of \a sample, or to that message if the cause has a masked value.
-[[nodiscard]] DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules);
+[[nodiscard]] DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules,
+                                   const MessageDecoder &decoder);
 //! "Republish (run 3)"
 [[nodiscard]] QString causeActionName(const CauseAction &row);
 

@@ -5,7 +5,7 @@
 
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/changesentences.h"

@@ -153,7 +153,6 @@ QStringList pages()
         u"docs/reference/incident-files.md"_s,
         u"docs/reference/monitoring.md"_s,
         u"docs/reference/payloads.md"_s,
-        u"docs/reference/decoders.md"_s,
         u"docs/reference/values.md"_s,
         u"docs/reference/redrive.md"_s,
         u"docs/reference/findings.md"_s,

@@ -107,15 +107,15 @@ void CurrentLetter::unwrap()
 {
     constexpr qsizetype readAtOnce = qsizetype(64) * 1024;
     const auto rules = RepublishRules::of(m_session->client());
-    if (!rules.mayUnwrap())
+    if (!rules.decoder().mayUnwrap())
         return;
     if (m_listed->payload.size() <= readAtOnce) {
-        m_original = rules.originalOf(*m_listed);
+        m_original = rules.decoder().originalOf(*m_listed);
         m_latest = m_shown = withOriginal(*m_listed, m_original);
         return;
     }
     onWorker([rules, letter = *m_listed] {
-        return rules.originalOf(letter);
+        return rules.decoder().originalOf(letter);
     }).then(this, [this, generation = m_generation](const std::optional<WrappedMessage> &original) {
         if (generation != m_generation || !original)
             return;

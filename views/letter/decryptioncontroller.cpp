@@ -11,7 +11,7 @@
 #include "views/payload/keysdialog.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
-#include "change/chain/decryption.h"
+#include "content/chain/decryption.h"
 
 #include <QAction>
 

@@ -5,6 +5,7 @@
 
 #include "brokers/failures/deathhistory.h"
 #include "core/displaytime.h"
+#include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "views/common/icons.h"
 #include "views/common/plainlabel.h"
@@ -116,7 +117,8 @@ void FailureView::setRow(PlainLabel *value, const QString &text)
     m_form->setRowVisible(value, !text.isEmpty());
 }
 
-FailureView::Texts FailureView::textsOf(const DeadLetter &letter, const FailureRules &rules, const MaskRules &masks)
+FailureView::Texts FailureView::textsOf(const DeadLetter &letter, const FailureRules &rules, const MaskRules &masks,
+                                        const MessageDecoder &decoder)
 {
     // What a text widget lays out without delay.
     constexpr qsizetype longestTrace = 50'000;
@@ -135,7 +137,6 @@ FailureView::Texts FailureView::textsOf(const DeadLetter &letter, const FailureR
         failure.failedAt = letter.failedAt;
     if (masks.masksHeader(failures::deathHeader))
         failure.history.clear();
-    DeadLetter quoting = letter;
     std::vector<QString *> quoted{&failure.error, &failure.exceptionType, &failure.origin, &failure.stackTrace,
                                   &failure.task};
     for (DeadLettering &entry : failure.history) {
@@ -143,10 +144,11 @@ FailureView::Texts FailureView::textsOf(const DeadLetter &letter, const FailureR
         for (QString &key : entry.routingKeys) // they often hold customer IDs
             quoted.push_back(&key);
     }
-    for (QString *text : quoted) {
-        quoting.error = *text;
-        if (!masks.isEmpty() && !text->isEmpty())
-            *text = maskMessage(masks, quoting).error;
+    if (!masks.isEmpty()) {
+        const MaskScan scan(masks, letter, decoder);
+        const MessageMasker masker(scan);
+        for (QString *text : quoted)
+            *text = masker.failure(*text);
     }
     const QString trace = QString(failure.stackTrace).replace("\r\n"_L1, "\n"_L1);
     QStringList lines = elidedFailureText(trace, longestTrace).split(u'\n').mid(0, mostLines);
@@ -166,7 +168,9 @@ void FailureView::showLetter(const DeadLetter &letter, const FailureRules &rules
     m_masks = masks;
     m_job.start(
         *QThreadPool::globalInstance(), this,
-        [letter, rules, masks](const std::atomic_bool &) { return std::optional(textsOf(letter, rules, masks)); },
+        [letter, rules, masks, decoder = DisplayMask::decoderFor()](const std::atomic_bool &) {
+            return std::optional(textsOf(letter, rules, masks, decoder));
+        },
         [this](const Texts &texts) {
             showTexts(texts);
             Q_EMIT failureRead(!texts.isEmpty());

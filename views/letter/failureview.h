@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/failures/failurerules.h"
+#include "content/messagedecoder.h"
 #include "core/latestjob.h"
 #include "masking/maskrules.h"
 
@@ -45,7 +46,8 @@ private:
             return failure.format.isEmpty() && !deliveriesLeft && copyCount == 1 && redrives == 0;
         }
     };
-    [[nodiscard]] static Texts textsOf(const DeadLetter &letter, const FailureRules &rules, const MaskRules &masks);
+    [[nodiscard]] static Texts textsOf(const DeadLetter &letter, const FailureRules &rules, const MaskRules &masks,
+                                       const MessageDecoder &decoder);
     PlainLabel *addRow(QLatin1StringView name, const QString &title);
     void setRow(PlainLabel *value, const QString &text);
     void showTexts(const Texts &texts);

@@ -12,7 +12,7 @@
 #include "views/text/entrytexts.h"
 #include "views/letter/historytexts.h"
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "session/session.h"
 #include "views/text/visibletext.h"
 #include "views/common/dialogparts.h"

@@ -427,9 +427,9 @@ void LetterPane::updateMasking()
 {
     if (!m_current->shown())
         return;
-    const auto letter = m_current->whole(); // masking rules address the body as the DLQ has it
+    const auto letter = m_current->whole(); // masking rules apply to its envelope too
     const auto masks = DisplayMask::activeFor(m_current->connection());
-    m_masked->showLetter(letter, masks);
+    m_masked->showLetter(letter, masks, DisplayMask::decoderFor(m_current->connection()));
     m_links->showLetter(*m_current);
     const auto *session = m_current->session();
     if (const Broker *broker = session ? session->client() : nullptr)

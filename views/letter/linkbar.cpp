@@ -49,8 +49,8 @@ void LinkBar::showLetter(const CurrentLetter &current)
         link->setToolTip({});
     }
     const auto work = [text, letter = current.whole(), masks = DisplayMask::activeFor(current.connection()),
-                       rules = RepublishRules::of(session->client())](const std::atomic_bool & /*cancelled*/) {
-        return std::optional(messageLinks(LinkTemplate::listOf(text), letter, masks, rules.schemasOf(letter)));
+                       decoder = session->letters().decoder()](const std::atomic_bool & /*cancelled*/) {
+        return std::optional(messageLinks(LinkTemplate::listOf(text), letter, masks, decoder));
     };
     m_job.start(*QThreadPool::globalInstance(), this, work,
                 [this](const std::vector<MessageLink> &links) { showLinks(links); });

@@ -3,7 +3,7 @@
 
 #include "views/letter/maskedtabs.h"
 
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/common/masknotice.h"
 #include "views/text/masktexts.h"
 #include "views/text/decodersentences.h"
@@ -28,10 +28,10 @@ MaskedTabs::MaskedTabs(QTabWidget &tabs, QWidget &payload, QWidget &headers)
     , m_headers{.real = &headers}
 { }
 
-MaskedTabs::Texts MaskedTabs::textsOf(const DeadLetter &letter, const MaskRules &rules)
+MaskedTabs::Texts MaskedTabs::textsOf(const DeadLetter &letter, const MaskRules &rules, const MessageDecoder &decoder)
 {
     constexpr qsizetype longest = 50'000; // characters that a text widget lays out without delay
-    const MaskedMessage masked = maskMessage(rules, letter);
+    const MaskedMessage masked = maskMessage(rules, letter, decoder);
     const auto &decoders = masked.payload.decoders;
     return {.payload = rules.masksPayloads() ? visibleLines(masked.payload.text(longest)) : QString(),
             .remark = decoders.empty() ? masktexts::whyHidden(masked.payload)
@@ -40,19 +40,19 @@ MaskedTabs::Texts MaskedTabs::textsOf(const DeadLetter &letter, const MaskRules 
             .error = masked.error};
 }
 
-void MaskedTabs::showLetter(const DeadLetter &letter, const MaskRules &rules)
+void MaskedTabs::showLetter(const DeadLetter &letter, const MaskRules &rules, const MessageDecoder &decoder)
 {
     m_job.cancel();
     setMasked(m_payload, rules.masksPayloads());
     setMasked(m_headers, !rules.isEmpty());
     if (rules.isEmpty())
         return showTexts({.error = letter.error});
-    if (isQuickToMask(letter.payload.view()))
-        return showTexts(textsOf(letter, rules));
+    if (isQuickToMask(letter, decoder))
+        return showTexts(textsOf(letter, rules, decoder));
     showTexts({.remark = tr("Masking…"), .error = letter.error.isEmpty() ? QString() : QString(maskmarker::text)});
     m_job.start(
         *QThreadPool::globalInstance(), this,
-        [letter, rules](const std::atomic_bool &) { return std::optional(textsOf(letter, rules)); },
+        [letter, rules, decoder](const std::atomic_bool &) { return std::optional(textsOf(letter, rules, decoder)); },
         [this](const Texts &texts) { showTexts(texts); });
 }
 

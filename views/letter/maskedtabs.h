@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
+#include "content/messagedecoder.h"
 #include "core/latestjob.h"
 #include "masking/maskrules.h"
 
@@ -26,7 +27,7 @@ public:
     MaskedTabs(QTabWidget &tabs, QWidget &payload, QWidget &headers); //!< becomes a child of \a tabs
 
     //! Empty \a rules restore the real pages. Emits errorMasked() at once, and again if a worker had to be used.
-    void showLetter(const DeadLetter &letter, const MaskRules &rules);
+    void showLetter(const DeadLetter &letter, const MaskRules &rules, const MessageDecoder &decoder);
     void setEdited(bool edited); //!< there is a draft, which the masked pages do not show
     [[nodiscard]] int indexOf(QWidget *page) const; //!< the tab of a real page, or of its replacement
     //! Focuses Reveal. False if the payload is not masked.
@@ -50,7 +51,7 @@ private:
         QString headers = {};
         QString error = {};
     };
-    [[nodiscard]] static Texts textsOf(const DeadLetter &letter, const MaskRules &rules);
+    [[nodiscard]] static Texts textsOf(const DeadLetter &letter, const MaskRules &rules, const MessageDecoder &decoder);
     void build(Page &page);
     void setMasked(Page &page, bool masked);
     void showTexts(const Texts &texts);

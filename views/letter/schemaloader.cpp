@@ -3,7 +3,7 @@
 
 #include "views/letter/schemaloader.h"
 
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "core/workerresult.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
@@ -19,10 +19,10 @@ namespace {
 
 PayloadViews::QueueDecoding decodingOf(const Slice &payload, const SchemaContext &schemas)
 {
-    const auto decoded = SchemaPayload::of(payload.bytes(), schemas);
+    const auto decoded = DecodedMessage::configured(payload.bytes(), schemas);
     PayloadViews::QueueDecoding decoding;
     if (decoded) {
-        for (const auto &layer : decoded->stack().layers())
+        for (const auto &layer : decoded->outer().layers())
             decoding.layers.push_back({layer.id, layer.options});
     } else if (const auto &error = decoded.error().error; !error && !schemas.chain) {
         // The editor shows where the payload contradicts its schema.
@@ -69,9 +69,9 @@ void SchemaLoader::load(bool decode)
     const auto &letter = m_current.shown();
     if (!letter || !m_current.session())
         return;
-    const SchemaContext schemas = RepublishRules::of(m_current.session()->client()).schemasOf(*letter);
+    const SchemaContext schemas = MessageDecoder::of(m_current.session()->client()).contextOf(*letter);
     m_views.setBase64Style(schemas.spelling.payload);
-    if (letter->protection == Protection::Envelope || !SchemaPayload::appliesTo(letter->payload.view(), schemas))
+    if (letter->protection == Protection::Envelope || !DecodedMessage::isConfigured(letter->payload.view(), schemas))
         return;
     onWorker(decodingOf, letter->payload, schemas)
         .then(this, [this, lookup = m_lookup, decode](const PayloadViews::QueueDecoding &decoding) {

@@ -5,6 +5,7 @@
 
 #include "letters/groups/searchline.h"
 #include "session/groupnotes.h"
+#include "session/notelookup.h"
 #include "session/workspace.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
@@ -164,17 +165,7 @@ void CausesController::findLegacyNotes()
 
 void CausesController::reflectNotes()
 {
-    const auto stored = storedNotes();
-    auto shown = stored;
-    for (const auto &[key, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
-        QStringList parts{stored.value(key).text};
-        for (const QByteArray &legacyKey : legacyKeys)
-            parts.append(stored.value(legacyKey).text);
-        parts.removeAll(QString());
-        parts.removeDuplicates();
-        shown[key].text = parts.join(u" · ");
-    }
-    m_pane.rows()->setNotes(shown);
+    m_pane.rows()->setNotes(withLegacyNotes(storedNotes(), m_legacy));
 }
 
 //! An edit replaces the legacy notes that the row showed. Other rows that showed them keep their text.

@@ -160,8 +160,7 @@ void FilterBar::use()
 {
     m_useDelay.stop();
     // The history is on disk, and the line may quote a decrypted payload.
-    if (m_letters && !m_letters->filterError() && m_letters->filter() == text()
-        && !m_letters->decoding().hasDecrypted())
+    if (m_letters && !m_letters->filterError() && m_letters->filter() == text() && !m_letters->decoder().hasDecrypted())
         m_memory->use(text());
 }
 

@@ -243,7 +243,7 @@ void LetterColumns::placeKey()
 QByteArray LetterColumns::state() const
 {
     QStringList texts;
-    for (const PayloadPath &path : m_paths)
+    for (const FieldPath &path : m_paths)
         texts.append(path.text());
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
@@ -287,9 +287,9 @@ void LetterColumns::restore(const QByteArray &state)
         && savedColumns <= Model::ColumnCount;
     m_savedColumns = fine ? savedColumns : int(Model::ColumnCount);
     m_resized = {resized.cbegin(), resized.cend()};
-    std::vector<PayloadPath> paths;
+    std::vector<FieldPath> paths;
     for (const QString &text : fine ? texts.first(std::min(texts.size(), mostPaths)) : QStringList()) {
-        if (auto path = PayloadPath::read(text); path && !std::ranges::contains(paths, *path))
+        if (auto path = FieldPath::parse(text); path && !std::ranges::contains(paths, *path))
             paths.push_back(*std::move(path));
     }
     usePaths(std::move(paths));
@@ -562,7 +562,7 @@ void LetterColumns::choose(int column, bool shown)
     Q_EMIT changed();
 }
 
-void LetterColumns::usePaths(std::vector<PayloadPath> paths)
+void LetterColumns::usePaths(std::vector<FieldPath> paths)
 {
     m_paths = std::move(paths);
     if (!m_letters)
@@ -575,7 +575,7 @@ void LetterColumns::usePaths(std::vector<PayloadPath> paths)
         selection->select(selection->selection(), QItemSelectionModel::Select | QItemSelectionModel::Rows);
 }
 
-void LetterColumns::addPath(const PayloadPath &path)
+void LetterColumns::addPath(const FieldPath &path)
 {
     auto there = std::ranges::find(m_paths, path) - m_paths.begin();
     if (there == qsizetype(m_paths.size())) {
@@ -663,7 +663,7 @@ void LetterColumns::askForPath()
 {
     if (!m_letters)
         return;
-    auto *dialog = new PayloadColumnDialog(m_letters->store(), m_letters->decoding(), m_hasHeaders, m_view);
+    auto *dialog = new PayloadColumnDialog(m_letters->store(), m_letters->decoder(), m_hasHeaders, m_view);
     connect(dialog, &PayloadColumnDialog::chosen, this, &LetterColumns::addPath);
     dialog->open();
 }

@@ -5,7 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "letters/columnsurvey.h"
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 
 #include <QByteArray>
 #include <QMap>
@@ -60,9 +60,9 @@ public:
 
     void setHasHeaders(bool has); //!< of the broker
     void setAbsent(QList<int> columns) { m_absent = std::move(columns); } //!< that the broker never fills
-    [[nodiscard]] const std::vector<PayloadPath> &paths() const { return m_paths; }
+    [[nodiscard]] const std::vector<FieldPath> &paths() const { return m_paths; }
     [[nodiscard]] bool showsExpiry() const;
-    void addPath(const PayloadPath &path); //!< shows it, if it is there already
+    void addPath(const FieldPath &path); //!< shows it, if it is there already
     void removePath(int at);
 
 Q_SIGNALS:
@@ -86,7 +86,7 @@ private:
     void choose(int column, bool shown);
     [[nodiscard]] int widthOf(int column); //!< also of a hidden one
     [[nodiscard]] int leastWidth(int column) const;
-    void usePaths(std::vector<PayloadPath> paths);
+    void usePaths(std::vector<FieldPath> paths);
     void showMenu(const QPoint &at);
     void fillMenu();
     void addColumnAction(int column);
@@ -97,7 +97,7 @@ private:
     QTableView *m_view;
     QPointer<LetterTableModel> m_letters;
     QMenu *m_menu;
-    std::vector<PayloadPath> m_paths;
+    std::vector<FieldPath> m_paths;
     QList<int> m_absent;
     QByteArray m_header; //!< to be restored with the next letters; empty: the defaults
     bool m_expiryTaken = false; //!< away by the person

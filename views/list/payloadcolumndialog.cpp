@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, bool hasHeaders,
+PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const MessageDecoder &decoder, bool hasHeaders,
                                          QWidget *parent)
     : QDialog(parent)
     , m_hasHeaders(hasHeaders)
@@ -42,8 +42,8 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Paylo
         m_path->setText(index.data().toString());
         choose();
     });
-    onWorker([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active(), decoding] {
-        return SearchVocabulary::of(sample, masks, decoding);
+    onWorker([sample = SearchVocabulary::sample(letters), masks = DisplayMask::active(), decoder] {
+        return SearchVocabulary::of(sample, masks, decoder);
     }).then(this, [this](const SearchVocabulary &vocabulary) { offer(vocabulary); });
     for (qsizetype row = 0; row < std::min<qsizetype>(letters.size(), 20); ++row) {
         for (const Header &header : letters.entry(row).headers())
@@ -59,7 +59,7 @@ void PayloadColumnDialog::build()
     m_path->setObjectName(u"payloadColumnPath"_s);
     m_path->setPlaceholderText(m_hasHeaders ? tr("/customer/id, $.items[0].sku or header:tenant")
                                             : tr("/customer/id or $.items[0].sku"));
-    m_path->setMaxLength(int(PayloadPath::longest));
+    m_path->setMaxLength(int(longestColumnPath));
     m_path->setClearButtonEnabled(true);
     m_path->installEventFilter(this);
     m_list->setObjectName(u"payloadColumnPlaces"_s);
@@ -96,7 +96,7 @@ void PayloadColumnDialog::offer(const SearchVocabulary &vocabulary)
 void PayloadColumnDialog::reflect()
 {
     const QString typed = m_path->text().trimmed();
-    const bool fine = PayloadPath::read(typed).has_value();
+    const bool fine = FieldPath::parse(typed).has_value();
     const QStringList fitting = m_places.contains(typed) ? m_places : m_places.filter(typed, Qt::CaseInsensitive);
     if (m_offered->stringList() != fitting)
         m_offered->setStringList(fitting);
@@ -109,7 +109,7 @@ void PayloadColumnDialog::reflect()
 
 void PayloadColumnDialog::choose()
 {
-    const auto path = PayloadPath::read(m_path->text());
+    const auto path = FieldPath::parse(m_path->text());
     if (!path || !isVisible()) // Enter in the list reaches the default button as well
         return;
     Q_EMIT chosen(*path);

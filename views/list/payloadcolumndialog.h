@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/payloadpath.h"
+#include "letters/cellvalue.h"
 #include "letters/search/searchvocabulary.h"
 
 #include <QDialog>
@@ -23,10 +23,10 @@ class PayloadColumnDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    PayloadColumnDialog(const LetterStore &letters, const PayloadDecoding &decoding, bool hasHeaders, QWidget *parent);
+    PayloadColumnDialog(const LetterStore &letters, const MessageDecoder &decoder, bool hasHeaders, QWidget *parent);
 
 Q_SIGNALS:
-    void chosen(const dlo::PayloadPath &path);
+    void chosen(const dlo::FieldPath &path);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -121,8 +121,8 @@ void SearchSuggester::learn()
         return;
     m_learning = true;
     onWorker([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active(),
-              decoding = m_letters->decoding()] {
-        return SearchVocabulary::of(sample, masks, decoding);
+              decoder = m_letters->decoder()] {
+        return SearchVocabulary::of(sample, masks, decoder);
     }).then(this, [this, mark, generation = m_generation](const SearchVocabulary &vocabulary) {
         if (generation != m_generation)
             return;

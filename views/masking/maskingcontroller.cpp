@@ -5,6 +5,7 @@
 
 #include "masking/displaymask.h"
 #include "masking/maskstore.h"
+#include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/icons.h"
 #include "views/letter/letterpane.h"
@@ -47,6 +48,12 @@ MaskingController::MaskingController(Workspace &workspace, QSettings &settings, 
     connect(m_indicator, &QToolButton::clicked, m_reveal, &QAction::trigger);
     connect(&mask, &DisplayMask::changed, this, &MaskingController::updateActions);
     connect(&workspace, &Workspace::currentChanged, this, &MaskingController::followConnection);
+    mask.setDecoders([owner = QPointer(&workspace)](const QString &connection) {
+        if (const Session *session = owner ? owner->session(connection) : nullptr)
+            return session->letters().decoder();
+        const ConnectionProfile *profile = owner ? owner->profiles().find(connection) : nullptr;
+        return MessageDecoder({.failures = profile ? FailureRules::fromOptions(profile->options) : FailureRules()});
+    });
     mask.setRules(maskstore::load(settings));
     followConnection();
 }

@@ -3,6 +3,7 @@
 
 #include "views/masking/maskrulesdialog.h"
 
+#include "masking/displaymask.h"
 #include "views/text/masktexts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visiblelines.h"
@@ -47,7 +48,7 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
 {
     m_paths->setObjectName("maskPaths"_L1);
     m_paths->setAccessibleName(tr("Payload fields"));
-    m_paths->setPlaceholderText(tr("For example /customer/name or $..email"));
+    m_paths->setPlaceholderText(tr("For example email or /customer/name"));
     m_headers->setObjectName("maskHeaders"_L1);
     m_headers->setAccessibleName(tr("Header names"));
     m_headers->setPlaceholderText(tr("For example Authorization"));
@@ -59,10 +60,11 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
         field->setTabChangesFocus(true);
         field->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     }
-    auto *scope = new PlainLabel(tr("These rules hide data of “%1” on screen and in tickets. Sent messages, exports "
-                                    "and the command line are not masked.")
-                                     .arg(visible(connectionName)),
-                                 PlainLabel::Fit::Wrap, this);
+    auto *scope = new PlainLabel(
+        tr("These rules hide data of “%1” on screen, in tickets and in incident files. Sent messages, exports "
+           "and the command line are not masked.")
+            .arg(visible(connectionName)),
+        PlainLabel::Fit::Wrap, this);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName("maskSave"_L1);
@@ -71,7 +73,7 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
 
     auto *grid = new QGridLayout(this);
     grid->addWidget(scope, 0, 0, 1, 2);
-    grid->addWidget(labelFor(m_paths, tr("Payload &fields (one JSON Pointer or JSONPath per line):")), 1, 0);
+    grid->addWidget(labelFor(m_paths, tr("Payload &fields (one name or path per line):")), 1, 0);
     grid->addWidget(m_paths, 2, 0);
     grid->addWidget(labelFor(m_headers, tr("&Header names (one per line):")), 3, 0);
     grid->addWidget(m_headers, 4, 0);
@@ -104,23 +106,25 @@ MaskRules MaskRulesDialog::rules() const
 void MaskRulesDialog::validate()
 {
     const MaskRules typed = rules();
-    const auto invalid = std::ranges::find_if_not(typed.paths(), &MaskRules::isValidPath);
-    const bool isValid = invalid == typed.paths().end();
+    const QStringList paths = typed.paths();
+    const auto invalid = std::ranges::find_if_not(paths, &MaskRules::isValidPath);
+    const bool isValid = invalid == paths.end();
     m_problem->setText(isValid ? QString()
                                : tr("“%1” is not a JSON Pointer (/customer/name) or a JSONPath ($..email).")
                                      .arg(visible(invalid->left(80))));
     m_save->setEnabled(isValid);
     if (isValid && m_sample)
-        preview({typed.paths() + m_enforced.paths(), typed.headers() + m_enforced.headers()});
+        preview(typed + m_enforced);
 }
 
 void MaskRulesDialog::preview(const MaskRules &rules)
 {
     m_job.start(
         *QThreadPool::globalInstance(), this,
-        [rules, sample = m_sample.value_or(DeadLetter())](const std::atomic_bool &) {
+        [rules, decoder = DisplayMask::decoderFor(),
+         sample = m_sample.value_or(DeadLetter())](const std::atomic_bool &) {
             constexpr qsizetype longest = 20'000;
-            const MaskedMessage masked = maskMessage(rules, sample);
+            const MaskedMessage masked = maskMessage(rules, sample, decoder);
             QStringList parts{masked.error.left(longest), masktexts::headers(masked.headers).left(longest),
                               masked.payload.isHidden() ? masktexts::whyHidden(masked.payload)
                                                         : masked.payload.text(longest)};

@@ -47,7 +47,7 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     m_ids->setObjectName("decodersSchemaIds"_L1);
     m_ids->setPlaceholderText(tr("Needed if the messages name several"));
     m_type->setObjectName("decodersType"_L1);
-    m_type->setPlaceholderText(tr("Needed if a Protobuf schema has several"));
+    m_type->setPlaceholderText(tr("Needed if the schema has several"));
     m_steps->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     std::erase_if(m_shown, [](DecoderId id) { return decoder::nameOf(id).isEmpty(); });
     for (const QString &queue : queues)

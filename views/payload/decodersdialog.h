@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"
 
 #include <QDialog>
 

@@ -6,7 +6,7 @@
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "payload/editabletext.h"
 #include "views/common/masknotice.h"
 #include "views/common/plainlabel.h"
@@ -57,14 +57,15 @@ TextDiff maskedDiff(const DiffView::Input &input, const std::optional<QByteArray
     if (sent.isHidden()) // also if the editor had a decoder for it
         return textDiff(sent.bytes, sent.bytes, {.language = DiffLanguage::Words});
     // A rule that selects something in a wrapper has no path in the message inside it.
-    const bool isWrapped
-        = !input.wrapper.isEmpty() || (sent.decoders.empty() && decoder::decode(DecoderId::WrappedBody, input.sent));
-    if (const auto &outer = input.wrapper.isEmpty() ? input.sent : input.wrapper;
-        isWrapped && maskPayload(masks, outer).bytes != outer) {
+    const bool isWrapped = !input.wrapper.isEmpty() || decoder::decode(DecoderId::WrappedBody, input.sent);
+    const auto outer = JsonIndex::of(!isWrapped ? QByteArray() : input.wrapper.isEmpty() ? input.sent : input.wrapper);
+    if (const auto selected = outer ? masks.select(*outer) : std::nullopt;
+        isWrapped && (!selected || !selected->empty())) {
         const QByteArray hidden = QByteArrayView(maskmarker::text).toByteArray();
         return textDiff(hidden, hidden, {.language = DiffLanguage::Words});
     }
-    const auto values = maskPayload(masks, before).values + maskPayload(masks, after).values;
+    MaskedValues values = maskPayload(masks, before).values;
+    values.add(maskPayload(masks, after).values);
     const auto shown = [&](const QByteArray &side) {
         const auto bytes = maskPayload(masks, side, values).bytes;
         return jsontext::indent(bytes).value_or(bytes);

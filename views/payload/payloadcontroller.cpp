@@ -12,7 +12,6 @@ namespace dlo {
 
 namespace {
 //! Deeper than that nobody packs.
-constexpr int mostSuggested = 4;
 constexpr qsizetype suggestedSize = qsizetype(16) * 1024 * 1024;
 } // namespace
 
@@ -324,24 +323,6 @@ void PayloadController::tookEdit(const Edited &edited)
     Q_EMIT composedChanged();
 }
 
-PayloadController::Suggestions PayloadController::suggestionsFor(const QByteArray &bytes, bool isXml)
-{
-    Suggestions result{.others = decoder::suggest(bytes)};
-    auto fitting = result.others;
-    auto present = bytes;
-    for (int i = 0; i < mostSuggested && !fitting.empty(); ++i) {
-        if (fitting.front() == DecoderId::Xml && std::exchange(isXml, true))
-            break; // XML indented is XML
-        result.chain.push_back(fitting.front());
-        const auto decoded = decoder::decode(fitting.front(), present, {.limit = suggestedSize});
-        if (!decoded || decoded->cutAtLimit || decoded->reversal == Reversal::None)
-            break;
-        present = decoded->bytes;
-        fitting = decoder::suggest(present);
-    }
-    return result;
-}
-
 //! Always by a worker: a few bytes can hold much.
 void PayloadController::suggest()
 {
@@ -351,7 +332,7 @@ void PayloadController::suggest()
         return;
     const auto &layers = m_document.stack().layers();
     const bool isXml = !layers.empty() && layers.back().id == DecoderId::Xml;
-    onWorker(suggestionsFor, m_document.present(), isXml)
+    onWorker(detection::suggestionsFor, m_document.present(), isXml, suggestedSize)
         .then(this, [this, generation = m_generation](const Suggestions &suggestions) {
             if (generation != m_generation)
                 return;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/encodingdetection.h"
 #include "payload/bytebuffer.h"
 #include "payload/payloaddocument.h"
 #include "views/payload/payloadtext.h"
@@ -70,7 +71,7 @@ public:
     [[nodiscard]] const QByteArray &shown() const;
     [[nodiscard]] bool canEdit() const { return !m_working && !m_lookingAtPart && m_document.isEditable(); }
 
-    //! The layers of the SchemaPayload, which are then suggested. They outlast setDocument().
+    //! The configured layers, which are then suggested. They outlast setDocument().
     void setQueueLayers(const std::vector<DecoderLayer> &layers);
     void setBase64Style(const Base64Style &style) { m_base64 = style; } //!< of the queue's other messages
     [[nodiscard]] std::vector<DecoderId> queueDecoders() const;
@@ -89,11 +90,7 @@ public:
     [[nodiscard]] quint64 revision() const { return m_revision; }
 
     //! Decoders that fit, one on top of the other; and others that would fit the bytes as they are.
-    struct Suggestions
-    {
-        std::vector<DecoderId> chain = {};
-        std::vector<DecoderId> others = {};
-    };
+    using Suggestions = detection::Suggestions;
     [[nodiscard]] const Suggestions &suggestions() const { return m_suggestions; }
 
 Q_SIGNALS:
@@ -130,7 +127,6 @@ private:
                                      qsizetype limit);
     [[nodiscard]] static Edited composed(PayloadDocument document, const ViewEdit &edit, bool mustBeJson);
     [[nodiscard]] static ComposedPayload composedOf(const PayloadDocument &document);
-    [[nodiscard]] static Suggestions suggestionsFor(const QByteArray &bytes, bool isXml);
 
     PayloadDocument m_document;
     payloadtext::Looks m_looks;

@@ -35,6 +35,7 @@ ImportDialog::ImportDialog(QString file, Session *session, QWidget *parent)
     , m_queueNote(wrappedLabel("importQueueNote"_L1, this))
     , m_lines(new QPlainTextEdit(this))
     , m_acceptChanges(checkBox("importAcceptChanges"_L1, tr("Import the changed &payloads"), this))
+    , m_acceptMasked(checkBox("importAcceptMasked"_L1, tr("Send &masked text in place of the real values"), this))
     , m_dropHeaders(checkBox("importDropHeaders"_L1, tr("Publish without &headers and keys"), this))
     , m_review(new QPushButton(tr("&Review…"), this))
 {
@@ -42,6 +43,7 @@ ImportDialog::ImportDialog(QString file, Session *session, QWidget *parent)
     build();
     connect(m_format, &QComboBox::currentIndexChanged, this, &ImportDialog::read);
     connect(m_acceptChanges, &QCheckBox::toggled, this, &ImportDialog::read);
+    connect(m_acceptMasked, &QCheckBox::toggled, this, &ImportDialog::read);
     connect(m_dropHeaders, &QCheckBox::toggled, this, &ImportDialog::read);
     connect(m_queue, &QComboBox::currentTextChanged, this, &ImportDialog::reflectForm);
     connect(m_review, &QPushButton::clicked, this, &ImportDialog::proceed);
@@ -76,7 +78,7 @@ void ImportDialog::build()
     m_fields->addRow(tr("&Format:"), m_format);
     m_fields->addRow(tr("&Destination:"), m_queue);
     form()->addLayout(m_fields);
-    for (QWidget *widget : QWidgetList{m_queueNote, m_lines, m_acceptChanges, m_dropHeaders}) {
+    for (QWidget *widget : QWidgetList{m_queueNote, m_lines, m_acceptChanges, m_acceptMasked, m_dropHeaders}) {
         form()->addWidget(widget);
         widget->hide();
     }
@@ -90,7 +92,8 @@ void ImportDialog::read()
     m_reading.reset();
     const ImportRequest request{.file = m_file,
                                 .format = ImportFormat::withId(m_format->currentData().toString()),
-                                .acceptsChanges = m_acceptChanges->isChecked()};
+                                .acceptsChanges = m_acceptChanges->isChecked(),
+                                .acceptsMasked = m_acceptMasked->isChecked()};
     const auto target = ImportTarget::of(*m_session->client(), m_dropHeaders->isChecked());
     const auto work = begin(tr("Reading %1…").arg(visible(QFileInfo(m_file).fileName())), QFileInfo(m_file).size());
     onWorker([request, target, work] {
@@ -123,6 +126,7 @@ void ImportDialog::take(Reading reading)
     m_lines->setPlainText(lines);
     m_lines->setVisible(!lines.isEmpty());
     m_acceptChanges->setVisible(imported.changedCount > 0);
+    m_acceptMasked->setVisible(imported.masked > 0);
     m_dropHeaders->setVisible(m_reading->withHeaders > 0);
     const bool needsQueue = m_reading->withoutSource > 0;
     m_queue->lineEdit()->setPlaceholderText(needsQueue ? tr("Choose a queue") : tr("Each message's source queue"));
@@ -149,7 +153,7 @@ QString ImportDialog::destination() const
 
 void ImportDialog::reflectForm()
 {
-    for (QWidget *widget : QWidgetList{m_format, m_acceptChanges, m_dropHeaders})
+    for (QWidget *widget : QWidgetList{m_format, m_acceptChanges, m_acceptMasked, m_dropHeaders})
         widget->setEnabled(!isWorking());
     m_review->setEnabled(m_reading && !m_reading->imported.plan.letters.empty()
                          && (m_reading->withoutSource == 0 || !destination().isEmpty()));

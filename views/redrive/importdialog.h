@@ -54,6 +54,7 @@ private:
     PlainLabel *m_queueNote;
     QPlainTextEdit *m_lines;
     QCheckBox *m_acceptChanges;
+    QCheckBox *m_acceptMasked;
     QCheckBox *m_dropHeaders;
     QPushButton *m_review;
 };

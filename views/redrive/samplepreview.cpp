@@ -3,30 +3,10 @@
 
 #include "views/redrive/samplepreview.h"
 
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "payload/decode/registrycodec.h"
 
 namespace dlo {
-
-namespace {
-
-std::optional<QByteArray> decodedForPreview(QByteArray bytes, const std::vector<DecoderId> &decoders,
-                                            const SchemaContext &schemas)
-{
-    if (SchemaPayload::appliesTo(bytes, schemas) && (decoders.empty() || decoders.front() != DecoderId::Confluent)) {
-        if (const auto decoded = SchemaPayload::of(bytes, schemas))
-            bytes = decoded->json();
-    }
-    for (const DecoderId id : decoders) {
-        auto decoded = decoder::decode(id, bytes);
-        if (!decoded)
-            return std::nullopt;
-        bytes = std::move(decoded->bytes);
-    }
-    return bytes;
-}
-
-} // namespace
 
 SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &change,
                         const Broker::PayloadCheck &check, const RepublishRules &rules, bool keepsRetryState)
@@ -36,7 +16,7 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
         return {.trouble = Trouble::NotTold};
     if (letter.protection == Protection::Envelope)
         return {.trouble = Trouble::Closed};
-    const auto original = rules.originalOf(letter);
+    const auto original = rules.decoder().originalOf(letter);
     const auto before = original ? original->payload : letter.payload.bytes();
     SamplePreview preview{.sent = before, .wrapper = original ? letter.payload.bytes() : QByteArray()};
     const SchemaContext schemas = rules.changeContextOf(withOriginal(letter, original));
@@ -57,16 +37,13 @@ SamplePreview previewOf(const DeadLetter &letter, const std::optional<Change> &c
     preview.isChanged = preview.isChanged || preview.sent != before;
     preview.brokerRefusal = check ? check(preview.sent) : std::nullopt;
     preview.trouble = preview.brokerRefusal ? Trouble::BrokerRefuses : Trouble::None;
-    if (change && (!decoders.empty() || SchemaPayload::appliesTo(before, schemas))) {
-        const auto decodedBefore = decodedForPreview(before, decoders, schemas);
-        const auto decodedAfter = decodedForPreview(preview.sent, decoders, schemas);
+    if (change && (!decoders.empty() || DecodedMessage::isConfigured(before, schemas))) {
+        const auto decodedBefore = change->decoded(before, decoders, schemas);
+        const auto decodedAfter = change->decoded(preview.sent, decoders, schemas);
         preview.isDecoded = decodedBefore && decodedAfter;
         if (decodedBefore && decodedAfter)
-            preview.comparison = payloadtext::compare(*decodedBefore, *decodedAfter);
-    }
-    if (preview.isChanged && SchemaPayload::appliesTo(before, schemas)) {
-        const auto decoded = SchemaPayload::of(before, schemas);
-        preview.isRewritten = decoded && decoded->rewrites();
+            preview.comparison = payloadtext::compare(decodedBefore->text(), decodedAfter->text());
+        preview.isRewritten = preview.isChanged && decodedBefore && decodedBefore->rewrites();
     }
     if (!preview.isDecoded)
         preview.comparison = payloadtext::compare(before, preview.sent);

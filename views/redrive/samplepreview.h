@@ -27,7 +27,7 @@ struct SamplePreview
     std::optional<Broker::Refusal> brokerRefusal = std::nullopt;
     bool isChanged = false;
     bool isDecoded = false; //!< the comparison is of what the change's decoders give
-    bool isRewritten = false; //!< see SchemaPayload::rewrites()
+    bool isRewritten = false; //!< see DecodedMessage::rewrites()
     int places = 0; //!< see Changed::places
     payloadtext::Comparison comparison = {}; //!< of Trouble::None and BrokerRefuses
     QByteArray sent = {};

@@ -39,7 +39,7 @@ constexpr int indexRole = Qt::UserRole;
 void showSampleError(QTreeWidgetItem &item, const DeadLetter &letter)
 {
     const auto &id = letter.name();
-    const QString error = quickMaskedError(DisplayMask::active(), letter).left(mostText);
+    const QString error = quickMaskedError(DisplayMask::active(), letter, DisplayMask::decoderFor()).left(mostText);
     item.setText(4, visible(error.section(u'\n', 0, 0)));
     item.setToolTip(0, PlainLabel::literalToolTip(id + u": "_s + error));
 }
@@ -214,8 +214,8 @@ void SamplesView::showChosen()
     const auto rules = RepublishRules::of(m_session->client(), m_ids);
     const bool isInFile = m_whole && !letter->payload.isPresent();
     const bool decodes = m_change
-        && (!m_change->specification().decoders.empty() || rules.schemasOf(*letter).source || rules.chainOf(*letter)
-            || !letter->payload.view().startsWith('{'));
+        && (!m_change->specification().decoders.empty() || rules.decoder().contextOf(*letter).source
+            || rules.decoder().chainOf(*letter) || !letter->payload.view().startsWith('{'));
     if (!isInFile && !decodes && letter->payload.size() <= mostBytesAtOnce) {
         showPreview(previewOf(*letter, m_change, check, rules, m_keepsRetryState), whyNot);
         return;

@@ -8,6 +8,7 @@
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
 #include "session/groupnotes.h"
+#include "session/notelookup.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/text/causetexts.h"
@@ -43,9 +44,7 @@ std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &message
         messages.visit(row, [&counts](const auto &stored) { ++counts[signaturesOfStored(stored)]; });
     std::vector<CauseNotesView::Cause> causes;
     for (const auto &[signatures, count] : counts) {
-        CauseNote note = notes.value(GroupValue::ofText(signatures.current).key);
-        if (note.isEmpty() && signatures.legacy)
-            note = notes.value(GroupValue::ofText(*signatures.legacy).key);
+        const CauseNote note = noteOf(notes, signatures);
         if (!causes.empty() && causes.back().signature == signatures.current)
             causes.back().messages += count;
         else if (!note.isEmpty())

@@ -4,7 +4,7 @@
 #include "views/send/headerchangesview.h"
 
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/common/dialogparts.h"
 #include "views/text/headersentences.h"
 

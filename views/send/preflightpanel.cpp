@@ -3,7 +3,7 @@
 
 #include "views/send/preflightpanel.h"
 
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/send/effectsview.h"

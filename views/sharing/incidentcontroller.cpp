@@ -3,6 +3,7 @@
 
 #include "views/sharing/incidentcontroller.h"
 
+#include "content/maskmarker.h"
 #include "letters/groups/groupby.h"
 #include "session/groupnotes.h"
 #include "session/profilestore.h"
@@ -14,6 +15,7 @@
 #include "views/export/exportdialog.h"
 #include "views/fixes/fixcontroller.h"
 #include "views/sharing/incidentdialog.h"
+#include "views/sharing/incidentsourcedialog.h"
 #include "views/sharing/linkcontroller.h"
 #include "views/text/changesentences.h"
 #include "platform/user.h"
@@ -123,6 +125,10 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
                             .fixes = m_parts.fixes.saved().fixes()};
     sources.base.head.source = ExportController::headOf(*m_session).source;
     sources.base.link = linkToList(*m_session);
+    for (const QString option : {failureMappingOption, keepFailureDataOption}) {
+        if (m_session->profile().options.contains(option))
+            sources.base.failureOptions.insert(option, m_session->profile().options.value(option));
+    }
     sources.base.author = platform::userName();
     std::ranges::copy(m_work.value(id).fixes, std::back_inserter(sources.fixes));
     const QPointer self(this);
@@ -166,8 +172,31 @@ void IncidentController::showIncident()
         return;
     auto *dialog = new IncidentDialog(file->summary().incident, m_window);
     connect(dialog, &QDialog::accepted, this, [this, incident = file->summary().incident] {
+        if (incident.link.kind.isEmpty())
+            return askForSource(incident);
         m_parts.links.chooseConnection(incident.link,
                                        [this, incident](const QString &id) { continueOn(id, incident); });
+    });
+    dialog->open();
+}
+
+void IncidentController::askForSource(const Incident &incident)
+{
+    const auto fixed
+        = std::ranges::find_if(incident.causes, [](const IncidentCause &each) { return !each.fixes.empty(); });
+    const QString named = fixed != incident.causes.end() ? fixed->queue
+        : incident.causes.empty()                        ? QString()
+                                                         : incident.causes.front().queue;
+    auto *dialog = new IncidentSourceDialog(m_workspace, named, m_window);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, named, placed = incident] mutable {
+        placed.link = {.queue = dialog->queue()};
+        for (IncidentCause &cause : placed.causes) {
+            if (cause.queue == named)
+                cause.queue = dialog->queue();
+            if (cause.sourceCause == errorSignature({})) // the broker may know the errors that the dump lacks
+                cause.sourceCause = maskmarker::text;
+        }
+        continueOn(dialog->profileId(), placed);
     });
     dialog->open();
 }

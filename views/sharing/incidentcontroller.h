@@ -56,6 +56,7 @@ private:
     void addFix(const SavedFix &fix);
     QCoro::Task<void> supply(QPointer<ExportDialog> dialog);
     void showIncident();
+    void askForSource(const Incident &incident);
     QCoro::Task<void> continueOn(QString profileId, Incident incident);
     QCoro::Task<Result<void>> keepFix(SavedFix fix);
     [[nodiscard]] QHash<QByteArray, CauseNote> notesOf(const QString &profileId) const;

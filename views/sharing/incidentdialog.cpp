@@ -11,6 +11,7 @@
 #include "views/export/tickettext.h"
 #include "views/text/causetexts.h"
 #include "views/text/fixtexts.h"
+#include "views/text/masktexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 
@@ -34,8 +35,9 @@ IncidentDialog::IncidentDialog(const Incident &incident, QWidget *parent)
     style::setFont(title, style::Text::Headline);
     QStringList facts{
         tr("Saved by %1 at %2")
-            .arg(visible(incident.author.left(100)), DisplayTime::dateAndMinute(incident.head.exportedAt)),
-        incident.isMasked ? tr("personal data is masked") : tr("not masked")};
+            .arg(visible(incident.author.left(100)), DisplayTime::dateAndMinute(incident.head.exportedAt))};
+    if (!incident.isMasked)
+        facts << tr("not masked");
     if (!incident.hasAllRuns)
         facts << tr("runs may be missing");
     auto *causes = new QPlainTextEdit(this);
@@ -48,14 +50,14 @@ IncidentDialog::IncidentDialog(const Incident &incident, QWidget *parent)
     auto *column = dialogColumn(this);
     column->addWidget(title);
     column->addWidget(wrappedLabel("incidentFacts"_L1, this, facts.join(u" · "_s)));
+    if (incident.isMasked)
+        column->addWidget(wrappedLabel("incidentMasking"_L1, this, masktexts::appliedRules(incident.maskRules)));
     column->addWidget(causes, 1);
-    if (!incident.link.kind.isEmpty()) {
-        column->addWidget(wrappedLabel(
-            "incidentNext"_L1, this,
-            tr("Continuing adds these notes and fixes to yours and opens the DLQ. Nothing is sent without a review.")));
-        buttons->addButton(tr("Continue on the &broker"), QDialogButtonBox::AcceptRole)
-            ->setObjectName("incidentContinue"_L1);
-    }
+    column->addWidget(wrappedLabel(
+        "incidentNext"_L1, this,
+        tr("Continuing adds these notes and fixes to yours and opens the DLQ. Nothing is sent without a review.")));
+    buttons->addButton(tr("Continue on the &broker"), QDialogButtonBox::AcceptRole)
+        ->setObjectName("incidentContinue"_L1);
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

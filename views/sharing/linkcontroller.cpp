@@ -104,7 +104,7 @@ void LinkController::copy()
         sentence = tr("Link to the message copied.");
     } else if (const QString filter = list.filter().trimmed(); !filter.isEmpty() || list.failedBetween()) {
         const bool mayBePrivate
-            = list.decoding().hasDecrypted() || !DisplayMask::instance().rules(m_session->profile().id).isEmpty();
+            = list.decoder().hasDecrypted() || !DisplayMask::instance().rules(m_session->profile().id).isEmpty();
         QStringList terms;
         if (!filter.isEmpty() && !mayBePrivate)
             terms << (list.failedBetween() ? u"(%1)"_s.arg(filter) : filter);
@@ -128,7 +128,7 @@ void LinkController::acceptLinksIn(QLineEdit *field)
         field, &QLineEdit::textEdited, this,
         [this, field](const QString &text) {
             if (const QString pasted = QGuiApplication::clipboard()->text();
-                DeepLink::isIn(text) && DeepLink::isIn(pasted) && text.contains(pasted.trimmed())) {
+                DeepLink::isIn(text) && DeepLink::isIn(pasted) && text.simplified().contains(pasted.simplified())) {
                 field->clear();
                 openText(pasted);
             }

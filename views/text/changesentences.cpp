@@ -6,7 +6,7 @@
 #include "brokers/schemaregistry.h"
 #include "change/change.h"
 #include "change/jsonpatch.h"
-#include "change/jsonpath/parser.h"
+#include "content/jsonpath/parser.h"
 #include "core/userfile.h"
 #include "payload/decode/avroschemafault.h"
 #include "payload/decode/protobufschema.h"
@@ -344,6 +344,8 @@ QString ofNoFix(NoFix reason)
         return ofRefusal(Refusal::Code::NotEncodable);
     case NoFix::TooLarge:
         return Tr::tr("The edit is too large for a fix.");
+    case NoFix::MaskedValue:
+        return Tr::tr("The edit changes a masked value. A fix can only rename, move, copy or remove one.");
     case NoFix::NotReproducible:
         break;
     }

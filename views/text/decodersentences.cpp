@@ -3,7 +3,7 @@
 
 #include "views/text/decodersentences.h"
 
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "views/text/changesentences.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"

@@ -4,7 +4,7 @@
 #include "views/text/fixtexts.h"
 
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/text/decodersentences.h"
 #include "views/text/visibletext.h"
 
@@ -44,6 +44,10 @@ QString describeStep(const FixOperation &step)
         return Tr::tr("%1: remove, only where it is %2").arg(path, before);
     case FixOperation::Kind::Rename:
         return Tr::tr("%1: rename to %2, only where that name is free").arg(path, visible(step.newPath));
+    case FixOperation::Kind::Copy:
+        return Tr::tr("%1: copy to %2").arg(path, visible(step.newPath));
+    case FixOperation::Kind::Discard:
+        return Tr::tr("%1: remove, whatever its value").arg(path);
     case FixOperation::Kind::Require:
         break;
     }

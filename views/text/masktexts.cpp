@@ -48,6 +48,16 @@ QString headers(const std::vector<Header> &headers)
     return lines.join(u'\n');
 }
 
+QString appliedRules(const QStringList &rules)
+{
+    constexpr qsizetype longest = 1000;
+    QStringList titles;
+    for (const QString &rule : rules)
+        titles << MaskRule::ofId(rule).title();
+    return Tr::tr("Masking rules: %1. Other private data may remain.")
+        .arg(titles.isEmpty() ? Tr::tr("not recorded") : visible(titles.join(", "_L1).left(longest)));
+}
+
 QString revealFirst()
 {
     return Tr::tr("This would expose masked data. Reveal it first.");

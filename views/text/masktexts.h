@@ -15,4 +15,7 @@ namespace dlo::masktexts {
 //! Why an action that would expose masked data is disabled.
 [[nodiscard]] QString revealFirst();
 
+//! For the receiver of a file or ticket. \a rules: MaskRule::id() of each.
+[[nodiscard]] QString appliedRules(const QStringList &rules);
+
 } // namespace dlo::masktexts

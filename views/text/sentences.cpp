@@ -3,7 +3,7 @@
 
 #include "views/text/sentences.h"
 
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/text/alertsentences.h"
 #include "views/text/componentsentences.h"
 #include "views/text/visibletext.h"

@@ -79,7 +79,7 @@ void TrashLetterView::buildLayout()
 
 void TrashLetterView::updateMasking()
 {
-    m_masked->showLetter(m_letter, DisplayMask::activeFor(m_connection));
+    m_masked->showLetter(m_letter, DisplayMask::activeFor(m_connection), DisplayMask::decoderFor(m_connection));
 }
 
 void TrashLetterView::showNone(const QString &why)

@@ -161,7 +161,9 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case Letter:
         return dead.name();
     case WhatError:
-        return quickMaskedError(DisplayMask::activeFor(letter.entry.connection), dead).left(PlainLabel::maxShown);
+        return quickMaskedError(DisplayMask::activeFor(letter.entry.connection), dead,
+                                DisplayMask::decoderFor(letter.entry.connection))
+            .left(PlainLabel::maxShown);
     case Reason:
         if (wasTakenAlong(letter.entry))
             return tr("Deleted as a side effect");

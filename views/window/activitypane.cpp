@@ -4,7 +4,7 @@
 #include "views/window/activitypane.h"
 
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"

@@ -221,7 +221,7 @@ void MainWindow::addMessagePanes()
         {m_actions->copyAsLetters, m_actions->copyAsTable, m_actions->exportLetters, table->columns().menuAction()});
     connect(m_letters, &LettersPane::letterChosen, m_letter, &LetterPane::showLetter);
     connect(m_letters, &LettersPane::severalChosen, m_letter, &LetterPane::showSeveral);
-    m_ticket = new TicketController(m_workspace, *m_letters, *m_letter, *m_notes,
+    m_ticket = new TicketController(m_workspace, *m_letters, *m_letter, *m_notes, m_settings,
                                     this); // hears of a selection after the pane
     table->insertAction(m_actions->copyAsLetters, m_ticket->action());
     connect(m_letters, &LettersPane::rebindRequested, m_controller, &ConnectionController::askRebind);

@@ -3,10 +3,10 @@
 
 #include "change/values/conversion.h"
 
-#include "change/exactstring.h"
-#include "change/jsonpath/parser.h"
-#include "change/jsonpath/select.h"
-#include "change/jsonsplice.h"
+#include "content/exactstring.h"
+#include "content/fieldpath.h"
+#include "content/jsonpath/select.h"
+#include "content/jsonsplice.h"
 #include "change/values/lookupfield.h"
 
 #include <QDateTime>
@@ -95,12 +95,12 @@ std::expected<Conversion, ChangeError> Conversion::of(const ConvertSpecification
 {
     Conversion conversion;
     conversion.m_specification = specification;
-    conversion.m_path = fieldPath(specification.place);
-    if (specification.place.startsWith(u'$')) {
-        auto query = jsonpath::parse(specification.place.toUtf8());
-        if (!query)
-            return std::unexpected(query.error());
-        conversion.m_query = *std::move(query);
+    conversion.m_path = FieldPath::singleField(specification.place);
+    const auto field = FieldPath::parse(specification.place);
+    if (!field && specification.place.startsWith(u'$'))
+        return std::unexpected(field.error());
+    if (field && field->query() && (conversion.m_path.empty() || specification.place.startsWith(u'$'))) {
+        conversion.m_query = *field->query();
     } else if (conversion.m_path.empty()) {
         return std::unexpected(ChangeError{
             .code = ChangeError::Code::BadField, .part = ChangeError::Part::Place, .detail = specification.place});

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "change/changespecification.h"
-#include "change/jsonpath/query.h"
-#include "change/pointerpath.h"
-#include "change/refusal.h"
+#include "content/jsonpath/query.h"
+#include "content/pointerpath.h"
+#include "content/refusal.h"
 #include "change/replacement.h"
 
 namespace dlo {

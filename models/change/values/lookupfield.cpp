@@ -3,20 +3,12 @@
 
 #include "change/values/lookupfield.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
+#include "content/fieldpath.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-pointerpath::Segments fieldPath(const QString &text)
-{
-    if (text.startsWith(u'/'))
-        return pointerpath::parse(text.toUtf8()).value_or(pointerpath::Segments());
-    const QByteArrayList names = text.sliced(text.startsWith("$."_L1) ? 2 : 0).toUtf8().split('.');
-    const bool isValid = !names.contains(QByteArray()) && !text.contains(u'[') && !text.contains(u'*');
-    return isValid ? pointerpath::Segments(names.begin(), names.end()) : pointerpath::Segments();
-}
 
 std::optional<LookupField> LookupField::of(const QString &text)
 {
@@ -32,7 +24,7 @@ std::optional<LookupField> LookupField::of(const QString &text)
             field.type = ValueType(type);
             name = name.section(u':', 0, -2);
         }
-        field.path = fieldPath(name);
+        field.path = FieldPath::singleField(name);
         if (field.path.empty())
             return std::nullopt;
     }

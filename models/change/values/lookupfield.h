@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/pointerpath.h"
+#include "content/pointerpath.h"
 #include "core/registeredschema.h"
 
 namespace dlo {
@@ -28,8 +28,5 @@ struct LookupField
     //! Nothing: the message has no such text or number. \a payload may be null.
     [[nodiscard]] std::optional<QByteArray> keyIn(const JsonIndex *payload, const SchemaContext &message) const;
 };
-
-//! Of "/customer/id" or "customer.id". Empty: it is neither.
-[[nodiscard]] pointerpath::Segments fieldPath(const QString &text);
 
 } // namespace dlo

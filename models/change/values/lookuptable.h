@@ -4,7 +4,7 @@
 #pragma once
 
 #include "change/changespecification.h"
-#include "change/refusal.h"
+#include "content/refusal.h"
 
 #include <QHash>
 

@@ -3,7 +3,7 @@
 
 #include "change/values/valuelookup.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "change/jsonpatch.h"
 #include "change/specificationtext.h"
 #include "change/values/conversion.h"
@@ -51,11 +51,14 @@ std::optional<ValueType> typeOfValue(const JsonIndex &document, std::optional<Js
 //! Why \a cell, which would replace the text \a old, is probably a spreadsheet's or a data tool's work.
 std::optional<Refusal::Code> doubtOfText(const QString &old, const QString &cell)
 {
-    static const QRegularExpression isoDate(uR"(\A\d{4}-\d\d-\d\d)"_s);
-    static const QRegularExpression localDate(uR"(\A\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\b)"_s);
+    static const QRegularExpression isoDate(
+        uR"(\A\d{4}-\d\d-\d\d(?:([Tt ])\d\d:\d\d(?!.* [AP]M).*|Z|[+-]\d\d:\d\d)?\z)"_s);
     static const QRegularExpression wholeAsDecimal(uR"(\A\d+\.0\z)"_s);
     static const QRegularExpression countryCode(uR"(\A[A-Z]{2}\z)"_s);
-    if ((old.contains(isoDate) && cell.contains(localDate)) || (cell.contains(wholeAsDecimal) && !old.contains(u'.')))
+    const auto oldDate = isoDate.match(old);
+    const auto newDate = isoDate.match(cell);
+    const bool isIso = newDate.hasMatch() && (newDate.captured(1) != u' ' || oldDate.captured(1) == u' ');
+    if ((oldDate.hasMatch() && !isIso && cell != u"NA") || (cell.contains(wholeAsDecimal) && !old.contains(u'.')))
         return Refusal::Code::DamagedNumber;
     return cell == u"NA" && !old.contains(countryCode) ? std::optional(Refusal::Code::EmptyCell) : std::nullopt;
 }

@@ -92,7 +92,7 @@ bool isAskedFor(const LetterField &field, const CommonQuestion &question)
     case GroupBy::Kind::Field:
         break;
     }
-    const auto *segments = std::get_if<pointerpath::Segments>(&group->by.place);
+    const auto *segments = group->by.field.query() ? nullptr : &group->by.field.segments();
     return segments && field.kind == LetterField::Kind::Member && field.name == pointerpath::write(*segments);
 }
 
@@ -121,13 +121,13 @@ std::optional<CommonFields> findCommonFields(const CommonQuestion &question, QTh
         if (cancelled)
             return std::nullopt;
         tally.addOfGroup(
-            factsOf(maskedCopy(question.masks, letters.search.decoding().decoded((*letters.letters)[row]).letter())));
+            factsOf(ShownMessage((*letters.letters)[row], letters.search.decoder(), question.masks).decodedLetter()));
     }
     for (const quint32 row : ofRest) {
         if (cancelled)
             return std::nullopt;
         tally.addOfRest(
-            factsOf(maskedCopy(question.masks, letters.search.decoding().decoded((*letters.letters)[row]).letter())));
+            factsOf(ShownMessage((*letters.letters)[row], letters.search.decoder(), question.masks).decodedLetter()));
     }
     result.fields = tally.result();
     std::erase_if(result.fields, [&](const CommonField &common) { return isAskedFor(common.field, question); });

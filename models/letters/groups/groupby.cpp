@@ -3,8 +3,7 @@
 
 #include "letters/groups/groupby.h"
 
-#include "change/exactstring.h"
-#include "change/jsonpath/parser.h"
+#include "content/exactstring.h"
 
 #include <QCryptographicHash>
 
@@ -50,22 +49,7 @@ GroupValue textValue(GroupValue::Kind kind, QByteArrayView bytes)
 
 std::expected<GroupBy, ChangeError> GroupBy::ofField(const QString &field)
 {
-    GroupBy by{.kind = Kind::Field, .field = field, .header = headerNameIn(field)};
-    if (!by.header.isEmpty())
-        return by;
-    const QByteArray bytes = field.toUtf8();
-    if (bytes.startsWith('$')) {
-        auto query = jsonpath::parse(bytes);
-        if (!query)
-            return std::unexpected(query.error());
-        by.place = *std::move(query);
-        return by;
-    }
-    auto segments = bytes.startsWith('/') ? pointerpath::parse(bytes) : std::nullopt;
-    if (!segments)
-        return std::unexpected(ChangeError{.code = ChangeError::Code::BadPointer, .part = ChangeError::Part::Place});
-    by.place = *std::move(segments);
-    return by;
+    return FieldPath::parse(field).transform([](const FieldPath &path) { return GroupBy{Kind::Field, path}; });
 }
 
 QString GroupBy::id() const
@@ -82,7 +66,7 @@ QString GroupBy::id() const
     case Kind::Field:
         break;
     }
-    return u"field:"_s + field;
+    return u"field:"_s + field.text();
 }
 
 GroupValue GroupValue::ofText(const QString &text)

@@ -5,7 +5,7 @@
 
 #include "change/changespecification.h"
 #include "letters/search/jsontest.h"
-#include "letters/headerfield.h"
+#include "content/headerfield.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -28,11 +28,8 @@ struct GroupBy
         Field //!< a value in the payload
     };
     Kind kind = Kind::Signature;
-    QString field = {}; //!< of Field: as it was written
-    JsonTest::Place place = {}; //!< the same, read
-    QString header = {}; //!< instead of \c place, if the field is "header:NAME"
+    FieldPath field = {};
 
-    //! \a field: a JSON Pointer (RFC 6901, begins with "/") or a JSONPath (RFC 9535, begins with "$").
     [[nodiscard]] static std::expected<GroupBy, ChangeError> ofField(const QString &field);
     //! For files: the same for the same grouping, another for every other one.
     [[nodiscard]] QString id() const;

@@ -4,7 +4,6 @@
 #include "letters/groups/groupreader.h"
 
 #include "brokers/failures/errorsignature.h"
-#include "letters/groups/payloadvalue.h"
 
 #include <utility>
 
@@ -35,38 +34,59 @@ QString textOf(const GroupBy &by, const LetterEntry &letter)
     }
 }
 
+GroupValue groupValueAt(const JsonIndex &json, JsonIndex::Token token)
+{
+    if (!json.isContainer(token))
+        return GroupValue::ofToken(json.token(token));
+    return GroupValue::ofKind(json.isObject(token) ? GroupValue::Kind::Object : GroupValue::Kind::Array);
+}
+
+//! Distinguishes what a filter does, so that a row's count equals that of its filter.
+GroupValue valueOfField(FieldReader &message, const FieldPath &field)
+{
+    using enum GroupValue::Kind;
+    if (!message.letter().payload())
+        return GroupValue::ofKind(NoPayload);
+    const FieldReader::Found found = message.find(field);
+    if (found.values.empty())
+        return GroupValue::ofKind(!message.isJson()                                  ? NotJson
+                                      : !found.isComplete || message.mayHideFields() ? Unknown
+                                                                                     : Missing);
+    const GroupValue first = groupValueAt(*found.json, found.values.front());
+    const auto differs = [&](JsonIndex::Token token) { return groupValueAt(*found.json, token) != first; };
+    return std::any_of(found.values.begin() + 1, found.values.end(), differs) ? GroupValue::ofKind(Several) : first;
+}
+
 } // namespace
 
-GroupReader::GroupReader(GroupBy by, PayloadDecoding decoding)
+GroupReader::GroupReader(GroupBy by, MessageDecoder decoder)
     : m_by(std::move(by))
-    , m_decoding(std::move(decoding))
+    , m_decoder(std::move(decoder))
 { }
 
 quint32 GroupReader::numberOf(const LetterEntry &letter)
 {
-    return m_by.kind == GroupBy::Kind::Field
-        ? numberOf(m_by.header.isEmpty() ? payloadValue(m_decoding.decoded(letter).payload(), m_by.place)
-                                         : valueOf(m_by, letter))
-        : numberOfText(textOf(m_by, letter));
+    return m_by.kind == GroupBy::Kind::Field ? numberOf(valueOf(m_by, letter, m_decoder))
+                                             : numberOfText(textOf(m_by, letter));
 }
 
-GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter)
+GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter, const MessageDecoder &decoder)
 {
-    if (!by.header.isEmpty()) {
+    if (!by.field.header().isEmpty()) {
         const auto headers = letter.headers();
-        const auto bytes = headerValue(headers, by.header);
+        const auto bytes = headerValue(headers, by.field.header());
         if (!bytes)
             return GroupValue::ofKind(GroupValue::Kind::Missing);
         if (std::ranges::any_of(headers, [&](const Header &each) {
-                return each.name == by.header && each.value.value_or("") != bytes;
+                return each.name == by.field.header() && each.value.value_or("") != bytes;
             }))
             return GroupValue::ofKind(GroupValue::Kind::Several);
         GroupValue value = GroupValue::ofBytes(*bytes);
         value.isWhole = value.isWhole && bytes->isValidUtf8();
         return value;
     }
-    return by.kind == GroupBy::Kind::Field ? payloadValue(letter.payload(), by.place)
-                                           : valueOfText(by, textOf(by, letter));
+    FieldReader message(letter, decoder);
+    return by.kind == GroupBy::Kind::Field ? valueOfField(message, by.field) : valueOfText(by, textOf(by, letter));
 }
 
 quint32 GroupReader::numberOfText(const QString &text)

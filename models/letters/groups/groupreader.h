@@ -5,7 +5,7 @@
 
 #include "letters/groups/groupby.h"
 #include "brokers/blocks/letterentry.h"
-#include "letters/payloaddecoding.h"
+#include "content/messagedecoder.h"
 
 #include <QHash>
 
@@ -18,14 +18,15 @@ namespace dlo {
 class GroupReader
 {
 public:
-    explicit GroupReader(GroupBy by, PayloadDecoding decoding = {});
+    explicit GroupReader(GroupBy by, MessageDecoder decoder = {});
 
     //! The group's number among those seen so far, from 0.
     [[nodiscard]] quint32 numberOf(const LetterEntry &letter);
     [[nodiscard]] const std::vector<GroupValue> &groups() const { return m_groups; }
 
     //! The same of one letter alone.
-    [[nodiscard]] static GroupValue valueOf(const GroupBy &by, const LetterEntry &letter);
+    [[nodiscard]] static GroupValue valueOf(const GroupBy &by, const LetterEntry &letter,
+                                            const MessageDecoder &decoder = {});
 
 private:
     [[nodiscard]] quint32 numberOf(const GroupValue &value);
@@ -34,7 +35,7 @@ private:
     static constexpr qsizetype mostTexts = 20'000; //!< that are kept
 
     GroupBy m_by;
-    PayloadDecoding m_decoding;
+    MessageDecoder m_decoder;
     std::vector<GroupValue> m_groups;
     QHash<QByteArray, quint32> m_numbers; //!< by key
     QHash<QString, quint32> m_texts; //!< the same by signature or name

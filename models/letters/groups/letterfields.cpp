@@ -3,9 +3,9 @@
 
 #include "letters/groups/letterfields.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonindex.h"
-#include "change/pointerpath.h"
+#include "content/pointerpath.h"
 #include "brokers/failures/errorsignature.h"
 
 #include <QSet>

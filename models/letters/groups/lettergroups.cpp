@@ -50,7 +50,7 @@ Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &ch
               const std::atomic_bool &cancelled)
 {
     Part part;
-    GroupReader reader(by, snapshot.search.decoding());
+    GroupReader reader(by, snapshot.search.decoder());
     for (size_t row = chunk.from; row < chunk.to; ++row) {
         if (row % cancelEvery == 0 && cancelled)
             return part;
@@ -194,7 +194,7 @@ std::optional<std::vector<qint8>> lettersOfGroup(const LetterSnapshot &snapshot,
 {
     std::vector<qint8> result(snapshot.letters->size(), qint8(-1));
     forEachChunk(pool, chunksOf(result.size(), pool), [&](const Chunk &chunk) {
-        GroupReader reader(by, snapshot.search.decoding());
+        GroupReader reader(by, snapshot.search.decoder());
         for (size_t row = chunk.from; row < chunk.to; ++row) {
             if (row % cancelEvery == 0 && cancelled)
                 return;

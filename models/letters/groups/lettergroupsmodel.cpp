@@ -206,8 +206,8 @@ int LetterGroupsModel::rowOf(const QByteArray &key) const
 
 bool LetterGroupsModel::acceptsNotes() const
 {
-    return m_by.kind != GroupBy::Kind::Field || !m_by.header.isEmpty() || !m_follower.letters()
-        || !m_follower.letters()->decoding().hasDecrypted();
+    return m_by.kind != GroupBy::Kind::Field || !m_by.field.header().isEmpty() || !m_follower.letters()
+        || !m_follower.letters()->decoder().hasDecrypted();
 }
 
 int LetterGroupsModel::rowCount(const QModelIndex &parent) const

@@ -13,7 +13,7 @@ namespace dlo {
 LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QString &line)
 {
     LetterSnapshot snapshot{.letters = model.store().snapshot(), .usesSendTime = model.rangeUsesSendTime()};
-    snapshot.search.setDecoding(model.decoding());
+    snapshot.search.setDecoder(model.decoder());
     if (of == Of::Shown || of == Of::InRange) {
         snapshot.failedBetween = model.failedBetween();
         snapshot.tail = model.tail();
@@ -22,7 +22,7 @@ LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QS
         return snapshot;
     if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
         snapshot.search = *search;
-    snapshot.search.setDecoding(model.decoding());
+    snapshot.search.setDecoder(model.decoder());
 
     return snapshot;
 }

@@ -5,10 +5,9 @@
 
 #include "brokers/failures/errorsignature.h"
 #include "letters/groups/groupreader.h"
-#include "letters/groups/payloadvalue.h"
 #include "letters/groups/searchline.h"
 #include "masking/maskedmessage.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 
 #include <algorithm>
 
@@ -18,14 +17,17 @@ namespace dlo {
 
 namespace {
 
-QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const DeadLetter &letter, const MaskRules &rules)
+QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const DeadLetter &letter,
+                          const MessageDecoder &decoder, const MaskRules &rules)
 {
-    const DeadLetter masked = maskedCopy(rules, letter);
+    const DeadLetter masked = maskedCopy(rules, letter, decoder);
     if (by.kind == GroupBy::Kind::Signature) {
         const QString cause = maskedCause(letter.error, masked.error);
         return cause == errorSignature(letter.error) ? QString() : cause;
     }
-    return GroupReader::valueOf(by, LetterEntry::of(masked)) == value ? QString() : QString(maskmarker::text);
+    return GroupReader::valueOf(by, LetterEntry::of(masked), decoder.forPortable()) == value
+        ? QString()
+        : QString(maskmarker::text);
 }
 
 } // namespace
@@ -53,7 +55,7 @@ void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const Mask
         if (!group.value.text.isEmpty())
             unchecked.insert(group.value.key, &group);
     }
-    GroupReader reader(groups.by, snapshot.search.decoding());
+    GroupReader reader(groups.by, snapshot.search.decoder());
     for (const LetterEntry &letter : *snapshot.letters) {
         if (cancelled || unchecked.isEmpty())
             return;
@@ -64,7 +66,7 @@ void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const Mask
         if (!group || (!isReadable && !group->maskedText.isEmpty()))
             continue;
         group->maskedText
-            = maskedTextOfGroup(groups.by, group->value, snapshot.search.decoding().decoded(letter).letter(), rules);
+            = maskedTextOfGroup(groups.by, group->value, letter.letter(), snapshot.search.decoder(), rules);
         if (isReadable || group->maskedText.isEmpty())
             unchecked.remove(group->value.key);
     }

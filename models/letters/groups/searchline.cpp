@@ -3,7 +3,7 @@
 
 #include "letters/groups/searchline.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonwrite.h"
 #include "brokers/failures/errorsignature.h"
 #include "letters/search/jsonliteral.h"
@@ -77,10 +77,10 @@ std::optional<QString> textIs(const QString &place, const QString &sign, const G
 //! The place as it was written, unless a line would read it otherwise.
 std::optional<QString> placeOf(const GroupBy &by)
 {
-    if (const auto *segments = std::get_if<pointerpath::Segments>(&by.place))
-        return searchline::placeOf(*segments);
-    const bool isRead = SearchLexer(by.field).path().text == by.field && !hasHidden(by.field);
-    return isRead ? std::optional(by.field) : std::nullopt;
+    if (!by.field.query())
+        return searchline::placeOf(by.field.segments());
+    const QString query = by.field.queryText();
+    return SearchLexer(query).path().text == query && !hasHidden(query) ? std::optional(query) : std::nullopt;
 }
 
 //! Would "=" find another group too, such as the string "17" beside the number?
@@ -100,7 +100,7 @@ std::optional<Clause> ofField(const LetterGroups &groups, const GroupValue &valu
     using Kind = GroupValue::Kind;
     switch (value.kind) {
     case Kind::NotJson:
-        return Clause{.line = u"size:>=0 and not $"_s};
+        return Clause{.line = u"size:>=0 and not $.."_s};
     case Kind::NoPayload:
         return Clause{.line = u"not size:>=0"_s};
     default:
@@ -110,7 +110,7 @@ std::optional<Clause> ofField(const LetterGroups &groups, const GroupValue &valu
     if (!place)
         return std::nullopt;
     if (value.kind == Kind::Missing)
-        return Clause{.line = u"$ and not "_s + *place, .isExact = !groups.find(GroupValue::ofKind(Kind::Unknown).key)};
+        return Clause{.line = u"$.. and not "_s + *place};
     const auto line = valueIs(*place, value, hasLookalike(groups, value));
     if (!line)
         return std::nullopt;
@@ -250,9 +250,9 @@ QString ofCause(const QString &cause)
 
 std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &value)
 {
-    if (const QString &name = groups.by.header; !name.isEmpty() && value.kind == GroupValue::Kind::Missing)
+    if (const QString &name = groups.by.field.header(); !name.isEmpty() && value.kind == GroupValue::Kind::Missing)
         return Clause{u"not header:~"_s + quoted(u"(?-i)\\A"_s + literally(name) + u'=')};
-    if (const QString &name = groups.by.header; !name.isEmpty())
+    if (const QString &name = groups.by.field.header(); !name.isEmpty())
         return value.isWhole && value.kind == GroupValue::Kind::Text
             ? std::optional(Clause{u"header:~"_s + exactly(name + u'=' + value.text), !groups.hasSeveral()})
             : std::nullopt;
@@ -297,7 +297,7 @@ std::optional<QString> ofCommon(const CommonField &common)
     case CommonField::Is::There:
         return place;
     case CommonField::Is::Missing:
-        return u"$ and not "_s + place;
+        return u"$.. and not "_s + place;
     case CommonField::Is::Same:
         break;
     }

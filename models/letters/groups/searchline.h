@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/pointerpath.h"
+#include "content/pointerpath.h"
 #include "letters/groups/commonfields.h"
 #include "letters/groups/lettergroups.h"
 

@@ -3,7 +3,7 @@
 
 #include "letters/search/jsonliteral.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "letters/search/textpattern.h"
 
 #include <QRegularExpression>

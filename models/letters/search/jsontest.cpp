@@ -3,9 +3,9 @@
 
 #include "letters/search/jsontest.h"
 
-#include "change/exactstring.h"
-#include "change/jsondecimal.h"
-#include "change/jsonequal.h"
+#include "content/exactstring.h"
+#include "content/jsondecimal.h"
+#include "content/jsonequal.h"
 #include "json/jsonindex.h"
 
 #include <algorithm>
@@ -42,44 +42,27 @@ std::strong_ordering ordered(QByteArrayView a, QByteArrayView b)
 
 } // namespace
 
-JsonTest::JsonTest(Place place, Is is, QByteArrayList literals, std::optional<TextPattern> pattern)
+JsonTest::JsonTest(FieldPath place, Is is, QByteArrayList literals, std::optional<TextPattern> pattern)
     : m_place(std::move(place))
     , m_is(is)
     , m_literals(std::move(literals))
     , m_pattern(std::move(pattern))
 {
     if ((m_is == Is::Equal || m_is == Is::Same) && m_literals.size() == 1 && isString(m_literals.front()))
-        m_needed.emplace_back(m_literals.front(), Needle::Case::Exact); // the rarest first
-    for (const QByteArray &name : jsonplace::namesOf(m_place))
-        m_needed.emplace_back(exactstring::quoted(name), Needle::Case::Exact);
+        m_needed.emplace(m_literals.front(), Needle::Case::Exact);
 }
 
-//! Reading a payload costs more than seeing that it cannot fit at all. With an escape in it a name or a text may be
-//! written in many ways.
-bool JsonTest::mayHold(QByteArrayView payload) const
+bool JsonTest::holds(FieldReader &message, bool *isIncomparable) const
 {
-    if (payload.isEmpty() || payload.size() > JsonIndex::maxText)
+    // Indexing a payload costs more than seeing that it lacks the value.
+    if (m_needed && message.isPlain() && !m_needed->isIn(message.text()) && !message.text().contains('\\'))
         return false;
-    return std::ranges::all_of(m_needed, [payload](const Needle &needed) { return needed.isIn(payload); })
-        || payload.contains('\\');
-}
-
-bool JsonTest::holds(QByteArrayView payload, bool *isIncomparable) const
-{
-    if (!mayHold(payload))
-        return false;
-    const auto document = JsonIndex::ofView(payload);
-    const auto isMatch = [&](Token value) {
+    const FieldReader::Found found = message.find(m_place);
+    *isIncomparable = !found.isComplete;
+    return std::ranges::any_of(found.values, [&](Token value) {
         return m_is == Is::None
-            || (document->isContainer(value) ? m_is == Is::NotEqual : fits(document->token(value), isIncomparable));
-    };
-    return document && jsonplace::anyAt(*document, m_place, isMatch, isIncomparable);
-}
-
-bool JsonTest::hasPlaceIn(QByteArrayView payload) const
-{
-    const auto document = JsonIndex::ofView(payload);
-    return document && jsonplace::anyAt(*document, m_place, [](Token) { return true; });
+            || (found.json->isContainer(value) ? m_is == Is::NotEqual : fits(found.json->token(value), isIncomparable));
+    });
 }
 
 bool JsonTest::fits(QByteArrayView token, bool *isIncomparable) const

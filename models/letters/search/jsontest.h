@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/search/jsonplace.h"
+#include "content/fieldreader.h"
 #include "core/needle.h"
 #include "letters/search/searchfield.h"
 #include "letters/search/textpattern.h"
@@ -22,27 +22,24 @@ class JsonTest
 {
 public:
     using Is = SearchSign; //!< None: the value is there
-    using Place = JsonPlace;
 
     //! \a literals: scalar JSON tokens. Equal and NotEqual use all, the others the first. \a pattern: of Like.
-    JsonTest(Place place, Is is, QByteArrayList literals, std::optional<TextPattern> pattern);
+    JsonTest(FieldPath place, Is is, QByteArrayList literals, std::optional<TextPattern> pattern);
 
     [[nodiscard]] Is sign() const { return m_is; }
 
-    [[nodiscard]] const Place &place() const { return m_place; }
-    [[nodiscard]] bool mayHold(QByteArrayView payload) const; //!< without parsing it
+    [[nodiscard]] const FieldPath &place() const { return m_place; }
     //! Sets \a isIncomparable if it had to order a string and a number, or could not evaluate the path.
-    [[nodiscard]] bool holds(QByteArrayView payload, bool *isIncomparable = nullptr) const;
-    [[nodiscard]] bool hasPlaceIn(QByteArrayView payload) const;
+    [[nodiscard]] bool holds(FieldReader &message, bool *isIncomparable) const;
 
 private:
     [[nodiscard]] bool fits(QByteArrayView token, bool *isIncomparable) const;
 
-    Place m_place;
+    FieldPath m_place;
     Is m_is;
     QByteArrayList m_literals;
     std::optional<TextPattern> m_pattern;
-    std::vector<Needle> m_needed; //!< a payload without escapes and without one of these cannot fit
+    std::optional<Needle> m_needed; //!< a payload without escapes cannot fit without it
 };
 
 } // namespace dlo

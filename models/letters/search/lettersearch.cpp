@@ -6,10 +6,10 @@
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
 #include "payload/decode/recordenvelope.h"
-#include "change/readablepayload.h"
+#include "content/decodedmessage.h"
 #include "json/jsonindex.h"
-#include "letters/headerfield.h"
-#include "change/chain/encryptedvalue.h"
+#include "content/headerfield.h"
+#include "content/chain/encryptedvalue.h"
 
 #include <algorithm>
 
@@ -133,9 +133,9 @@ SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchSt
 class SearchEvaluation
 {
 public:
-    SearchEvaluation(const LetterEntry &letter, const PayloadDecoding &decoding)
+    SearchEvaluation(const LetterEntry &letter, const MessageDecoder &decoder)
         : m_letter(letter)
-        , m_decoding(decoding)
+        , m_message(letter, decoder)
     { }
 
     SearchMatch test(const SearchNode &node)
@@ -156,43 +156,27 @@ public:
         case SearchNode::Kind::Json:
             break;
         }
-        // "$" alone asks whether the stored bytes are JSON.
+        // Alone, "$" asks whether the stored bytes are JSON, and "$.." whether they are once decoded.
         if (node.spelled == u'$')
-            return SearchMatch(node.json->holds(stored()));
+            return SearchMatch(m_message.stored().size() <= JsonIndex::maxText
+                               && jsontext::validate(m_message.stored()));
+        if (node.spelled == u"$..")
+            return SearchMatch(m_message.isJson());
         bool isIncomparable = false;
-        const bool isInStored = !hasChain() && node.json->holds(stored(), &isIncomparable);
-        if (isInStored || isIncomparable) { // a field of the message hides its wrapper's field of the same name
-            if (const auto &read = decoded(); read && isUntested(read->text) && node.json->hasPlaceIn(read->text))
-                return testDecoded(node, false);
-        }
-        return isInStored ? SearchMatch(true) : testDecoded(node, isIncomparable);
+        if (node.json->holds(m_message, &isIncomparable))
+            return SearchMatch(true);
+        return isIncomparable || m_message.mayHideFields() ? SearchMatch::unknown(SearchGap::Payload)
+                                                           : SearchMatch(false);
     }
 
 private:
-    [[nodiscard]] QByteArrayView stored() const { return m_letter.payload().value_or(QByteArrayView()); }
-
-    //! Cipher text contains short words by chance, so then only the decoded payload is searched.
-    bool hasChain()
-    {
-        if (!m_hasChain)
-            m_hasChain = m_decoding.hasChain(m_letter);
-        return *m_hasChain;
-    }
-
+    //! Cipher text contains short words by chance, so it is not searched.
     QByteArray plainPart()
     {
-        return hasChain() ? EncryptedValue::plainMembers(stored())
-                          : QByteArray::fromRawData(stored().data(), stored().size());
+        const QByteArrayView stored = m_message.stored();
+        return m_message.hasChain() ? EncryptedValue::plainMembers(stored)
+                                    : QByteArray::fromRawData(stored.data(), stored.size());
     }
-
-    const std::optional<ReadablePayload> &decoded()
-    {
-        if (!std::exchange(m_isDecoded, true))
-            m_decoded = m_decoding.read(m_letter, hasChain());
-        return m_decoded;
-    }
-
-    bool isUntested(const QByteArray &text) { return hasChain() || text != stored(); }
 
     SearchMatch testOperands(const SearchNode &node, Observed decisive)
     {
@@ -216,50 +200,23 @@ private:
             return SearchMatch::unknown(SearchGap::NotReported);
         if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
             return SearchMatch(isFound);
-        if (const QByteArray plain = plainPart(); (!hasChain() || !plain.isEmpty()) && hasPayload(plain, pattern))
+        if (const QByteArray plain = plainPart();
+            (!m_message.hasChain() || !plain.isEmpty()) && hasPayload(plain, pattern))
             return SearchMatch(true);
-        const auto &read = decoded();
-        if (!read || !read->text.isValidUtf8())
+        const DecodedMessage *read = m_message.decoded();
+        if (!read || !read->text().isValidUtf8())
             return SearchMatch::unknown(SearchGap::Payload);
         const auto isInBytes = [&pattern](const QByteArray &bytes) {
             return pattern.matches(QByteArrayView(QString::fromUtf8(bytes).toUtf8()));
         };
-        const bool isInDecoded = (isUntested(read->text) && pattern.matches(QByteArrayView(read->text)))
-            || std::ranges::any_of(read->binaryValues, isInBytes);
-        return isInDecoded || read->unreadFields.isEmpty() ? SearchMatch(isInDecoded)
-                                                           : SearchMatch::unknown(SearchGap::Payload);
-    }
-
-    SearchMatch testDecoded(const SearchNode &node, bool isIncomparable)
-    {
-        const auto mayReach = [&path = node.spelled](const QString &field) {
-            return path.contains(field.section(u'/', -1)) || path.contains(u'*') || path.contains(".."_L1);
-        };
-        const auto &read = decoded();
-        if (!read || read->text.size() > JsonIndex::maxText || std::ranges::any_of(read->unreadFields, mayReach))
-            return SearchMatch::unknown(SearchGap::Payload);
-        const QByteArray &text = read->text;
-        if (isUntested(text) && node.json->holds(text, &isIncomparable))
-            return SearchMatch(true);
-        const auto holds = [&node](const QByteArray &envelope) { return node.json->holds(envelope); };
-        if (std::ranges::any_of(read->envelopes, holds) && !node.json->hasPlaceIn(text))
-            return SearchMatch(true);
-        // JSON that is still inside a string could not be decoded.
-        QByteArrayView inner = QByteArrayView(text).trimmed();
-        const bool isQuoted = inner.startsWith('"');
-        while (isQuoted && (inner.startsWith('"') || inner.startsWith('\\')))
-            inner = inner.sliced(1);
-        const bool mayHaveFields = std::string_view(inner).find_first_of("{[<:=,;|\t") != std::string_view::npos;
-        const bool isBroken = (isQuoted && (startsLikeJson(inner) || inner.startsWith('<')))
-            || (mayHaveFields && !jsontext::validate(text));
-        return isBroken || isIncomparable ? SearchMatch::unknown(SearchGap::Payload) : SearchMatch(false);
+        const bool isInDecoded = (!m_message.isPlain() && pattern.matches(QByteArrayView(read->text())))
+            || std::ranges::any_of(read->binaryValues(), isInBytes);
+        return isInDecoded || read->unreadFields().isEmpty() ? SearchMatch(isInDecoded)
+                                                             : SearchMatch::unknown(SearchGap::Payload);
     }
 
     const LetterEntry &m_letter;
-    const PayloadDecoding &m_decoding;
-    bool m_isDecoded = false;
-    std::optional<bool> m_hasChain;
-    std::optional<ReadablePayload> m_decoded;
+    FieldReader m_message;
 };
 
 bool usesAny(const SearchNode &node, std::initializer_list<SearchField> fields)
@@ -315,14 +272,12 @@ QString LetterSearch::spelledOut(const QString &exists) const
 
 bool LetterSearch::isQuickFor(const LetterEntry &letter) const
 {
-    if (m_decoding.hasChain(letter))
-        return false;
-    return !needsPayload() || (!m_decoding.mayWait && isTextPayload(letter.payload().value_or(QByteArrayView())));
+    return needsPayload() ? m_decoder.isQuick(letter) : !m_decoder.hasChain(letter);
 }
 
 Observation<SearchGap> LetterSearch::test(const LetterEntry &letter) const
 {
-    return m_root ? SearchEvaluation(letter, m_decoding).test(*m_root) : SearchMatch(true);
+    return m_root ? SearchEvaluation(letter, m_decoder).test(*m_root) : SearchMatch(true);
 }
 
 } // namespace dlo

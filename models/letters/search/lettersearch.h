@@ -6,7 +6,7 @@
 #include "brokers/blocks/letterentry.h"
 #include "letters/search/searcherror.h"
 #include "core/observation.h"
-#include "letters/payloaddecoding.h"
+#include "content/messagedecoder.h"
 
 #include <QDateTime>
 #include <QString>
@@ -58,8 +58,8 @@ public:
     [[nodiscard]] bool isObvious() const { return m_isObvious; }
     //! The line with every operator and quote written out. \a exists wraps a JSON path that stands alone.
     [[nodiscard]] QString spelledOut(const QString &exists = QStringLiteral("%1")) const;
-    void setDecoding(PayloadDecoding decoding) { m_decoding = std::move(decoding); }
-    [[nodiscard]] const PayloadDecoding &decoding() const { return m_decoding; }
+    void setDecoder(MessageDecoder decoder) { m_decoder = std::move(decoder); }
+    [[nodiscard]] const MessageDecoder &decoder() const { return m_decoder; }
     //! Testing \a letter takes no registry lookup and no binary decoder.
     [[nodiscard]] bool isQuickFor(const LetterEntry &letter) const;
     Observation<SearchGap> test(const LetterEntry &letter) const;
@@ -69,7 +69,7 @@ public:
 private:
     std::shared_ptr<const SearchNode> m_root;
     bool m_isObvious = true;
-    PayloadDecoding m_decoding;
+    MessageDecoder m_decoder;
 };
 
 } // namespace dlo

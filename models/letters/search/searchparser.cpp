@@ -3,7 +3,7 @@
 
 #include "letters/search/searchparser.h"
 
-#include "change/jsonpath/parser.h"
+#include "content/jsonpath/parser.h"
 #include "letters/search/jsonliteral.h"
 #include "letters/search/lettersearch.h"
 #include "letters/search/searchnumbers.h"
@@ -385,17 +385,17 @@ SearchParser::Read SearchParser::measureTerm(SearchField field, SearchSign sign,
     return node ? Read(*std::move(node)) : badMeasure(field, whole);
 }
 
-std::expected<JsonTest::Place, SearchError> SearchParser::place()
+std::expected<FieldPath, SearchError> SearchParser::place()
 {
     if (m_lexer.isNext(u'/')) {
         const Piece piece = m_lexer.pointer();
-        auto segments = pointerpath::parse(piece.text.toUtf8());
-        if (!segments)
+        auto pointer = FieldPath::parse(piece.text);
+        if (!pointer)
             return fail(Code::BadPointer, piece);
-        return *std::move(segments);
+        return *std::move(pointer);
     }
     const Piece piece = m_lexer.path();
-    auto query = jsonpath::parse(piece.text.toUtf8());
+    auto query = FieldPath::parse(piece.text == u"$.." ? u"$"_s : piece.text);
     if (!query) {
         auto failed = fail(Code::BadPath, piece);
         failed.error().offset += std::clamp<qsizetype>(query.error().offset, 0, piece.size);
@@ -433,7 +433,7 @@ SearchParser::Read SearchParser::jsonTerm()
     return node;
 }
 
-SearchParser::Read SearchParser::jsonComparison(JsonTest::Place at, SearchSign sign, const QString &spelled)
+SearchParser::Read SearchParser::jsonComparison(FieldPath at, SearchSign sign, const QString &spelled)
 {
     const auto piece = m_lexer.value();
     if (!piece)

@@ -50,8 +50,8 @@ private:
     [[nodiscard]] std::unexpected<SearchError> badMeasure(SearchField field, const Piece &piece) const;
     [[nodiscard]] Read textTerm(SearchField field, TextPattern::Kind kind);
     [[nodiscard]] Read jsonTerm();
-    [[nodiscard]] Read jsonComparison(JsonTest::Place at, SearchSign sign, const QString &spelled);
-    [[nodiscard]] std::expected<JsonTest::Place, SearchError> place();
+    [[nodiscard]] Read jsonComparison(FieldPath at, SearchSign sign, const QString &spelled);
+    [[nodiscard]] std::expected<FieldPath, SearchError> place();
     [[nodiscard]] bool findValue();
     [[nodiscard]] QString replaced(const Piece &piece, const QString &text) const;
     [[nodiscard]] bool atTermEnd();

@@ -3,9 +3,9 @@
 
 #include "letters/search/searchvocabulary.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonindex.h"
-#include "change/pointerpath.h"
+#include "content/pointerpath.h"
 #include "letters/search/searchlexer.h"
 #include "masking/maskedmessage.h"
 
@@ -121,7 +121,7 @@ std::vector<LetterStore::Entry> SearchVocabulary::sample(const LetterStore &stor
 }
 
 SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &letters, const MaskRules &masks,
-                                      const PayloadDecoding &decoding)
+                                      const MessageDecoder &decoder)
 {
     SearchVocabulary vocabulary;
     Tally queues;
@@ -131,19 +131,18 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
     Places places(vocabulary.places);
     const size_t step = std::max<size_t>(1, letters.size() / size_t(mostPayloads));
     for (size_t i = 0; i < letters.size(); ++i) {
-        const LetterEntry letter = i % step == 0 || !masks.isEmpty() ? decoding.decoded(letters[i]) : letters[i];
+        const LetterEntry &letter = letters[i];
         queues.add(letter.queue());
         groups.add(letter.failedGroup());
         partitions.add(letter.partition().value_or(letter.partitionId()));
         const QString &cause = letter.signatures().current;
-        const auto masked = masks.isEmpty() ? std::nullopt : std::optional(maskedCopy(masks, letter.letter()));
-        if (!masked || !repeatsMaskedWord(cause, letter.error(), masked->error))
+        ShownMessage shown(letter, decoder, masks);
+        if (masks.isEmpty() || !repeatsMaskedWord(cause, letter.error(), shown->letter().error()))
             signatures.add(cause);
-        const auto payload = masked ? masked->payload.view() : letter.payload().value_or(QByteArrayView());
-        if (i % step != 0 || places.isFull() || payload.size() > largestPayload)
+        if (i % step != 0 || places.isFull() || shown->stored().size() > largestPayload)
             continue;
-        if (const auto document = JsonIndex::of(payload.toByteArray()))
-            places.collect(*document);
+        if (const JsonIndex *json = shown->find({}).json)
+            places.collect(*json);
     }
     vocabulary.queues = queues.words();
     vocabulary.groups = groups.words();

@@ -5,7 +5,7 @@
 
 #include "letters/letterstore.h"
 #include "masking/maskrules.h"
-#include "letters/payloaddecoding.h"
+#include "content/messagedecoder.h"
 
 #include <QStringList>
 
@@ -43,7 +43,7 @@ struct SearchVocabulary
     [[nodiscard]] static std::vector<LetterStore::Entry> sample(const LetterStore &store);
     //! Pure, any thread; a full sample takes some hundred milliseconds.
     [[nodiscard]] static SearchVocabulary of(const std::vector<LetterStore::Entry> &letters,
-                                             const MaskRules &masks = {}, const PayloadDecoding &decoding = {});
+                                             const MaskRules &masks = {}, const MessageDecoder &decoder = {});
 };
 
 } // namespace dlo

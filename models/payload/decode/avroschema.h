@@ -53,6 +53,7 @@ public:
 
     [[nodiscard]] const Type &type(std::size_t i) const { return m_types[i]; }
     [[nodiscard]] std::size_t root() const { return m_root; }
+    [[nodiscard]] QByteArrayList typeNames() const { return m_named.keys(); } //!< full names
     //! A union of one type, with or without null.
     [[nodiscard]] bool hasOneValueBranch(const Type &type) const;
     //! "Parsing Canonical Form for Schemas" of the specification.

@@ -150,12 +150,12 @@ public:
         m_seen.insert(file);
     }
 
-    std::optional<LocalSchema> read()
+    std::optional<RegisteredSchema> read()
     {
         const auto text = userfile::read(m_file, {.limit = AvroSchemaFault::maxSize});
         if (!text || !define(*text))
             return std::nullopt;
-        return LocalSchema{.file = m_file, .packed = registry::packLocal({.text = *text, .references = m_defined})};
+        return RegisteredSchema{.text = *text, .references = m_defined};
     }
 
 private:
@@ -201,6 +201,31 @@ private:
     std::vector<RegisteredSchema::Reference> m_defined; //!< each after those that it names
 };
 
+//! \a schema with \a type as its root. Without a type, a list of types is a union.
+std::expected<LocalSchema, schemafile::Fault> avroSchemaOf(const QString &file, RegisteredSchema schema,
+                                                           const QString &type)
+{
+    if (type.isEmpty())
+        return LocalSchema{.file = file, .packed = registry::packLocal(schema)};
+    QStringList all;
+    if (const auto parsed = codec::AvroSchema::parse(schema.text, schema.references)) {
+        for (const QByteArray &name : parsed->typeNames())
+            all += QString::fromUtf8(name);
+    }
+    all.sort();
+    QStringList names = all;
+    names.removeIf(
+        [&](const QString &name) { return all.contains(type) ? name != type : !name.endsWith(u'.' + type); });
+    if (names.size() != 1) {
+        const QString detail = all.isEmpty() ? ProtobufFiles::tr("The schema declares no message.")
+                                             : ProtobufFiles::tr("Specify one of these message types: %1")
+                                                   .arg((names.isEmpty() ? all : names).mid(0, 20).join(", "_L1));
+        return std::unexpected(schemafile::Fault{.place = {.file = file, .detail = detail}});
+    }
+    schema.references.push_back({file.toUtf8(), std::exchange(schema.text, '"' + names.constFirst().toUtf8() + '"')});
+    return LocalSchema{file, names.constFirst(), registry::packLocal(schema)};
+}
+
 } // namespace
 
 std::expected<LocalSchema, schemafile::Fault> LocalSchema::read(const QString &file, const QString &type)
@@ -209,9 +234,9 @@ std::expected<LocalSchema, schemafile::Fault> LocalSchema::read(const QString &f
     if (QStringList{u"avsc"_s, u"avro"_s, u"json"_s}.contains(info.suffix(), Qt::CaseInsensitive)) {
         const auto text = schemafile::readAvroSchema(file);
         if (text)
-            return LocalSchema{.file = info.absoluteFilePath(), .packed = registry::packLocal({.text = *text})};
+            return avroSchemaOf(info.absoluteFilePath(), {.text = *text}, type);
         if (auto split = AvroFiles(info.absoluteFilePath()).read())
-            return *std::move(split);
+            return avroSchemaOf(info.absoluteFilePath(), *std::move(split), type);
         return std::unexpected(text.error());
     }
     return ProtobufFiles(info.absoluteFilePath()).read(type).transform_error([](const FileFault &fault) {

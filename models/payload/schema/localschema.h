@@ -14,7 +14,7 @@ struct LocalSchema
     static constexpr qsizetype maxFiles = 200;
 
     QString file = {}; //!< where it was read from
-    QString type = {}; //!< the Protobuf message
+    QString type = {}; //!< the Protobuf message, or the Avro type that the user chose
     QByteArray packed = {}; //!< registry::packLocal()
     QStringList ids = {}; //!< the Schema Registry IDs of this schema, if the user has given them
 

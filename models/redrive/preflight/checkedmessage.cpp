@@ -4,7 +4,7 @@
 #include "redrive/preflight/checkedmessage.h"
 
 #include "brokers/failures/retrystate.h"
-#include "change/chain/decoderchain.h"
+#include "content/chain/decoderchain.h"
 #include "json/jsonprecision.h"
 #include "payload/envelope.h"
 #include "redrive/fidelity.h"
@@ -49,13 +49,13 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     dropsSecondFailure = failures::dropsSecondFailure(content.payload);
     checkSchema(content.isSentDecrypted ? request.payload : content.payload, rules);
     isMissed = rules.hasChange && request.payload == content.unedited;
-    const auto chain = rules.republish.chainOf(letter());
+    const auto chain = rules.republish.decoder().chainOf(letter());
     mayBeDecrypted = chain && chain->mayDecrypt() && letter().protection != Protection::Envelope;
     changesEnvelope = isChanged && !chain && changesOnlyEnvelope(content.unedited, content.payload);
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
     if (!isChanged || (row >= allCompared && row % 97 != 0))
         return;
-    SchemaContext context = rules.republish.schemasOf(letter(), queue());
+    SchemaContext context = rules.republish.decoder().contextOf(letter(), queue());
     if (!rules.hasValuePerMessage)
         filled = filledFields(content.unedited, content.payload, context);
     context.spelling = rules.spelling.orElse(context.spelling);
@@ -80,7 +80,7 @@ void CheckedMessage::checkSchema(const QByteArray &payload, const Rules &rules)
     if (queue() != verdict.letter.queue)
         queues += queue();
     if (rules.schemas && rules.schemas->hasAny(queues))
-        schema = rules.schemas->check(queues, payload, rules.republish.schemasOf(letter(), queue()));
+        schema = rules.schemas->check(queues, payload, rules.republish.decoder().contextOf(letter(), queue()));
 }
 
 void CheckedMessage::close(Outcome outcome, const LetterRefusal &why, const std::optional<Error> &error)

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/payloadspelling.h"
+#include "content/payloadspelling.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/preparedmessage.h"

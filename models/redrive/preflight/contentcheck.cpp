@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/contentcheck.h"
 
-#include "change/readablepayload.h"
+#include "content/decodedmessage.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -75,7 +75,8 @@ void ContentCheck::addSample(const CheckedMessage &message)
     const OutgoingMessage &content = message.message.content;
     if (message.letter().protection != Protection::Plain || content.plainText)
         return report().samples.push_back({message.verdict.letter, true});
-    const SchemaContext schemas = RepublishRules::of(broker(), plan().ids).schemasOf(message.letter(), message.queue());
+    const SchemaContext schemas
+        = RepublishRules::of(broker(), plan().ids).decoder().contextOf(message.letter(), message.queue());
     report().samples.push_back({message.verdict.letter, false, content.unedited, content.payload, schemas});
 }
 
@@ -95,10 +96,10 @@ QCoro::Task<> ContentCheck::decodeSamples()
 {
     auto decoding = QtConcurrent::run([samples = report().samples] mutable {
         for (PreflightReport::Sample &sample : samples) {
-            const auto before = readPayload(sample.before, sample.schemas);
-            const auto after = readPayload(sample.after, sample.schemas);
-            if (before && after && !before->isDecrypted && before->text != after->text)
-                std::tie(sample.before, sample.after) = std::pair(before->text, after->text);
+            const auto before = DecodedMessage::of(sample.before, sample.schemas);
+            const auto after = DecodedMessage::of(sample.after, sample.schemas);
+            if (before && after && !before->isDecrypted() && before->text() != after->text())
+                std::tie(sample.before, sample.after) = std::pair(before->text(), after->text());
         }
         return samples;
     });

@@ -23,7 +23,7 @@ void FrameworkCheck::add(const CheckedMessage &message)
 void FrameworkCheck::proposeMapping(PreflightReport &report, const RedrivePlan &plan, const RepublishRules &rules,
                                     const std::stop_token &stop)
 {
-    const std::size_t size = plan.pushes() && rules.mayUnwrap() ? plan.letters.size() : 0;
+    const std::size_t size = plan.pushes() && rules.decoder().mayUnwrap() ? plan.letters.size() : 0;
     if (size == 0 || (plan.to && plan.to->queue == plan.letters[0].address.queue)) // a restore changes nothing
         return;
     const std::size_t sampled = std::min(size, MappingProposal::sampleSize);

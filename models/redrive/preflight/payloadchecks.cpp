@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/payloadchecks.h"
 
-#include "change/readablepayload.h"
+#include "content/decodedmessage.h"
 #include "json/jsonindex.h"
 
 #include <QSet>
@@ -67,7 +67,7 @@ AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const
     if (schemas.isEmpty())
         return finding;
     // JSON inside a JSON string is usually a producer's mistake, and the consumer gets the string.
-    const auto json = !registry.chain && payload.startsWith('"') ? payload : readablePayload(payload, registry);
+    const auto json = !registry.chain && payload.startsWith('"') ? payload : decodedText(payload, registry);
     if (!json)
         return {Observation<Gap>::unknown(Gap::PayloadUnreadable)};
     for (const auto &schema : std::as_const(schemas)) {
@@ -103,15 +103,15 @@ bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after)
 {
     if (!startsLikeJson(before))
         return false;
-    const auto message = readablePayload(before);
-    return message != before && message == readablePayload(after);
+    const auto message = decodedText(before);
+    return message != before && message == decodedText(after);
 }
 
 QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after, const SchemaContext &registry)
 {
     constexpr qsizetype mostFields = 20;
-    const auto old = JsonIndex::of(readablePayload(before, registry).value_or(QByteArray()));
-    const auto now = JsonIndex::of(readablePayload(after, registry).value_or(QByteArray()));
+    const auto old = JsonIndex::of(decodedText(before, registry).value_or(QByteArray()));
+    const auto now = JsonIndex::of(decodedText(after, registry).value_or(QByteArray()));
     if (!old || !now)
         return {};
     std::vector<JsonIndex::Token> added;

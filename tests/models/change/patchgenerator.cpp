@@ -3,7 +3,7 @@
 
 #include "patchgenerator.h"
 
-#include "change/exactstring.h"
+#include "content/exactstring.h"
 #include "json/jsonindex.h"
 
 #include <algorithm>

@@ -23,7 +23,7 @@ std::expected<Change, NoFix> fixFor(const QByteArray &original, const QByteArray
 
 QString summaryText(const Change &fix)
 {
-    constexpr std::array signs{u'~', u'+', u'-', u'>', u'='};
+    constexpr std::array signs{u'~', u'+', u'-', u'>', u'=', u'*', u'x'};
     QStringList lines;
     for (const FixOperation &step : summariseFix(fix)) {
         QStringList parts{QChar(signs[size_t(step.kind)]) + step.path, step.oldValue, step.newValue, step.newPath};
@@ -263,7 +263,7 @@ void DerivedFixTest::summaryIsOnlyForGuardedPatches()
     QVERIFY(summariseFix(Change()).empty());
     QVERIFY(summariseFix(test::made(Kind::MergePatch, requoted("{'a':1}")).value()).empty());
     for (const char *patch : {"[{'op':'replace','path':'/a','value':1}]", "[{'op':'add','path':'/a','value':1}]",
-                              "[{'op':'test','path':'/b','value':1},{'op':'remove','path':'/a'}]",
+                              "[{'op':'test','path':'/b','value':1},{'op':'replace','path':'/a','value':2}]",
                               "[{'op':'create','path':'/b','value':1},{'op':'move','from':'/a','path':'/c'}]"})
         QVERIFY2(summariseFix(test::made(Kind::JsonPatch, requoted(patch)).value()).empty(), patch);
 }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/jsonpath/parser.h"
-#include "change/jsonpath/select.h"
+#include "content/jsonpath/parser.h"
+#include "content/jsonpath/select.h"
 
 #include <QTest>
 

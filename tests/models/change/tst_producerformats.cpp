@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/chain/keyring.h"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/keyring.h"
+#include "content/chain/queuedecoders.h"
 #include "change/change.h"
-#include "change/payloadspelling.h"
-#include "change/readablepayload.h"
+#include "content/payloadspelling.h"
+#include "content/decodedmessage.h"
 #include "payload/aesgcm.h"
 #include "payload/decode/avroschema.h"
 
@@ -92,6 +92,34 @@ private Q_SLOTS:
         m_decoders = std::make_unique<QueueDecoders>(m_folder->filePath(u"journal"_s), u"broker"_s, keys);
     }
 
+    void aTypeIsChosenFromAnAvroList()
+    {
+        const QString file = write(u"all.avsc"_s,
+                                   '[' + avroRecord("shop.Address", "country") + ','
+                                       + avroRecord("shop.Order", "to", "Address") + ']');
+        for (const QString &type : {u"Order"_s, u"shop.Order"_s}) {
+            setSchema({DecoderId::LocalSchema}, file, type);
+            QCOMPARE(decodedText("\4UK", contextOf({})), R"({"to":{"country":"UK"}})");
+            QCOMPARE(patched("\4UK", R"({"to":{"country":"GB"}})", contextOf({})), "\4GB");
+        }
+        QVERIFY(LocalSchema::read(file, u"Refund"_s).error().place.detail.endsWith(u"shop.Address, shop.Order"));
+        setSchema({DecoderId::LocalSchema}, file);
+        QCOMPARE(decodedText("\2\4UK", contextOf({})), R"({"shop.Order":{"to":{"country":"UK"}}})");
+    }
+
+    void onlyAnIsoDateReplacesAnIsoDate()
+    {
+        const auto sent = [this](const QByteArray &old, const QByteArray &cell) {
+            return lookedUp("id,v\nA," + cell + '\n', R"({"id":"A","v":"OLD"})"_ba.replace("OLD", old));
+        };
+        for (const char *cell : {"2026/03/04", "46085", "4-Mar-26", "March 4 2026", "2026-3-4", "2026-03-04 00:00"}) {
+            QCOMPARE(sent("2026-01-01", cell), "refused");
+            QCOMPARE(sent("2026-01-01T10:00:00Z", cell), "refused");
+        }
+        QCOMPARE(sent("2026-01-01", "2026-03-04"), R"({"id":"A","v":"2026-03-04"})");
+        QCOMPARE(sent("2026-01-01-batch", "other"), R"({"id":"A","v":"other"})");
+    }
+
     void base64IsSpelledAsInTheQueue_data()
     {
         QTest::addColumn<int>("options");
@@ -170,11 +198,11 @@ private Q_SLOTS:
         QFETCH(Layout, layout);
         QFETCH(int, nonceSize);
         const QByteArray payload = R"({"id":1,"iban":)" + layout(sealed("OLD-IBAN", nonceSize)) + '}';
-        QCOMPARE(readablePayload(payload, contextOf(payload)), R"({"id":1,"iban":"OLD-IBAN"})");
+        QCOMPARE(decodedText(payload, contextOf(payload)), R"({"id":1,"iban":"OLD-IBAN"})");
         const QByteArray copy = patched(payload, R"({"iban":"NEW-IBAN"})", contextOf(payload));
         QCOMPARE(copy.size(), payload.size());
         QVERIFY(!copy.contains("NEW-IBAN"));
-        QCOMPARE(readablePayload(copy, contextOf(copy)), R"({"id":1,"iban":"NEW-IBAN"})");
+        QCOMPARE(decodedText(copy, contextOf(copy)), R"({"id":1,"iban":"NEW-IBAN"})");
     }
 
     void hashIsNotTakenForCipherText() { QVERIFY(!contextOf("{\"sha\":\"" + QByteArray(64, 'c') + "\"}").chain); }
@@ -189,8 +217,8 @@ private Q_SLOTS:
             qToLittleEndian(parsed ? parsed->fingerprint() : 0, fingerprint.data());
             return QByteArray("\xc3\x01" + fingerprint + "\4UK");
         };
-        QCOMPARE(readablePayload(payloadOf(current), contextOf({})), R"({"country":"UK"})");
-        QCOMPARE(readablePayload(payloadOf(avroRecord("C", "email")), contextOf({})), std::nullopt);
+        QCOMPARE(decodedText(payloadOf(current), contextOf({})), R"({"country":"UK"})");
+        QCOMPARE(decodedText(payloadOf(avroRecord("C", "email")), contextOf({})), std::nullopt);
     }
 
     void avroFileReadsOnlyItsOwnId()
@@ -199,7 +227,7 @@ private Q_SLOTS:
         const auto read = [this](char id, const SchemaSource &registry = {}) {
             SchemaContext context = contextOf({});
             context.source = registry;
-            return readablePayload(QByteArray(4, '\0').append(id).append("\4UK"), context).value_or("refused");
+            return decodedText(QByteArray(4, '\0').append(id).append("\4UK"), context).value_or("refused");
         };
         setSchema({DecoderId::Confluent, DecoderId::LocalSchema}, file);
         QCOMPARE(read(1), R"({"country":"UK"})");
@@ -232,9 +260,9 @@ private Q_SLOTS:
         };
         QCOMPARE(patched(event("Order", "o1"), R"({"payload":{"value":{"id":"o22"}}})", contextOf({})),
                  event("Order", "o22"));
-        const auto unknown = readPayload(event("Refund", "r1"), contextOf({})).value_or(ReadablePayload());
-        QCOMPARE(unknown.unreadFields, QStringList{u"/payload/value"_s});
-        QCOMPARE(unknown.binaryValues, QByteArrayList{protobufField(1, "r1")});
+        const auto unknown = DecodedMessage::of(event("Refund", "r1"), contextOf({})).value();
+        QCOMPARE(unknown.unreadFields(), QStringList{u"/payload/value"_s});
+        QCOMPARE(unknown.binaryValues(), QByteArrayList{protobufField(1, "r1")});
     }
 
     void invalidDescriptorFallsBackOnTheSource()
@@ -244,7 +272,7 @@ private Q_SLOTS:
                 RegisteredSchema{RegisteredSchema::Type::Protobuf,
                                  id.wantsSource ? "syntax = \"proto3\"; message O { string id = 1; }" : "IgA="});
         };
-        QCOMPARE(readablePayload(QByteArray::fromHex("000000000100") + protobufField(1, "a"), {.source = registry}),
+        QCOMPARE(decodedText(QByteArray::fromHex("000000000100") + protobufField(1, "a"), {.source = registry}),
                  R"({"id":"a"})");
     }
 

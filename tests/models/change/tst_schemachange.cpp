@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "change/derivedfix.h"
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "payload/decode/registrycodec.h"
 
 #include <QTest>
@@ -57,7 +57,7 @@ private Q_SLOTS:
     {
         const auto changed = mergeInto("00000000018e00", "{\"v\":7}"); // a varint that is longer than it need be
         QVERIFY(changed && changed->unchanged);
-        QVERIFY(SchemaPayload::of(changed->bytes, {.source = versionSchema}).value().rewrites());
+        QVERIFY(DecodedMessage::configured(changed->bytes, {.source = versionSchema}).value().rewrites());
     }
 
     void refusalsNameTheSchemaOrTheField()

@@ -29,7 +29,7 @@ LetterStore storeOf(std::vector<DeadLetter> list)
 }
 
 LetterSorter sorterFor(const QString &line, int column = LetterTableModel::FailedAt,
-                       Qt::SortOrder order = Qt::DescendingOrder, std::optional<PayloadPath> path = std::nullopt)
+                       Qt::SortOrder order = Qt::DescendingOrder, std::optional<FieldPath> path = std::nullopt)
 {
     return {*LetterSearch::read(line, QDateTime::currentDateTime()),
             std::nullopt,
@@ -153,7 +153,7 @@ private Q_SLOTS:
             letter.payload = Slice::of(payloads[random.bounded(int(payloads.size()))]);
         }
         const auto store = storeOf(std::move(list));
-        const auto path = PayloadPath::read(u"/a"_s);
+        const std::optional path = *FieldPath::parse(u"/a"_s);
         for (int column = 0; column <= LetterTableModel::ColumnCount; ++column) {
             for (const auto order : {Qt::AscendingOrder, Qt::DescendingOrder}) {
                 const auto sorter
@@ -175,7 +175,7 @@ private Q_SLOTS:
         list[2].payload = Slice::of(R"({"a":5})");
         list[3].payload = Slice::of(R"({"a":40})");
         const auto store = storeOf(std::move(list));
-        const auto path = PayloadPath::read(u"/a"_s);
+        const std::optional path = *FieldPath::parse(u"/a"_s);
         const auto rows = [&](Qt::SortOrder order) {
             return orderOf(sorterFor({}, LetterTableModel::ColumnCount, order, path), store);
         };

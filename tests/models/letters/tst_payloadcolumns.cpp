@@ -19,12 +19,12 @@ using Model = LetterTableModel;
 
 namespace {
 
-std::vector<PayloadPath> pathsOf(const QStringList &texts)
+std::vector<FieldPath> pathsOf(const QStringList &texts)
 {
-    std::vector<PayloadPath> paths;
+    std::vector<FieldPath> paths;
     paths.reserve(size_t(texts.size()));
     for (const QString &text : texts)
-        paths.push_back(*PayloadPath::read(text));
+        paths.push_back(*FieldPath::parse(text));
     return paths;
 }
 

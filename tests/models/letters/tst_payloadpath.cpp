@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/jsondecimal.h"
-#include "letters/payloadpath.h"
+#include "content/jsondecimal.h"
+#include "letters/cellvalue.h"
 #include "letters/search/lettersearch.h"
 
 #include <QRandomGenerator>
@@ -23,8 +23,11 @@ const QByteArray sample
 
 PayloadValue valueOf(const QString &path, const QByteArray &payload = sample)
 {
-    const auto read = PayloadPath::read(path);
-    return read ? read->in(payload) : PayloadValue{.bytes = "not a path"};
+    const auto read = FieldPath::parse(path);
+    const LetterEntry letter = LetterEntry::of({.payload = Slice::of(payload)});
+    const MessageDecoder decoder;
+    FieldReader message(letter, decoder);
+    return read ? cellValue(message, *read) : PayloadValue{.bytes = "not a path"};
 }
 
 } // namespace
@@ -65,13 +68,13 @@ private Q_SLOTS:
     void isNoPath_data()
     {
         QTest::addColumn<QString>("text");
-        for (const auto &text : {u""_s, u"customer"_s, u"/a~2"_s, u"$.a["_s, u"@.a"_s, u'/' + QString(2000, u'a')})
+        for (const auto &text : {u""_s, u"customer id"_s, u"/a~2"_s, u"$.a["_s, u"a..b"_s, u"header:"_s})
             QTest::newRow(qPrintable(text.left(20))) << text;
     }
     void isNoPath()
     {
         QFETCH(QString, text);
-        QVERIFY(!PayloadPath::read(text));
+        QVERIFY(!FieldPath::parse(text));
     }
 
     void longValuesAreCut()
@@ -137,15 +140,10 @@ private Q_SLOTS:
         QVERIFY(PayloadValue::compare(valueOf(u"/a"_s, R"({"a":1.0})"), valueOf(u"/a"_s, R"({"a":10e-1})")) == 0);
     }
 
-    void severalOfOnePayload()
+    void everySpellingNamesTheSameField()
     {
-        const std::vector<PayloadPath> paths{*PayloadPath::read(u"/customer/id"_s), *PayloadPath::read(u"/nothing"_s),
-                                             *PayloadPath::read(u"$.ok"_s)};
-        const auto values = PayloadPath::allIn(sample, paths);
-        QCOMPARE(values.size(), 3U);
-        for (size_t i = 0; i < paths.size(); ++i)
-            QCOMPARE(values[i], paths[i].in(sample));
-        QCOMPARE(PayloadPath::allIn("{}", paths).size(), 3U);
+        for (const QString &path : {u"/items/1/sku"_s, u"$.items[1].sku"_s, u"items[1].sku"_s, u"items.1.sku"_s})
+            QCOMPARE(valueOf(path).bytes, "B");
     }
 };
 

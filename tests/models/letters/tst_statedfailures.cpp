@@ -80,11 +80,11 @@ private Q_SLOTS:
     void anErrorFromAMaskedHeaderIsHidden()
     {
         const DeadLetter letter = failed();
-        const DeadLetter masked = maskedCopy(MaskRules({}, {u"bag"_s}), letter);
+        const DeadLetter masked = maskedCopy(MaskRules({}, {u"bag"_s}), letter, {});
         QCOMPARE(masked.error, u"***MASKED***");
         QVERIFY(masked.exceptionType.isEmpty());
         QVERIFY(!maskedCause(letter.error, masked.error).contains(u"Silva"));
-        QCOMPARE(maskedCopy(MaskRules({}, {u"tenant"_s}), letter).error, u"no user José Silva");
+        QCOMPARE(maskedCopy(MaskRules({}, {u"tenant"_s}), letter, {}).error, u"no user José Silva");
     }
 };
 

@@ -4,7 +4,7 @@
 #include "masking/displaymask.h"
 #include "masking/markdown.h"
 #include "masking/maskedmessage.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "masking/maskstore.h"
 
 #include <QSettings>
@@ -82,7 +82,7 @@ private Q_SLOTS:
         for (const char *payload : {"{'a':'anna'", "'anna'", "a=anna", "<a>anna</a>", "\xff\xfe"})
             QVERIFY2(hiddenAs(u"/a"_s, letter(json(payload)), State::NotJson), payload);
         QVERIFY(hiddenAs(u"$.a"_s, letter(json("{'a':1,'a':2}")), State::NotEvaluated));
-        QVERIFY(hiddenAs(u"/b nonsense"_s, letter(json("{'a':1}")), State::NotEvaluated));
+        QVERIFY(hiddenAs(u"/b $nonsense"_s, letter(json("{'a':1}")), State::NotEvaluated));
         QVERIFY(hiddenAs(u"/a"_s, {}, State::Missing));
         auto sealed = letter(json("{'encrypted':'x'}"), u"no user anna"_s);
         sealed.protection = Protection::Envelope;

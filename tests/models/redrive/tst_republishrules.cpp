@@ -232,9 +232,9 @@ for line in sys.stdin:
         keys->setKeys({});
         broker().setDecoders(std::make_shared<QueueDecoders>(m_world->dir.filePath(u"decoders"_s), QString(), keys));
         put(R"({"iv":"bm5ubm5ubm5ubm5u","ciphertext":"D8Dy7/FOMFTh11PapXqZt38eydetuE8="})");
-        const auto decoding = RepublishRules::of(&broker()).payloadDecoding();
+        const auto decoding = MessageDecoder::of(&broker());
         QVERIFY(!decoding.hasDecrypted());
-        QVERIFY(!decoding.byChain(plan().letters[0]));
+        QVERIFY(!decoding.decode(plan().letters[0]));
         QVERIFY(decoding.hasDecrypted());
     }
 
@@ -288,6 +288,6 @@ for line in sys.stdin:
 
 QTEST_GUILESS_MAIN(RepublishRulesTest)
 #include "tst_republishrules.moc"
-#include "change/chain/queuedecoders.h"
-#include "change/chain/keyring.h"
-#include "letters/payloaddecoding.h"
+#include "content/chain/queuedecoders.h"
+#include "content/chain/keyring.h"
+#include "content/messagedecoder.h"

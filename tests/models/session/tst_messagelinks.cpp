@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "letters/traceid.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "session/messagelinks.h"
 
 #include <QTest>

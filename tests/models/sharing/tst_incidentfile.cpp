@@ -121,7 +121,13 @@ private Q_SLOTS:
     {
         QVERIFY(!write(messageList(3), sources({{u"/email"_s}, {}})).file.error);
         IncidentSources reply{.base = summary()->incident};
-        reply.fixes = {fix(u"new"_s, "{}", R"({"a":1})"), fix(u"blind"_s, R"({"email":"***MASKED***"})", "{}")};
+        reply.fixes
+            = {fix(u"new"_s, "{}", R"({"a":1})"),
+               {u"blind"_s,
+                u"orders"_s,
+                {},
+                Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = R"({"login":"***MASKED***"})"})
+                    .value()}};
         for (SavedFix &each : reply.fixes)
             each.cause = reply.base.causes.at(0).cause;
         QCOMPARE(write(LetterEntry::ofAll(messages()), reply).fixesLeftOut, 1);
@@ -145,20 +151,6 @@ private Q_SLOTS:
                      {.file = path(), .replace = true, .decrypted = true, .letters = {LetterEntry::of(letter)}}, from)
                      .file.error);
         QCOMPARE(messages().front().payload.bytes(), letter.payload.bytes());
-    }
-
-    void registryPayloadsAreDecodedAndThenMasked()
-    {
-        DeadLetter letter = message(1);
-        letter.payload = Slice::of(QByteArray(5, '\0') + "ana1@example.org");
-        const PayloadDecoding registry{
-            .decode = [](const DeadLetter &) { return std::optional(ReadablePayload{message(1).payload.bytes()}); },
-            .mayWait = true};
-        QVERIFY(!writeIncident(
-                     {.file = path(), .replace = true, .letters = {LetterEntry::of(letter)}, .decoding = registry},
-                     sources({{u"/email"_s}, {}}))
-                     .file.error);
-        QCOMPARE(messages().front().payload.bytes(), R"({"email":"***MASKED***", "total":1.10})");
     }
 
     void isNeverImported()

@@ -147,7 +147,7 @@ private Q_SLOTS:
         QVERIFY(empty().isEmpty());
         find<QComboBox>("groupByKind")->setCurrentIndex(4);
         QVERIFY2(empty().contains(u"Enter a payload field"_s), qPrintable(empty()));
-        chooseField(u"country"_s);
+        chooseField(u"country["_s);
         QVERIFY2(empty().contains(u"Invalid path"_s), qPrintable(empty()));
         QVERIFY(!find<QAction>("groupsFilter")->isEnabled());
         chooseField(u"/country"_s);

@@ -6,7 +6,7 @@
 #include "brokers/kafka/kafkadescriptor.h"
 #include "brokers/schemaregistry.h"
 #include "change/change.h"
-#include "change/schemapayload.h"
+#include "content/decodedmessage.h"
 #include "core/tlsfiles.h"
 #include "exchange/lettersreader.h"
 #include "exchange/letterswriter.h"
@@ -233,7 +233,7 @@ private Q_SLOTS:
 
         auto schema
             = std::make_shared<const RegisteredSchema>(SchemaKind::Protobuf, "syntax = \"proto3\"; message M {}");
-        const auto decoded = SchemaPayload::of(payload, {.source = [&](const SchemaId &) { return schema; }});
+        const auto decoded = DecodedMessage::configured(payload, {.source = [&](const SchemaId &) { return schema; }});
         VERIFY_NAMES(changesentences::ofRefusal(decoded.error_or(Refusal())), "64.0 MiB");
 
         DecoderStack stack(payload);

@@ -3,7 +3,7 @@
 
 #include "letterfixture.h"
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "views/letter/detailsview.h"
 #include "views/letter/linkbar.h"
 

@@ -103,10 +103,10 @@ private Q_SLOTS:
     {
         const LetterTableModel &rows = m_session->letters();
         QCOMPARE(rows.index(0, LetterTableModel::Preview).data().toString(), u"id: a:b · paid: true"_s);
-        table()->columns().addPath(PayloadPath::read(u"header:tenant"_s).value());
+        table()->columns().addPath(FieldPath::parse(u"header:tenant"_s).value());
         QCOMPARE(rows.index(1, LetterTableModel::ColumnCount).data().toString(), u"acme2"_s);
         QCOMPARE(rows.index(2, LetterTableModel::ColumnCount).data().toString(), u"–"_s);
-        QCOMPARE(PayloadPath::preview("\x1f\x8b"), "1f 8b");
+        QCOMPARE(payloadStart("\x1f\x8b"), "1f 8b");
     }
 
     void eachHeaderGroupFiltersItsOwnMessages()
@@ -133,7 +133,7 @@ private Q_SLOTS:
     {
         QVERIFY(!m_session->info().capabilities.headers.carried);
         QCOMPARE(m_fixture->find<QComboBox>("groupByKind")->itemText(int(GroupBy::Kind::Field)), u"By field…"_s);
-        table()->columns().addPath(PayloadPath::read(u"header:tenant"_s).value());
+        table()->columns().addPath(FieldPath::parse(u"header:tenant"_s).value());
         for (const bool has : {false, true}) {
             auto info = m_session->info();
             info.capabilities.headers.carried = has;

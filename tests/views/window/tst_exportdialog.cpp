@@ -155,9 +155,10 @@ private Q_SLOTS:
         QVERIFY(decoders->save(u"other"_s, {.steps = {DecoderId::Decrypt}}));
         QVERIFY(decoders->chainOf(u"other"_s));
         openWith(test::sampleLetters(2));
-        (new ExportDialog(
-             {.shown = m_table->shownLetters(), .head = {.filter = u"hushhush"_s}, .decoding = {.decoders = decoders}},
-             m_fixture->settings, m_fixture->window.get()))
+        (new ExportDialog({.shown = m_table->shownLetters(),
+                           .head = {.filter = u"hushhush"_s},
+                           .decoder = MessageDecoder({.decoders = decoders})},
+                          m_fixture->settings, m_fixture->window.get()))
             ->show();
         QTRY_VERIFY(part<QPushButton>("exportStart")->isEnabled());
         type(path());
@@ -416,4 +417,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestExportDialog)
 #include "tst_exportdialog.moc"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"

@@ -12,12 +12,14 @@
 
 #include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QToolButton>
+#include <QTreeView>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -285,6 +287,70 @@ private Q_SLOTS:
         QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
         const auto *offer = m_ours->find<QPushButton>("fixOfferApply");
         QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 3 messages…"_s));
+    }
+
+    void whatLooksPrivateIsHiddenWithAClick()
+    {
+        auto all = sampleLetters(3);
+        for (DeadLetter &letter : all)
+            letter.payload = Slice::of(R"({"to":"ana@example.org","lastName":"Quill","remark":"gate code"})"_ba);
+        m_ours->broker->setLetters(all);
+        m_ours->session->loader().load({.queue = u"orders"_s});
+        QTRY_COMPARE(m_ours->session->letters().rowCount(), 3);
+        QTRY_VERIFY(m_ours->find<QAction>("actionSaveIncident")->isEnabled());
+        m_ours->trigger("actionSaveIncident");
+        QAbstractItemModel *rules = m_ours->find<QTreeView>("maskReviewRules")->model();
+        const auto row = [rules](int at) {
+            return u"%1: %2"_s.arg(rules->index(at, 0).data().toString(), rules->index(at, 1).data().toString());
+        };
+        QTRY_COMPARE(row(0), u"E-mail addresses: 3 hidden"_s);
+        QCOMPARE(row(1), u"Card numbers: none found"_s);
+        QCOMPARE(row(3), u"lastName: 3 readable"_s);
+        QVERIFY(rules->setData(rules->index(3, 0), Qt::Checked, Qt::CheckStateRole));
+        QTRY_COMPARE(row(3), u"lastName: 3 hidden"_s);
+        QTest::keyClicks(m_ours->find<QLineEdit>("maskReviewField"), u"remark"_s);
+        QVERIFY(!m_ours->find<QPushButton>("exportStart")->isEnabled());
+        QTest::keyClick(m_ours->find<QLineEdit>("maskReviewField"), Qt::Key_Return);
+        QFile sent(m_ours->dir.filePath(u"sent.jsonl"_s));
+        finishSaving(*m_ours, sent.fileName());
+
+        m_ours->window->findChild<LettersPane *>()->showLetter(all.front().key());
+        m_ours->trigger("actionCopyForTicket");
+        QTRY_VERIFY(QGuiApplication::clipboard()->text().contains(u"Masking rules: "_s));
+        QVERIFY(sent.open(QFile::ReadOnly));
+        const QByteArray both = sent.readAll() + QGuiApplication::clipboard()->text().toUtf8();
+        for (const char *value : {"ana@", "Quill", "gate code"})
+            QVERIFY2(!both.contains(value), value);
+        openFile(*m_ours, sent.fileName(), 3);
+        m_ours->find<QToolButton>("bandIncident")->click();
+        QVERIFY(m_ours->find<QLabel>("incidentMasking")
+                    ->text()
+                    .endsWith(u"lastName, remark. Other private data may remain."));
+    }
+
+    void aFixMadeOnADumpAsksWhereItBelongs()
+    {
+        QFile dump(m_ours->dir.filePath(u"dump.jsonl"_s));
+        QVERIFY(dump.open(QIODevice::WriteOnly) && dump.write("{\"version\":7}\n{\"version\":7}\n") > 0
+                && dump.flush());
+        openFile(*m_ours, dump.fileName(), 2);
+        m_ours->table()->selectRow(0);
+        QTRY_VERIFY(m_ours->editor()->toPlainText().contains(u'7') && !m_ours->editor()->isReadOnly());
+        m_ours->editor()->document()->find(u"7"_s).insertText(u"3"_s);
+        auto *offer = m_ours->find<QPushButton>("fixOfferApply");
+        QTRY_VERIFY(offer->isVisible());
+        offer->click();
+        const QString reply = m_ours->dir.filePath(u"reply.jsonl"_s);
+        finishSaving(*m_ours, reply);
+
+        m_ours->workspace.setCurrent(m_ours->session);
+        openFile(*m_ours, reply, 2);
+        m_ours->find<QToolButton>("bandIncident")->click();
+        m_ours->find<QPushButton>("incidentContinue")->click();
+        m_ours->find<QComboBox>("incidentSourceQueue")->setEditText(u"orders"_s);
+        m_ours->find<QDialog>("incidentSource")->accept();
+        QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
+        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 6 messages…"_s));
     }
 
     void aLinkToAFinishedCauseSaysSo()

@@ -85,7 +85,7 @@ class TestLetterColumns : public QObject
             << QList<int>();
         return state;
     }
-    static PayloadPath path(const QString &text) { return *PayloadPath::read(text); }
+    static FieldPath path(const QString &text) { return *FieldPath::parse(text); }
 
     void useBroker(bool ofQueues)
     {

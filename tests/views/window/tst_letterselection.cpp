@@ -59,7 +59,7 @@ private Q_SLOTS:
         letters[1].payload = Slice::of(R"({"secret":1})");
         letters[1].protection = Protection::DecryptedByBroker;
         openWith(letters);
-        m_table->columns().addPath(*PayloadPath::read(u"/orderId"_s));
+        m_table->columns().addPath(*FieldPath::parse(u"/orderId"_s));
         auto *clipboard = QGuiApplication::clipboard();
         clipboard->clear();
         m_fixture->find<QAction>("actionCopyAsTable")->trigger(); // nothing is selected: all

@@ -4,7 +4,7 @@
 #include "brokers/headerrules.h"
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
-#include "masking/maskmarker.h"
+#include "content/maskmarker.h"
 #include "support/await.h"
 #include "views/causes/causespane.h"
 #include "views/causes/grouprows.h"

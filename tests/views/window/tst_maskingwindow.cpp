@@ -185,7 +185,7 @@ private Q_SLOTS:
 
     void noWidgetShowsAMaskedValue()
     {
-        m_session->letters().setPayloadPaths({*PayloadPath::read(u"/name"_s), *PayloadPath::read(u"$"_s)});
+        m_session->letters().setPayloadPaths({*FieldPath::parse(u"/name"_s), *FieldPath::parse(u"$"_s)});
         selectFirst();
         find<QWidget>("dockActivity")->show();
         auto *activity = find<QTableView>("activityTable");

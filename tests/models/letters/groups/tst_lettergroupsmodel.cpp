@@ -194,7 +194,7 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const auto decoders = std::make_shared<QueueDecoders>(folder.filePath(u"journal"_s), QString(), nullptr);
-        m_letters->setDecoding({.decoders = decoders});
+        m_letters->setDecoder(MessageDecoder({.decoders = decoders}));
         m_letters->append(lettersOf({{u"a"_s, 1}}));
         m_model->setLetters(m_letters.get());
         m_model->setGroupBy({.kind = GroupBy::Kind::Field});
@@ -228,4 +228,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestLetterGroupsModel)
 #include "tst_lettergroupsmodel.moc"
-#include "change/chain/queuedecoders.h"
+#include "content/chain/queuedecoders.h"

@@ -154,7 +154,7 @@ private Q_SLOTS:
         QCOMPARE(line({.kind = GroupBy::Kind::Partition}), u"partition:8812"_s);
         QCOMPARE(line(test::byField(u"/a"_s)), u"/a = \"IT\""_s);
         QCOMPARE(line(test::byField(u"$.a"_s)), u"$.a = \"IT\""_s);
-        QCOMPARE(line(test::byField(u"/b"_s)), u"$ and not /b"_s);
+        QCOMPARE(line(test::byField(u"/b"_s)), u"$.. and not /b"_s);
     }
 
     void writesAnyPlace_data()

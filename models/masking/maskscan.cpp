@@ -1,0 +1,241 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "masking/maskscan.h"
+
+#include "content/exactstring.h"
+#include "content/maskmarker.h"
+#include "content/pointerpath.h"
+#include "masking/privatedata.h"
+#include "masking/redaction.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+//! The value at \a pointer, or else the string in which a known envelope holds its message.
+std::optional<JsonIndex::Token> bodyOfEnvelope(const JsonIndex &json, const QString &pointer)
+{
+    if (const auto path = pointerpath::parse(pointer.toUtf8()); path && !path->empty())
+        return pointerpath::find(json, *path);
+    std::optional<JsonIndex::Token> found;
+    if (const auto body = decoder::decode(DecoderId::WrappedBody, json.text())) {
+        json.forEach(0, [&](JsonIndex::Token, JsonIndex::Token value) {
+            if (json.isString(value) && exactstring::means(json.token(value), body->bytes))
+                found = value;
+            return true;
+        });
+    }
+    return found;
+}
+
+} // namespace
+
+MaskScan::MaskScan(MaskRules rules, const DeadLetter &letter, const MessageDecoder &decoder)
+    : m_rules(std::move(rules))
+    , m_letter(decoder.portable(letter))
+    , m_payload(MessagePart::of(m_letter.payload.bytes()))
+{
+    const auto original = decoder.originalOf(m_letter);
+    m_originalPointer = original ? original->pointer : QString();
+    scanPart(m_payload);
+    if (m_rules.masksPayloads() && (m_letter.protection == Protection::Envelope || !m_letter.payload.isPresent())) {
+        m_state = m_letter.payload.isPresent() ? MaskState::Encrypted : MaskState::Missing;
+        m_selections[&m_payload].isWhole = true;
+    } else if (!m_rules.isEmpty() && m_letter.payload.size() > 0) {
+        m_state = MaskState::Masked;
+        scanMessage(m_payload, m_originalPointer);
+    }
+
+    m_headers.reserve(m_letter.headers.size()); // their addresses are keys
+    for (const Header &header : m_letter.headers)
+        scanHeader(header, m_headers.emplace_back(MessagePart::of(header.value.value_or(QByteArray()))));
+    for (const Header &header : original && original->headers ? *original->headers : std::vector<Header>()) {
+        if (const auto rule = m_rules.ruleForHeader(header.name); rule && header.value)
+            note(QString::fromUtf8(*header.value), *rule);
+    }
+    for (const QString &text : {m_letter.error, m_letter.messageId, m_letter.transactionId, m_letter.producer,
+                                m_letter.address.partition.value_or(QString())})
+        scanText(text);
+}
+
+std::optional<QString> MaskScan::textOf(const QByteArray &bytes)
+{
+    // Serialised PHP has zero bytes in the names of private members.
+    const bool isPhp = bytes.startsWith("O:") || bytes.startsWith("a:");
+    if (!isPhp && std::ranges::any_of(bytes, [](char c) { return uchar(c) < '\t' || (c > '\r' && c < '\x1b'); }))
+        return std::nullopt;
+    return bytes.isValidUtf8() ? exactstring::shown(bytes) : QString::fromLatin1(bytes);
+}
+
+QString MaskScan::scalarText(const JsonIndex &json, JsonIndex::Token token)
+{
+    if (json.isString(token))
+        return exactstring::shown(exactstring::unescape(json.token(token)));
+    return json.kind(token) == JsonTokenKind::Number ? QString::fromLatin1(json.token(token)) : QString();
+}
+
+std::vector<std::pair<QStringView, MaskRule>> MaskScan::find(const MaskRules &rules, const QString &text)
+{
+    std::vector<std::pair<QStringView, MaskRule>> found;
+    for (const MaskRule &rule : rules.list()) {
+        for (const QStringView value : privatedata::find(rule.kind, text))
+            found.emplace_back(value, rule);
+    }
+    for (const auto &[name, value] : privatedata::namedValues(text)) {
+        if (const auto rule = rules.ruleForName(name, value))
+            found.emplace_back(value, *rule);
+    }
+    return found;
+}
+
+//! Paths need JSON, and patterns need text.
+bool MaskScan::hidesUnreadable(const MessagePart &part)
+{
+    const auto text = textOf(part.stack.bytes());
+    if (part.stack.bytes().isEmpty() || (!m_rules.masksPayloads() && (text || !m_rules.hasPatterns())))
+        return false;
+    m_state = MaskState::NotJson;
+    m_hiddenText = part.stack.bytes().isValidUtf8() ? text : std::nullopt;
+    return true;
+}
+
+//! Follows the envelopes to the message, and hides that whole if the rules cannot be applied to it.
+void MaskScan::scanMessage(const MessagePart &part, const QString &bodyPointer)
+{
+    Selection &selection = m_selections[&part];
+    if (!part.json) {
+        selection.isWhole = hidesUnreadable(part);
+        return;
+    }
+    const JsonIndex &json = *part.json;
+    const auto body = selection.body = bodyOfEnvelope(json, bodyPointer);
+    if (const MessagePart *inner = body ? part.at(*body) : nullptr)
+        scanMessage(*inner);
+    else if (body && json.isContainer(*body))
+        applyPaths(part, JsonIndex::ofView(json.value(*body)).value(), *body);
+    else if (body && json.isString(*body) && hidesUnreadable(MessagePart::of(exactstring::unescape(json.token(*body)))))
+        selection.values.insert(*body);
+    if (selection.isWhole) {
+        m_state = MaskState::NotEvaluated;
+        m_hiddenText = textOf(json.text());
+    }
+}
+
+void MaskScan::scanHeader(const Header &header, const MessagePart &part)
+{
+    scanPart(part);
+    const QString value = QString::fromUtf8(part.stack.payload());
+    auto rule = m_rules.ruleForHeader(header.name).or_else([&] { return m_rules.ruleForName(header.name, value); });
+    if (!rule)
+        return;
+    if (!m_rules.list().contains(*rule))
+        rule = MaskRule{MaskRule::Kind::Header, header.name};
+    m_selections[&part].isWhole = true;
+    note(value, *rule);
+}
+
+void MaskScan::scanPart(const MessagePart &part)
+{
+    m_selections[&part].isWhole = !part.isComplete && !m_rules.isEmpty();
+    if (!part.json) {
+        if (!part.stack.layers().empty())
+            scanText(QString::fromUtf8(part.stack.payload()));
+        return scanText(textOf(part.stack.bytes()).value_or(QString::fromUtf8(part.stack.bytes())));
+    }
+    const JsonIndex &json = *part.json;
+    applyPaths(part, json, 0);
+    QStringList names{QString()}; // of the member that each open container is in
+    for (JsonIndex::Token token = 0; token < json.count(); ++token) {
+        if (json.isName(token)) {
+            names.last() = scalarText(json, token);
+            scanText(names.constLast());
+        } else if (json.isContainer(token)) {
+            names.append(names.constLast());
+        } else if (closesContainer(json.kind(token))) {
+            names.removeLast();
+        } else if (json.beginsValue(token)) {
+            // SNS and SQS write an attribute as {"Type": …, "Value": …}.
+            const bool isAttribute = names.constLast().endsWith("value"_L1, Qt::CaseInsensitive);
+            scanValue(part, token, names.constLast());
+            if (isAttribute && !part.at(token))
+                scanValue(part, token, names.at(names.size() - 2));
+        }
+    }
+}
+
+void MaskScan::scanValue(const MessagePart &part, JsonIndex::Token value, const QString &name)
+{
+    const QString text = scalarText(*part.json, value);
+    const MessagePart *inner = part.at(value);
+    if (const auto rule = m_rules.ruleForName(name, inner ? u"{}"_s : text)) {
+        m_selections[&part].values.insert(value);
+        collect(part, value, *rule);
+    }
+    if (inner)
+        scanPart(*inner);
+    else
+        scanText(text);
+}
+
+void MaskScan::scanText(const QString &text)
+{
+    std::ignore = redact(text, [this](const QString &reading) {
+        for (const auto &[value, rule] : find(m_rules, reading))
+            note(value.toString(), rule);
+        return std::vector<QStringView>();
+    });
+}
+
+//! \a json is the value at \a offset of \a part.
+void MaskScan::applyPaths(const MessagePart &part, const JsonIndex &json, JsonIndex::Token offset)
+{
+    Selection &selection = m_selections[&part];
+    auto selected = m_rules.select(json);
+    selection.isWhole = selection.isWhole || !selected;
+    if (!selected)
+        return;
+    std::ranges::sort(*selected);
+    JsonIndex::Token collected = 0; // nested selections are read once
+    for (const auto &[value, rule] : *selected) {
+        if (value < collected || maskmarker::isMarker(scalarText(json, value)))
+            continue;
+        selection.values.insert(offset + value);
+        collect(part, offset + value, rule);
+        collected = json.last(value) + 1;
+    }
+}
+
+void MaskScan::collect(const MessagePart &part, JsonIndex::Token value, const MaskRule &rule)
+{
+    for (auto token = value; token <= part.json->last(value); ++token) {
+        if (const MessagePart *inner = part.at(token))
+            collect(*inner, 0, rule);
+        else if (!part.json->isName(token))
+            note(scalarText(*part.json, token), rule);
+    }
+}
+
+void MaskScan::note(const QString &value, const MaskRule &rule)
+{
+    if (privatedata::isPlaceholder(value.trimmed()) || maskmarker::isMarker(value))
+        return;
+    m_hits[rule].insert(value);
+    if (!rule.isPattern() || value.size() >= MaskedValues::shortestDistinct)
+        m_values.add(value);
+    // A number may be repeated without its spaces.
+    if (const QString digits = privatedata::normalised(value); digits.size() >= 10 && digits.toULongLong() > 0)
+        m_values.add(digits);
+    // An error quotes a token without its scheme, and one cookie of several.
+    static const QRegularExpression credential(uR"(\A\w+ \K\S{6,}\z|=\K[^\s;,]{8,})"_s);
+    if (rule.kind == MaskRule::Kind::Header || rule.kind == MaskRule::Kind::Secret) {
+        for (const auto &match : credential.globalMatch(value))
+            m_values.add(match.capturedView());
+    }
+}
+
+} // namespace dlo

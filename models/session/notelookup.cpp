@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/notelookup.h"
+
+#include "content/maskmarker.h"
+#include "letters/groups/maskedgroups.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+QByteArray causeNoteKey(const QString &cause)
+{
+    return GroupValue::ofText(cause == errorSignature({}) ? QString() : cause).key;
+}
+
+CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
+{
+    for (const auto part : {&CauseNote::text, &CauseNote::owner, &CauseNote::ticket}) {
+        if ((theirs.*part).contains(maskmarker::text)
+            && (ours.*part).contains(QRegularExpression(maskedCausePattern(theirs.*part))))
+            theirs.*part = ours.*part;
+    }
+    if (ours.text.contains(theirs.text))
+        theirs.text = ours.text;
+    else if (!theirs.text.contains(ours.text))
+        theirs.text = QString(ours.text + u" · "_s + theirs.text).left(CauseNote::longestText);
+    if (theirs.status == CauseStatus::None)
+        theirs.status = ours.status;
+    if (theirs.owner.isEmpty())
+        theirs.owner = ours.owner;
+    if (theirs.ticket.isEmpty())
+        theirs.ticket = ours.ticket;
+    return theirs;
+}
+
+CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy)
+{
+    CauseNotes notes = stored;
+    for (const auto &[key, legacyKeys] : legacy.asKeyValueRange()) {
+        CauseNote &note = notes[key];
+        QStringList texts{note.text};
+        for (const QByteArray &legacyKey : legacyKeys) {
+            texts.append(stored.value(legacyKey).text);
+            note = mergeNotes(stored.value(legacyKey), note);
+        }
+        texts.removeAll(QString());
+        texts.removeDuplicates();
+        note.text = texts.join(u" · ");
+    }
+    return notes;
+}
+
+CauseNote noteOf(const CauseNotes &stored, const ErrorSignatures &cause)
+{
+    const QByteArray key = causeNoteKey(cause.current);
+    if (!cause.legacy || !stored.contains(causeNoteKey(*cause.legacy)))
+        return stored.value(key);
+    return withLegacyNotes(stored, {{key, {causeNoteKey(*cause.legacy)}}}).value(key);
+}
+
+} // namespace dlo

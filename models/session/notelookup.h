@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "letters/groups/legacycauses.h"
+#include "session/causenote.h"
+
+// Finds the note of a failure cause, also where an earlier release stored it under another signature.
+namespace dlo {
+
+using CauseNotes = QHash<QByteArray, CauseNote>; //!< by GroupValue::key
+
+[[nodiscard]] QByteArray causeNoteKey(const QString &cause);
+//! \a stored, with the notes of \a legacy signatures added to their current causes.
+[[nodiscard]] CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy);
+[[nodiscard]] CauseNote noteOf(const CauseNotes &stored, const ErrorSignatures &cause);
+//! \a theirs, with what only \a ours has. A text that is ours with masked parts adds nothing.
+[[nodiscard]] CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs);
+
+} // namespace dlo
