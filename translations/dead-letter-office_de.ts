@@ -1638,6 +1638,10 @@
         <source>Reading was stopped.</source>
         <translation>Das Lesen wurde gestoppt.</translation>
     </message>
+    <message>
+        <source>The message has %1 in place of a real value.</source>
+        <translation>Die Nachricht enthält %1 anstelle eines echten Werts.</translation>
+    </message>
 </context>
 <context>
     <name>ImportFormat</name>
@@ -2636,6 +2640,33 @@
     <message>
         <source>The key, headers and encoding of a wrapped message need the field &quot;original&quot;.</source>
         <translation>Schlüssel, Header und Kodierung einer eingebetteten Nachricht erfordern das Feld „original“.</translation>
+    </message>
+</context>
+<context>
+    <name>MaskRule</name>
+    <message>
+        <source>E-mail addresses</source>
+        <translation>E-Mail-Adressen</translation>
+    </message>
+    <message>
+        <source>Card numbers</source>
+        <translation>Kartennummern</translation>
+    </message>
+    <message>
+        <source>Passwords and tokens</source>
+        <translation>Passwörter und Token</translation>
+    </message>
+    <message>
+        <source>Phone numbers</source>
+        <translation>Telefonnummern</translation>
+    </message>
+    <message>
+        <source>IBANs</source>
+        <translation>IBANs</translation>
+    </message>
+    <message>
+        <source>IP addresses</source>
+        <translation>IP-Adressen</translation>
     </message>
 </context>
 <context>
@@ -9350,10 +9381,6 @@
         <translation>Melden Sie sich erneut an und erneuern Sie das Token oder den geheimen Header der Verbindung.</translation>
     </message>
     <message>
-        <source>Run the command in a terminal. It may need you to sign in first.</source>
-        <translation>Führen Sie den Befehl in einem Terminal aus. Möglicherweise müssen Sie sich zuerst anmelden.</translation>
-    </message>
-    <message>
         <source>The message belongs to a different account or cluster than this connection.</source>
         <translation>Die Nachricht gehört zu einem anderen Konto oder Cluster als diese Verbindung.</translation>
     </message>
@@ -9388,6 +9415,30 @@
     <message>
         <source>Check your network or tunnel. When the broker is back, you can resume the run.</source>
         <translation>Prüfen Sie Ihr Netzwerk oder Ihren Tunnel. Sobald der Broker wieder erreichbar ist, können Sie den Lauf fortsetzen.</translation>
+    </message>
+    <message>
+        <source>Run the command in a terminal. It may need you to sign in first. Here it has no shell, so no ~, variables or pipes.</source>
+        <translation>Führen Sie den Befehl in einem Terminal aus. Möglicherweise müssen Sie sich zuerst anmelden. Hier läuft er ohne Shell, also ohne ~, Variablen und Pipes.</translation>
+    </message>
+    <message>
+        <source>The edit changes a masked value. A fix can only rename, move, copy or remove one.</source>
+        <translation>Die Bearbeitung ändert einen maskierten Wert. Eine Korrektur kann ihn nur umbenennen, verschieben, kopieren oder entfernen.</translation>
+    </message>
+    <message>
+        <source>%1: copy to %2</source>
+        <translation>%1: nach %2 kopieren</translation>
+    </message>
+    <message>
+        <source>%1: remove, whatever its value</source>
+        <translation>%1: unabhängig vom Wert entfernen</translation>
+    </message>
+    <message>
+        <source>Masking rules: %1. Other private data may remain.</source>
+        <translation>Maskierungsregeln: %1. Andere vertrauliche Daten können enthalten sein.</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>nicht aufgezeichnet</translation>
     </message>
 </context>
 <context>
@@ -12046,10 +12097,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Programm und seine Argumente, ohne Shell</translation>
     </message>
     <message>
-        <source>Needed if a Protobuf schema has several</source>
-        <translation>Nötig, wenn ein Protobuf-Schema mehrere hat</translation>
-    </message>
-    <message>
         <source>Messages from %1</source>
         <translation>Nachrichten aus %1</translation>
     </message>
@@ -12100,6 +12147,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Schema &amp;ID:</source>
         <translation>Schema-&amp;ID:</translation>
+    </message>
+    <message>
+        <source>Needed if the schema has several</source>
+        <translation>Nötig, wenn das Schema mehrere enthält</translation>
     </message>
 </context>
 <context>
@@ -13488,10 +13539,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Mask personal data</source>
         <translation>Personenbezogene Daten &amp;maskieren</translation>
-    </message>
-    <message>
-        <source>This connection has no masking rules, so the file will contain the real values. To hide personal data, first choose Message → Masking → Masking rules.</source>
-        <translation>Diese Verbindung hat keine Maskierungsregeln, die Datei enthält also die echten Werte. Um personenbezogene Daten zu verbergen, wählen Sie zuerst Nachricht → Maskierung → Maskierungsregeln.</translation>
     </message>
 </context>
 <context>
@@ -15100,6 +15147,10 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
             <numerusform>%Ln Nachrichten können importiert werden.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Send &amp;masked text in place of the real values</source>
+        <translation>&amp;Maskierten Text anstelle der echten Werte senden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::IncidentController</name>
@@ -15137,10 +15188,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Saved by %1 at %2</source>
         <translation>Gespeichert von %1, %2</translation>
-    </message>
-    <message>
-        <source>personal data is masked</source>
-        <translation>personenbezogene Daten sind maskiert</translation>
     </message>
     <message>
         <source>not masked</source>
@@ -15183,6 +15230,29 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
             <numerusform>%Ln weitere Fehlerursache ohne Notizen, Korrekturen oder Läufe</numerusform>
             <numerusform>%Ln weitere Fehlerursachen ohne Notizen, Korrekturen oder Läufe</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::IncidentSourceDialog</name>
+    <message>
+        <source>Choose a connection</source>
+        <translation>Verbindung wählen</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnection:</source>
+        <translation>&amp;Verbindung:</translation>
+    </message>
+    <message>
+        <source>DL&amp;Q:</source>
+        <translation>DL&amp;Q:</translation>
+    </message>
+    <message>
+        <source>The file names no broker. Where are its dead letters?</source>
+        <translation>Die Datei nennt keinen Broker. Wo liegen ihre Dead Letters?</translation>
+    </message>
+    <message>
+        <source>First add a connection to the broker that has these dead letters.</source>
+        <translation>Fügen Sie zuerst eine Verbindung zum Broker mit diesen Dead Letters hinzu.</translation>
     </message>
 </context>
 <context>
@@ -16660,6 +16730,76 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::MaskReview</name>
+    <message>
+        <source>Masking rules</source>
+        <translation>Maskierungsregeln</translation>
+    </message>
+    <message>
+        <source>Another field to hide</source>
+        <translation>Weiteres auszublendendes Feld</translation>
+    </message>
+    <message>
+        <source>Another field, such as notes, /customer/city or header:user</source>
+        <translation>Weiteres Feld, etwa notes, /customer/city oder header:user</translation>
+    </message>
+    <message>
+        <source>&amp;Hide</source>
+        <translation>Aus&amp;blenden</translation>
+    </message>
+    <message>
+        <source>Looking for private data…</source>
+        <translation>Vertrauliche Daten werden gesucht…</translation>
+    </message>
+    <message>
+        <source>Nothing else looks private, but free text can hold anything.</source>
+        <translation>Sonst wirkt nichts vertraulich, aber Freitext kann alles enthalten.</translation>
+    </message>
+    <message>
+        <source>Rows that still look private: %1. Select a check box to hide one.</source>
+        <translation>Zeilen, die noch vertraulich wirken: %1. Aktivieren Sie zum Ausblenden das Kontrollkästchen.</translation>
+    </message>
+    <message>
+        <source>Payloads that are hidden whole because the rules cannot read them: %L1.</source>
+        <translation>Ganz ausgeblendete Payloads, die die Regeln nicht lesen können: %L1.</translation>
+    </message>
+    <message>
+        <source>The counts are from a sample of %L1 messages.</source>
+        <translation>Die Zahlen stammen aus einer Stichprobe von %L1 Nachrichten.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::MaskReviewModel</name>
+    <message>
+        <source>Hide</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Example</source>
+        <translation>Beispiel</translation>
+    </message>
+    <message>
+        <source>%L1 readable</source>
+        <translation>%L1 lesbar</translation>
+    </message>
+    <message>
+        <source>%L1 hidden</source>
+        <translation>%L1 maskiert</translation>
+    </message>
+    <message>
+        <source>none found</source>
+        <translation>keine gefunden</translation>
+    </message>
+    <message>
+        <source>One of the connection&apos;s masking rules</source>
+        <translation>Eine Maskierungsregel der Verbindung</translation>
+    </message>
+</context>
+<context>
     <name>dlo::MaskRulesDialog</name>
     <message>
         <source>Masking rules</source>
@@ -16668,10 +16808,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Payload fields</source>
         <translation>Payload-Felder</translation>
-    </message>
-    <message>
-        <source>For example /customer/name or $..email</source>
-        <translation>Zum Beispiel /customer/name oder $..email</translation>
     </message>
     <message>
         <source>Header names</source>
@@ -16690,14 +16826,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie eine Nachricht für die Vorschau aus.</translation>
     </message>
     <message>
-        <source>These rules hide data of “%1” on screen and in tickets. Sent messages, exports and the command line are not masked.</source>
-        <translation>Diese Regeln verbergen Daten von „%1“ auf dem Bildschirm und in Tickets. Gesendete Nachrichten, Exporte und die Kommandozeile werden nicht maskiert.</translation>
-    </message>
-    <message>
-        <source>Payload &amp;fields (one JSON Pointer or JSONPath per line):</source>
-        <translation>Payload-&amp;Felder (ein JSON Pointer oder JSONPath pro Zeile):</translation>
-    </message>
-    <message>
         <source>&amp;Header names (one per line):</source>
         <translation>&amp;Header-Namen (einer pro Zeile):</translation>
     </message>
@@ -16712,6 +16840,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>“%1” is not a JSON Pointer (/customer/name) or a JSONPath ($..email).</source>
         <translation>„%1“ ist weder ein JSON Pointer (/customer/name) noch ein JSONPath ($..email).</translation>
+    </message>
+    <message>
+        <source>For example email or /customer/name</source>
+        <translation>Zum Beispiel email oder /customer/name</translation>
+    </message>
+    <message>
+        <source>These rules hide data of “%1” on screen, in tickets and in incident files. Sent messages, exports and the command line are not masked.</source>
+        <translation>Diese Regeln blenden Daten von „%1“ auf dem Bildschirm, in Tickets und in Vorfalldateien aus. Gesendete Nachrichten, Exporte und die Befehlszeile werden nicht maskiert.</translation>
+    </message>
+    <message>
+        <source>Payload &amp;fields (one name or path per line):</source>
+        <translation>Payload-&amp;Felder (ein Name oder Pfad pro Zeile):</translation>
     </message>
 </context>
 <context>
@@ -19973,10 +20113,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Beispielnachricht wurde entschlüsselt. Payload und Header in das Ticket aufnehmen?</translation>
     </message>
     <message>
-        <source>This connection has no masking rules.</source>
-        <translation>Diese Verbindung hat keine Maskierungsregeln.</translation>
-    </message>
-    <message>
         <source>The masking rules apply either way.</source>
         <translation>Die Maskierungsregeln gelten in jedem Fall.</translation>
     </message>
@@ -19987,10 +20123,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Include</source>
         <translation>Auf&amp;nehmen</translation>
-    </message>
-    <message>
-        <source>Ticket text copied. Nothing is masked: this connection has no masking rules.</source>
-        <translation>Tickettext kopiert. Nichts ist maskiert: Diese Verbindung hat keine Maskierungsregeln.</translation>
     </message>
     <message>
         <source>Ticket text copied with the masking rules applied.</source>
@@ -20015,6 +20147,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Link to the failure cause copied.</source>
         <translation>Link zur Fehlerursache kopiert.</translation>
+    </message>
+    <message>
+        <source>Ticket text copied. Still readable, and perhaps private: %1.</source>
+        <translation>Tickettext kopiert. Noch lesbar und womöglich vertraulich: %1.</translation>
     </message>
 </context>
 <context>
@@ -20164,8 +20300,8 @@ Nicht verfügbar: %2</translation>
         <translation>Erneute Fehlschläge werden beim Lesen der DLQ gezählt; 0 bestätigt daher keinen Erfolg.</translation>
     </message>
     <message>
-        <source>Open in Dead Letter Office: %1</source>
-        <translation>In Dead Letter Office öffnen: %1</translation>
+        <source>To open it, paste this into the filter of Dead Letter Office: %1</source>
+        <translation>Zum Öffnen in den Filter von Dead Letter Office einfügen: %1</translation>
     </message>
 </context>
 <context>
@@ -20645,12 +20781,12 @@ Nicht verfügbar: %2</translation>
         <translation>Als gesendet markiert, ihre Dead Letters werden gelöscht: %1. Als nicht gesendet markiert, zum erneuten Senden: %2.</translation>
     </message>
     <message>
-        <source>This holds only if the run kept the order and the consumer has processed all that arrived. A wrong answer leaves messages out or delivers them twice.</source>
-        <translation>Das gilt nur, wenn der Lauf die Reihenfolge eingehalten und der Consumer alles Angekommene verarbeitet hat. Bei einer falschen Antwort fehlen Nachrichten oder werden doppelt zugestellt.</translation>
-    </message>
-    <message>
         <source>&amp;Mark</source>
         <translation>&amp;Markieren</translation>
+    </message>
+    <message>
+        <source>This holds only if the consumer has processed all that arrived. A wrong answer leaves messages out or delivers them twice.</source>
+        <translation>Das gilt nur, wenn der Consumer alles Angekommene verarbeitet hat. Bei einer falschen Antwort fehlen Nachrichten oder werden doppelt zugestellt.</translation>
     </message>
 </context>
 <context>
@@ -20764,6 +20900,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Arrived &amp;up to this one…</source>
         <translation>&amp;Bis hier angekommen…</translation>
+    </message>
+    <message>
+        <source>These messages were not sent in one order.</source>
+        <translation>Diese Nachrichten wurden nicht in fester Reihenfolge gesendet.</translation>
+    </message>
+    <message>
+        <source>Mark each one as sent or not sent.</source>
+        <translation>Markieren Sie jede einzeln als gesendet oder nicht gesendet.</translation>
     </message>
 </context>
 <context>

@@ -29,7 +29,7 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     m_table->setAccessibleName(tr("Masking rules"));
     m_table->setModel(m_model);
     m_table->setRootIsDecorated(false);
-    m_table->setFixedHeight(10 * fontMetrics().height());
+    m_table->setFixedHeight(14 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Rule, 13 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Result, 8 * fontMetrics().height());
     m_field->setObjectName("maskReviewField"_L1);

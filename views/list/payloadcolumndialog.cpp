@@ -100,7 +100,10 @@ void PayloadColumnDialog::reflect()
     const QStringList fitting = m_places.contains(typed) ? m_places : m_places.filter(typed, Qt::CaseInsensitive);
     if (m_offered->stringList() != fitting)
         m_offered->setStringList(fitting);
-    m_add->setEnabled(fine);
+    // A word that only narrows the list is not a field yet.
+    const bool isSearch = !fitting.isEmpty() && !m_places.contains(typed) && !m_places.contains(u'/' + typed)
+        && std::ranges::all_of(typed, [](QChar c) { return c.isLetterOrNumber(); });
+    m_add->setEnabled(fine && !isSearch);
     const QString invalid = m_hasHeaders ? tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME.")
                                          : tr("Invalid path. Enter a JSON Pointer or a JSONPath.");
     m_note->setText(fine || typed.isEmpty() ? tr("Numbers sort before text. Messages without this field come last.")

@@ -428,9 +428,9 @@ private Q_SLOTS:
     {
         selectFirst();
         trigger("actionMaskingRules");
-        find<QPlainTextEdit>("maskPaths")->setPlainText(u"/name\ncustomer.name"_s);
+        find<QPlainTextEdit>("maskPaths")->setPlainText(u"/name\ncustomer name"_s);
         QVERIFY(!find<QPushButton>("maskSave")->isEnabled());
-        QVERIFY(find<QLabel>("maskProblem")->text().contains("customer.name"_L1));
+        QVERIFY(find<QLabel>("maskProblem")->text().contains("customer name"_L1));
         find<QPlainTextEdit>("maskPaths")->setPlainText(u"/name\n"_s);
         QTRY_VERIFY(plainText("maskPreview").contains("\"name\": \"***MASKED***\""_L1));
         click("maskSave");
