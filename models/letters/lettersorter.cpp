@@ -199,6 +199,15 @@ void LetterSorter::sortByField(Rows &rows, const Letters &letters, const std::at
         }
     });
     const Qt::SortOrder order = m_column.order;
+    // A key ends at its first character beyond ASCII, so it does no harm to cut a later one in half.
+    constexpr qsizetype keyBytes = TextOrder::keyLength + 16;
+    TextOrder texts(
+        [&values](quint32 at) { return QString::fromUtf8(QByteArrayView(values[at].bytes).left(keyBytes)); }, order,
+        cancelled);
+    texts.setComparison([&values](quint32 a, quint32 b) {
+        const auto result = PayloadValue::compare(values[a], values[b]);
+        return int(std::is_gt(result)) - int(std::is_lt(result));
+    });
     Rows sorted; // indexes into rows and values
     sorted.reserve(rows.size());
     for (const auto kind : order == Qt::AscendingOrder ? std::array{Number, Text, Other, Missing}
@@ -213,8 +222,7 @@ void LetterSorter::sortByField(Rows &rows, const Letters &letters, const std::at
             std::ranges::stable_sort(ofKind,
                                      [&](quint32 a, quint32 b) { return isValueBefore(values[a], values[b], order); });
         else if (kind != Missing)
-            TextOrder([&values](quint32 at) { return QString::fromUtf8(values[at].bytes); }, order, cancelled)
-                .sort(ofKind);
+            texts.sort(ofKind);
     }
     for (quint32 &at : sorted)
         at = rows[at];

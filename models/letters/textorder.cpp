@@ -14,7 +14,8 @@ namespace dlo {
 namespace {
 
 constexpr size_t step = sizeof(quint64); //!< bytes of a key
-constexpr size_t longest = 128; //!< bytes that are folded of a text; all are filled up to whole keys
+constexpr size_t longest
+    = TextOrder::keyLength - 1; //!< bytes that are folded of a text; all are filled up to whole keys
 constexpr size_t few = 16; //!< rows that are compared with each other at once
 constexpr size_t many = 50'000; //!< rows for which another thread is worth it
 constexpr char endOfText = 0;
@@ -122,7 +123,7 @@ bool TextOrder::isBefore(const Item &a, const std::vector<char> &aBytes, const I
         if (isLast(one))
             break;
     }
-    const int order = compare(m_textOf(a.row), m_textOf(b.row));
+    const int order = m_compare ? m_compare(a.row, b.row) : compare(m_textOf(a.row), m_textOf(b.row));
     return m_ascending ? order < 0 : order > 0;
 }
 
@@ -166,6 +167,12 @@ void TextOrder::sortWhole(Items items) const
 {
     if (items.size() < 2 || m_cancelled)
         return;
+    if (m_compare) {
+        std::ranges::stable_sort(
+            items, [this](quint32 a, quint32 b) { return m_ascending ? m_compare(a, b) < 0 : m_compare(a, b) > 0; },
+            &Item::row);
+        return;
+    }
     using Texts = std::vector<std::pair<QString, Item>>;
     Texts texts;
     texts.reserve(items.size());

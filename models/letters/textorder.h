@@ -33,6 +33,11 @@ public:
     //! What decides: negative when \a a is before \a b, ascending.
     [[nodiscard]] static int compare(const QString &a, const QString &b);
 
+    static constexpr qsizetype keyLength = 129; //!< characters
+    using Comparison = std::function<int(quint32, quint32)>;
+    //! For long texts. \a comparison orders two rows as compare() does; of their texts, the first keyLength are enough.
+    void setComparison(Comparison comparison) { m_compare = std::move(comparison); }
+
 private:
     //! A row, and where its folded beginning lies.
     struct Item
@@ -51,6 +56,7 @@ private:
     TextOf m_textOf;
     bool m_ascending;
     const std::atomic_bool &m_cancelled;
+    Comparison m_compare;
 };
 
 } // namespace dlo

@@ -14,6 +14,7 @@
 #include <tuple>
 #include <QtConcurrentRun>
 #include <atomic>
+#include <limits>
 #include <ranges>
 #include <span>
 
@@ -47,20 +48,35 @@ auto sortRows(std::span<RedriveLanes::Row> rows, const KeyOf &keyOf)
     return placed;
 }
 
+constexpr qint64 noNumber = -1;
+
+//! A number that sorts as \a sequence does, by length and then by text.
+qint64 sequenceNumber(const QString &sequence)
+{
+    if (sequence.isEmpty() || sequence.size() >= std::numeric_limits<qint64>::digits10)
+        return noNumber;
+    qint64 number = 1; // keeps leading zeros
+    for (const QChar digit : sequence) {
+        if (digit < u'0' || digit > u'9')
+            return noNumber;
+        number = (number * 10) + (digit.unicode() - u'0');
+    }
+    return number;
+}
+
 //! A SourcePosition begins with the sequence, so the other columns are needed only where that does not decide.
-void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &letters, RedriveLanes::Order order)
+void putOldestFirst(std::span<RedriveLanes::Row> rows, const PlannedLetters &letters, RedriveLanes::Order order,
+                    const std::vector<qint64> &numbers)
 {
     const auto positionOf = [&](RedriveLanes::Row row) {
         return letters.visit(row, [&](const auto &stored) { return sourcePositionOf(stored, row, order); });
     };
-    if (!letters.columns(rows.front()).hasSequence) {
+    const auto numberOf = [&numbers](RedriveLanes::Row row) { return numbers[row]; };
+    if (std::ranges::contains(rows, noNumber, numberOf)) {
         sortRows(rows, positionOf);
         return;
     }
-    const auto placed = sortRows(rows, [&](RedriveLanes::Row row) {
-        const QString sequence = letters.sequence(row);
-        return std::pair(sequence.size(), sequence);
-    });
+    const auto placed = sortRows(rows, numberOf);
     for (size_t from = 0, to = 0; from < rows.size(); from = to) {
         while (to < rows.size() && placed[to].first == placed[from].first)
             ++to;
@@ -126,10 +142,13 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
         ++m_left;
     }
     if (order != Order::OfQueue && (m_keepOrder || order != Order::OfPlan)) {
+        std::vector<qint64> numbers(letters.size()); // read in the order of the rows, as they lie in memory
+        for (Row row = 0; row < letters.size(); ++row)
+            numbers[row] = sequenceNumber(letters.sequence(row));
         std::atomic_size_t next = 0;
         const auto sortLanes = [&] {
             for (size_t lane = next++; lane < m_lanes.size(); lane = next++)
-                putOldestFirst(m_lanes[lane].rows, letters, order);
+                putOldestFirst(m_lanes[lane].rows, letters, order, numbers);
         };
         // Unlike blockingMap(), this wait runs the task itself if the pool is full.
         auto helper = letters.size() > fewLetters ? QtConcurrent::run(sortLanes) : QFuture<void>();

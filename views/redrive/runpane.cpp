@@ -77,9 +77,9 @@ void RunPane::buildLayout()
     m_banner->setClosable(false);
     m_table->setObjectName("runTable"_L1);
     m_table->setAccessibleName(tr("Messages in this run"));
+    setUpRowTable(m_table); // first, because a new row height resizes every row
     m_table->setModel(m_rows);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
-    setUpRowTable(m_table);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     new ColumnFitter(m_table, RunTableModel::Why);
     m_onlyDied->hide();

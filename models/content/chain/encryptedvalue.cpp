@@ -128,11 +128,13 @@ bool EncryptedValue::mayBeIn(QByteArrayView payload)
     }
     const auto isIn = [payload](const Needle &needle) { return needle.isIn(payload); };
     using enum Needle::Case;
+    static const std::array nonceStarts{Needle("\"iv", Ascii), Needle("\"nonce", Ascii)}; // halves the passes
     static const std::array nonces{Needle(R"("iv")", Ascii), Needle(R"("nonce")", Ascii), Needle(R"(\"iv\")", Ascii),
                                    Needle(R"(\"nonce\")", Ascii)};
     static const std::array others{Needle("\"encrypted", Ascii), Needle("\"cipher", Ascii), Needle("ag\"", Ascii),
                                    Needle(R"(ag\")", Ascii)};
-    return std::ranges::any_of(nonces, isIn) && std::ranges::any_of(others, isIn);
+    return std::ranges::any_of(nonceStarts, isIn) && std::ranges::any_of(nonces, isIn)
+        && std::ranges::any_of(others, isIn);
 }
 
 bool EncryptedValue::mayBeUnmarkedIn(QByteArrayView payload)

@@ -19,7 +19,7 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
     const DeadLetter &letter = message.letter();
     const size_t id = qHash(letter.messageId.isEmpty() ? letter.rowId : letter.messageId);
     target.messages.push_back(id);
-    target.partitions.insert(plan().destinationOf(letter).partition);
+    target.partitions.insert(message.verdict.to.partition);
     const Address &from = letter.address;
     // A broker may list other failures, such as those of its timers, under a name of its own.
     if (from.queue != message.queue() || from.group.isEmpty() || from.group == u"__timer__")

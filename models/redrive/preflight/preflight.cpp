@@ -49,6 +49,28 @@ std::vector<std::shared_ptr<PreflightCheck>> makeChecks(PreflightContext &contex
 {
     return {std::make_shared<Check>(context)...};
 }
+
+//! The rows of a partition lie far apart in memory. Asking for a whole batch at once overlaps the cache misses.
+void prefetchPayloads(const PlannedLetters &letters, const std::vector<RedriveLanes::Row> &rows)
+{
+    constexpr qsizetype cacheLine = 64;
+    constexpr qsizetype longest = 1024;
+    std::vector<const LetterEntry *> entries;
+    entries.reserve(rows.size());
+    for (const auto row : rows) {
+        letters.visit(row, [&entries]<typename Stored>(const Stored &stored) {
+            if constexpr (std::is_same_v<Stored, LetterEntry>)
+                entries.push_back(&stored);
+        });
+    }
+    std::vector<QByteArrayView> payloads(entries.size());
+    std::ranges::transform(entries, payloads.begin(),
+                           [](const LetterEntry *entry) { return entry->payload().value_or(QByteArrayView()); });
+    for (const QByteArrayView payload : payloads) {
+        for (qsizetype at = 0; at < std::min(payload.size(), longest); at += cacheLine)
+            __builtin_prefetch(payload.data() + at);
+    }
+}
 } // namespace
 
 Preflight::Preflight(RedrivePlan plan, Redriver::Origin origin, Journal &journal, QObject *parent)
@@ -167,6 +189,7 @@ QCoro::Task<> Preflight::run()
                                                rules, stop = m_context->stop.get_token()] {
                 batch->clear();
                 batch->reserve(rows.size());
+                prefetchPayloads(plan->letters, rows);
                 for (auto row = rows.begin(); row != rows.end() && !stop.stop_requested(); ++row)
                     batch->emplace_back(*row).prepare(*plan, rules);
                 return batch;

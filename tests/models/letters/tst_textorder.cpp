@@ -31,7 +31,13 @@ void TextOrderTest::isThatOfComparedTexts()
     const QString characters = u"aAbBzZ09 -_\u00e4\u00c4\u00f6\u212a\u017f\u0130\u00df"_s + QChar(0)
         + QString(QChar(0xd83d)) + QChar(0xde00);
     const std::atomic_bool never = false;
-    const QStringList beginnings{{}, u"order "_s, u"order 12345678: "_s, u"ORDER 12345678: "_s, u"\u00e4rger "_s};
+    const QStringList beginnings{{},
+                                 QString(125, u'x'),
+                                 QString(200, u'x'),
+                                 u"order "_s,
+                                 u"order 12345678: "_s,
+                                 u"ORDER 12345678: "_s,
+                                 u"\u00e4rger "_s};
     for (int turn = 0; turn < 60; ++turn) {
         QStringList texts;
         for (int i = 0; i < 10 + turn * 10; ++i) {
@@ -49,6 +55,11 @@ void TextOrderTest::isThatOfComparedTexts()
                 return order == Qt::AscendingOrder ? compared < 0 : compared > 0;
             });
             TextOrder([&](quint32 row) { return texts[row]; }, order, never).sort(rows);
+            QCOMPARE(rows, expected);
+            std::ranges::sort(rows);
+            TextOrder byStart([&](quint32 row) { return texts[row].left(TextOrder::keyLength); }, order, never);
+            byStart.setComparison([&](quint32 a, quint32 b) { return TextOrder::compare(texts[a], texts[b]); });
+            byStart.sort(rows);
             QCOMPARE(rows, expected);
         }
     }
