@@ -16847,7 +16847,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>These rules hide data of “%1” on screen, in tickets and in incident files. Sent messages, exports and the command line are not masked.</source>
-        <translation>Diese Regeln blenden Daten von „%1“ auf dem Bildschirm, in Tickets und in Vorfalldateien aus. Gesendete Nachrichten, Exporte und die Befehlszeile werden nicht maskiert.</translation>
+        <translation>Diese Regeln blenden Daten von „%1“ auf dem Bildschirm, in Tickets und in Vorfallsdateien aus. Gesendete Nachrichten, Exporte und die Kommandozeile werden nicht maskiert.</translation>
     </message>
     <message>
         <source>Payload &amp;fields (one name or path per line):</source>
