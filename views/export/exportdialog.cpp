@@ -261,8 +261,14 @@ void ExportDialog::grow()
     const QSize room = m_scroll->viewport()->size();
     const int missing = m_form->layout()->totalHeightForWidth(room.width()) - room.height();
     constexpr int aroundIt = 60; // frame of the window, and what the desktop shows beside it
-    if (missing > 0)
-        resize(width(), qMin(height() + missing, screen()->availableSize().height() - aroundIt));
+    if (missing <= 0)
+        return;
+    const QRect available = screen()->availableGeometry();
+    const int wanted = qMin(height() + missing, available.height() - aroundIt);
+    // A window manager may cut a window that grows past the screen's edge.
+    if (const int excess = geometry().top() + wanted + (aroundIt / 4) - available.bottom(); excess > 0)
+        move(x(), y() - excess);
+    resize(width(), wanted);
 }
 
 void ExportDialog::showEvent(QShowEvent *event)

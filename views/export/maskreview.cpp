@@ -32,6 +32,7 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     m_table->setFixedHeight(14 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Rule, 13 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Result, 8 * fontMetrics().height());
+    m_summary->setMinimumHeight(2 * fontMetrics().lineSpacing()); // so that the dialog keeps its size
     m_field->setObjectName("maskReviewField"_L1);
     m_field->setAccessibleName(tr("Another field to hide"));
     m_field->setPlaceholderText(tr("Another field, such as notes, /customer/city or header:user"));
