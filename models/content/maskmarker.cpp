@@ -17,7 +17,13 @@ namespace {
 
 qsizetype markersIn(QByteArrayView content)
 {
-    return content.count(bytes);
+    // Inside a Base64 field, the marker has one spelling for each position in a group of three bytes.
+    static const std::array encoded{bytes.toByteArray().toBase64(), bytes.sliced(1, 9).toByteArray().toBase64(),
+                                    bytes.sliced(2, 9).toByteArray().toBase64()};
+    qsizetype count = content.count(bytes);
+    for (const QByteArray &spelling : encoded)
+        count += content.count(spelling);
+    return count;
 }
 
 //! The most markers in any decoding. Tries every decoder that hides ASCII text: decoder::suggest() may omit one.

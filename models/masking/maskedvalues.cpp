@@ -5,6 +5,7 @@
 
 #include "masking/redaction.h"
 
+#include <QRegularExpression>
 #include <QtEndian>
 
 namespace dlo {
@@ -24,6 +25,36 @@ quint64 prefixAt(const QString &text, qsizetype at)
 {
     static_assert(MaskedValues::shortestDistinct * sizeof(QChar) == sizeof(quint64));
     return qFromUnaligned<quint64>(text.constData() + at);
+}
+
+//! The start of a value before an ellipsis, and its end after one, as offsets and lengths. Errors shorten what they
+//! quote.
+std::vector<std::pair<qsizetype, qsizetype>> shortenedValues(const QString &text, const QSet<QString> &values)
+{
+    constexpr qsizetype longest = 256;
+    constexpr qsizetype mostComparisons = 20'000;
+    static const QRegularExpression ellipsis(QStringLiteral("(?<=\\S)(\\.{3}|…)|(\\.{3}|…)(?=\\S)"));
+    std::vector<std::pair<qsizetype, qsizetype>> found;
+    if (!text.contains(u"...") && !text.contains(u'…'))
+        return found;
+    qsizetype comparisons = 0;
+    for (const auto &match : ellipsis.globalMatch(text)) {
+        comparisons += values.size();
+        if (comparisons > mostComparisons)
+            break;
+        const QStringView before = QStringView(text).first(match.capturedStart());
+        const QStringView after = QStringView(text).sliced(match.capturedEnd());
+        for (const QStringView value : values) {
+            for (qsizetype length = MaskedValues::shortestDistinct; length < std::min(value.size(), longest);
+                 ++length) {
+                if (before.endsWith(value.first(length)))
+                    found.emplace_back(before.size() - length, length);
+                if (after.startsWith(value.last(length)))
+                    found.emplace_back(match.capturedEnd(), length);
+            }
+        }
+    }
+    return found;
 }
 
 } // namespace
@@ -59,7 +90,12 @@ std::vector<QStringView> MaskedValues::find(const QString &text, Reach reach) co
     const auto offer = [&](qsizetype at, qsizetype length) {
         const QStringView value = QStringView(text).sliced(at, length);
         const bool mustBeWord = length < (reach == Reach::File ? 2 : 1) * shortestDistinct;
-        const bool isInNumber = (charAt(at - 1).isDigit() || charAt(at + length).isDigit())
+        const auto continues = [&](qsizetype next, qsizetype step) { // a PIN may equal the year of a date
+            return charAt(next).isDigit()
+                || (reach == Reach::File && length == shortestDistinct && QStringView(u"-/.").contains(charAt(next))
+                    && charAt(next + step).isDigit());
+        };
+        const bool isInNumber = (continues(at - 1, -1) || continues(at + length, 1))
             && std::ranges::all_of(value, [](QChar c) { return c.isDigit(); });
         if (!isInNumber && !(mustBeWord && (isInWord(at - 1) || isInWord(at + length))))
             found.push_back(value);
@@ -81,6 +117,10 @@ std::vector<QStringView> MaskedValues::find(const QString &text, Reach reach) co
             continue;
         for (qsizetype at = 0; (at = folded.indexOf(value, at)) >= 0; ++at)
             offer(at, value.size());
+    }
+    if (reach != Reach::File) {
+        for (const auto &[at, length] : shortenedValues(folded, m_values))
+            found.push_back(QStringView(text).sliced(at, length));
     }
     return found;
 }

@@ -33,6 +33,28 @@ std::optional<JsonIndex::Token> bodyOfEnvelope(const JsonIndex &json, const QStr
     return found;
 }
 
+//! A member that only gives a type, as in the attributes of SNS and SQS, DynamoDB's items and Avro's unions.
+bool isValueWrapper(const QString &name)
+{
+    return name.endsWith("value"_L1, Qt::CaseInsensitive) || name == u"S" || name == u"N" || name == u"string";
+}
+
+//! The name in {"name": "password", "value": …}, or empty.
+QString labelOf(const JsonIndex &json, JsonIndex::Token container)
+{
+    QString label;
+    if (!json.token(container).startsWith('{'))
+        return label;
+    json.forEach(container, [&](JsonIndex::Token name, JsonIndex::Token value) {
+        for (const QByteArrayView known : {R"("name")", R"("key")", R"("field")"}) {
+            if (json.token(name).compare(known, Qt::CaseInsensitive) == 0)
+                label = MaskScan::scalarText(json, value);
+        }
+        return label.isEmpty();
+    });
+    return label;
+}
+
 } // namespace
 
 MaskScan::MaskScan(MaskRules rules, const DeadLetter &letter, const MessageDecoder &decoder)
@@ -77,6 +99,18 @@ QString MaskScan::scalarText(const JsonIndex &json, JsonIndex::Token token)
     if (json.isString(token))
         return exactstring::shown(exactstring::unescape(json.token(token)));
     return json.kind(token) == JsonTokenKind::Number ? QString::fromLatin1(json.token(token)) : QString();
+}
+
+bool MaskScan::isByteList(const JsonIndex &json, JsonIndex::Token token)
+{
+    if (!json.token(token).startsWith('['))
+        return false;
+    bool hasOnlyBytes = true;
+    json.forEach(token, [&](JsonIndex::Token, JsonIndex::Token value) {
+        hasOnlyBytes = json.kind(value) == JsonTokenKind::Number && json.token(value).size() <= 3;
+        return hasOnlyBytes;
+    });
+    return hasOnlyBytes;
 }
 
 std::vector<std::pair<QStringView, MaskRule>> MaskScan::find(const MaskRules &rules, const QString &text)
@@ -150,20 +184,27 @@ void MaskScan::scanPart(const MessagePart &part)
     const JsonIndex &json = *part.json;
     applyPaths(part, json, 0);
     QStringList names{QString()}; // of the member that each open container is in
+    QHash<qsizetype, QString> labels; // by index in names
     for (JsonIndex::Token token = 0; token < json.count(); ++token) {
         if (json.isName(token)) {
             names.last() = scalarText(json, token);
             scanText(names.constLast());
         } else if (json.isContainer(token)) {
+            if (const QString label = labelOf(json, token); !label.isEmpty())
+                labels.insert(names.size(), label);
+            if (isByteList(json, token))
+                scanText(QString::fromLatin1(json.value(token)));
             names.append(names.constLast());
         } else if (closesContainer(json.kind(token))) {
             names.removeLast();
+            labels.remove(names.size());
         } else if (json.beginsValue(token)) {
-            // SNS and SQS write an attribute as {"Type": …, "Value": …}.
-            const bool isAttribute = names.constLast().endsWith("value"_L1, Qt::CaseInsensitive);
             scanValue(part, token, names.constLast());
-            if (isAttribute && !part.at(token))
-                scanValue(part, token, names.at(names.size() - 2));
+            for (auto at = names.size() - 1; at > 0 && isValueWrapper(names.at(at)) && !part.at(token); --at) {
+                scanValue(part, token, names.at(at - 1));
+                if (labels.contains(at))
+                    scanValue(part, token, labels.value(at));
+            }
         }
     }
 }
@@ -225,13 +266,15 @@ void MaskScan::note(const QString &value, const MaskRule &rule)
     if (privatedata::isPlaceholder(value.trimmed()) || maskmarker::isMarker(value))
         return;
     m_hits[rule].insert(value);
+    if (rule.kind == MaskRule::Kind::Secret && privatedata::isDefaultPassword(value))
+        return;
     if (!rule.isPattern() || value.size() >= MaskedValues::shortestDistinct)
         m_values.add(value);
     // A number may be repeated without its spaces.
     if (const QString digits = privatedata::normalised(value); digits.size() >= 10 && digits.toULongLong() > 0)
         m_values.add(digits);
     // An error quotes a token without its scheme, and one cookie of several.
-    static const QRegularExpression credential(uR"(\A\w+ \K\S{6,}\z|=\K[^\s;,]{8,})"_s);
+    static const QRegularExpression credential(uR"(\A\w+ \K(?![a-z]{1,9}\z)\S{6,}\z|=\K[^\s;,]{8,})"_s);
     if (rule.kind == MaskRule::Kind::Header || rule.kind == MaskRule::Kind::Secret) {
         for (const auto &match : credential.globalMatch(value))
             m_values.add(match.capturedView());

@@ -61,6 +61,8 @@ public:
     [[nodiscard]] static std::optional<QString> textOf(const QByteArray &bytes);
     //! Empty for anything but a string or a number.
     [[nodiscard]] static QString scalarText(const JsonIndex &json, JsonIndex::Token token);
+    //! An array that may spell a text, as a Buffer of Node.js does.
+    [[nodiscard]] static bool isByteList(const JsonIndex &json, JsonIndex::Token token);
 
 private:
     void scanMessage(const MessagePart &part, const QString &bodyPointer = {});

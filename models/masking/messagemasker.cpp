@@ -95,6 +95,10 @@ std::optional<QByteArray> MessageMasker::replacement(const MessagePart &part, Js
         // In any other field, an encoding would hide the marker from the check before sending.
         return token == selection.body || masked.contains(maskmarker::bytes) ? masked : nextMarker();
     }
+    if (MaskScan::isByteList(json, token)) {
+        const QString list = QString::fromLatin1(json.value(token));
+        return text(list) == list ? std::nullopt : std::optional(nextMarker());
+    }
     const QString value = MaskScan::scalarText(json, token);
     // A name stays unless it is data itself, such as an address.
     const auto isOfName = [](QChar c) { return c.isLetter() || c == u'_'; };

@@ -23,6 +23,13 @@ bool endsWithAny(const QString &name, std::initializer_list<QStringView> endings
     return std::ranges::any_of(endings, [&name](QStringView ending) { return name.endsWith(ending); });
 }
 
+bool isAnyOf(QStringView value, std::initializer_list<QStringView> words)
+{
+    return std::ranges::any_of(words, [value](QStringView word) {
+        return value.size() == word.size() && value.compare(word, Qt::CaseInsensitive) == 0;
+    });
+}
+
 //! An issuer's prefix and length, and the check digit of ISO/IEC 7812.
 bool isCardNumber(QStringView text)
 {
@@ -53,14 +60,15 @@ const QRegularExpression *expressionFor(Kind kind, const QString &text)
     // RabbitMQ's nodes and Celery's workers have names like addresses, and so do the user and host of a URL.
     static const QRegularExpression email(
         uR"(://[^\s/@"',?]{1,200}@(*SKIP)(*FAIL)|(?<![\p{L}\p{N}._+-])(?!rabbit@|celery@))"
-        uR"([\p{L}\p{N}._+-]++(?:'[\p{L}\p{N}._+-]++)?@(?:[\p{L}\p{N}-]{1,63}+\.){1,8}\p{L}{2,}+)"_s);
+        uR"([\p{L}\p{N}._+-]++(?:'[\p{L}\p{N}._+-]++)?@(?!\dx\.(?:png|jpe?g|webp|gif))(?:[\p{L}\p{N}-]{1,63}+\.){1,8}\p{L}{2,}+)"_s);
     static const QRegularExpression card(
         uR"((?<![[:xdigit:]])(?<!\d[.-])(?:\d{14,19}|\d{4}([ .-])(?:\d{4}\1\d{4}\1\d{4}|\d{6}\1\d{4,5}))(?![[:xdigit:]]))"_s);
     static const QRegularExpression secret(
         uR"(\b(?:[Bb]earer|Basic) \K(?=[\w.~+/-]+[\dA-Z=_-])[\w.~+/-]{8,}+=*|://[^\s/:@"]{0,100}:\K[^\s/@"]{1,200}(?=@))"
         uR"(|\beyJ[\w-]{6,}+\.eyJ[\w-]++\.[\w-]*+|\b(?:AKIA|ASIA)[A-Z\d]{16}\b)"
         uR"(|\b(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|glpat-|xox[abprs]-|AIza)[\w-]{8,}+|\bsk-[\w-]{20,}+)"
-        uR"(|[?&](?:X-Amz-Signature|[Ss]ignature|sig)=\K[\w%+/=-]{16,}+|PRIVATE KEY-----\K[\w+/=\s\\]{16,}+)"_s);
+        uR"(|(?i:authorization): \w++ \K(?=[\w.~+/-]+[\dA-Z])[\w.~+/=-]{8,}+|(?i:cookie): \K(?:[\w.-]++=[^\s;"'\\]*+(?:; ?)?)++)"
+        uR"(|[?&](?:X-Amz-Signature|[Ss]ignature|sig)=\K[\w%+/=-]{8,}+|PRIVATE KEY-----\K[\w+/=\s\\]{16,}+)"_s);
     static const QRegularExpression phone(uR"((?<![\w:+])\+[1-9](?:[ ()./-]{0,2}\d){7,14}(?!\d))"_s);
     static const QRegularExpression iban(uR"(\b[A-Z]{2}\d\d(?: ?[A-Z\d]{4}){2,7}(?: ?[A-Z\d]{1,3})?\b)"_s);
     static const QRegularExpression address(
@@ -117,10 +125,12 @@ std::vector<NamedValue> namedValues(const QString &text)
         uR"re(|["']? ?[:=]>? ?(?|"((?:[^"\\\n]++|\\.)*+)|'([^'\n]*+)))re"
         uR"re(|\\*+["'] ?: ?(\d++))re"
         uR"re(|\)=\(([^()]++)\))re" // PostgreSQL
+        uR"re(|\x{FFFD}[\x00-\x1f\x{FFFD}]{0,6}+([^\x00-\x1f\x{FFFD}]{2,}+))re" // pickle and MessagePack
         uR"re(|=([^\s,&;"'()\[\]{}<>\\]++(?: \p{Lu}[\p{L}.-]*+(?!=)){0,4}))re"
         uR"re(|: (?=[^\s,;"']*\d)([^\s,;"']{6,}+)))))re"_s);
     std::vector<NamedValue> found;
-    if (std::ranges::none_of(text, [](QChar c) { return c == u':' || c == u'=' || c == u'<'; }))
+    if (std::ranges::none_of(
+            text, [](QChar c) { return c == u':' || c == u'=' || c == u'<' || c == QChar::ReplacementCharacter; }))
         return found;
     for (const auto &match : named.globalMatch(text))
         found.push_back({capturedIn(text, match, 1), capturedIn(text, match, 2).trimmed()});
@@ -147,10 +157,14 @@ bool isNamed(Kind kind, const QString &name, QStringView value)
     case Kind::Secret: // .NET names its assemblies by a PublicKeyToken
         return name == u"pin" || name == u"otp" || name == u"pass"
             || (name != u"publickeytoken"
-                && endsWithAny(name,
-                               {u"password", u"passwd", u"pwd", u"passphrase", u"passwordhash", u"passwordconfirmation",
-                                u"secret", u"token", u"apikey", u"accesskey", u"accountkey", u"secretkey",
-                                u"privatekey", u"authorization", u"cookie", u"credential", u"credentials"}));
+                && endsWithAny(name, {u"password",   u"passwd",        u"pwd",
+                                      u"passphrase", u"passwordhash",  u"passwordconfirmation",
+                                      u"secret",     u"token",         u"apikey",
+                                      u"accesskey",  u"accountkey",    u"secretkey",
+                                      u"privatekey", u"authorization", u"cookie",
+                                      u"cookies",    u"passwords",     u"password1",
+                                      u"password2",  u"secrets",       u"apikeys",
+                                      u"credential", u"credentials"}));
     case Kind::Phone:
         return endsWithAny(name, {u"phone", u"phonenumber", u"mobile", u"mobilenumber", u"msisdn"})
             && digitsIn(value) >= 6;
@@ -190,9 +204,18 @@ bool isPlaceholder(QStringView value)
     const std::initializer_list<QStringView> words{u"",        u"null",     u"nil",     u"none",    u"undefined",
                                                    u"true",    u"false",    u"unknown", u"invalid", u"expired",
                                                    u"missing", u"required", u"n/a",     u"bearer",  u"basic"};
-    return std::ranges::any_of(words, [value](QStringView word) {
-        return value.size() == word.size() && value.compare(word, Qt::CaseInsensitive) == 0;
-    });
+    static const QRegularExpression complaint(
+        uR"(\A(?:(?:this |the )?(?:\w+ )?(?:field|value) )?(?:required|(?:is|must|should|may|can't|cannot) [a-z\d ()]{0,40})"
+        uR"((?:required|missing|valid|blank|empty|null|short|long|expired|incorrect|characters\)?))\.?\z)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return isAnyOf(value, words) || (value.size() < 80 && value.contains(u' ') && value.contains(complaint));
+}
+
+bool isDefaultPassword(QStringView value)
+{
+    return isAnyOf(value,
+                   {u"admin", u"changeme", u"default", u"example", u"guest", u"kafka", u"mongo", u"mysql", u"pass",
+                    u"password", u"postgres", u"rabbitmq", u"redis", u"root", u"secret", u"test", u"token", u"user"});
 }
 
 } // namespace dlo::privatedata

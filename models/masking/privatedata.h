@@ -32,5 +32,7 @@ struct NamedValue
 
 //! Stands for no value, like "null" or "unknown". Hiding it would hide the fault.
 [[nodiscard]] bool isPlaceholder(QStringView value);
+//! Such as "postgres". Anywhere else it is an ordinary word, and masking it there would give it away.
+[[nodiscard]] bool isDefaultPassword(QStringView value);
 
 } // namespace dlo::privatedata

@@ -3,6 +3,7 @@
 
 #include "change/derivedfix.h"
 #include "content/exactstring.h"
+#include "content/maskmarker.h"
 #include "brokers/failures/errorsignature.h"
 #include "masking/masksurvey.h"
 #include "plan/lettersimport.h"
@@ -95,6 +96,12 @@ private Q_SLOTS:
             row("string in a string", message("{'a':" + inString("{'b':" + inString(object) + '}') + '}', error));
             row("SNS", message("{'TopicArn':'t','Message':" + inString(object) + '}', error));
             row("SNS attribute", message("{'MessageAttributes':{'" + name + "':{'Value':'" + value + "'}}}", error));
+            row("pair", message("{'attributes':[{'value':'" + value + "','Key':'" + name + "'}]}", error));
+            const QByteArray pickle = "\x80\x04}\x94\x8c\x05" + name + "\x94\x8c\x0c" + value + "\x94s.";
+            row("pickle", message("{'args':'" + pickle.toBase64() + "'}"));
+            row("DynamoDB", message("{'NewImage':{'" + name + "':{'S':'" + value + "'}}}", error));
+            row("start", message(object, "input " + value.first(9) + "...'qty': 3"), value.first(9));
+            row("end", message(object, "input 'sk..." + value.last(9)), value.last(9));
             row("CloudEvents", message("{'specversion':'1.0','data_base64':'" + object.toBase64() + "'}", error));
             row("compressed", message(qCompress(object).mid(4).toBase64(), error));
             row("compressed field", message("{'blob':'" + qCompress(object).mid(4).toBase64() + "'}", error));
@@ -119,6 +126,7 @@ private Q_SLOTS:
             QByteArrayList numbers;
             for (const char byte : object)
                 numbers << QByteArray::number(int(byte));
+            row("Buffer", message("{'type':'Buffer','data':[" + numbers.join(',') + "]}"), numbers.last(8).join(','));
             row("quoted bytes", message(object, "Can't deserialize data [[" + numbers.join(", ") + "]]"),
                 numbers.last(8).join(", "));
         }
@@ -128,6 +136,8 @@ private Q_SLOTS:
         QTest::newRow("the same by a rule") << bearer << "abcdefghij"_ba << QStringList{u"header:authorization"_s};
         QTest::newRow("only in the key") << message("{}", "boom", {{u"key"_s, "ana@example.org"}}) << "ana@"_ba
                                          << builtIn;
+        for (const char *start : {"Authorization: Token ", "Cookie: a=1; sid=", "password2="})
+            QTest::newRow(start) << message("{}", start + "q7Zk29xLm4Vb"_ba) << "q7Zk29xLm4Vb"_ba << builtIn;
         QTest::newRow("card in a note") << message("{'note':'use 5555 5555 5555 4444.'}") << "5555 4444"_ba << builtIn;
         QTest::newRow("password in a URL")
             << message("{}", "postgres://app:hunter2@db/shop") << "hunter2"_ba << builtIn;
@@ -178,6 +188,23 @@ private Q_SLOTS:
         MaskSurvey survey;
         survey.add(MaskScan(MaskRules::builtIn(), letter, {}), {}, false);
         QVERIFY(survey.hidden.empty() && survey.suspects.empty());
+    }
+
+    void aCommonWordIsMaskedOnlyWhereItIsASecret()
+    {
+        const DeadLetter letter = message("{'due':'2026-03-01','errors':{'password':['is required']},'sizes':[1,2,3]}",
+                                          "org.postgresql.Error: sku is required, logo@2x.png not found");
+        const QByteArray file = written({letter, message("{'cvv':'2026'}", "postgres://app:postgres@db")},
+                                        {.rules = MaskRules::builtIn()});
+        QVERIFY(file.contains("postgres://app:***MASKED***@db"));
+        QCOMPARE(received().payload.bytes(), letter.payload.bytes());
+        QCOMPARE(received().error, letter.error);
+    }
+
+    void theMarkerIsFoundInABase64Field()
+    {
+        for (const QByteArray &text : {"***MASKED***"_ba, "a***MASKED***"_ba, "ab***MASKED***#2"_ba})
+            QVERIFY(maskmarker::isIn(message("{'blob':'" + text.toBase64() + "'}")));
     }
 
     void eachSuspectComesWithTheRuleThatHidesIt()
