@@ -12,6 +12,18 @@ namespace dlo {
 
 namespace {
 
+//! The run pauses at such a message, so the journal must not record it as refused for good.
+bool isLeftForResume(const Verdict &verdict)
+{
+    const RowState state = ruleOn(verdict).state;
+    return state == RowState::NotStarted
+        || (state == RowState::Refused && verdict.error && isHeldByConsumer(*verdict.error));
+}
+
+} // namespace
+
+namespace {
+
 QString noteOf(const Verdict &verdict)
 {
     if (verdict.code != VerdictCode::None)
@@ -55,8 +67,7 @@ EntryUpdate Action::acceptedUpdate()
 EntryUpdate Action::finalUpdate() const
 {
     // A resumed run retries Failed entries, so a refusal that halts the whole run is stored as one.
-    const bool isPutBack
-        = isCancelled || (entry.run != 0 && !isRecovery && ruleOn(verdict).state == RowState::NotStarted);
+    const bool isPutBack = isCancelled || (entry.run != 0 && !isRecovery && isLeftForResume(verdict));
     // Recovery must know that a missing original is explained by our own acknowledgement.
     const bool mayBeAcknowledged = verdict.outcome == Outcome::SentNotRemoved
         && verdict.settlement == Settlement::Acknowledge
@@ -80,7 +91,7 @@ void Action::conclude(Outcome outcome, VerdictCode code, const std::optional<Err
         verdict.error = error;
     stage = entry.id == 0 ? Stage::Finished : Stage::Concluded;
     const RetryDecision decision = ruleOn(verdict);
-    if (decision.mayTryAgain || decision.halt != HaltReason::None || decision.state == RowState::NotStarted
+    if (decision.mayTryAgain || decision.halt != HaltReason::None || isLeftForResume(verdict)
         || outcome == Outcome::Unknown || verdict.code == VerdictCode::Busy)
         interruptLane();
 }
