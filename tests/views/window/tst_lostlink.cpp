@@ -183,7 +183,7 @@ private Q_SLOTS:
     {
         republishUntilTheLinkDrops();
         m_profile.url = m_staging->url();
-        m_fixture->workspace.close(m_profile.id);
+        QVERIFY(m_fixture->workspace.close(m_profile.id));
         QTRY_VERIFY(!session());
         QVERIFY(m_fixture->workspace.save(m_profile, std::nullopt, false));
         m_fixture->workspace.open(m_profile.id);
