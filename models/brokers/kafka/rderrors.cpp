@@ -41,6 +41,8 @@ Error rdError(rd_kafka_resp_err_t code, const char *text)
     case RD_KAFKA_RESP_ERR_REQUEST_TIMED_OUT:
         return as(ErrorKind::Timeout, errors::timeout);
     case RD_KAFKA_RESP_ERR__TRANSPORT:
+    case RD_KAFKA_RESP_ERR__RESOLVE: // also every attempt that RdGate refuses
+    case RD_KAFKA_RESP_ERR__SSL:
     case RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN:
     case RD_KAFKA_RESP_ERR_NETWORK_EXCEPTION:
         return as(ErrorKind::Network, errors::unreachable);

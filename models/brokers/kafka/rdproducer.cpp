@@ -177,7 +177,9 @@ Result<void> RdProducer::enqueue(quintptr sequence, const Item &item)
     if (!error)
         return {};
     rd_kafka_headers_destroy(headers);
-    return fail(errorOf(rd_kafka_error_code(error.get())));
+    // A client that has just failed reports the code of that failure, which is not about this record.
+    const bool isFatal = rd_kafka_error_is_fatal(error.get()) != 0;
+    return fail(errorOf(isFatal ? RD_KAFKA_RESP_ERR__FATAL : rd_kafka_error_code(error.get())));
 }
 
 Result<void> RdProducer::connect()

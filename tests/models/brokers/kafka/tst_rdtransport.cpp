@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "brokers/kafka/rderrors.h"
 #include "support/kafkamock.h"
 #include "support/rawserver.h"
 #include "transportcalls.h"
@@ -127,6 +128,12 @@ private Q_SLOTS:
         mock.setDown(false);
         mock.produce(m_topic, countingRecords(2));
         QCOMPARE(fetchedOffsets(fetchToEnd(fetch)), (QList<qint64>{2, 3}));
+    }
+
+    void aFailedConnectionIsALinkError()
+    {
+        for (const auto code : {RD_KAFKA_RESP_ERR__TRANSPORT, RD_KAFKA_RESP_ERR__RESOLVE, RD_KAFKA_RESP_ERR__SSL})
+            QVERIFY2(isLinkError(rdError(code)), rd_kafka_err2name(code));
     }
 
     void batchesOverlappingRecordsInOrder()
