@@ -3,6 +3,7 @@
 
 #include "views/text/sentences.h"
 
+#include "brokers/endpointoptions.h"
 #include "content/maskmarker.h"
 #include "views/text/alertsentences.h"
 #include "views/text/componentsentences.h"
@@ -183,6 +184,12 @@ Message ofError(const Error &error)
         return *known;
     if (const auto known = ofAlertRules(error))
         return *known;
+    if (error.mayHaveHappened && isIdentityError(error)) {
+        Error cause = error;
+        cause.mayHaveHappened = false;
+        const Message known = ofError(cause);
+        return {Tr::tr("%1 It is unknown whether the request took effect.").arg(known.what), known.next};
+    }
     if (const auto known = ofBroker(error))
         return *known;
     Message message = ofKind(error);

@@ -179,7 +179,7 @@ std::optional<BrokerDescriptor::Explanation> explainKafkaError(const Error &erro
 {
     const auto *const found = std::ranges::find(errorSentences, error.code, &ErrorSentences::code);
     // The general text for an unknown outcome warns against retrying.
-    if (found == errorSentences.end() || (error.mayHaveHappened && error.code != errors::otherCluster))
+    if (found == errorSentences.end() || error.mayHaveHappened)
         return std::nullopt;
     QString what = QCoreApplication::translate("KafkaErrorText", found->what);
     QString next = QCoreApplication::translate("KafkaErrorText", found->next);

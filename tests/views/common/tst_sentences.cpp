@@ -123,6 +123,17 @@ private Q_SLOTS:
         QVERIFY(message.next.contains(u"Do not retry"_s));
     }
 
+    void anotherClusterIsNamedBesideAnUnknownOutcome()
+    {
+        for (const auto code : {ErrorCode::OtherCluster, ErrorCode::KafkaOtherCluster}) {
+            Error error{.kind = ErrorKind::Rejected, .code = code, .serverText = u"staging\nproduction"_s};
+            QVERIFY(!sentences::ofError(error).what.contains(u"is unknown"));
+            error.mayHaveHappened = true;
+            const QString what = sentences::ofError(error).what;
+            QVERIFY2(what.contains(u"bound to cluster staging") && what.contains(u"is unknown"), qPrintable(what));
+        }
+    }
+
     void serverWordsAreQuotedAndNeverAFormat()
     {
         const auto message = sentences::ofError(
