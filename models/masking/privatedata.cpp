@@ -3,6 +3,9 @@
 
 #include "masking/privatedata.h"
 
+#include "brokers/brokerregistry.h"
+#include "brokers/descriptor.h"
+
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -213,9 +216,12 @@ bool isPlaceholder(QStringView value)
 
 bool isDefaultPassword(QStringView value)
 {
-    return isAnyOf(value,
-                   {u"admin", u"changeme", u"default", u"example", u"guest", u"kafka", u"mongo", u"mysql", u"pass",
-                    u"password", u"postgres", u"rabbitmq", u"redis", u"root", u"secret", u"test", u"token", u"user"});
+    const auto namesBroker
+        = [value](const BrokerDescriptor *broker) { return value.compare(broker->id(), Qt::CaseInsensitive) == 0; };
+    return std::ranges::any_of(brokerDescriptors(), namesBroker)
+        || isAnyOf(value,
+                   {u"admin", u"changeme", u"default", u"example", u"guest", u"mongo", u"mysql", u"pass", u"password",
+                    u"postgres", u"redis", u"root", u"secret", u"test", u"token", u"user"});
 }
 
 } // namespace dlo::privatedata

@@ -192,10 +192,12 @@ private Q_SLOTS:
 
     void aCommonWordIsMaskedOnlyWhereItIsASecret()
     {
-        const DeadLetter letter = message("{'due':'2026-03-01','errors':{'password':['is required']},'sizes':[1,2,3]}",
-                                          "org.postgresql.Error: sku is required, logo@2x.png not found");
-        const QByteArray file = written({letter, message("{'cvv':'2026'}", "postgres://app:postgres@db")},
-                                        {.rules = MaskRules::builtIn()});
+        const DeadLetter letter
+            = message("{'due':'2026-03-01','errors':{'password':['is required']},'sizes':[1,2,3]}",
+                      "org.postgresql.Error in org.apache.kafka: sku is required, logo@2x.png not found");
+        const QByteArray file
+            = written({letter, message("{'cvv':'2026'}", "postgres://app:postgres@db password=kafka")},
+                      {.rules = MaskRules::builtIn()});
         QVERIFY(file.contains("postgres://app:***MASKED***@db"));
         QCOMPARE(received().payload.bytes(), letter.payload.bytes());
         QCOMPARE(received().error, letter.error);
