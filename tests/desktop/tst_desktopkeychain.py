@@ -25,8 +25,11 @@ class Keychain(DesktopCase):
         form = app.dialog("New connection")
         app.fill("URL", self.url, within=form)
         app.fill("Name", "shop", within=form)
-        app.click("None", "combo box", form)
-        app.key("Down", "Return")
+        # The dialog may still be growing, so a click could miss.
+        choice = app.find("None", "combo box", form)
+        app.key("alt+h")
+        app.wait(lambda: choice.has("focused"), "the focus in Authentication")
+        app.key("Down")
         app.fill("Password or token", TOKEN, within=form)
         remember = app.click("Save in the system keychain", within=form)
         app.wait(lambda: remember.has("checked"), "the tick")
