@@ -29,16 +29,19 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
     const auto obstacle = [&] { return item.withdrawal.stop_requested() ? std::optional(withdrawnError()) : *outage; };
     if (const auto error = obstacle())
         co_return fail(*error);
-    const auto found = co_await findDestination(kafka, item.to);
+    // The turn is taken before the first wait, because the lookup of a later record may end sooner.
+    auto finding = findDestination(kafka, item.to);
+    co_await Turns::enter(order.turns);
+    const auto found = co_await finding;
     if (!found) {
         noteFailure(found.error());
         if (found.error().kind == ErrorKind::Rejected) // the user may add partitions and retry at once
             kafka->forget(topic);
+        Turns::leave(order.turns);
         co_return fail(found.error());
     }
     if (const auto &key = record->key; key && record->partition < 0)
         record->partition = partitionOfKey(kafka->partitioner, *key, found->partitions);
-    co_await Turns::enter(order.turns);
     Result<TopicConfig> described;
     if (!obstacle())
         described = co_await kafka->config(topic);

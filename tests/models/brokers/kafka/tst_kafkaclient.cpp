@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkacatalogue.h"
 #include "brokers/kafka/kafkaclient.h"
+#include "brokers/kafka/kafkasender.h"
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "support/await.h"
@@ -94,6 +95,32 @@ private Q_SLOTS:
         QCOMPARE(m_fake->calls(Call::Config), 1);
         QVERIFY(await(m_client->push(item)));
         QCOMPARE(m_fake->records(u"orders"_s).size(), 1U);
+    }
+
+    void aRecordWithAQuickerLookupDoesNotOvertake()
+    {
+        addTopics(u"orders"_s);
+        const auto connection = std::make_shared<kafka::KafkaConnection>(m_fake, m_client.get());
+        const auto send = [&connection](const QByteArray &payload) {
+            PushItem item;
+            item.to.queue = u"orders"_s;
+            item.payload = payload;
+            return kafka::sendRecord(connection, item);
+        };
+        test::Gate &lookups = m_fake->gate(Call::Describe);
+        lookups.hold();
+        auto first = send("first");
+        auto refreshing = connection->topic(u"orders"_s, kafka::Freshness::Fresh); // as a search for copies does
+        auto second = send("second");
+        QCOMPARE(lookups.waiting(), 2);
+        lookups.releaseLast();
+        lookups.open();
+        QVERIFY(await(std::move(refreshing)));
+        QVERIFY(await(std::move(first)));
+        QVERIFY(await(std::move(second)));
+        const auto stored = m_fake->records(u"orders"_s);
+        QCOMPARE(stored.size(), 2U);
+        QCOMPARE(stored.front().value.value_or(QByteArray()), "first"_ba);
     }
 
     void namesTellTheRoles()
