@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Real consumers fail messages and receive the redriven copies. The slow tests start their own servers.
-set(live tst_rabbitlive_consumers tst_rabbitlive_frameworks tst_kafkalive_consumers tst_elasticmq
+set(live tst_rabbitlive_consumers tst_rabbitlive_frameworks tst_kafkalive_consumers tst_kafkalive_repair tst_elasticmq
     tst_queenlive_healthy tst_rabbitlive_healthy tst_kafkalive_healthy
     tst_queenlive_ssh tst_rabbitlive_ssh tst_kafkalive_ssh
     tst_queenlive_drops tst_rabbitlive_drops tst_rabbitlivefault_drops tst_kafkalive_drops

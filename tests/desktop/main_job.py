@@ -189,7 +189,7 @@ class MainJob(DesktopCase):
         app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
         self.editor_with(repaired(letter.payload))
         app.find(re.compile(f"^1 byte changed, {len(letter.payload) - 1} identical"))
-        self.offer(len(self.similar()) - 1)
+        self.offer(len(self.similar()))
 
         app.click("Redrive…", "push button", app.find("Message", "frame"))
         review = app.dialog("Republish message")
@@ -213,7 +213,7 @@ class MainJob(DesktopCase):
         self.tick(app.find("Advanced settings", within=review))
         self.tick(app.find(re.compile("^Preserve order"), "check box", review))
         for text in (
-            "Fix: /version: 7 → 3, only where it is 7",
+            "Change /version from 7 to 3",
             re.compile(f"^{count} messages: .+ → {re.escape(self.source)}$"),
             f"Destination: {self.source} ({count})",
             passed,
@@ -252,7 +252,7 @@ class MainJob(DesktopCase):
         app.wait_equal(table.row_count, 1)
         [[_, action, _, patch, outcome, repeats, status, connection, _]] = table.rows()
         self.assertEqual(action, f"Republish {self.run_size} messages")
-        self.assertEqual(patch, "/version: 7 → 3")
+        self.assertEqual(patch, "Change /version from 7 to 3")
         self.assertEqual(outcome, f"{self.run_size} republished")
         self.assertRegex(repeats, f"^{self.verification}")
         self.assertEqual((status, connection), ("Finished", CONNECTION))
@@ -378,7 +378,7 @@ class MainJob(DesktopCase):
         return self.app.wait(showing, f"{payload} in the editor")
 
     def offer(self, count):
-        return self.app.find(f"Apply to {count} similar messages…", "push button")
+        return self.app.find(f"Review for all {count}…", "push button")
 
     def card(self, beginning):
         bar = self.app.find(role="status bar")

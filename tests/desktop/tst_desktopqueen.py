@@ -2,15 +2,30 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A repair in the window, on messages that Queen's client fails and receives on the real Queen."""
 
+import json
 import re
 import unittest
 
-from main_job import RARE_POLLS, MainJob
+from main_job import RARE_POLLS, MainJob, column
+from pydantic_orders import error_of
 from queen_tenant import Tenant
 
 
 def order(number, version):
     return f'{{"api":{version},"n":{number},"rate":0.3333333333333333}}'
+
+
+def placed_order(number, time="2026-11-13T15:{:02}:23Z", without=None):
+    members = {
+        "customerId": f"CUS-{7919 * number + 100003}",
+        "items": [{"quantity": number % 3 + 1, "sku": f"SKU-{number + 100}"}],
+        "orderId": f"ORD-{number + 5000}",
+        "placedAt": time.format(number),
+        "status": "PAID",
+        "totalCents": 1999 + 100 * number,
+    }
+    members.pop(without, None)
+    return json.dumps(members, separators=(",", ":"))
 
 
 class QueenTest(MainJob):
@@ -55,7 +70,7 @@ class QueenTest(MainJob):
         )
         self.focus(editor)
         app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
-        self.offer(4)
+        self.offer(5)
         app.click("Redrive…", "push button", app.find("Message", "frame"))
         dialog = app.dialog("Republish message")
         app.find_text("may have rounded long numbers in 1 message", dialog)
@@ -75,6 +90,59 @@ class QueenTest(MainJob):
         )
         self.assertEqual(queen.dead_ids("orders"), [])
         app.wait_equal(lambda: self.tree.cell(self.tree_row(), 1).name, "0")
+        app.quit()
+
+    def produce(self, partition, payloads):
+        self.queen.push(
+            "orders",
+            partition,
+            [(json.loads(each)["orderId"], each) for each in payloads],
+        )
+
+    def consume(self, partition):
+        """Dead-letters what Pydantic rejects, with its error, and returns the other payloads."""
+        accepted = []
+        while messages := self.queen.pop("orders", partition, "picking", 1):
+            error = error_of(messages[0]["data"])
+            self.queen.acknowledge(messages, "picking", error)
+            if not error:
+                accepted.append(messages[0]["data"])
+        return accepted
+
+    def test_pydantic_accepts_the_suggested_fix(self):
+        self.queen = self.enterContext(Tenant())
+        healthy, faulty = [placed_order(n) for n in range(24)], range(24, 30)
+        self.produce("web", healthy)
+        self.produce(
+            "web", [placed_order(n, "2026-11-13 15:{}:23 UTC") for n in faulty]
+        )
+        self.produce("phone", [placed_order(n, without="customerId") for n in (30, 31)])
+        self.assertEqual(self.consume("web") + self.consume("phone"), healthy)
+
+        app = self.application()
+        app.start()
+        self.connect(RARE_POLLS)
+        self.tree = app.find("Connections, queues and consumer groups", "tree")
+        app.click(self.tree.cell(app.wait(self.tree_row, "the queue in the tree")))
+        app.find("orders", "label")
+        causes = app.find("Failure causes", "table")
+        app.wait_equal(
+            lambda: re.findall(r"/\w+", " ".join(column(causes, "Error"))),
+            ["/placedAt", "/customerId"],
+        )
+        app.click(causes.cell(0))
+        app.find_text("Suggested fix: .*/placedAt")
+        app.find_text("24 of 24 processed messages")
+        app.click("Review for all 6…", "push button")
+        review = app.dialog("Republish 6 messages")
+        app.find_text("Dry run passed: 6 ready", review)
+        self.confirm(review, "Republish 6 messages")
+        self.card("6 republished · ")
+
+        self.assertEqual(self.consume("web"), [placed_order(n) for n in faulty])
+        app.key("F5")
+        self.card("6 republished · Held")
+        self.assertEqual(self.queen.dead_ids("orders"), ["ORD-5030", "ORD-5031"])
         app.quit()
 
 

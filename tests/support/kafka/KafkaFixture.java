@@ -242,6 +242,11 @@ public class KafkaFixture {
         consumers.add(SpringShop.start(this));
     }
 
+    /** Spring Kafka with Jackson on the topic, and its "-dlt". */
+    public void startJackson(String topic) {
+        consumers.add(JacksonShop.start(this, topic));
+    }
+
     /** A Connect sink that reads JSON from the topic, and writes what it cannot convert or process to the DLQ. */
     public void startConnect(String topic, String dlq) throws Exception {
         consumers.add(ConnectSink.start(this, topic, dlq));
