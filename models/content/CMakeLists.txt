@@ -65,4 +65,8 @@ dlo_add_library(NAME content ROOT ${PROJECT_SOURCE_DIR}/models
         pointerpath.h
         refusal.h
         work.h
+        pointerpattern.cpp
+        pointerpattern.h
+        plainwords.cpp
+        plainwords.h
     LINK dlo_payload dlo_brokers dlo_storage dlo_core)

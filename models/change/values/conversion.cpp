@@ -3,15 +3,18 @@
 
 #include "change/values/conversion.h"
 
+#include "change/convert/numbertext.h"
+#include "change/convert/stringtoken.h"
+#include "change/convert/timetext.h"
+#include "change/convert/version4conversion.h"
 #include "content/exactstring.h"
 #include "content/fieldpath.h"
 #include "content/jsonpath/select.h"
 #include "content/jsonsplice.h"
-#include "change/values/lookupfield.h"
+#include "content/plainwords.h"
+#include "content/pointerpattern.h"
 
-#include <QDateTime>
 #include <QRegularExpression>
-#include <QTimeZone>
 
 using namespace Qt::StringLiterals;
 
@@ -19,57 +22,56 @@ namespace dlo {
 
 namespace {
 
-constexpr auto isoFormat = "iso"_L1;
+constexpr auto notConvertible = std::unexpected(Refusal::Code::NotConvertible);
 
-//! Milliseconds per unit of a format that is a number; otherwise 0.
-qint64 epochUnit(const QString &format)
+bool hasUsableParameters(const step::Convert &conversion)
 {
-    return format == "seconds"_L1 ? 1000 : qint64(format == "milliseconds"_L1);
-}
-
-//! Letters that QDateTime does not know, as in YYYY-MM-DD or .SSS, would be copied into the value.
-bool isDateFormat(const QString &format)
-{
-    static const QRegularExpression pattern(
-        uR"(\A(?=.*yyyy)(?=.*M)(?=.*d)([yMdHhmsztTZ]|AP|ap|'[^']*'|[^\p{L}'%])++\z)"_s);
-    // Months for minutes, or 24 hours with AM and PM.
-    static const QRegularExpression confused(u"M[^M]+M|H.*(AP|ap)"_s);
-    return format == isoFormat || epochUnit(format) != 0 || (format.contains(pattern) && !format.contains(confused));
-}
-
-//! A time without a zone is in UTC.
-QDateTime readDate(const QString &text, const QString &format)
-{
-    if (const qint64 unit = epochUnit(format); unit != 0) {
-        // From 1973 to 5138, no count of seconds is also one of milliseconds.
-        const qint64 count = text.toLongLong();
-        const bool isPlausible = count >= 100'000'000'000 / unit && count < 100'000'000'000'000 / unit;
-        return isPlausible ? QDateTime::fromMSecsSinceEpoch(count * unit, QTimeZone::UTC) : QDateTime();
+    using enum step::Convert::To;
+    switch (conversion.to) {
+    case Scale:
+        return conversion.amount >= -numbertext::mostPlaces && conversion.amount <= numbertext::mostPlaces;
+    case Round:
+        return conversion.amount >= 0 && conversion.amount <= numbertext::mostPlaces;
+    case Cut:
+        return conversion.amount > 0;
+    case Strip:
+    case Split:
+        return !conversion.values.value(0).isEmpty();
+    case Allowed:
+    case Affix:
+        return !conversion.values.join(QString()).isEmpty();
+    default:
+        return true;
     }
-    if (format == isoFormat) {
-        static const QRegularExpression iso(
-            uR"(\A(\d{4}-\d\d-\d\d)(?:[T ]([\d:]+(?:[.,]\d{1,3})?)\d*(Z|[+-][\d:]+)?)?\z)"_s);
-        const auto parts = iso.match(text);
-        return QDateTime::fromString(parts.captured(1) + u'T' + (parts.hasCaptured(2) ? parts.captured(2) : u"00:00"_s)
-                                         + (parts.hasCaptured(3) ? parts.captured(3) : u"Z"_s),
-                                     Qt::ISODateWithMs);
-    }
-    static const QRegularExpression literal(u"'[^']*'"_s);
-    static const QRegularExpression definiteZone(uR"(\dZ|\b(Z|UTC|GMT)\b|[+-]\d\d:?\d\d\z)"_s); // unlike CST or IST
-    if (QString(format).remove(literal).contains(u't'))
-        return text.contains(definiteZone) ? QDateTime::fromString(text, format) : QDateTime();
-    return QDateTime::fromString(text + " UTC"_L1, format + " t"_L1);
 }
 
-QByteArray dateToken(const QDateTime &time, const QString &format)
+std::expected<QByteArray, Refusal::Code> booleanFromText(const QString &text)
 {
-    if (const qint64 unit = epochUnit(format); unit != 0)
-        return QByteArray::number(time.toMSecsSinceEpoch() / unit);
-    if (format != isoFormat && !format.contains(u'h', Qt::CaseInsensitive)) // the day as it was written
-        return exactstring::quoted(time.toString(format).toUtf8());
-    const QDateTime utc = time.toUTC();
-    const auto iso = utc.time().msec() == 0 ? Qt::ISODate : Qt::ISODateWithMs;
-    return exactstring::quoted((format == isoFormat ? utc.toString(iso) : utc.toString(format)).toUtf8());
+    static const QStringList words = u"true false yes no 1 0 y n t f on off"_s.split(u' ');
+    const qsizetype found = words.indexOf(text.trimmed().toLower());
+    if (found < 0)
+        return notConvertible;
+    return found % 2 == 0 ? "true"_ba : "false"_ba;
+}
+
+std::expected<QByteArray, Refusal::Code> allowedValueFor(const QString &text, QStringList allowed)
+{
+    allowed.removeIf([plain = withoutStyle(text)](const QString &value) { return withoutStyle(value) != plain; });
+    if (allowed.size() != 1)
+        return notConvertible;
+    return exactstring::quoted(allowed.constFirst().toUtf8());
+}
+
+std::expected<QByteArray, Refusal::Code> unquotedContainer(QByteArray json)
+{
+    while (json.startsWith('"')) { // each retry may have added a layer
+        json = exactstring::unescape(json).trimmed();
+        if (!jsontext::validate(json))
+            return notConvertible;
+    }
+    if (!json.startsWith('{') && !json.startsWith('['))
+        return notConvertible;
+    return json;
 }
 
 } // namespace
@@ -91,25 +93,38 @@ std::expected<QByteArray, Refusal::Code> numberFromText(const QByteArray &text, 
     return trimmed.toLatin1().replace(',', '.');
 }
 
-std::expected<Conversion, ChangeError> Conversion::of(const ConvertSpecification &specification)
+std::expected<Conversion, ChangeError> Conversion::of(const step::Convert &specification)
 {
+    using enum step::Convert::To;
+    using Code = ChangeError::Code;
+    const auto rejected = [](Code code, ChangeError::Part part, const QString &detail) {
+        return std::unexpected(ChangeError{.code = code, .part = part, .detail = detail});
+    };
     Conversion conversion;
     conversion.m_specification = specification;
     conversion.m_path = FieldPath::singleField(specification.place);
     const auto field = FieldPath::parse(specification.place);
     if (!field && specification.place.startsWith(u'$'))
         return std::unexpected(field.error());
-    if (field && field->query() && (conversion.m_path.empty() || specification.place.startsWith(u'$'))) {
+    const bool isWholePayload = specification.place.isEmpty()
+        && std::ranges::contains(std::array{Unquote, Quote, Array, Element}, specification.to);
+    if (field && field->query() && (conversion.m_path.empty() || specification.place.startsWith(u'$')))
         conversion.m_query = *field->query();
-    } else if (conversion.m_path.empty()) {
-        return std::unexpected(ChangeError{
-            .code = ChangeError::Code::BadField, .part = ChangeError::Part::Place, .detail = specification.place});
-    }
+    else if (conversion.m_path.empty() && !isWholePayload)
+        return rejected(Code::BadField, ChangeError::Part::Place, specification.place);
+    if (!hasUsableParameters(specification))
+        return rejected(Code::BadParameter, ChangeError::Part::With,
+                        std::ranges::contains(std::array{Scale, Round, Cut}, specification.to) ? u"amount"_s
+                                                                                               : u"values"_s);
+    if (specification.to != Date)
+        return conversion;
     for (const QString &format : {specification.fromFormat, specification.toFormat}) {
-        if (specification.to == ConvertSpecification::To::Date && !isDateFormat(format))
-            return std::unexpected(ChangeError{
-                .code = ChangeError::Code::BadDateFormat, .part = ChangeError::Part::With, .detail = format});
+        if (!timetext::isFormat(format))
+            return rejected(Code::BadDateFormat, ChangeError::Part::With, format);
     }
+    conversion.m_zone = timetext::zoneNamed(specification.zone);
+    if (!specification.zone.isEmpty() && !conversion.m_zone.isValid())
+        return rejected(Code::BadTimeZone, ChangeError::Part::With, specification.zone);
     return conversion;
 }
 
@@ -117,53 +132,123 @@ std::expected<std::vector<JsonIndex::Token>, Refusal> Conversion::select(const J
 {
     if (Work work; m_query)
         return jsonpath::select(document, *m_query, work);
-    if (const auto value = pointerpath::find(document, m_path))
+    Refusal::Code code = Refusal::Code::PathNotFound;
+    if (!m_specification.isVersion4) {
+        auto values = pointerpattern::select(document, m_path);
+        if (values && !values->empty())
+            return *std::move(values);
+        code = values.error_or(code);
+    } else if (const auto value = pointerpath::find(document, m_path)) {
         return std::vector{*value};
-    return std::unexpected(Refusal{.code = Refusal::Code::PathNotFound, .pointer = pointerpath::write(m_path)});
+    }
+    return std::unexpected(Refusal{
+        .code = code, .pointer = pointerpath::write(m_path), .hasNothingToDo = code == Refusal::Code::PathNotFound});
 }
 
-std::expected<QByteArray, Refusal::Code> Conversion::converted(const JsonIndex &document, JsonIndex::Token value) const
+Conversion::Outcome Conversion::converted(const JsonIndex &document, JsonIndex::Token value) const
 {
-    using To = ConvertSpecification::To;
-    const QByteArray token = document.token(value).toByteArray();
-    const bool isString = document.isString(value);
-    const QByteArray bytes = isString ? exactstring::unescape(token) : token;
-    if (document.isContainer(value) || document.isNull(value) || exactstring::hasLoneSurrogate(bytes))
-        return std::unexpected(Refusal::Code::NotConvertible);
-    const QString text = exactstring::shown(bytes);
-    const auto rewritten
-        = [&](const QString &now) { return !isString || now == text ? token : exactstring::quoted(now.toUtf8()); };
+    using enum step::Convert::To;
+    QByteArray json = document.value(value).toByteArray();
+    if (m_specification.isVersion4)
+        return convertedAsInVersion4(m_specification, json);
+    if (document.isNull(value))
+        return json;
     switch (m_specification.to) {
-    case To::Number:
-        return numberFromText(bytes, isString);
-    case To::Text:
-        return isString ? token : exactstring::quoted(token);
-    case To::Upper:
-        return rewritten(text.toUpper());
-    case To::Lower:
-        return rewritten(text.toLower());
-    case To::Trim:
-        return rewritten(text.trimmed());
-    case To::Date:
-        break;
+    case Array:
+        return document.isArray(value) ? json : '[' + json + ']';
+    case Element:
+        if (!document.isArray(value))
+            return json;
+        if (document.isEmpty(value) || document.last(value + 1) + 1 != document.last(value))
+            return notConvertible;
+        return document.value(value + 1).toByteArray();
+    case Unquote:
+        return unquotedContainer(json);
+    case Quote:
+        return document.isString(value) ? json : exactstring::quoted(jsontext::minify(json).value_or(json));
+    default:
+        if (m_specification.to == Split && document.isArray(value))
+            return json;
+        return document.isContainer(value) ? notConvertible : convertedScalar(json);
     }
-    if (const QDateTime time = readDate(text.trimmed(), m_specification.fromFormat); time.isValid())
-        return dateToken(time, m_specification.toFormat);
-    return std::unexpected(Refusal::Code::NotConvertible);
+}
+
+Conversion::Outcome Conversion::convertedScalar(const QByteArray &token) const
+{
+    using enum step::Convert::To;
+    const bool isString = token.startsWith('"');
+    const QByteArray bytes = isString ? exactstring::unescape(token) : token;
+    if (exactstring::hasLoneSurrogate(bytes))
+        return notConvertible;
+    const QString text = exactstring::shown(bytes);
+    const QString &sign = m_specification.fromFormat;
+    const QStringList &values = m_specification.values;
+    switch (m_specification.to) {
+    case Number:
+        return isString && (sign == u"." || sign == u",") ? numbertext::withDecimalSign(text, sign.front())
+                                                          : numberFromText(bytes, isString);
+    case Text:
+        return isString ? token : exactstring::quoted(token);
+    case Upper:
+        return isString ? stringtoken::recased(token, text.toUpper()) : token;
+    case Lower:
+        return isString ? stringtoken::recased(token, text.toLower()) : token;
+    case Trim:
+        return isString ? stringtoken::trimmed(token) : token;
+    case Cut:
+        return isString ? stringtoken::cut(token, m_specification.amount) : token;
+    case Strip:
+        return isString ? stringtoken::stripped(token, values.value(0)) : token;
+    case Affix:
+        return isString && !text.isEmpty() ? Outcome(stringtoken::affixed(token, values.value(0), values.value(1)))
+                                           : notConvertible;
+    case Split:
+        return isString ? Outcome(stringtoken::split(token, values.value(0))) : notConvertible;
+    case Allowed:
+        return values.contains(text) ? token : allowedValueFor(text, values);
+    case Boolean:
+        return booleanFromText(text);
+    case Scale:
+        return sign == u"." && !token.contains('.') ? token : numbertext::scaled(token, m_specification.amount);
+    case Round:
+        return numbertext::rounded(token, m_specification.amount);
+    case Integer:
+        return numbertext::integer(token);
+    case Date:
+        return convertedTime(token, text.trimmed());
+    default:
+        return notConvertible;
+    }
+}
+
+Conversion::Outcome Conversion::convertedTime(const QByteArray &token, const QString &text) const
+{
+    if (const auto time = timetext::read(text, m_specification.fromFormat))
+        return timetext::write(*time, m_specification.toFormat, m_zone);
+    const auto wanted = timetext::read(text, m_specification.toFormat);
+    return wanted && timetext::write(*wanted, m_specification.toFormat, {}) == token ? Outcome(token) : notConvertible;
 }
 
 std::expected<Replacement::Result, Refusal> Conversion::apply(const JsonIndex &document) const
 {
-    const auto values = select(document);
+    auto values = select(document);
     if (!values || values->empty())
-        return std::unexpected(values.error_or(Refusal{.code = Refusal::Code::NothingSelected}));
+        return std::unexpected(
+            values.error_or(Refusal{.code = Refusal::Code::NothingSelected, .hasNothingToDo = true}));
+    if (std::ranges::all_of(*values, [&document](JsonIndex::Token value) { return document.isNull(value); }))
+        return std::unexpected(Refusal{.code = Refusal::Code::NotConvertible,
+                                       .pointer = document.pointerOf(values->front()),
+                                       .hasNothingToDo = true});
+    std::ranges::sort(*values);
     Splices changes;
     for (const JsonIndex::Token value : *values) {
-        const auto token = converted(document, value);
-        if (!token)
-            return std::unexpected(Refusal{.code = token.error(), .pointer = document.pointerOf(value)});
-        if (*token != document.token(value))
-            changes.emplace(value, *token);
+        if (!changes.empty() && value <= document.last(changes.rbegin()->first)) // inside a converted value
+            continue;
+        auto json = converted(document, value);
+        if (!json)
+            return std::unexpected(Refusal{.code = json.error(), .pointer = document.pointerOf(value)});
+        if (*json != document.value(value))
+            changes.emplace(value, *std::move(json));
     }
     return Replacement::Result{.bytes = spliced(document, changes), .places = int(changes.size())};
 }

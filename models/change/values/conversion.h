@@ -3,11 +3,13 @@
 
 #pragma once
 
-#include "change/changespecification.h"
+#include "change/fixstep.h"
+#include "change/replacement.h"
 #include "content/jsonpath/query.h"
 #include "content/pointerpath.h"
 #include "content/refusal.h"
-#include "change/replacement.h"
+
+#include <QTimeZone>
 
 namespace dlo {
 
@@ -18,17 +20,21 @@ namespace dlo {
 class Conversion
 {
 public:
-    [[nodiscard]] static std::expected<Conversion, ChangeError> of(const ConvertSpecification &specification);
+    [[nodiscard]] static std::expected<Conversion, ChangeError> of(const step::Convert &specification);
     [[nodiscard]] std::expected<Replacement::Result, Refusal> apply(const JsonIndex &document) const;
 
 private:
-    [[nodiscard]] std::expected<std::vector<JsonIndex::Token>, Refusal> select(const JsonIndex &document) const;
-    [[nodiscard]] std::expected<QByteArray, Refusal::Code> converted(const JsonIndex &document,
-                                                                     JsonIndex::Token value) const;
+    using Outcome = std::expected<QByteArray, Refusal::Code>;
 
-    ConvertSpecification m_specification;
+    [[nodiscard]] std::expected<std::vector<JsonIndex::Token>, Refusal> select(const JsonIndex &document) const;
+    [[nodiscard]] Outcome converted(const JsonIndex &document, JsonIndex::Token value) const;
+    [[nodiscard]] Outcome convertedScalar(const QByteArray &token) const;
+    [[nodiscard]] Outcome convertedTime(const QByteArray &token, const QString &text) const;
+
+    step::Convert m_specification;
     pointerpath::Segments m_path;
     std::optional<jsonpath::Query> m_query;
+    QTimeZone m_zone;
 };
 
 } // namespace dlo
