@@ -24,7 +24,9 @@
 namespace dlo {
 
 class ActionPreview;
+class ProcessedSampler;
 class QueueDecoders;
+class QueueExpectations;
 class QueuePoller;
 class RescueLog;
 class SchemaRegistry;
@@ -69,6 +71,9 @@ public:
     //! May be null. Only carried here, for RepublishRules.
     [[nodiscard]] const std::shared_ptr<QueueDecoders> &decoders() const { return m_decoders; }
     void setDecoders(std::shared_ptr<QueueDecoders> decoders) { m_decoders = std::move(decoders); }
+    //! May be null. Only carried here, for MessageDecoder.
+    [[nodiscard]] const std::shared_ptr<QueueExpectations> &expectations() const { return m_expectations; }
+    void setExpectations(std::shared_ptr<QueueExpectations> expectations) { m_expectations = std::move(expectations); }
     //! LetterQuery::whateverItDoes for every read and action of this connection.
     [[nodiscard]] bool acceptsReadRisks() const { return m_acceptsReadRisks; }
     void setAcceptsReadRisks(bool accepts) { m_acceptsReadRisks = accepts; }
@@ -143,6 +148,7 @@ public:
     [[nodiscard]] virtual Reopener *reopener() { return nullptr; }
     [[nodiscard]] virtual CopyFinder *copyFinder() { return nullptr; }
     [[nodiscard]] virtual TraceSource *traceSource() { return nullptr; }
+    [[nodiscard]] virtual ProcessedSampler *processedSampler() { return nullptr; }
     [[nodiscard]] virtual std::shared_ptr<SchemaRegistry> schemaRegistry() { return nullptr; }
     [[nodiscard]] virtual const CurlExporter *curlExporter() const { return nullptr; }
 
@@ -200,6 +206,7 @@ private:
     bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
     std::shared_ptr<QueueDecoders> m_decoders;
+    std::shared_ptr<QueueExpectations> m_expectations;
 };
 
 } // namespace dlo

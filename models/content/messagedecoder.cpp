@@ -47,7 +47,9 @@ MessageDecoder MessageDecoder::of(const Broker *broker)
     if (!broker)
         return {};
     const Capabilities &can = broker->info().capabilities;
-    Settings settings{.decoders = broker->decoders(), .numbersPartitions = can.numbersPartitions};
+    Settings settings{.decoders = broker->decoders(),
+                      .numbersPartitions = can.numbersPartitions,
+                      .expectations = broker->expectations()};
     // The accessor changes nothing; like the other abilities it is not const.
     if (const auto registry = const_cast<Broker *>(broker)->schemaRegistry())
         settings.schemas = registry->source();

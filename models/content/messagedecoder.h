@@ -25,6 +25,7 @@ public:
         DeadLetterMarks marks = {};
         std::vector<HeaderType> headerTypes = {};
         bool numbersPartitions = false;
+        std::shared_ptr<const QueueExpectations> expectations = nullptr; //!< for diagnose()
     };
 
     MessageDecoder() = default; //!< only detects encodings

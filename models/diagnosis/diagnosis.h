@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/failures/validation/errorreader.h"
+#include "diagnosis/expectations.h"
+#include "json/jsonmend.h"
+
+namespace dlo {
+
+class MessageDecoder;
+struct DeadLetter;
+
+//! One rule that is broken in one field.
+struct PayloadFault
+{
+    enum class Basis : std::uint8_t
+    {
+        Error, //!< a validator's error names it
+        Comparison, //!< it differs from the expectations, and the error is silent or mentions it
+        Hint //!< it differs, but the error may be about something else; never part of a cause
+    };
+    Basis basis = Basis::Error;
+    Violation violation = {}; //!< \c actual is that of the payload
+    QString field = {}; //!< a JSON Pointer with "*" for array indexes; empty for the whole payload
+    QStringList pointers = {}; //!< its places in this payload; for a missing member, where it should be
+    std::optional<QString> foundAt = std::nullopt; //!< the pointer at which a missing member seems to be
+};
+
+//! What is wrong with a payload.
+struct Diagnosis
+{
+    ErrorReading error = {};
+    jsonmend::Inspection syntax = {};
+    std::vector<PayloadFault> faults = {}; //!< only those whose place was found; none for an Unrelated error
+
+    [[nodiscard]] bool isBrokenJson() const; //!< and the error is not Unrelated
+    [[nodiscard]] QStringList pointers() const; //!< of all faults, with \c foundAt
+};
+
+//! \a text is the decoded payload. Pure; any thread.
+[[nodiscard]] Diagnosis diagnose(const ErrorReading &error, QStringView errorText, const QByteArray &text,
+                                 const Expectations &expected);
+//! Through the decoders and with the expectations of \a decoder. May wait, so it belongs on a worker.
+[[nodiscard]] Diagnosis diagnose(const DeadLetter &letter, const MessageDecoder &decoder);
+
+} // namespace dlo

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "content/messagedecoder.h"
+#include "diagnosis/expectations.h"
+
+namespace dlo {
+
+//! A payload as the consumer's JSON parser gets it. JSON that was encoded twice keeps its quotes, which may be the
+//! fault.
+struct ReadablePayload
+{
+    QByteArray text = {};
+    std::vector<DecoderId> decoders = {}; //!< the detected ones, for ChangeSpecification::decoders
+    bool isDecrypted = false;
+};
+
+//! May wait, so it belongs on a worker.
+[[nodiscard]] std::optional<ReadablePayload> readPayload(const DeadLetter &letter, const MessageDecoder &decoder);
+[[nodiscard]] Expectations expectationsFor(const DeadLetter &letter, const MessageDecoder &decoder);
+
+} // namespace dlo
