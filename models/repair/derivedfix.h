@@ -37,20 +37,11 @@ enum class NoFix : std::uint8_t
     NotReversible, //!< the result cannot be encoded again without altering it
     MaskedValue, //!< the edit changes a masked value, or repeats one whose origin is unclear
     TooLarge, //!< too many bytes, levels or operations
+    IndividualValue, //!< the edit enters an ID or another value that belongs to one message
     NotReproducible //!< a patch would not give the edited payload
 };
 
-/*! The JSON Patch that repeats \a edit on other messages. Every operation is guarded, so a message with other values is
-   refused and never overwritten:
-
-    - a value is replaced or removed only where it equals the old one (7.0 equals 7, "7" does not);
-    - a member is added only where it is absent;
-    - a member is renamed whatever its value is, but only where the new name is absent;
-    - array elements are inserted or reordered only where the whole array equals the old one;
-    - a masked value is never compared or written, but removed or copied whatever it is.
-
-   The fix is checked before it is returned: applied to the original it gives the edited document, apart from white
-   space and reordered members. Pure; takes time in proportion to the payload, so call it on a worker. */
+//! The first of readEdit()'s fixes, for callers that have no other messages to try them on. For a worker.
 [[nodiscard]] std::expected<Change, NoFix> deriveFix(const PayloadEdit &edit);
 
 } // namespace dlo

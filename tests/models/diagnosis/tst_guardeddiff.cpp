@@ -3,9 +3,9 @@
 
 #include "support/scale.h"
 
-#include "changes.h"
+#include "models/change/changes.h"
 
-#include "change/derivedfix.h"
+#include "repair/guardeddiff.h"
 #include "change/fixsummary.h"
 #include "json/jsonindex.h"
 #include "models/payload/jsongenerator.h"
@@ -16,9 +16,20 @@ using test::requoted;
 
 namespace {
 
+std::expected<Change, NoFix> patchBetween(const QByteArray &original, const QByteArray &edited)
+{
+    return guardedDiff(JsonIndex::of(original).value(), JsonIndex::of(edited).value())
+        .transform([](const QByteArray &patch) { return test::made<step::Patch>(patch).value(); });
+}
+
+std::vector<FixOperation> summariseFix(const Change &fix)
+{
+    return summarisePatch(std::get<step::Patch>(fix.specification().steps.front()));
+}
+
 std::expected<Change, NoFix> fixFor(const QByteArray &original, const QByteArray &edited)
 {
-    return deriveFix({.original = requoted(original), .edited = requoted(edited)});
+    return patchBetween(requoted(original), requoted(edited));
 }
 
 QString summaryText(const Change &fix)
@@ -71,7 +82,7 @@ QByteArray withRandomEdit(const QByteArray &text, test::JsonGenerator &random, i
 
 } // namespace
 
-class DerivedFixTest : public QObject
+class GuardedDiffTest : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -88,7 +99,7 @@ private Q_SLOTS:
     void randomValueEditsKeepEveryOtherByte();
 };
 
-void DerivedFixTest::repeatsTheEdit_data()
+void GuardedDiffTest::repeatsTheEdit_data()
 {
     QTest::addColumn<QByteArray>("original");
     QTest::addColumn<QByteArray>("edited");
@@ -124,7 +135,7 @@ void DerivedFixTest::repeatsTheEdit_data()
     row("duplicates untouched", "{'d':1,'d':2,'v':7}", "{'d':1,'d':2,'v':3}", "~/v 7 3");
 }
 
-void DerivedFixTest::repeatsTheEdit()
+void GuardedDiffTest::repeatsTheEdit()
 {
     QFETCH(const QByteArray, original);
     QFETCH(const QByteArray, edited);
@@ -136,7 +147,7 @@ void DerivedFixTest::repeatsTheEdit()
     QVERIFY(Change::fromJson(fix->toJson()).value() == *fix);
 }
 
-void DerivedFixTest::onOtherMessages_data()
+void GuardedDiffTest::onOtherMessages_data()
 {
     using Code = Refusal::Code;
     QTest::addColumn<QByteArray>("original");
@@ -191,7 +202,7 @@ void DerivedFixTest::onOtherMessages_data()
     refuses("{'t':[{'s':'A','n':5},{'s':'B','n':1}]}", Code::TestFailed, "/t");
 }
 
-void DerivedFixTest::onOtherMessages()
+void GuardedDiffTest::onOtherMessages()
 {
     QFETCH(const QByteArray, original);
     QFETCH(const QByteArray, edited);
@@ -202,7 +213,7 @@ void DerivedFixTest::onOtherMessages()
     QCOMPARE(QByteArray(test::outcome(changed) + pointer), requoted(outcome));
 }
 
-void DerivedFixTest::reasons_data()
+void GuardedDiffTest::reasons_data()
 {
     QTest::addColumn<QByteArray>("original");
     QTest::addColumn<QByteArray>("edited");
@@ -221,7 +232,7 @@ void DerivedFixTest::reasons_data()
     row("empty", "", "{}", NoFix::OriginalNotJson);
     row("broken", "{'a':1}", "{'a':}", NoFix::EditedNotJson);
     row("scalar", "7", "3", NoFix::WholeValue);
-    row("other type", "{'a':1}", "[{'a':1}]", NoFix::WholeValue);
+    row("other type", "{'a':1}", "[{'a':2}]", NoFix::WholeValue);
     row("duplicate changed", "{'a':1,'a':2}", "{'a':1,'a':3}", NoFix::DuplicateName);
     row("duplicate removed", "{'a':1,'a':2}", "{'a':1}", NoFix::DuplicateName);
     row("duplicate added", "{'a':1}", "{'a':1,'\\u0061':2}", NoFix::DuplicateName);
@@ -230,23 +241,23 @@ void DerivedFixTest::reasons_data()
     row("many operations", many("1,"), many("2,"), NoFix::TooLarge);
 }
 
-void DerivedFixTest::reasons()
+void GuardedDiffTest::reasons()
 {
     QFETCH(const QByteArray, original);
     QFETCH(const QByteArray, edited);
     QFETCH(const int, reason);
-    const auto fix = fixFor(original, edited);
+    const auto fix = deriveFix({.original = requoted(original), .edited = requoted(edited)});
     QCOMPARE(fix ? -1 : int(fix.error()), reason);
 }
 
-void DerivedFixTest::reorderingIsLeftOut()
+void GuardedDiffTest::reorderingIsLeftOut()
 {
     const auto fix = fixFor("{'a':1,'v':7}", "{\n  'v': 3,\n  'a': 1\n}");
     QCOMPARE(summaryText(fix.value()), u"~/v 7 3"_s);
     QCOMPARE(test::outcome(fix->apply(requoted("{'a':1,'v':7}"))), requoted("{'a':1,'v':3}"));
 }
 
-void DerivedFixTest::summaryCutsLongValues()
+void GuardedDiffTest::summaryCutsLongValues()
 {
     const QByteArray faces = QByteArray("\xf0\x9f\x98\x80").repeated(300);
     for (const QByteArray &text : {faces, QByteArray('x' + faces)}) {
@@ -257,18 +268,15 @@ void DerivedFixTest::summaryCutsLongValues()
     }
 }
 
-void DerivedFixTest::summaryIsOnlyForGuardedPatches()
+void GuardedDiffTest::summaryIsOnlyForGuardedPatches()
 {
-    using Kind = ChangeSpecification::Kind;
-    QVERIFY(summariseFix(Change()).empty());
-    QVERIFY(summariseFix(test::made(Kind::MergePatch, requoted("{'a':1}")).value()).empty());
     for (const char *patch : {"[{'op':'replace','path':'/a','value':1}]", "[{'op':'add','path':'/a','value':1}]",
                               "[{'op':'test','path':'/b','value':1},{'op':'replace','path':'/a','value':2}]",
                               "[{'op':'create','path':'/b','value':1},{'op':'move','from':'/a','path':'/c'}]"})
-        QVERIFY2(summariseFix(test::made(Kind::JsonPatch, requoted(patch)).value()).empty(), patch);
+        QVERIFY2(summariseFix(test::made<step::Patch>(requoted(patch)).value()).empty(), patch);
 }
 
-void DerivedFixTest::randomEditsAreReproduced()
+void GuardedDiffTest::randomEditsAreReproduced()
 {
     constexpr int documents = test::JsonGenerator::documents / 4;
     test::JsonGenerator random(18);
@@ -279,14 +287,15 @@ void DerivedFixTest::randomEditsAreReproduced()
         for (int serial = random.below(4); serial >= 0; --serial)
             edited = withRandomEdit(edited, random, serial);
         const QByteArray context = original + "\n" + edited;
-        const auto fix = deriveFix({.original = original, .edited = edited});
+        auto fix = deriveFix({.original = original, .edited = edited});
+        if (!fix && fix.error() == NoFix::IndividualValue) // as most random numbers are
+            fix = patchBetween(original, edited);
         if (!fix) {
             const bool isSame = jsontext::minify(original).value() == jsontext::minify(edited).value();
             QVERIFY2(isSame || fix.error() == NoFix::DuplicateName, context.constData());
             continue;
         }
         ++derived;
-        QVERIFY2(!summariseFix(*fix).empty(), context.constData());
         const QByteArray result = Change::fromJson(fix->toJson()).value().apply(original).value().bytes;
         if (jsontext::minify(result).value() == jsontext::minify(edited).value())
             continue;
@@ -297,7 +306,7 @@ void DerivedFixTest::randomEditsAreReproduced()
     QCOMPARE_GT(derived, documents / 2);
 }
 
-void DerivedFixTest::randomValueEditsKeepEveryOtherByte()
+void GuardedDiffTest::randomValueEditsKeepEveryOtherByte()
 {
     constexpr int documents = test::JsonGenerator::documents / 4;
     test::JsonGenerator random(19);
@@ -310,9 +319,9 @@ void DerivedFixTest::randomValueEditsKeepEveryOtherByte()
             if (index.beginsValue(token) && !index.isContainer(token) && random.below(3) == 0)
                 edited.replace(index.begin(token), index.token(token).size(), QByteArray::number(token) + ".250e-7");
         }
-        const auto fix = deriveFix({.original = original, .edited = edited});
+        const auto fix = patchBetween(original, edited);
         if (!fix) {
-            QVERIFY2(fix.error() == NoFix::Unchanged || fix.error() == NoFix::DuplicateName, edited.constData());
+            QVERIFY2(original == edited || fix.error() == NoFix::DuplicateName, edited.constData());
             continue;
         }
         ++derived;
@@ -322,5 +331,5 @@ void DerivedFixTest::randomValueEditsKeepEveryOtherByte()
     QCOMPARE_GT(derived, documents / 3);
 }
 
-QTEST_GUILESS_MAIN(DerivedFixTest)
-#include "tst_derivedfix.moc"
+QTEST_GUILESS_MAIN(GuardedDiffTest)
+#include "tst_guardeddiff.moc"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/guardeddiff.h"
+#include "repair/guardeddiff.h"
 
 #include "content/exactstring.h"
 #include "content/jsonequal.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 
 namespace dlo {
 

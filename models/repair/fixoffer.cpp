@@ -1,0 +1,244 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "repair/fixoffer.h"
+
+#include "diagnosis/cause.h"
+#include "diagnosis/readablepayload.h"
+#include "letters/groups/maskedgroups.h"
+#include "letters/groups/similarletters.h"
+#include "plan/changescope.h"
+#include "repair/editreadings.h"
+#include "repair/fixtrial.h"
+#include "repair/suggestion.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+std::expected<std::vector<Change>, EditRejection> readMessageEdit(const MessageEdit &edit,
+                                                                  const MessageDecoder &decoder)
+{
+    return readEdit(edit.payload, diagnose(edit.letter, decoder).faults, expectationsFor(edit.letter, decoder));
+}
+
+class OfferSearch
+{
+public:
+    using Offer = std::optional<FixOffer>;
+    using Source = FixOffer::Source;
+
+    OfferSearch(const FixSources &sources, const EntryList &all, const std::atomic_bool &cancelled)
+        : m_sources(sources)
+        , m_decoder(sources.rules.decoder())
+        , m_all(all)
+        , m_cancelled(cancelled)
+    { }
+
+    [[nodiscard]] Offer ofEdit(Source source, const MessageEdit &edit) const
+    {
+        // The list may have only cipher text, which gives another cause.
+        const bool isShown = source == Source::Edit && m_sources.shown;
+        const DeadLetter listed = isShown ? m_sources.shown.letter() : edit.letter;
+        FixOffer offer{.source = source,
+                       .fix = {.queue = listed.address.queue, .cause = causeOf(listed, m_decoder)},
+                       .headersEdited = edit.headersEdited,
+                       .candidates = similarLetters(m_all, listed, m_decoder)};
+        if (offer.candidates.empty() || m_cancelled)
+            return std::nullopt;
+        const auto readings = readMessageEdit(edit, m_decoder);
+        if (!readings) {
+            offer.noFix = readings.error().reason;
+            offer.individualFields = readings.error().individualFields;
+        } else if (settle(offer, *readings, false)) {
+            offer.example = isShown ? exampleOf(offer.fix.change, edit.letter, m_sources.rules) : std::nullopt;
+            count(offer);
+        }
+        offer.includesShown = isShown && (offer.matching != 0 || offer.noFix == NoFix::IndividualValue);
+        if (offer.includesShown)
+            offer.candidates = withShownFirst(offer.candidates);
+        return offer;
+    }
+
+    //! The newest of \a fixes for the cause of the shown message that changes any of its messages.
+    [[nodiscard]] Offer ofStored(Source source, const std::vector<SavedFix> &fixes) const
+    {
+        for (auto fix = fixes.crbegin(); fix != fixes.crend(); ++fix) {
+            if (fix->queue != m_sources.shown.queue())
+                continue;
+            FixOffer offer{
+                .source = source, .fix = *fix, .candidates = messagesOfCause(fix->cause), .includesShown = true};
+            if (offer.candidates.empty() || (source == Source::Held && !isSameFault(*fix)))
+                continue;
+            offer.example = exampleOf(fix->change, shownLetter(), m_sources.rules);
+            count(offer);
+            if (offer.matching != 0)
+                return offer;
+        }
+        return std::nullopt;
+    }
+
+    [[nodiscard]] Offer ofEvidence() const
+    {
+        const DeadLetter letter = shownLetter();
+        const Diagnosis diagnosis = diagnose(letter, m_decoder);
+        auto payload
+            = diagnosis.isBrokenJson() || !diagnosis.faults.empty() ? readPayload(letter, m_decoder) : std::nullopt;
+        if (!payload)
+            return std::nullopt;
+        FixOffer offer{.source = Source::Suggested,
+                       .fix = {.queue = letter.address.queue, .cause = causeOf(m_sources.shown, m_decoder)},
+                       .includesShown = true};
+        offer.candidates = messagesOfCause(offer.fix.cause);
+        QByteArrayList similar;
+        for (const LetterEntry &entry : sampleOf(offer.candidates, studied)) {
+            if (const auto other = m_cancelled ? std::nullopt : readPayload(entry.letter(), m_decoder))
+                similar += other->text;
+        }
+        const auto suggestion = suggestFix(payload->text, diagnosis, similar, expectationsFor(letter, m_decoder));
+        if (!suggestion)
+            return std::nullopt;
+        if (suggestion->isInsideQuotes)
+            payload->decoders.push_back(DecoderId::JsonInString);
+        std::vector<Change> readings;
+        for (const FixSteps &steps : suggestion->readings) {
+            const auto fix = Change::of({.steps = steps,
+                                         .decoders = payload->decoders,
+                                         .decrypted = payload->isDecrypted && containPayloadValues(steps)});
+            if (fix && exampleOf(*fix, letter, m_sources.rules))
+                readings.push_back(*fix);
+        }
+        if (readings.empty())
+            return std::nullopt;
+        offer.evidence = suggestion->evidence;
+        if (settle(offer, readings, suggestion->needsAnswer)) {
+            offer.example = exampleOf(offer.fix.change, letter, m_sources.rules);
+            count(offer);
+        }
+        return offer;
+    }
+
+private:
+    static constexpr size_t studied = 200; //!< messages whose values a suggestion takes into account
+    static constexpr size_t tried = 1'000; //!< messages on which readings are compared, or that are counted at once
+
+    [[nodiscard]] DeadLetter shownLetter() const
+    {
+        return m_sources.opened ? *m_sources.opened : m_sources.shown.letter();
+    }
+
+    [[nodiscard]] LetterList withShownFirst(const LetterList &similar) const
+    {
+        std::vector<LetterEntry> entries{m_sources.shown};
+        entries.insert(entries.end(), similar.begin(), similar.end());
+        return entries;
+    }
+
+    //! Empty unless the shown message has \a cause. One from a masked incident file stands for every masked value.
+    [[nodiscard]] LetterList messagesOfCause(const QString &cause) const
+    {
+        const LetterEntry &shown = m_sources.shown;
+        if (hasCause(shown, cause, m_decoder))
+            return withShownFirst(similarLetters(m_all, shown.letter(), m_decoder));
+        const QRegularExpression masked(maskedCausePattern(cause));
+        const auto matches = [&](const LetterEntry &entry) {
+            if (entry.queue() != shown.queue() || !entry.handling().isOpen())
+                return false;
+            const ErrorSignatures &names = signaturesOf(entry, m_decoder);
+            return names.current.contains(masked)
+                || std::ranges::any_of(names.aliases, [&masked](const QString &name) { return name.contains(masked); });
+        };
+        if (masked.pattern().isEmpty() || !matches(shown))
+            return {};
+        std::vector<LetterEntry> entries{shown};
+        std::ranges::copy_if(m_all, std::back_inserter(entries), [&](const LetterEntry &entry) {
+            return entry.group() == shown.group() && matches(entry) && entry.key() != shown.key();
+        });
+        return entries;
+    }
+
+    //! Without an error text, one cause covers many faults. A fix that would change any payload must then not return.
+    [[nodiscard]] bool isSameFault(const SavedFix &held) const
+    {
+        using enum ErrorReading::Kind;
+        const Diagnosis diagnosis = diagnose(shownLetter(), m_decoder);
+        if (diagnosis.error.kind != Silent)
+            return diagnosis.error.kind != Unrelated;
+        return std::ranges::none_of(held.change.specification().steps, [&diagnosis](const FixStep &each) {
+            const auto *conversion = std::get_if<step::Convert>(&each);
+            return conversion && conversion->to == step::Convert::To::Scale && conversion->fromFormat.isEmpty()
+                && !std::ranges::contains(diagnosis.faults, conversion->place, &PayloadFault::field);
+        });
+    }
+
+    //! Gives \a offer its change, or else a question.
+    bool settle(FixOffer &offer, const std::vector<Change> &readings, bool needsAnswer) const
+    {
+        if (m_sources.answer && std::ranges::contains(readings, *m_sources.answer)) {
+            offer.fix.change = *m_sources.answer;
+        } else if (readings.size() == 1 && !needsAnswer) {
+            offer.fix.change = readings.front();
+        } else {
+            FixQuestion question
+                = distinctReadings(readings, sampleOf(offer.candidates, tried), m_sources.rules, m_cancelled);
+            if (needsAnswer || question.answers.size() > 1)
+                offer.question = std::move(question);
+            else
+                offer.fix.change = question.answers.front().change;
+        }
+        return !offer.question;
+    }
+
+    void count(FixOffer &offer) const
+    {
+        const bool canWait = offer.candidates.size() > tried && offer.example;
+        offer.matching = canWait ? std::nullopt : std::optional(countMatching(offer, m_sources.rules, m_cancelled));
+    }
+
+    const FixSources &m_sources;
+    const MessageDecoder &m_decoder;
+    const EntryList &m_all;
+    const std::atomic_bool &m_cancelled;
+};
+
+} // namespace
+
+std::expected<SavedFix, NoFix> fixOfEdit(const MessageEdit &edit, const MessageDecoder &decoder)
+{
+    const auto readings = readMessageEdit(edit, decoder);
+    if (!readings)
+        return std::unexpected(readings.error().reason);
+    return SavedFix{
+        .queue = edit.letter.address.queue, .cause = causeOf(edit.letter, decoder), .change = readings->front()};
+}
+
+std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList &all, const std::atomic_bool &cancelled)
+{
+    using enum FixOffer::Source;
+    const OfferSearch search(sources, all, cancelled);
+    if (auto offer = sources.edit ? search.ofEdit(Edit, *sources.edit) : std::nullopt)
+        return offer;
+    if (auto offer = sources.sent ? search.ofEdit(SentEdit, *sources.sent) : std::nullopt;
+        offer && (offer->matching != 0 || offer->question))
+        return offer;
+    if (sources.edit || !sources.shown)
+        return std::nullopt;
+    return search.ofStored(Saved, sources.saved)
+        .or_else([&] { return search.ofStored(Held, sources.held); })
+        .or_else([&] { return search.ofEvidence(); });
+}
+
+qsizetype countMatching(const FixOffer &offer, const RepublishRules &rules, const std::atomic_bool &cancelled)
+{
+    qsizetype count = 0;
+    const size_t edited = offer.source == FixOffer::Source::Edit && offer.includesShown ? 1 : 0;
+    for (size_t at = edited; at < offer.candidates.size() && !cancelled; ++at)
+        count += fixMayMatch(offer.fix.change, offer.candidates[at].letter(), rules) ? 1 : 0;
+    return count;
+}
+
+} // namespace dlo

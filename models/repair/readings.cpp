@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "repair/readings.h"
+
+#include "content/exactstring.h"
+#include "content/pointerpath.h"
+#include "core/overloaded.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+QString jsonPathOfField(const QString &field)
+{
+    QByteArray path = "$";
+    for (const QByteArray &segment : pointerpath::parse(field.toUtf8()).value_or(pointerpath::Segments()))
+        path += '[' + (segment == "*" ? segment : exactstring::quoted(segment)) + ']';
+    return QString::fromUtf8(path);
+}
+
+} // namespace
+
+std::optional<QByteArray> resultOf(const FixSteps &steps, const QByteArray &text)
+{
+    const auto change = Change::of({.steps = steps});
+    if (!change)
+        return std::nullopt;
+    const auto changed = change->apply(text);
+    return changed ? std::optional(changed->bytes) : std::nullopt;
+}
+
+QByteArrayList resultsForValues(const FixSteps &steps, const QByteArrayList &values)
+{
+    const auto change = Change::of({.steps = placedAt(steps, u"/0"_s)});
+    QByteArrayList results(values.size());
+    for (qsizetype at = 0; change && at < values.size(); ++at) {
+        if (const auto changed = change->apply('[' + values[at] + ']'))
+            results[at] = changed->bytes.sliced(1).chopped(1);
+    }
+    return results;
+}
+
+FixSteps placedAt(FixSteps steps, const QString &field)
+{
+    for (FixStep &each : steps) {
+        std::visit(
+            [&field](auto &typed) {
+                if constexpr (requires { typed.place; })
+                    typed.place = field;
+            },
+            each);
+        if (auto *replace = std::get_if<step::Replace>(&each); replace && field.contains("/*"_L1)) {
+            replace->where = step::Replace::Where::Path;
+            replace->place = jsonPathOfField(field);
+        }
+    }
+    return steps;
+}
+
+Readings combined(const Readings &first, const Readings &second)
+{
+    constexpr size_t mostReadings = 32;
+    Readings all;
+    if (first.size() * second.size() > mostReadings)
+        return all;
+    for (const FixSteps &beginning : first) {
+        for (const FixSteps &end : second)
+            std::ranges::copy(end, std::back_inserter(all.emplace_back(beginning)));
+    }
+    return all;
+}
+
+bool containPayloadValues(const FixSteps &steps)
+{
+    return std::ranges::any_of(steps, [](const FixStep &each) {
+        return std::visit(Overloaded{[](const step::Mend &) { return false; }, [](const step::Move &) { return false; },
+                                     [](const step::Remove &removal) { return removal.only.has_value(); },
+                                     [](const step::Convert &conversion) { return !conversion.values.isEmpty(); },
+                                     [](const auto &) { return true; }},
+                          each);
+    });
+}
+
+} // namespace dlo
