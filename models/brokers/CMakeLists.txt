@@ -9,6 +9,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         findingtypes.h
         kafka/kafkafindings.h
         kafka/keyhistory.cpp kafka/keyhistory.h
+        kafka/sourcesampler.cpp kafka/sourcesampler.h
         queen/queendump.cpp queen/queendump.h
         queen/queenfindings.h
         rabbitmq/rabbitfindings.h
@@ -68,6 +69,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenprobe.cpp queen/queenprobe.h
         queen/queenpush.cpp queen/queenpush.h
         queen/queenpusher.cpp queen/queenpusher.h
+        queen/queensampler.cpp queen/queensampler.h
         queen/queentraces.cpp
         queen/queentraces.h
         queen/queenunlisted.cpp
@@ -121,6 +123,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         markhandled.cpp
         markhandled.h
         probedinfo.h
+        processedsampler.h
         queen/queencounts.h
         queen/queendescriptor.cpp
         queen/queenprefetcher.cpp
@@ -162,6 +165,25 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         failures/mappingproposal.h
         failures/stacktrace.cpp
         failures/stacktrace.h
+        failures/validation/errorformats.cpp
+        failures/validation/errorformats.h
+        failures/validation/errorreader.cpp
+        failures/validation/errorreader.h
+        failures/validation/issuelist.cpp
+        failures/validation/issuelist.h
+        failures/validation/messagereader.cpp
+        failures/validation/messagereader.h
+        failures/validation/patterntable.cpp
+        failures/validation/patterntable.h
+        failures/validation/phrases.cpp
+        failures/validation/phrases.h
+        failures/validation/printedvalue.cpp
+        failures/validation/printedvalue.h
+        failures/validation/quotedtext.cpp
+        failures/validation/quotedtext.h
+        failures/validation/typenames.cpp
+        failures/validation/typenames.h
+        failures/validation/violation.h
         queuemarking.cpp
         queuemarking.h
         queuepoller.h
@@ -398,6 +420,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         blocks/signaturecolumn.h
         failures/errorsignature.cpp
         failures/errorsignature.h
+        failures/ruletext.cpp
+        failures/ruletext.h
         letterpages.cpp
         letterpages.h
         redrivesearch.h
@@ -406,6 +430,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/kafkaredrivesearch.cpp
         kafka/kafkaredrivesearch.h
     OPTIMISE blocks/*.cpp failures/errorsignature.cpp jsonread.cpp sha256.cpp values.cpp
+        failures/validation/errorreader.cpp failures/validation/patterntable.cpp failures/validation/quotedtext.cpp
         queen/queenletters.cpp queen/queenpager.cpp
     LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka
         zstd::libzstd_shared)

@@ -148,6 +148,7 @@ QStringList pages()
         u"docs/reference/queues.md"_s,
         u"docs/reference/searching.md"_s,
         u"docs/reference/failure-reasons.md"_s,
+        u"docs/reference/validators.md"_s,
         u"docs/reference/masking.md"_s,
         u"docs/reference/links.md"_s,
         u"docs/reference/incident-files.md"_s,

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/failures/validation/violation.h"
+
+#include <vector>
+
+namespace dlo {
+
+//! What an error text says about the payload.
+struct ErrorReading
+{
+    enum class Kind : std::uint8_t
+    {
+        Silent, //!< no text, or only that the message was rejected, that a listener failed or that retries ran out
+        Unrelated, //!< a timeout, an outage, a denial, expiry or a full queue: the payload is not at fault
+        Validation, //!< see \c violations
+        Other
+    };
+    Kind kind = Kind::Silent;
+    std::vector<Violation> violations = {};
+};
+
+//! Also finds a validator's error inside a stack trace or another error. Any thread.
+[[nodiscard]] ErrorReading readError(QStringView error);
+
+} // namespace dlo

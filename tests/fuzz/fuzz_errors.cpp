@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "fuzzinput.h"
+
+#include "brokers/failures/validation/errorreader.h"
+#include "diagnosis/violationplace.h"
+#include "json/jsonpointer.h"
+
+// The first line is a payload, and the rest is its error.
+int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
+{
+    using namespace dlo;
+    const auto bytes = fuzz::view(data, size);
+    const qsizetype split = bytes.indexOf('\n') + 1;
+    const ErrorReading reading = readError(QString::fromUtf8(bytes.sliced(split)));
+    fuzz::require((reading.kind == ErrorReading::Kind::Validation) != reading.violations.empty());
+    const auto document = JsonIndex::ofView(bytes.first(split));
+    if (!document)
+        return 0;
+    for (const Violation &violation : reading.violations) {
+        for (const QString &pointer : placesOf(violation, *document))
+            fuzz::require(jsonpointer::parse(pointer).has_value());
+    }
+    return 0;
+}
