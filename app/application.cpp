@@ -137,6 +137,7 @@ void Application::openPractice()
 {
     if (!m_practice) {
         m_practiceOptions.hasEncryptedSample = true;
+        m_practiceOptions.fulfilmentLetters = m_practiceOptions.letters * 2 / 5; // the deepest queue
         auto broker = std::make_unique<practice::PracticeBroker>(m_practiceOptions);
         if (!broker->start()) {
             m_window->showError(

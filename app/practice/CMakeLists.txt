@@ -23,6 +23,10 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         ezgh/practiceezgh.h
         faults.cpp
         faults.h
+        fulfilmentorders.cpp
+        fulfilmentorders.h
+        fulfilmentvalidator.cpp
+        fulfilmentvalidator.h
         gate.cpp
         gate.h
         grouproutes.cpp

@@ -45,7 +45,7 @@ int readOn(State &state, const Partition &partition, const QByteArray &group, qi
 bool consumers::work(State &state, qint64 us)
 {
     bool did = false;
-    for (const Consumer &consumer : allConsumers()) {
+    for (const Consumer &consumer : allConsumers(state.hasFulfilment)) {
         if (Queue *queue = state.queue(consumer.queue))
             did = workOn(state, *queue, consumer.group, us) || did;
     }

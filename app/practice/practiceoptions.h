@@ -76,6 +76,7 @@ struct Options
     quint64 seed = 1; //!< same seed, same letters
     bool consumers = true; //!< consumers that keep working
     bool hasEncryptedSample = false; //!< one of the letters needs a key that its error names
+    int fulfilmentLetters = 0; //!< of \c letters, those in the first lesson's queue; 0: there is no such queue
 };
 
 } // namespace dlo::practice

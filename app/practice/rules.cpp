@@ -3,6 +3,8 @@
 
 #include "practice/rules.h"
 
+#include "practice/fulfilmentorders.h"
+#include "practice/fulfilmentvalidator.h"
 #include "practice/jsondoc.h"
 
 #include <QDate>
@@ -15,8 +17,13 @@ namespace dlo::practice {
 namespace {
 
 constexpr std::array consumerRules{
-    Consumer{"orders", "billing"},  Consumer{"orders", "audit"},      Consumer{"emails", "sender"},
-    Consumer{"payments", "ledger"}, Consumer{"shipments", "tracker"}, Consumer{"customers", "crm"},
+    Consumer{"orders", "billing"},
+    Consumer{"orders", "audit"},
+    Consumer{"emails", "sender"},
+    Consumer{"payments", "ledger"},
+    Consumer{"shipments", "tracker"},
+    Consumer{"customers", "crm"},
+    Consumer{fulfilment::queue, fulfilment::group}, // stays last
 };
 
 using Value = JsonDoc::Value;
@@ -132,9 +139,9 @@ QByteArray crmProblem(Value customer)
 
 } // namespace
 
-std::span<const Consumer> allConsumers()
+std::span<const Consumer> allConsumers(bool withFulfilment)
 {
-    return consumerRules;
+    return std::span(consumerRules).first(consumerRules.size() - (withFulfilment ? 0 : 1));
 }
 
 QByteArray problemOf(const QByteArray &queue, const QByteArray &group, const QByteArray &payload)
@@ -153,6 +160,8 @@ QByteArray problemOf(const QByteArray &queue, const QByteArray &group, const QBy
         return trackerProblem(root, payload);
     if (queue == "customers")
         return crmProblem(root);
+    if (queue == fulfilment::queue)
+        return fulfilment::validationError(root);
     return {};
 }
 

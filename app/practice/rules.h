@@ -16,7 +16,7 @@ struct Consumer
     const char *group;
 };
 
-[[nodiscard]] std::span<const Consumer> allConsumers();
+[[nodiscard]] std::span<const Consumer> allConsumers(bool withFulfilment);
 
 //! Why the service refuses this payload, in the words of its error; empty when it takes it. Seeded letters carry the
 //! same words.

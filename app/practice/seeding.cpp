@@ -3,6 +3,7 @@
 
 #include "practice/seeding.h"
 
+#include "practice/fulfilmentorders.h"
 #include "practice/letterkinds.h"
 #include "practice/normalise.h"
 #include "practice/profiles.h"
@@ -60,16 +61,16 @@ qint64 failureTime(LetterKind kind, qint64 us, QRandomGenerator &random)
     return us - 45 * minuteUs - qint64(random.bounded(1'000'000)) * (6 * dayUs / 1'000'000);
 }
 
-std::vector<Planned> plan(const Options &options, qint64 us, QRandomGenerator &random)
+std::vector<Planned> plan(int wanted, qint64 us, QRandomGenerator &random)
 {
     std::vector<Planned> planned;
     int letters = 0;
-    for (int number = 1; letters < options.letters; ++number) {
+    for (int number = 1; letters < wanted; ++number) {
         // One of each kind first, so that even a short list shows them all; the big one only once.
-        const bool first = number <= int(LetterKind::KindCount) && options.letters >= 3 * int(LetterKind::KindCount);
+        const bool first = number <= int(LetterKind::KindCount) && wanted >= 3 * int(LetterKind::KindCount);
         const LetterKind kind = first ? LetterKind(number - 1) : pickKind(random);
         Planned one{.draft = draftLetter(kind, number, random)};
-        if (letters + one.draft.groups.size() > options.letters)
+        if (letters + one.draft.groups.size() > wanted)
             one.draft.groups.resize(1);
         letters += int(one.draft.groups.size());
         one.failedUs = failureTime(kind, us, random);
@@ -131,8 +132,8 @@ void addHealthy(std::vector<Planned> &planned, qint64 us, QRandomGenerator &rand
 
 void configure(State &state, qint64 us)
 {
-    for (const char *name : consumedQueues) {
-        Queue &queue = state.ensureQueue(name, us - 30 * dayUs);
+    for (const Consumer &consumer : allConsumers(state.hasFulfilment)) {
+        Queue &queue = state.ensureQueue(consumer.queue, us - 30 * dayUs);
         queue.options.leaseTime = 60;
         queue.options.retryLimit = 3;
         queue.options.deadLetterQueue = queue.options.dlqAfterMaxRetries = true;
@@ -199,7 +200,7 @@ void putAll(State &state, std::vector<Planned> planned)
 //! What the consumers have read: everything that is there.
 void moveCursors(State &state, qint64 us)
 {
-    for (const Consumer &consumer : allConsumers()) {
+    for (const Consumer &consumer : allConsumers(state.hasFulfilment)) {
         Queue *queue = state.queue(consumer.queue);
         queue->subscriptions[consumer.group] = {us - 30 * dayUs, 0, "all"};
         for (const auto &partition : queue->partitions) {
@@ -243,8 +244,9 @@ void seed(State &state, const Options &options, qint64 us)
     if (options.letters <= 0)
         return;
     QRandomGenerator random(quint32(options.seed ^ (options.seed >> 32)));
+    state.hasFulfilment = options.fulfilmentLetters > 0;
     configure(state, us);
-    std::vector<Planned> planned = plan(options, us, random);
+    std::vector<Planned> planned = plan(options.letters - options.fulfilmentLetters, us, random);
     for (Planned &each : planned)
         each.draft.payload = filledUp(std::move(each.draft.payload), options.payloadBytes, random);
     if (options.profile == Profile::Raft27)
@@ -252,6 +254,15 @@ void seed(State &state, const Options &options, qint64 us)
     if (options.hasEncryptedSample)
         encryptOne(planned);
     addHealthy(planned, us, random);
+    if (state.hasFulfilment) {
+        for (auto &[draft, placedUs] : fulfilment::orders(options.fulfilmentLetters, us, random)) {
+            draft.payload = filledUp(std::move(draft.payload), options.payloadBytes, random);
+            planned.push_back({.draft = draft,
+                               .createdUs = placedUs,
+                               .failedUs = placedUs + 4 * secondUs,
+                               .isDead = !draft.groups.isEmpty()});
+        }
+    }
     putAll(state, std::move(planned));
     moveCursors(state, us);
 }
@@ -269,7 +280,7 @@ void buryDirectly(State &state, State::Push push, const QByteArray &group, const
         while (cursor.done.remove(cursor.next))
             ++cursor.next;
     };
-    for (const Consumer &consumer : allConsumers()) {
+    for (const Consumer &consumer : allConsumers(state.hasFulfilment)) {
         if (partition.queue->name == consumer.queue)
             read(consumer.group);
     }

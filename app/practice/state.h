@@ -27,6 +27,7 @@ public:
     [[nodiscard]] IdSource &ids() { return m_ids; }
     //! Transaction ids of letters that no list can be made with: PracticeBroker::spoil().
     QSet<QByteArray> spoilt;
+    bool hasFulfilment = false; //!< that queue was seeded, so its consumer runs
 
     // Queues and partitions
     [[nodiscard]] Queue *queue(const QByteArray &name) const { return m_queueByName.value(name, nullptr); }

@@ -98,7 +98,7 @@ private Q_SLOTS:
     void showsTheDeployAtOnce()
     {
         start();
-        const DepthSeries &orders = *session().depth().series(u"orders"_s);
+        const DepthSeries &orders = *session().depth().series(u"fulfilment"_s);
         const EpochMs now = session().depth().now();
         QCOMPARE(forecast(orders, now).kind, Forecast::Kind::Growing);
         QVERIFY(orders.growth(now, 45 * depthMinute).value_or(0) > 50);
