@@ -5,22 +5,20 @@
 
 #include "application.h"
 #include "letters/lettertablemodel.h"
+#include "practice/fulfilmentorders.h"
 #include "practice/practicebroker.h"
 #include "session/workspace.h"
 #include "tour/driver.h"
 #include "tour/effortcounter.h"
-#include "views/send/effectsview.h"
+#include "views/send/preflightpanel.h"
 #include "views/window/mainwindow.h"
 
 #include <QAbstractTextDocumentLayout>
-#include <QCheckBox>
-#include <QLabel>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QTableView>
 #include <QTextBlock>
-#include <QTreeView>
 #include <QMenuBar>
 
 #include <algorithm>
@@ -31,20 +29,24 @@ namespace dlo::tour {
 
 namespace {
 
-constexpr int mostClicks = 8;
-constexpr int mostDialogs = 2;
+constexpr int mostClicks = 5;
+constexpr int mostDialogs = 1;
+constexpr int mostReviewWords = 70;
 constexpr int fewestRows = 15;
 constexpr int fewestLines = 25;
 
-constexpr auto incidentQueue = "orders"_L1;
-constexpr auto incidentGroup = "billing"_L1;
-constexpr auto incidentCause = "unknown payload version"_L1;
-constexpr auto brokenLine = "\"version\": 7"_L1;
+constexpr QLatin1StringView incidentQueue(practice::fulfilment::queue);
 
-//! With that one byte changed. Brokers that store JSONB put a space after the colon.
-QByteArray repaired(QByteArray payload)
+QByteArray withIsoDate(const QByteArray &payload)
 {
-    return payload.replace("\"version\":7", "\"version\":3").replace("\"version\": 7", "\"version\": 3");
+    static const QRegularExpression time(uR"( (\d\d:\d\d:\d\d) UTC)"_s);
+    return QString::fromUtf8(payload).replace(time, uR"(T\1Z)"_s).toUtf8();
+}
+
+//! Only a total in euros has a point.
+QByteArray withCents(const QByteArray &payload)
+{
+    return QByteArray(payload).replace('.', "");
 }
 
 //! Of labels and buttons, without the samples. Numbers and symbols are not words.
@@ -87,13 +89,15 @@ QCoro::Task<bool> Incident::run()
     if (!co_await openPractice())
         co_return false;
     const EffortCounter effort;
-    for (const auto step : {&Incident::selectGroup, &Incident::selectCause, &Incident::edit, &Incident::republish,
-                            &Incident::applyToSimilar, &Incident::verify}) {
+    for (const auto step :
+         {&Incident::selectQueue, &Incident::findSuggestion, &Incident::reviewSuggestion, &Incident::verify}) {
         if (!co_await (this->*step)())
             co_return false;
     }
-    const bool isCorrect = checkBroker();
-    co_return report(effort.clicks(), effort.dialogs()) && isCorrect;
+    co_await m_driver.screenshot(u"verified"_s);
+    if (!report(effort.clicks(), effort.dialogs()))
+        co_return false;
+    co_return co_await repairFromEdit();
 }
 
 QCoro::Task<bool> Incident::openPractice()
@@ -108,165 +112,138 @@ QCoro::Task<bool> Incident::openPractice()
         Session *session = m_office.workspace().current();
         return session && session->loader().state() == LetterLoader::State::Complete;
     };
-    if (!co_await m_driver.until(isListed, u"its dead letters are listed"_s))
-        co_return false;
-    m_before = deadLetters();
-    std::ranges::transform(m_before.broken, std::back_inserter(m_expected), repaired);
-    m_expected.erase(std::unique(m_expected.begin(), m_expected.end()), m_expected.end());
-    co_return m_driver.check(similar() > 0, u"%1 orders have version 7"_s.arg(m_expected.size()));
+    co_return co_await m_driver.until(isListed, u"its dead letters are listed"_s);
 }
 
-QCoro::Task<bool> Incident::selectGroup()
+QCoro::Task<bool> Incident::selectQueue()
 {
     Driver::say(u"Find the cause"_s);
-    auto *tree = m_driver.shown<QTreeView>("connectionTree");
-    const auto group = [tree] {
-        const QModelIndex queue = Driver::rowWith(tree, incidentQueue, tree->model()->index(0, 0));
-        return tree->isExpanded(queue) ? Driver::rowWith(tree, incidentGroup, queue) : QModelIndex();
-    };
-    if (!co_await m_driver.until([group] { return group().isValid(); }, u"the tree shows orders › billing"_s))
+    auto *tree = m_driver.shown<QAbstractItemView>("connectionTree");
+    const auto queue = [tree] { return Driver::rowWith(tree, incidentQueue, tree->model()->index(0, 0)); };
+    if (!co_await m_driver.until([queue] { return queue().isValid(); }, u"the tree shows %1"_s.arg(incidentQueue)))
         co_return false;
-    Driver::click(*tree, group());
-    const auto isListed = [this] {
-        Session *session = m_office.workspace().current();
-        return session->loader().query().group == incidentGroup
-            && session->loader().state() == LetterLoader::State::Complete
-            && session->letters().total() == m_before.billing
-            && m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_before.billing));
+    Driver::click(*tree, queue());
+    const int count = m_office.practiceBroker()->deadLetters(incidentQueue);
+    const auto isListed = [this, count] {
+        const LetterLoader &loader = m_office.workspace().current()->loader();
+        const QWidget *top = m_driver.shown("summaryCause0");
+        return loader.query().queue == incidentQueue && loader.state() == LetterLoader::State::Complete
+            && m_driver.text("groupsAmount").contains(u"5 causes, %L1 messages"_s.arg(count)) && top
+            && top->accessibleName().contains("/placedAt"_L1);
     };
-    co_return co_await m_driver.until(isListed, u"its %1 dead letters are grouped by cause"_s.arg(m_before.billing));
-}
-
-QCoro::Task<bool> Incident::selectCause()
-{
-    const auto namesCause = [this] {
-        const QWidget *bar = m_driver.shown("summaryCause0");
-        return bar && bar->accessibleName().contains(incidentCause);
-    };
-    if (!co_await m_driver.until(namesCause, u"the queue summary names its top causes"_s))
+    if (!co_await m_driver.until(isListed, u"its %1 dead letters have five causes, led by /placedAt"_s.arg(count)))
         co_return false;
     co_await m_driver.screenshot(u"queue"_s);
+    co_return true;
+}
+
+QCoro::Task<bool> Incident::selectCause(QLatin1StringView field, QByteArray (*repair)(const QByteArray &))
+{
+    const QByteArrayList dead = deadPayloads();
+    m_remaining.clear();
+    for (const QByteArray &payload : dead) {
+        const QByteArray result = repair(payload);
+        (result == payload ? m_remaining : m_repaired).append(result);
+    }
+    std::ranges::sort(m_repaired);
+    m_count = dead.size() - m_remaining.size();
+
     auto *causes = m_driver.shown<QTableView>("groupsTable");
-    const QModelIndex cause = Driver::rowWith(causes, incidentCause, {});
-    if (!m_driver.check(cause.isValid(), u"one cause is “%1”"_s.arg(incidentCause)))
+    const QModelIndex cause = Driver::rowWith(causes, field, {});
+    if (!m_driver.check(cause.isValid(), u"one cause names %1"_s.arg(field)))
         co_return false;
+    causes->scrollTo(cause);
     Driver::click(*causes, cause);
-    const auto isShown = [this] {
+    const auto isShown = [this, field, repair] {
         const auto *editor = m_driver.shown<QPlainTextEdit>("payloadEditor");
-        return m_office.workspace().current()->letters().rowCount() == m_expected.size()
-            && m_driver.text("letterError").contains(incidentCause) && editor && !editor->isReadOnly()
-            && editor->toPlainText().contains(brokenLine);
+        const QByteArray text = editor && !editor->isReadOnly() ? editor->toPlainText().toUtf8() : QByteArray();
+        return m_office.workspace().current()->letters().rowCount() == m_count
+            && m_driver.text("letterError").startsWith(field) && repair(text) != text;
     };
-    if (!co_await m_driver.until(isShown, u"the list is filtered, and its first message is in the editor"_s))
+    co_return co_await m_driver.until(isShown, u"its %1 messages are listed, and the first is open"_s.arg(m_count));
+}
+
+bool Incident::isOffered() const
+{
+    return m_driver.text("fixReviewAll").contains(u" %L1…"_s.arg(m_count));
+}
+
+QCoro::Task<bool> Incident::findSuggestion()
+{
+    if (!co_await selectCause("/placedAt"_L1, &withIsoDate))
         co_return false;
-    co_await m_driver.screenshot(u"cause"_s);
+    const auto isSuggested = [this] {
+        const QString title = m_driver.text("fixTitle");
+        return isOffered() && title.startsWith("Suggested fix"_L1) && title.contains("/placedAt"_L1)
+            && !m_driver.text("fixEvidence").isEmpty();
+    };
+    if (!co_await m_driver.until(isSuggested, u"a fix is suggested for all of them, with its evidence"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"fix"_s);
+    Driver::say(u"  It says: "_s + m_driver.text("fixEvidence"));
     measureRoom();
     co_return true;
 }
 
-QCoro::Task<bool> Incident::edit()
+QCoro::Task<bool> Incident::openReview()
 {
-    Driver::say(u"Fix one message"_s);
-    if (!co_await m_driver.activate(&m_driver.window()))
+    if (!co_await m_driver.clickButton("fixReviewAll"))
         co_return false;
-    auto *editor = m_driver.shown<QPlainTextEdit>("payloadEditor");
-    QTextCursor afterSeven = editor->document()->find(brokenLine);
-    afterSeven.clearSelection();
-    if (!editor->viewport()->rect().contains(editor->cursorRect(afterSeven)))
-        editor->verticalScrollBar()->setValue(afterSeven.block().firstLineNumber());
-    Driver::click(*editor->viewport(), editor->cursorRect(afterSeven).center());
-    Driver::press(Qt::Key_Backspace);
-    Driver::type("3"_L1);
-    const auto isEdited = [this] {
-        return m_driver.text("payloadStatus").contains("1 byte changed"_L1) && m_driver.shown("fixOfferApply");
+    const auto isReady = [this] {
+        return m_driver.text("dryRunResult").contains(u": %L1 ready"_s.arg(m_count))
+            && m_driver.text("planSummary") == u"%L1 messages: DLQ of %2 → %2"_s.arg(m_count).arg(incidentQueue)
+            && !m_driver.text("fixSummary").isEmpty() && m_driver.shown("planSampleDiff");
     };
-    if (!co_await m_driver.until(isEdited, u"one byte is changed, and the fix is offered for similar messages"_s))
-        co_return false;
-    co_await m_driver.screenshot(u"fix"_s);
-    co_return true;
+    co_return co_await m_driver.until(isReady, u"the review shows the fix, a sample and the dry run"_s);
 }
 
-QCoro::Task<bool> Incident::republish()
+QCoro::Task<bool> Incident::reviewSuggestion()
 {
-    if (!co_await m_driver.clickButton("buttonRedrive"))
+    Driver::say(u"Review the suggested fix"_s);
+    if (!co_await openReview())
         co_return false;
-    const auto isChecked = [this] {
-        const QWidget *confirm = m_driver.shown("sendConfirm");
-        return confirm && confirm->isEnabled();
-    };
-    if (!co_await m_driver.until(isChecked, u"the dialog shows the change and its effects"_s))
-        co_return false;
-    co_await m_driver.settle();
-    // Queen 0.15 deletes the stored message with its dead letter, so there the dialog proposes to keep it.
-    if (m_driver.shown<QCheckBox>("sendKeep")->isChecked()) {
-        if (!co_await m_driver.clickButton("sendKeep"))
+    const auto *preflight = m_driver.shown("planDialog")->findChild<PreflightPanel *>();
+    // This broker deletes the stored message with its dead letter. The review warns of that, and names this remedy.
+    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage) {
+        co_await m_driver.settle();
+        if (!co_await m_driver.clickButton("planKeep"))
             co_return false;
-        if (!co_await m_driver.until(isChecked, u"it shows the effects of deleting the original too"_s))
-            co_return false;
+        m_remaining = deadPayloads();
     }
-    co_await m_driver.screenshot(u"republish"_s);
-    m_announced += announcedForAudit("sendEffects");
-    const QString headline = m_driver.text("sendSummary");
-    if (!m_driver.check(headline == u"1 message: DLQ of orders → orders", u"it is headed “%1”"_s.arg(headline)))
+    const auto isChecked
+        = [preflight] { return preflight->report() && !preflight->report()->findings.contains(finding::liveMessage); };
+    if (!co_await m_driver.until(isChecked, u"no stored message will be deleted"_s))
         co_return false;
-    const QString id = m_driver.shown("sendDialog")->findChild<QLabel *>("sendTransactionId"_L1)->text();
-    if (!co_await m_driver.confirm("sendConfirm"))
-        co_return false;
-    const auto isSent = [this] {
-        return m_driver.shown("verdictBanner") && m_office.workspace().current()->letters().total() < m_before.billing;
-    };
-    if (!co_await m_driver.until(isSent, u"the result is shown, and the message has left the list"_s))
-        co_return false;
-    const auto sent = m_office.practiceBroker()->messages(incidentQueue);
-    co_return m_driver.check(sent.size() == 1 && sent.front().transactionId == id,
-                             u"the broker has it once, under the ID that the review states"_s);
-}
-
-QCoro::Task<bool> Incident::applyToSimilar()
-{
-    Driver::say(u"Apply the fix to the rest"_s);
-    const QString offer = u"Apply to %L1 similar message"_s.arg(similar());
-    const auto isOffered = [this, offer] {
-        const auto *next = m_driver.shown<QPlainTextEdit>("payloadEditor");
-        return m_driver.text("fixOfferApply").startsWith(offer) && next && next->toPlainText().contains(brokenLine);
-    };
-    if (!co_await m_driver.until(isOffered,
-                                 u"the next message is shown, and the fix is still offered for %1"_s.arg(similar())))
-        co_return false;
-    co_await m_driver.screenshot(u"republished"_s);
-    if (!co_await m_driver.clickButton("fixOfferApply"))
-        co_return false;
-    const auto hasPassed = [this] {
-        return m_driver.text("dryRunResult").contains(u": %L1 ready"_s.arg(similar()))
-            && m_driver.text("planSummary") == u"%L1 messages: DLQ of orders → orders"_s.arg(similar())
-            && m_driver.text("fixSummary").contains(u"/version: 7 → 3, only where it is 7"_s)
-            && m_driver.shown("planSampleDiff");
-    };
-    if (!co_await m_driver.until(hasPassed, u"the same review shows the fix, a sample and a passed dry run"_s))
-        co_return false;
+    const qsizetype warnings = preflight->report()->findings.warnings();
     co_await m_driver.screenshot(u"review"_s);
-    Driver::say(u"review_words: %1"_s.arg(wordsIn(*m_driver.shown("planDialog"))));
-    m_announced += announcedForAudit("planEffects");
-    co_return co_await m_driver.confirm("planConfirm");
+    const qsizetype words = wordsIn(*m_driver.shown("planDialog"));
+    Driver::say(u"review_warnings: %1"_s.arg(warnings));
+    Driver::say(u"review_words: %1"_s.arg(words));
+    co_return m_driver.check(warnings == 0 && m_driver.text("dryRunResult").startsWith("Dry run passed"_L1),
+                             u"it is green, with no warning"_s)
+        && m_driver.check(words <= mostReviewWords, u"at most %1 words"_s.arg(mostReviewWords));
 }
 
 QCoro::Task<bool> Incident::verify()
 {
-    Driver::say(u"Verify"_s);
-    const QString clean = u"%L1 republished · Held (observed) · checked"_s.arg(similar());
-    const auto isClean = [this, clean] { return m_driver.text("runCardText").startsWith(clean); };
-    if (!co_await m_driver.until(isClean, u"the card says “%1 …”"_s.arg(clean))) {
+    if (!co_await m_driver.confirm("planConfirm"))
+        co_return false;
+    const auto isHeld = [this] {
+        const QString card = m_driver.text("runCardText");
+        return card.startsWith(u"%L1 republished"_s.arg(m_count)) && card.contains(u" · Held (observed) · checked"_s);
+    };
+    if (!co_await m_driver.until(isHeld, u"the card says “%1 republished · Held”"_s.arg(m_count))) {
         Driver::say(u"  It says: "_s + m_driver.text("runCardText"));
         co_return false;
     }
-    const auto isGone = [this, left = m_before.billing - m_expected.size()] {
-        return m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(left))
-            && m_office.workspace().current()->letters().rowCount() == left;
+    const auto isCurrent = [this] {
+        const LetterTableModel &list = m_office.workspace().current()->letters();
+        return m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_remaining.size()))
+            && list.total() == m_remaining.size() && list.rowCount() > 0;
     };
-    if (!co_await m_driver.until(isGone, u"the causes and the list show the remaining messages"_s))
+    if (!co_await m_driver.until(isCurrent, u"the causes and the list show the remaining messages"_s))
         co_return false;
-    co_await m_driver.screenshot(u"verified"_s);
-    co_return true;
+    co_return checkBroker();
 }
 
 bool Incident::checkBroker()
@@ -275,19 +252,35 @@ bool Incident::checkBroker()
     for (const auto &message : m_office.practiceBroker()->messages(incidentQueue))
         arrived.append(message.payload);
     std::ranges::sort(arrived);
-    const DeadLetters after = deadLetters();
-    const qsizetype count = m_expected.size();
-    const auto checks
-        = {m_driver.check(arrived == m_expected,
-                          u"%1 messages arrived once each, with version 3 and all other bytes as listed"_s.arg(count)),
-           m_driver.check(after.billing == m_before.billing - count
-                              && after.broken.size() == m_before.broken.size() - count - m_announced,
-                          u"their dead letters are gone"_s),
-           m_driver.check(after.others == m_before.others,
-                          u"the %1 dead letters with other causes are untouched"_s.arg(m_before.others.size())),
-           m_driver.check(after.audit == m_before.audit - m_announced,
-                          u"audit lost %1 dead letters, as the dialogs announced"_s.arg(m_announced))};
-    return std::ranges::all_of(checks, std::identity());
+    return m_driver.check(arrived == m_repaired,
+                          u"%1 messages arrived once each, repaired, and with all other bytes as listed"_s.arg(m_count))
+        && m_driver.check(deadPayloads() == m_remaining,
+                          u"the %1 remaining dead letters are untouched"_s.arg(m_remaining.size()));
+}
+
+QCoro::Task<bool> Incident::repairFromEdit()
+{
+    Driver::say(u"Repair a cause from one edit"_s);
+    if (!co_await m_driver.activate(&m_driver.window()))
+        co_return false;
+    if (!co_await selectCause("/totalCents"_L1, &withCents))
+        co_return false;
+    co_await m_driver.screenshot(u"cause"_s);
+    if (!m_driver.check(!isOffered(), u"nothing is suggested for an amount of money"_s))
+        co_return false;
+    auto *editor = m_driver.shown<QPlainTextEdit>("payloadEditor");
+    QTextCursor afterPoint = editor->document()->find(u"."_s);
+    afterPoint.clearSelection();
+    if (!editor->viewport()->rect().contains(editor->cursorRect(afterPoint)))
+        editor->verticalScrollBar()->setValue(afterPoint.block().firstLineNumber());
+    Driver::click(*editor->viewport(), editor->cursorRect(afterPoint).center());
+    Driver::press(Qt::Key_Backspace);
+    if (!co_await m_driver.until([this] { return isOffered(); }, u"changing euros to cents is offered for all"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"edit"_s);
+    if (!co_await openReview())
+        co_return false;
+    co_return co_await verify();
 }
 
 bool Incident::report(int clicks, int dialogs)
@@ -305,31 +298,17 @@ bool Incident::report(int clicks, int dialogs)
                                         u"the window (%1×%2) fits a laptop"_s.arg(size.width()).arg(size.height())),
                          m_driver.check(items <= 45, u"at most 45 menu items"_s),
                          m_driver.check(clicks <= mostClicks, u"at most %1 clicks"_s.arg(mostClicks)),
-                         m_driver.check(dialogs <= mostDialogs, u"at most %1 dialogs"_s.arg(mostDialogs)),
+                         m_driver.check(dialogs <= mostDialogs, u"at most %1 dialog"_s.arg(mostDialogs)),
                          m_driver.check(m_rows >= fewestRows, u"at least %1 rows"_s.arg(fewestRows)),
                          m_driver.check(m_lines >= fewestLines, u"at least %1 editor lines"_s.arg(fewestLines))};
     return std::ranges::all_of(checks, std::identity());
 }
 
-Incident::DeadLetters Incident::deadLetters() const
+QByteArrayList Incident::deadPayloads() const
 {
-    const practice::PracticeBroker &broker = *m_office.practiceBroker();
-    DeadLetters letters;
-    letters.billing = broker.deadLetters(incidentQueue, incidentGroup);
-    letters.audit = broker.deadLetters(incidentQueue, u"audit"_s);
-    for (const QByteArray &payload : broker.deadPayloads(incidentQueue))
-        (repaired(payload) == payload ? letters.others : letters.broken).append(payload);
-    std::ranges::sort(letters.broken);
-    std::ranges::sort(letters.others);
-    return letters;
-}
-
-int Incident::announcedForAudit(const char *effects) const
-{
-    static const QRegularExpression count(u"^Also deletes .*\\baudit \\(([\\d,]+)\\)"_s,
-                                          QRegularExpression::MultilineOption);
-    const auto *view = m_driver.shown<EffectsView>(effects);
-    return view ? count.match(view->lines().join(u'\n')).captured(1).remove(u',').toInt() : 0;
+    auto payloads = m_office.practiceBroker()->deadPayloads(incidentQueue);
+    std::ranges::sort(payloads);
+    return {payloads.begin(), payloads.end()};
 }
 
 void Incident::measureRoom()

@@ -15,9 +15,9 @@ namespace dlo::tour {
 
 class Driver;
 
-/*! A deploy has sent orders with an unknown version. Finds the cause, fixes one message, applies the fix to the rest
-   and waits for the verification. Then checks the broker, and prints the effort and the room that the window offered.
- */
+/*! The first lesson: a deploy has sent orders with a wrong date format. Goes from the cause through the suggested fix
+    and its review to Held, checks the broker, and prints the effort and the room that the window offered. Then repairs
+    a second cause from one edit. */
 class Incident
 {
 public:
@@ -28,36 +28,27 @@ public:
     QCoro::Task<bool> run();
 
 private:
-    //! The DLQ of "orders", as the broker has it.
-    struct DeadLetters
-    {
-        QByteArrayList broken; //!< payloads with version 7, one for each consumer group; sorted
-        QByteArrayList others; //!< sorted
-        int billing = 0;
-        int audit = 0;
-    };
-
     QCoro::Task<bool> openPractice();
-    QCoro::Task<bool> selectGroup();
-    QCoro::Task<bool> selectCause();
-    QCoro::Task<bool> edit();
-    QCoro::Task<bool> republish();
-    QCoro::Task<bool> applyToSimilar();
+    QCoro::Task<bool> selectQueue();
+    QCoro::Task<bool> findSuggestion();
+    QCoro::Task<bool> reviewSuggestion();
     QCoro::Task<bool> verify();
-    bool checkBroker();
     bool report(int clicks, int dialogs);
+    QCoro::Task<bool> repairFromEdit();
 
-    [[nodiscard]] DeadLetters deadLetters() const;
-    [[nodiscard]] int similar() const { return int(m_expected.size()) - 1; }
-    //! The dead letters of "audit" that the open dialog says it will delete too.
-    [[nodiscard]] int announcedForAudit(const char *effects) const;
+    //! Chooses the cause that names \a field. \a repair returns other payloads unchanged.
+    QCoro::Task<bool> selectCause(QLatin1StringView field, QByteArray (*repair)(const QByteArray &));
+    [[nodiscard]] bool isOffered() const;
+    QCoro::Task<bool> openReview();
+    bool checkBroker();
+    [[nodiscard]] QByteArrayList deadPayloads() const; //!< sorted
     void measureRoom();
 
     Application &m_office;
     Driver &m_driver;
-    DeadLetters m_before;
-    QByteArrayList m_expected; //!< the repaired payloads; sorted
-    int m_announced = 0;
+    qsizetype m_count = 0; //!< messages of the selected cause
+    QByteArrayList m_repaired; //!< what all redrives so far must deliver; sorted
+    QByteArrayList m_remaining; //!< what must stay in the DLQ; sorted
     int m_rows = 0; //!< when the first message has opened
     int m_lines = 0; //!< likewise
 };

@@ -5,6 +5,7 @@
 
 #include "application.h"
 #include "letters/lettertablemodel.h"
+#include "practice/fulfilmentorders.h"
 #include "practice/practicebroker.h"
 #include "session/consumergroupmodel.h"
 #include "session/queuetreemodel.h"
@@ -55,13 +56,16 @@ QCoro::Task<bool> Stations::depthChart()
     Driver::say(u"DLQ depth"_s);
     const auto isCurrent = [this] {
         const auto *strip = m_driver.shown<DepthStrip>("depthStrip");
-        const QString group = strip && strip->summary().scope.contains("billing"_L1) ? u"billing"_s : QString();
-        return strip && strip->summary().depth == m_office.practiceBroker()->deadLetters(u"orders"_s, group);
+        return strip
+            && strip->summary().depth
+            == m_office.practiceBroker()->deadLetters(QLatin1StringView(practice::fulfilment::queue));
     };
     if (!co_await m_driver.until(isCurrent, u"the strip shows the broker's depth"_s))
         co_return false;
     const QString trend = m_driver.shown<DepthStrip>("depthStrip")->summary().trend.value(0);
-    if (!m_driver.check(!trend.contains("growing"_L1), u"it no longer says that the DLQ is growing"_s))
+    const bool keptOriginals = m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage;
+    if (!keptOriginals
+        && !m_driver.check(!trend.contains("growing"_L1), u"it no longer says that the DLQ is growing"_s))
         co_return false;
     if (!co_await m_driver.clickButton("depthStrip"))
         co_return false;
@@ -76,11 +80,12 @@ QCoro::Task<bool> Stations::depthChart()
     if (!co_await m_driver.until(
             [this] {
                 return m_driver.shown<DepthPane>("depthPane")->shownKeys().size() > 1
+                    && Driver::rowWith(m_driver.shown<QTableView>("groupsTable"), u"payload version"_s, {}).isValid()
                     && std::ranges::any_of(std::array{"summaryCause0", "summaryCause1", "summaryCause2",
                                                       "summaryCause3", "summaryCause4"},
                                            [this](const char *name) {
                                                const QWidget *bar = m_driver.shown(name);
-                                               return bar && bar->accessibleName().contains("timeout"_L1);
+                                               return bar && bar->accessibleName().contains("payload version"_L1);
                                            });
             },
             u"the connection's chart has all queues"_s))

@@ -28,10 +28,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<int>("clicks");
-        QTest::newRow("light") << QStringList{} << 7;
-        // One more, to clear "Keep the original in the DLQ".
-        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 8;
-        QTest::newRow("Queen 2.x, dark") << QStringList{u"--profile"_s, u"raft-2"_s, u"--dark"_s} << 7;
+        QTest::newRow("light") << QStringList{} << 4;
+        // One more, to tick "Keep originals".
+        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 5;
+        QTest::newRow("Queen 2.x, dark") << QStringList{u"--profile"_s, u"raft-2"_s, u"--dark"_s} << 4;
     }
     void performs()
     {
@@ -50,16 +50,20 @@ private Q_SLOTS:
         QVERIFY2(!output.contains("QObject::") && !output.contains("qt.core"),
                  output.constData()); // no warning of Qt's either
 
-        QVERIFY2(output.contains("ok: 68 messages arrived once each"), output.constData());
+        QVERIFY2(output.contains("ok: 73 messages arrived once each"), output.constData());
+        QVERIFY2(output.contains("ok: 14 messages arrived once each"), output.constData());
+        QCOMPARE(figure(output, u"review_warnings"_s), 0);
+        QCOMPARE_GE(figure(output, u"review_words"_s), 20);
+        QCOMPARE_LE(figure(output, u"review_words"_s), 70);
         // Exactly, so that a counter which misses events fails too.
         QCOMPARE(figure(output, u"incident_clicks"_s), clicks);
-        QCOMPARE(figure(output, u"incident_dialogs"_s), 2);
-        QCOMPARE(figure(output, u"menu_items"_s), 45);
+        QCOMPARE(figure(output, u"incident_dialogs"_s), 1);
+        QCOMPARE(figure(output, u"menu_items"_s), 44);
         QCOMPARE_GE(figure(output, u"visible_rows"_s), 15);
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QCOMPARE(pictures.size(), 20);
+        QCOMPARE(pictures.size(), 19);
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
             if (name.contains("overview"_L1))

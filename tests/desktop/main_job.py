@@ -252,7 +252,7 @@ class MainJob(DesktopCase):
         app.wait_equal(table.row_count, 1)
         [[_, action, _, patch, outcome, repeats, status, connection, _]] = table.rows()
         self.assertEqual(action, f"Republish {self.run_size} messages")
-        self.assertEqual(patch, "Change /version from 7 to 3")
+        self.assertEqual(patch, "/version: 7 → 3")
         self.assertEqual(outcome, f"{self.run_size} republished")
         self.assertRegex(repeats, f"^{self.verification}")
         self.assertEqual((status, connection), ("Finished", CONNECTION))

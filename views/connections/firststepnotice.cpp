@@ -29,7 +29,7 @@ void FirstStepNotice::suggest(const QString &profileId)
     if (m_tree.currentQueue().isEmpty())
         show(Kind::Info,
              {tr("Start with the queue that has the most dead letters."),
-              tr("Pick a failure cause, fix one of its messages, then apply the fix to the rest.")},
+              tr("Pick its top failure cause, review the suggested fix, and wait for “Held”.")},
              m_open);
 }
 
