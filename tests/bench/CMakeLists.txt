@@ -43,6 +43,9 @@ target_link_libraries(bench_queen PRIVATE dlo_letters dlo_options)
 qt_add_executable(bench_codec bench_codec.cpp)
 target_link_libraries(bench_codec PRIVATE dlo_redrive dlo_letters dlo_options)
 
+qt_add_executable(bench_repair bench_repair.cpp)
+target_link_libraries(bench_repair PRIVATE dlo_app dlo_translations dlo_options)
+
 get_directory_property(targets BUILDSYSTEM_TARGETS)
 set_target_properties(${targets} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests/bench)
 add_custom_target(benchmarks DEPENDS ${targets} dead-letter-office)
