@@ -24,5 +24,7 @@ dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
         jsonlayout.cpp
         jsonlayout.h
         jsonerror.cpp
+        jsonmend.cpp
+        jsonmend.h
     OPTIMISE *.cpp
     LINK dlo_core)
