@@ -37,7 +37,6 @@ FileFault changeFault(const ChangeError &error, const QString &file, const QByte
 
 std::expected<Change, ExitCode> readChangeFile(CommandContext &context, const QString &option)
 {
-    using Kind = ChangeSpecification::Kind;
     const QString file = context.arguments().value(option);
     const bool isSaved = option == "change"_L1;
     const auto text = commandfiles::read(context, file, isSaved ? Change::maxEditedPayload : Change::maxSpecification);
@@ -45,7 +44,7 @@ std::expected<Change, ExitCode> readChangeFile(CommandContext &context, const QS
         return std::unexpected(text.error());
     const auto change = isSaved
         ? Change::fromJson(*text).and_then([](const Change &saved) { return Change::of(saved.specification()); })
-        : Change::of({.kind = option == "json-patch"_L1 ? Kind::JsonPatch : Kind::MergePatch, .text = *text});
+        : Change::of({.steps = {option == "json-patch"_L1 ? FixStep(step::Patch{*text}) : step::Merge{*text}}});
     if (change)
         return *change;
     const auto whole = isSaved ? ChangeError::Part::Saved : ChangeError::Part::Text;

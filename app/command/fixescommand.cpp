@@ -8,7 +8,7 @@
 #include "core/nearestname.h"
 #include "core/typedvalue.h"
 #include "views/text/changesentences.h"
-#include "views/text/fixtexts.h"
+#include "views/text/steptexts.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -28,7 +28,7 @@ QStringList stepsOfFix(const Change &change, bool withDecrypted)
 {
     if (change.specification().decrypted && !withDecrypted)
         return {u"Contains decrypted values. Use --decrypted to show them."_s};
-    return fixtexts::describe(change, summariseFix(change)).split(u'\n');
+    return describeChange(change).split(u'\n');
 }
 
 } // namespace

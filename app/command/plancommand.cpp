@@ -50,7 +50,7 @@ namespace {
 
 constexpr std::array actions{RedriveAction::Replay, RedriveAction::Republish, RedriveAction::Remove,
                              RedriveAction::Push};
-constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L1, "fix"_L1, "lookup"_L1, "convert"_L1};
+constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L1, "fix"_L1, "lookup"_L1};
 
 QString noSuchLetterText(const QString &queue, const QString &id, const LetterFilter &filter)
 {
@@ -96,8 +96,8 @@ QCoro::Task<> markChange(CommandContext *context, Broker *broker, SavedPlan *pla
         use = co_await qCoro(surveying).takeResult();
     }
     // The keys and values of a lookup are those of the payloads, and as secret.
-    change = change.marked(use.mayDecrypt && change.specification().kind == ChangeSpecification::Kind::Lookup,
-                           use.hasQueueDecoders, use.spelling);
+    change = change.marked(use.mayDecrypt && change.specification().has<step::Lookup>(), use.hasQueueDecoders,
+                           use.spelling);
 }
 
 //! Only a plan sees all of its messages before any is changed.
@@ -191,8 +191,6 @@ std::expected<Change, ExitCode> wantedChange(CommandContext *context, std::optio
         return Change();
     if (given == "lookup"_L1)
         return readLookup(*context);
-    if (given == "convert"_L1)
-        return readConversion(*context);
     if (given != "fix"_L1)
         return readChangeFile(*context, given);
     const auto fix = savedFixNamed(*context, context->arguments().value(given));
@@ -218,7 +216,7 @@ std::expected<PlanHead, ExitCode> wantedHead(CommandContext *context, std::optio
     head.reason = context->arguments().value(u"reason"_s);
     if (head.action == RedriveAction::Remove && head.reason.trimmed().isEmpty())
         return usage(u"--action %1 requires --reason."_s.arg(context->arguments().value(u"action"_s)));
-    const auto change = wantedChange(context, savedFix);
+    const auto change = wantedChange(context, savedFix).and_then(std::bind_front(withConversions, std::ref(*context)));
     if (!change)
         return std::unexpected(change.error());
     head.change = *change;
@@ -438,6 +436,8 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     auto head = wantedHead(context, savedFix);
     if (!head)
         co_return head.error();
+    if (savedFix)
+        filter.needCauses();
     if (const auto may = mayWritePlan(context->out(), context->arguments().words.at(1)); may != ExitCode::Done)
         co_return may;
     const auto opened = co_await context->open();

@@ -5,12 +5,44 @@
 
 #include "app/command/commandcontext.h"
 #include "app/command/commandfiles.h"
+#include "change/values/conversionargument.h"
 #include "change/values/valuelookup.h"
 #include "views/text/changesentences.h"
+
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+QStringList conversionNames()
+{
+    QStringList names;
+    for (const char *name : step::Convert::names)
+        names += QLatin1StringView(name);
+    return names;
+}
+
+//! FIELD:TO[=SETTING]
+struct ConvertOption
+{
+    step::Convert step;
+    QString setting;
+
+    static std::optional<ConvertOption> of(const QString &given)
+    {
+        static const QRegularExpression form(uR"((?s)\A(.*):(%1)(?:=(.*))?\z)"_s.arg(conversionNames().join(u'|')));
+        const auto parts = form.match(given);
+        if (!parts.hasMatch())
+            return std::nullopt;
+        return ConvertOption{{parts.captured(1), step::Convert::To(conversionNames().indexOf(parts.captured(2)))},
+                             parts.captured(3)};
+    }
+};
+
+} // namespace
 
 std::vector<CommandOption> lookupFieldOptions()
 {
@@ -24,9 +56,11 @@ std::vector<CommandOption> lookupFieldOptions()
 std::vector<CommandOption> valueOptions()
 {
     return std::vector<CommandOption>{
-               {u"convert"_s, u"FIELD:TO"_s, u"Convert a field. TO is number, text, upper, lower, trim or date."_s},
+               {u"convert"_s, u"FIELD:TO"_s,
+                u"Convert a field, after any other change. TO is number, text, boolean, integer, upper, lower, trim, date[=ZONE], scale=POWER, round=PLACES, cut=LENGTH, strip=CHARACTERS, allowed=A,B, affix=PREFIX,SUFFIX, split=SEPARATOR, array, element, unquote or quote."_s,
+                true},
                {u"from-format"_s, u"FORMAT"_s,
-                u"The date's format: iso, seconds, milliseconds or a pattern such as dd.MM.yyyy. Without a zone, times are in UTC."_s},
+                u"The date's format: iso, seconds, milliseconds or a pattern such as dd.MM.yyyy. Without a zone, times are in ZONE or UTC."_s},
                {u"to-format"_s, u"FORMAT"_s, u"The date's new format."_s},
                {u"lookup"_s, u"FILE"_s, u"Take a value for each message from a CSV file (see `template`)."_s}}
     + lookupFieldOptions();
@@ -37,15 +71,18 @@ ExitCode checkValueOptions(CommandContext &context)
     const CommandArguments &arguments = context.arguments();
     if (!arguments.has(u"lookup"_s) && (arguments.has(u"match"_s) || arguments.has(u"set"_s)))
         return context.out().failUsage(u"--match and --set require --lookup."_s);
-    const bool isDate = arguments.value(u"convert"_s).endsWith(":date"_L1);
+    const bool isDate = std::ranges::any_of(arguments.values(u"convert"_s), [](const QString &given) {
+        const auto option = ConvertOption::of(given);
+        return option && option->step.to == step::Convert::To::Date;
+    });
     if (arguments.has(u"from-format"_s) != isDate || arguments.has(u"to-format"_s) != isDate)
         return context.out().failUsage(u"--convert FIELD:date, --from-format and --to-format require each other."_s);
     return ExitCode::Done;
 }
 
-std::expected<LookupSpecification, ExitCode> readLookupFields(CommandContext &context)
+std::expected<step::Lookup, ExitCode> readLookupFields(CommandContext &context)
 {
-    LookupSpecification lookup{context.arguments().value(u"match"_s), context.arguments().values(u"set"_s)};
+    step::Lookup lookup{context.arguments().value(u"match"_s), context.arguments().values(u"set"_s)};
     if (const auto fields = ValueLookup::fieldsOf(lookup); !fields)
         return std::unexpected(
             context.out().failUsage(u"--match and --set: "_s + changesentences::ofError(fields.error())));
@@ -63,28 +100,38 @@ std::expected<Change, ExitCode> readLookup(CommandContext &context)
         : std::unexpected(lookup.error());
     if (!text)
         return std::unexpected(text.error());
-    return Change::of({.kind = ChangeSpecification::Kind::Lookup, .text = *text, .lookup = *lookup})
+    return Change::of({.steps = {step::Lookup{lookup->match, lookup->set, *text}}})
         .transform_error([&](const ChangeError &error) {
             return commandfiles::fail(
                 context, FileFault::at(file, *text, error.offset, changesentences::ofError(error)), u"change"_s);
         });
 }
 
-std::expected<Change, ExitCode> readConversion(CommandContext &context)
+std::expected<Change, ExitCode> withConversions(CommandContext &context, const Change &change)
 {
     const CommandArguments &arguments = context.arguments();
-    const QString given = arguments.value(u"convert"_s);
-    const auto &names = ConvertSpecification::names;
-    const auto to = std::ranges::find_if(
-        names, [name = given.section(u':', -1).toUtf8()](const char *each) { return name == each; });
-    if (to == names.end() || !given.contains(u':'))
-        return std::unexpected(
-            context.out().failUsage(u"--convert must end in :number, :text, :upper, :lower, :trim or :date."_s));
-    const ConvertSpecification convert{given.section(u':', 0, -2), ConvertSpecification::To(to - names.begin()),
-                                       arguments.value(u"from-format"_s), arguments.value(u"to-format"_s)};
-    return Change::of({.kind = ChangeSpecification::Kind::Convert, .convert = convert})
-        .transform_error(
-            [&context](const ChangeError &error) { return context.out().failUsage(changesentences::ofError(error)); });
+    const auto usage
+        = [&context](const ChangeError &error) { return context.out().failUsage(changesentences::ofError(error)); };
+    if (!arguments.has(u"convert"_s))
+        return change;
+    ChangeSpecification specification = change.specification();
+    for (const QString &given : arguments.values(u"convert"_s)) {
+        auto option = ConvertOption::of(given);
+        if (!option)
+            return std::unexpected(
+                context.out().failUsage(u"--convert must end in :%1."_s.arg(conversionNames().join(", :"_L1))));
+        if (option->step.to == step::Convert::To::Date) {
+            option->step.fromFormat = arguments.value(u"from-format"_s);
+            option->step.toFormat = arguments.value(u"to-format"_s);
+            if (option->setting.isEmpty())
+                option->setting = u"UTC"_s;
+        }
+        const auto step = conversionargument::applied(option->step, option->setting);
+        if (!step)
+            return std::unexpected(usage(step.error()));
+        specification.steps.emplace_back(*step);
+    }
+    return Change::of(specification).transform_error(usage);
 }
 
 } // namespace dlo

@@ -17,8 +17,9 @@ class CommandContext;
 [[nodiscard]] std::vector<CommandOption> valueOptions();
 //! Refuses options that lack their --lookup or --convert.
 [[nodiscard]] ExitCode checkValueOptions(CommandContext &context);
-[[nodiscard]] std::expected<LookupSpecification, ExitCode> readLookupFields(CommandContext &context);
+[[nodiscard]] std::expected<step::Lookup, ExitCode> readLookupFields(CommandContext &context);
 [[nodiscard]] std::expected<Change, ExitCode> readLookup(CommandContext &context);
-[[nodiscard]] std::expected<Change, ExitCode> readConversion(CommandContext &context);
+//! \a change, followed by a step for each --convert.
+[[nodiscard]] std::expected<Change, ExitCode> withConversions(CommandContext &context, const Change &change);
 
 } // namespace dlo

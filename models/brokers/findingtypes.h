@@ -214,7 +214,7 @@ inline constexpr FindingType fillsOneValue{
     .code = "fills-one-value",
     .level = FindingLevel::Warning,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "Several messages lack %1, and all get the same value."),
+    .text = QT_TRANSLATE_NOOP("Finding", "Several messages get the same value for %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If each needs its own, look the values up in a CSV file."),
     .option = "`plan --lookup FILE`"};
 inline constexpr FindingType unknownFields{

@@ -5,6 +5,16 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         changejson.cpp
         changejson.h
         changespecification.h
+        encryptionguard.cpp
+        encryptionguard.h
+        fieldedit.cpp
+        fieldedit.h
+        savedmembers.cpp
+        savedmembers.h
+        stepsequence.cpp
+        stepsequence.h
+        values/conversionargument.cpp
+        values/conversionargument.h
         jsonedit.cpp
         jsonedit.h
         jsonpatch.cpp
@@ -17,12 +27,8 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         specificationtext.h
         textreplacement.cpp
         textreplacement.h
-        derivedfix.cpp
-        derivedfix.h
         fixsummary.cpp
         fixsummary.h
-        guardeddiff.cpp
-        guardeddiff.h
         values/csvreader.cpp
         values/csvreader.h
         values/lookupfield.cpp
@@ -31,6 +37,17 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         values/lookuptable.h
         values/conversion.cpp
         values/conversion.h
+        values/numerictime.cpp
+        values/numerictime.h
         values/valuelookup.cpp
         values/valuelookup.h
+        fixstep.h
+        convert/numbertext.cpp
+        convert/numbertext.h
+        convert/stringtoken.cpp
+        convert/stringtoken.h
+        convert/timetext.cpp
+        convert/timetext.h
+        convert/version4conversion.cpp
+        convert/version4conversion.h
     LINK dlo_content)

@@ -4,15 +4,12 @@
 #include "change/change.h"
 
 #include "change/changejson.h"
-#include "content/decodedmessage.h"
-#include "change/jsonpatch.h"
-#include "change/mergepatch.h"
-#include "change/replacement.h"
+#include "change/encryptionguard.h"
 #include "change/specificationtext.h"
+#include "change/stepsequence.h"
+#include "core/overloaded.h"
 #include "payload/decode/registrycodec.h"
 #include "payload/decode/recordenvelope.h"
-#include "change/values/conversion.h"
-#include "change/values/valuelookup.h"
 #include "content/chain/decoderchain.h"
 
 #include <algorithm>
@@ -27,9 +24,8 @@ namespace {
 
 bool decodersAreUsable(const ChangeSpecification &specification)
 {
-    using Kind = ChangeSpecification::Kind;
     const auto &decoders = specification.decoders;
-    if (specification.kind == Kind::None || specification.kind == Kind::Payload) {
+    if (!specification.editsContent()) {
         return decoders.empty();
     }
     return decoders.size() <= DecoderStack::maxLayers && std::ranges::all_of(decoders, [](DecoderId id) {
@@ -38,18 +34,24 @@ bool decodersAreUsable(const ChangeSpecification &specification)
            });
 }
 
-//! Only a change that names a readable value sees it, so those saved before there were any give the same bytes.
+//! An older kind of step sees a readable value only if it names one, so those saved before there were any give the
+//! same bytes.
 ValueForm valueFormOf(const ChangeSpecification &specification)
 {
-    const auto &replace = specification.replace;
-    const auto names = [&](QByteArrayView key) {
-        const QLatin1StringView word(key);
-        return specification.text.contains(key) || replace.place.contains(word) || replace.what.contains(word)
-            || replace.with.contains(word);
+    const auto names = [&](const QByteArray &text) {
+        return !specification.decoders.empty()
+            && (text.contains(decoder::timestampKey) || text.contains(decoder::bigNumberKey));
     };
-    const bool readable
-        = !specification.decoders.empty() && (names(decoder::timestampKey) || names(decoder::bigNumberKey));
-    return readable ? ValueForm::Readable : ValueForm::Encoded;
+    const Overloaded isReadable{
+        [&](const step::Patch &patch) { return names(patch.text); },
+        [&](const step::Merge &merge) { return names(merge.text); },
+        [&](const step::Lookup &lookup) { return names(lookup.csv); },
+        [&](const step::Replace &of) { return names(QStringList{of.place, of.what, of.with}.join(u' ').toUtf8()); },
+        [](const step::Convert &convert) { return !convert.isVersion4; },
+        [](const auto &) { return true; }};
+    return std::ranges::any_of(specification.steps, [&](const FixStep &each) { return std::visit(isReadable, each); })
+        ? ValueForm::Readable
+        : ValueForm::Encoded;
 }
 
 bool mayBeEncoded(const Refusal &refusal)
@@ -57,6 +59,26 @@ bool mayBeEncoded(const Refusal &refusal)
     using enum Refusal::Code;
     return std::ranges::contains(std::array{NotJson, PathNotFound, NothingSelected, NotAnObject, NoLookupKey},
                                  refusal.code);
+}
+
+const step::Convert *conversionOfPayload(const FixStep &step)
+{
+    const auto *convert = std::get_if<step::Convert>(&step);
+    return convert && !convert->isVersion4 && (convert->place.isEmpty() || convert->place == u"$") ? convert : nullptr;
+}
+
+//! The string around the JSON is then the step's business, and no decoder's.
+bool changesQuoting(const FixStep &step)
+{
+    const auto *convert = conversionOfPayload(step);
+    return convert && (convert->to == step::Convert::To::Unquote || convert->to == step::Convert::To::Quote);
+}
+
+//! The step would also succeed on an envelope, or on the string around an encoded payload.
+bool fitsAnyPayload(const FixStep &step)
+{
+    const auto *move = std::get_if<step::Move>(&step);
+    return std::holds_alternative<step::Add>(step) || (move && move->place.isEmpty()) || conversionOfPayload(step);
 }
 
 enum class MemberName : std::uint8_t
@@ -85,13 +107,9 @@ struct Change::Made
 {
     ChangeSpecification specification = {};
     ValueForm values = ValueForm::Encoded;
-    std::optional<JsonPatch> patch = std::nullopt;
-    std::optional<MergePatch> mergePatch = std::nullopt;
-    std::optional<Replacement> replacement = std::nullopt;
-    std::shared_ptr<const ValueLookup> lookup = nullptr;
-    std::optional<Conversion> conversion = std::nullopt;
+    std::shared_ptr<const StepSequence> steps = std::make_shared<const StepSequence>();
 
-    [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
+    [[nodiscard]] std::vector<DecoderId> detectDecoders(const QByteArray &payload) const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyThrough(const std::vector<DecoderId> &decoders,
                                                                const QByteArray &payload,
@@ -100,37 +118,26 @@ struct Change::Made
     [[nodiscard]] bool needsSchema(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyBySchema(const QByteArray &payload,
                                                                 const SchemaContext &schemas) const;
-    [[nodiscard]] std::expected<Changed, Refusal> applyToJson(const QByteArray &json,
-                                                              const SchemaContext &schemas) const;
-    template <typename Patch>
-    [[nodiscard]] static std::expected<Changed, Refusal> edit(const Patch &patch, const JsonIndex &document);
 };
 
-std::optional<ChangeError> Change::Made::discardsPayloads() const
+//! The decoders that lead to JSON, or to what the steps make JSON of.
+std::vector<DecoderId> Change::Made::detectDecoders(const QByteArray &payload) const
 {
-    if (patch) {
-        return patch->discardsPayloads();
+    DecoderStack stack(payload);
+    const bool isJson = detection::pushOnto(stack) && startsLikeJson(stack.bytes());
+    if (stack.layers().empty() || stack.layers().front().id == DecoderId::Confluent)
+        return {};
+    if (!isJson
+        && (!specification.has<step::Mend>()
+            || jsonmend::inspect(stack.bytes()).verdict != jsonmend::Inspection::Verdict::Mendable))
+        return {};
+    std::vector<DecoderId> decoders;
+    std::ranges::transform(stack.layers(), std::back_inserter(decoders), &DecoderStack::Layer::id);
+    if (std::ranges::any_of(specification.steps, changesQuoting)) {
+        while (!decoders.empty() && decoders.back() == DecoderId::JsonInString)
+            decoders.pop_back();
     }
-    if (mergePatch) {
-        return mergePatch->discardsPayloads();
-    }
-    return replacement ? replacement->discardsPayloads() : std::nullopt;
-}
-
-template <typename Patch>
-std::expected<Changed, Refusal> Change::Made::edit(const Patch &patch, const JsonIndex &document)
-{
-    Work work;
-    JsonEdit edit(document, work);
-    const auto places = patch.apply(edit);
-    if (!places) {
-        return std::unexpected(places.error());
-    }
-    auto bytes = edit.result();
-    if (!bytes) {
-        return std::unexpected(Refusal{.code = bytes.error()});
-    }
-    return Changed{.bytes = std::move(*bytes), .places = *places};
+    return decoders;
 }
 
 /*! A change without decoders is meant for the value inside a RecordEnvelope. The exception is a patch of the envelope's
@@ -142,10 +149,12 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
     if (!record) {
         return false;
     }
-    if ((!patch && !mergePatch) || hasMember(record->value.value_or(QByteArray()), MemberName::OfEnvelope)) {
+    const bool isMergePatch = specification.only<step::Merge>() != nullptr;
+    if ((!specification.only<step::Patch>() && !isMergePatch)
+        || hasMember(record->value.value_or(QByteArray()), MemberName::OfEnvelope)) {
         return true;
     }
-    const auto envelope = applyToJson(payload, {});
+    const auto envelope = steps->apply(payload, {});
     if (!envelope || hasMember(envelope->bytes, MemberName::Other)) {
         return true;
     }
@@ -159,39 +168,39 @@ bool Change::Made::isForRecordValue(const QByteArray &payload) const
         return true;
     }
     // A merge patch that only removes other members leaves the envelope as it is.
-    return mergePatch && envelope->bytes == payload && applyToJson("{}", {}).value_or(Changed()).bytes == "{}";
+    return isMergePatch && envelope->bytes == payload && steps->apply("{}", {}).value_or(Changed()).bytes == "{}";
 }
 
 std::expected<Changed, Refusal> Change::Made::apply(const QByteArray &payload, const SchemaContext &schemas) const
 {
-    if (specification.kind == ChangeSpecification::Kind::None) {
-        return Changed{.bytes = payload};
-    }
-    if (specification.kind == ChangeSpecification::Kind::Payload) {
-        return Changed{.bytes = specification.text, .places = payload == specification.text ? 0 : 1};
-    }
-    static const std::vector recordValue{DecoderId::WrappedBody, DecoderId::Base64};
+    if (!specification.editsContent())
+        return steps->apply(payload, schemas);
+    if (!specification.decoders.empty())
+        return applyThrough(specification.decoders, payload, schemas);
+    std::vector<DecoderId> tried;
     if (isForRecordValue(payload))
-        return applyThrough(recordValue, payload, schemas);
-    auto changed = applyThrough(specification.decoders, payload, schemas);
-    if (changed || !specification.decoders.empty() || !mayBeEncoded(changed.error()))
-        return changed;
-    const auto detected = DecodedMessage::of(payload);
-    const auto decoders
-        = detected && startsLikeJson(detected->text()) ? detected->decoders() : std::vector<DecoderId>();
-    return !decoders.empty() && decoders.front() != DecoderId::Confluent ? applyThrough(decoders, payload, schemas)
-                                                                         : changed;
+        tried = {DecoderId::WrappedBody, DecoderId::Base64};
+    auto changed = applyThrough(tried, payload, schemas);
+    const bool isInconclusive = std::ranges::any_of(specification.steps, fitsAnyPayload)
+        || (!changed && (mayBeEncoded(changed.error()) || specification.has<step::Mend>()));
+    if (const auto detected = isInconclusive ? detectDecoders(payload) : std::vector<DecoderId>();
+        detected.size() > tried.size())
+        return applyThrough(detected, payload, schemas);
+    return changed;
 }
 
 std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<DecoderId> &decoders,
                                                            const QByteArray &payload,
                                                            const SchemaContext &schemas) const
 {
+    if (decoders.empty() && payload.size() <= maxPayload) {
+        return steps->apply(payload, schemas);
+    }
     const auto decoded = DecodedMessage::through(payload, decoders, values, schemas.spelling.payload);
     if (!decoded) {
         return std::unexpected(decoded.error());
     }
-    const auto changed = applyToJson(decoded->text(), schemas);
+    const auto changed = steps->apply(decoded->text(), schemas);
     if (!changed) {
         return std::unexpected(changed.error());
     }
@@ -204,8 +213,7 @@ std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<Dec
 
 bool Change::Made::needsSchema(const QByteArray &payload, const SchemaContext &schemas) const
 {
-    if ((!patch && !mergePatch && !replacement && !lookup && !conversion)
-        || !DecodedMessage::isConfigured(payload, schemas)) {
+    if (!specification.editsContent() || !DecodedMessage::isConfigured(payload, schemas)) {
         return false;
     }
     // A prefix is only a hint: the change's own decoders come first.
@@ -220,10 +228,10 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
     if (!decoded) {
         return std::unexpected(decoded.error());
     }
-    for (const auto &operation : patch ? patch->operations() : std::span<const JsonPatch::Operation>()) {
-        if (const QString from = pointerpath::write(operation.from);
-            !from.isEmpty() && decoded->leavesEncryption(from, pointerpath::write(operation.path)))
-            return std::unexpected(Refusal{.code = Refusal::Code::LeavesEncryption, .pointer = from});
+    for (size_t i = 0; i < specification.steps.size(); ++i) {
+        if (const auto place = placeLeavingEncryption(specification.steps[i], steps->patchAt(i), *decoded))
+            return std::unexpected(
+                Refusal{.code = Refusal::Code::LeavesEncryption, .pointer = *place, .step = steps->numberOf(i)});
     }
     SchemaContext inner{.headerValue = schemas.headerValue,
                         .spelling = decoded->outer().hasBase64() ? Spelling() : schemas.spelling};
@@ -237,32 +245,6 @@ std::expected<Changed, Refusal> Change::Made::applyBySchema(const QByteArray &pa
     });
 }
 
-std::expected<Changed, Refusal> Change::Made::applyToJson(const QByteArray &json, const SchemaContext &schemas) const
-{
-    const auto document = JsonIndex::of(json);
-    if (!document) {
-        const bool tooDeep = document.error().code == JsonError::Code::TooDeep;
-        return std::unexpected(
-            Refusal{.code = tooDeep ? Refusal::Code::TooDeep : Refusal::Code::NotJson, .json = document.error()});
-    }
-    if (const auto error = discardsPayloads()) {
-        return std::unexpected(Refusal{.code = Refusal::Code::DiscardsPayload, .operation = error->operation});
-    }
-    if (patch) {
-        return edit(*patch, *document);
-    }
-    if (mergePatch) {
-        return edit(*mergePatch, *document);
-    }
-    Work work;
-    auto replaced = lookup ? lookup->apply(*document, schemas)
-        : conversion       ? conversion->apply(*document)
-                           : replacement->apply(*document, work);
-    return std::move(replaced).transform([](Replacement::Result &&result) {
-        return Changed{.bytes = std::move(result.bytes), .places = result.places};
-    });
-}
-
 Change::Change()
     : m_made(std::make_shared<const Made>())
 { }
@@ -270,7 +252,7 @@ Change::Change()
 std::expected<Change, ChangeError> Change::of(const ChangeSpecification &specification)
 {
     auto change = parse(specification);
-    if (const auto error = change ? change->m_made->discardsPayloads() : std::nullopt) {
+    if (const auto error = change ? change->m_made->steps->discardsPayloads() : std::nullopt) {
         return std::unexpected(*error);
     }
     return change;
@@ -278,50 +260,15 @@ std::expected<Change, ChangeError> Change::of(const ChangeSpecification &specifi
 
 std::expected<Change, ChangeError> Change::parse(const ChangeSpecification &specification)
 {
-    using Kind = ChangeSpecification::Kind;
     if (!decodersAreUsable(specification)) {
         return std::unexpected(ChangeError{.code = ChangeError::Code::BadDecoders});
     }
     Made made{.specification = specification, .values = valueFormOf(specification)};
-    std::optional<ChangeError> error;
-    const auto keep = [&](auto &&result, auto &place) {
-        if (result) {
-            place = std::move(*result);
-        } else {
-            error = result.error();
-        }
-    };
-    switch (specification.kind) {
-    case Kind::None:
-        break;
-    case Kind::Payload:
-        if (specification.text.size() > maxEditedPayload) {
-            error = ChangeError{.code = ChangeError::Code::TooLarge, .offset = maxEditedPayload};
-        }
-        break;
-    case Kind::JsonPatch:
-        keep(JsonPatch::of(specification.text), made.patch);
-        break;
-    case Kind::MergePatch:
-        keep(MergePatch::of(specification.text), made.mergePatch);
-        break;
-    case Kind::Convert:
-        keep(Conversion::of(specification.convert), made.conversion);
-        break;
-    case Kind::Lookup:
-        keep(ValueLookup::of(specification.lookup, specification.text).transform([](ValueLookup &&lookup) {
-            return std::make_shared<const ValueLookup>(std::move(lookup));
-        }),
-             made.lookup);
-        made.specification.text = made.lookup ? made.lookup->table().reducedCsv() : QByteArray();
-        break;
-    case Kind::Replace:
-        keep(Replacement::of(specification.replace), made.replacement);
-        break;
+    auto steps = StepSequence::of(made.specification.steps);
+    if (!steps) {
+        return std::unexpected(steps.error());
     }
-    if (error) {
-        return std::unexpected(*error);
-    }
+    made.steps = std::make_shared<const StepSequence>(*std::move(steps));
     Change result;
     result.m_made = std::make_shared<const Made>(std::move(made));
     return result;
@@ -330,6 +277,11 @@ std::expected<Change, ChangeError> Change::parse(const ChangeSpecification &spec
 const ChangeSpecification &Change::specification() const
 {
     return m_made->specification;
+}
+
+const QSet<QByteArray> &Change::constants() const
+{
+    return m_made->steps->constants();
 }
 
 std::expected<Changed, Refusal> Change::apply(const QByteArray &payload, const SchemaContext &schemas) const
@@ -362,9 +314,7 @@ DecodedMessage::Outcome Change::decoded(const QByteArray &payload, std::span<con
 
 Change Change::marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling) const
 {
-    using Kind = ChangeSpecification::Kind;
-    if (specification().kind == Kind::None || specification().kind == Kind::Payload
-        || (!isDecrypted && !needsQueueDecoders && spelling == Spelling()))
+    if (!specification().editsContent() || (!isDecrypted && !needsQueueDecoders && spelling == Spelling()))
         return *this;
     auto made = std::make_shared<Made>(*m_made);
     made->specification.decrypted |= isDecrypted;
@@ -377,7 +327,8 @@ Change Change::marked(bool isDecrypted, bool needsQueueDecoders, const Spelling 
 
 QByteArray Change::toJson() const
 {
-    return changejson::write(specification(), m_made->patch && m_made->patch->usesExtensions());
+    const JsonPatch *patch = isNone() ? nullptr : m_made->steps->patchAt(0);
+    return changejson::write(specification(), patch && patch->usesExtensions());
 }
 
 std::expected<Change, ChangeError> Change::fromJson(QByteArrayView saved)

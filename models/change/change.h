@@ -10,6 +10,7 @@
 
 #include <QByteArray>
 #include <QByteArrayView>
+#include <QSet>
 
 #include <expected>
 #include <memory>
@@ -20,17 +21,15 @@ namespace dlo {
 struct Changed
 {
     QByteArray bytes = {};
-    //! Operations of a JSON Patch that changed something; values that a JSON Merge Patch put in, replaced or took away;
-    //! values that find-and-replace replaced; 1 for an edited payload that is another. What is replaced by the same
-    //! tokens does not count.
+    //! Values, patch operations and defects that the steps changed. What is replaced by the same tokens does not count.
     int places = 0;
     bool unchanged = false; //!< bytes are those that were there before
     std::vector<DecoderId> decoders = {}; //!< that the change went through
 };
 
-/*! What is done to the payload of each letter of a plan: nothing, one edited payload for all, a JSON Patch (RFC 6902),
-   a JSON Merge Patch (RFC 7396), a lookup, a conversion, or find-and-replace at a JSON Pointer (RFC 6901) or JSONPath
-   (RFC 9535).
+/*! What is done to the payload of each message of a plan: the steps in fixstep.h, in order. A step that has nothing to
+   do is skipped; if all are, the payload is refused with the first one's reason. Any other refusal of a step refuses
+   the payload. Except after step::Payload, the result is JSON.
 
    Exact: only the tokens concerned are replaced, everything else keeps its bytes: numbers, escapes, the order of
    members, names given twice elsewhere, white space. Values of the change are put in with the tokens that are written
@@ -48,7 +47,7 @@ struct Changed
    does not name the schema, so it applies to payloads of any schema ID. apply() may then wait for the registry.
 
    A payload is never discarded by accident. A patch or value that would replace every payload with a constant is
-   rejected by of(), and a payload that a merge patch or a text replacement would wipe out is refused. Kind Payload is
+   rejected by of(), and a payload that a merge patch or a text replacement would wipe out is refused. step::Payload is
    the explicit way to send one payload in place of all.
 
    JSONPath is read by our own reader (content/jsonpath), not by jsoncons, whose dialect has what RFC 9535 has not
@@ -65,14 +64,18 @@ class Change
 {
 public:
     static constexpr qsizetype maxPayload = qsizetype(64) * 1024 * 1024; //!< bytes, before and after a change
-    static constexpr qsizetype maxEditedPayload = qsizetype(32) * 1024 * 1024; //!< of kind Payload
+    static constexpr qsizetype maxEditedPayload = qsizetype(32) * 1024 * 1024; //!< of step::Payload
     static constexpr qsizetype maxSpecification = qsizetype(8) * 1024 * 1024; //!< bytes of a patch or value
     static constexpr int maxSpecificationDepth = 1'000;
+    static constexpr int maxSteps = 100;
 
     Change(); //!< none
     [[nodiscard]] static std::expected<Change, ChangeError> of(const ChangeSpecification &specification);
 
     [[nodiscard]] const ChangeSpecification &specification() const;
+    [[nodiscard]] bool isNone() const { return specification().steps.empty(); }
+    //! The strings (unescaped), numbers and literals that it writes whatever the message is.
+    [[nodiscard]] const QSet<QByteArray> &constants() const;
     //! The same change with these marks of ChangeSpecification added.
     [[nodiscard]] Change marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling = {}) const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload,

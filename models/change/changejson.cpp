@@ -3,376 +3,210 @@
 
 #include "change/changejson.h"
 
-#include "content/exactstring.h"
-#include "json/jsonindex.h"
-#include "json/utf8.h"
-
-#include <QByteArrayList>
-
-#include <array>
-#include <map>
+#include "change/savedmembers.h"
 
 namespace dlo::changejson {
 
 namespace {
 
-using Code = ChangeError::Code;
-using Kind = ChangeSpecification::Kind;
-using Where = ReplaceSpecification::Where;
-using Find = ReplaceSpecification::Find;
+using savedmembers::Need;
+using savedmembers::Reader;
+using savedmembers::Writer;
 
-template <typename Value>
-struct Word
+constexpr int stepsVersion = 5;
+
+//! The alternatives of FixStep in their order, then the kinds of change that are not one step.
+constexpr std::array kindNames{"payload", "jsonPatch", "mergePatch", "replace", "lookup", "convert", "mend",
+                               "set",     "add",       "remove",     "move",    "none",   "steps"};
+constexpr size_t noneKind = std::variant_size_v<FixStep>;
+constexpr size_t stepsKind = noneKind + 1;
+static_assert(kindNames.size() == stepsKind + 1);
+
+// In the order of their enumerations.
+constexpr std::array whereNames{"pointer", "path"};
+constexpr std::array findNames{"anything", "value", "text", "expression"};
+constexpr std::array defectNames{"byteOrderMark",    "nonFiniteNumber", "pythonLiteral",
+                                 "controlCharacter", "trailingComma",   "comment",
+                                 "unquotedName",     "badEscape",       "padding"};
+
+//! The members of each step, for a Reader or a Writer.
+template <typename Io>
+struct StepMembers
 {
-    const char *word;
-    Value value;
+    Io &io;
+    int version;
+
+    void operator()(step::Payload &step) const { io.bytes(step.bytes); }
+    void operator()(step::Patch &step) const { io.member("text", step.text); }
+    void operator()(step::Merge &step) const { io.member("text", step.text); }
+    void operator()(step::Mend &step) const { io.word("defect", defectNames, step.defect); }
+    void operator()(step::Replace &step) const
+    {
+        const Need need = version < stepsVersion ? Need::Required : Need::Optional;
+        io.word("where", whereNames, step.where, need);
+        io.member("place", step.place);
+        io.word("find", findNames, step.find);
+        io.member("what", step.what, need);
+        io.member("ignoreCase", step.ignoreCase, need);
+        io.member("with", step.with);
+    }
+    void operator()(step::Lookup &step) const
+    {
+        io.member("match", step.match);
+        io.member("set", step.set);
+        io.member("text", step.csv);
+    }
+    void operator()(step::Convert &step) const
+    {
+        using To = step::Convert::To;
+        const bool isOld = version < stepsVersion;
+        const savedmembers::Words names = step::Convert::names;
+        io.member("place", step.place);
+        io.word("to", isOld ? names.first(size_t(To::Date) + 1) : names, step.to);
+        if (const Need need = step.to == To::Date ? Need::Required : Need::Optional; !isOld || step.to == To::Date) {
+            io.member("fromFormat", step.fromFormat, need);
+            io.member("toFormat", step.toFormat, need);
+        }
+        if (isOld) {
+            step.isVersion4 = true;
+            return;
+        }
+        const bool hasAmount = step.to == To::Scale || step.to == To::Round || step.to == To::Cut;
+        io.member("zone", step.zone, Need::Optional);
+        io.member("amount", step.amount, hasAmount ? Need::Required : Need::Optional);
+        io.member("values", step.values, Need::Optional);
+        io.member("version4", step.isVersion4, Need::Optional);
+    }
+    void operator()(step::Set &step) const
+    {
+        io.member("place", step.place);
+        io.json("value", step.value);
+        io.json("only", step.only);
+    }
+    void operator()(step::Add &step) const
+    {
+        io.member("place", step.place);
+        io.json("value", step.value);
+        io.member("before", step.before, Need::Optional);
+    }
+    void operator()(step::Remove &step) const
+    {
+        io.member("place", step.place);
+        io.json("only", step.only);
+    }
+    void operator()(step::Move &step) const
+    {
+        io.member("place", step.place);
+        io.member("to", step.to);
+    }
 };
 
-constexpr std::array kinds{Word{"none", Kind::None},           Word{"payload", Kind::Payload},
-                           Word{"jsonPatch", Kind::JsonPatch}, Word{"mergePatch", Kind::MergePatch},
-                           Word{"replace", Kind::Replace},     Word{"lookup", Kind::Lookup},
-                           Word{"convert", Kind::Convert}};
-constexpr std::array wheres{Word{"pointer", Where::Pointer}, Word{"path", Where::Path}};
-constexpr std::array finds{Word{"anything", Find::Anything}, Word{"value", Find::Value}, Word{"text", Find::Text},
-                           Word{"expression", Find::Expression}};
-template <typename Words, typename Value>
-QByteArrayView wordOf(const Words &words, Value value)
+void sharedMembers(auto &io, auto &change, int version)
 {
-    for (const auto &word : words) {
-        if (word.value == value) {
-            return word.word;
-        }
+    if (version >= 2) {
+        io.member("decoders", change.decoders, Need::Optional);
+        io.member("decrypted", change.decrypted, Need::Optional);
     }
-    return {};
-}
-
-void add(QByteArray &out, QByteArrayView name, QByteArrayView token)
-{
-    out += ",\"";
-    out += name;
-    out += "\":";
-    out += token;
-}
-
-void addText(QByteArray &out, QByteArrayView name, QByteArrayView text)
-{
-    add(out, name, exactstring::quoted(text));
-}
-
-void addBytes(QByteArray &out, const QByteArray &bytes)
-{
-    const bool isText = utf8::firstInvalid(bytes) < 0;
-    const auto text = isText ? exactstring::quoted(bytes) : QByteArray();
-    if (isText && text.size() <= bytes.size() / 3 * 4 + 6) {
-        add(out, "text", text);
-    } else {
-        addText(out, "base64", bytes.toBase64());
+    if (version >= 3)
+        io.member("queueDecoders", change.needsQueueDecoders, Need::Optional);
+    if (version >= 4) {
+        io.member("base64", change.spelling.payload, Need::Optional);
+        io.member("cipherTextBase64", change.spelling.cipherText, Need::Optional);
     }
 }
 
-class Saved
+//! Whether a step was a kind of change before there were lists. On its own it still is, for scripts that read "kind".
+bool isOlderKind(size_t kind)
 {
-public:
-    explicit Saved(const JsonIndex &index)
-        : m_index(index)
-    { }
+    return kind <= FixStep(step::Convert()).index();
+}
 
-    std::expected<ChangeSpecification, ChangeError> read()
-    {
-        ChangeSpecification result;
-        if (takeMembers() && takeVersion() && takeWord("kind", kinds, Code::UnknownKind, result.kind) && body(result)
-            && m_version >= 2) {
-            takeMembersOfVersion2(result);
-        }
-        if (!m_error && !m_members.empty()) {
-            const auto &[name, value] = *m_members.begin();
-            fail(Code::UnknownMember, value, name);
-        }
-        if (m_error) {
-            return std::unexpected(*m_error);
-        }
-        return result;
+size_t savedKindOf(const FixSteps &steps)
+{
+    if (steps.empty())
+        return noneKind;
+    return steps.size() == 1 && isOlderKind(steps.front().index()) ? steps.front().index() : stepsKind;
+}
+
+int oldestVersionOf(const ChangeSpecification &change, bool extendedPatch)
+{
+    const auto isOld = [](const step::Convert &convert) {
+        step::Convert old{.place = convert.place, .to = convert.to, .isVersion4 = true};
+        if (convert.to == step::Convert::To::Date)
+            std::tie(old.fromFormat, old.toFormat) = std::tie(convert.fromFormat, convert.toFormat);
+        return convert == old && convert.to <= step::Convert::To::Date;
+    };
+    const auto *convert = change.only<step::Convert>();
+    if (savedKindOf(change.steps) == stepsKind || (convert && !isOld(*convert)))
+        return stepsVersion;
+    if (change.spelling != Spelling())
+        return 4;
+    if (convert || change.has<step::Lookup>() || change.needsQueueDecoders)
+        return 3;
+    return extendedPatch || !change.decoders.empty() || change.decrypted ? 2 : 1;
+}
+
+FixStep readSavedStep(Reader &in, size_t kind, int version)
+{
+    FixStep step = [kind]<size_t... index>(std::index_sequence<index...>) {
+        return std::array{FixStep(std::in_place_index<index>)...}[kind];
+    }(std::make_index_sequence<noneKind>());
+    std::visit(StepMembers{in, version}, step);
+    return step;
+}
+
+std::expected<ChangeSpecification, ChangeError> readSavedChange(const JsonIndex &json)
+{
+    Reader in(json, 0);
+    const int version = in.version(stepsVersion);
+    size_t kind = stepsKind;
+    in.word("kind", kindNames, kind, version < stepsVersion ? Need::Required : Need::Optional);
+    if (version < stepsVersion && kind != noneKind && !isOlderKind(kind))
+        in.fail(ChangeError::Code::UnknownKind, 0, kindNames[kind]);
+    ChangeSpecification change;
+    if (kind < noneKind)
+        change.steps = {readSavedStep(in, kind, version)};
+    for (const JsonIndex::Token object : kind == stepsKind ? in.elements("steps") : std::vector<JsonIndex::Token>()) {
+        Reader step(json, object);
+        size_t stepKind = 0;
+        step.word("kind", std::span(kindNames).first(noneKind), stepKind);
+        change.steps.push_back(readSavedStep(step, stepKind, version));
+        if (const auto error = step.finish())
+            return std::unexpected(*error);
     }
-
-private:
-    using Token = JsonIndex::Token;
-
-    bool fail(Code code, Token at, const QByteArray &detail)
-    {
-        m_error = m_error.value_or(ChangeError{.code = code,
-                                               .part = ChangeError::Part::Saved,
-                                               .offset = m_index.begin(at),
-                                               .detail = QString::fromUtf8(detail)});
-        return false;
-    }
-
-    bool takeMembers()
-    {
-        if (!m_index.isObject(0)) {
-            return fail(Code::WrongType, 0, {});
-        }
-        m_index.forEach(0, [&](Token name, Token value) {
-            const auto text = exactstring::unescape(m_index.token(name));
-            return m_members.try_emplace(text, value).second || fail(Code::DuplicateMember, name, text);
-        });
-        return !m_error;
-    }
-
-    std::optional<Token> take(const QByteArray &name)
-    {
-        const auto found = m_members.extract(name);
-        if (found.empty()) {
-            fail(Code::MissingMember, 0, name);
-            return std::nullopt;
-        }
-        return found.mapped();
-    }
-
-    bool takeVersion()
-    {
-        const auto value = take("version");
-        m_version = value ? m_index.token(*value).toInt() : 0;
-        return value && ((m_version >= 1 && m_version <= 4) || fail(Code::UnknownVersion, *value, detailOf(*value)));
-    }
-
-    [[nodiscard]] QByteArray detailOf(Token value) const
-    {
-        constexpr qsizetype shown = 100;
-        const auto text = m_index.isString(value) ? exactstring::unescape(m_index.token(value))
-                                                  : m_index.value(value).toByteArray();
-        return text.left(shown);
-    }
-
-    bool takeText(const QByteArray &name, QByteArray &text)
-    {
-        const auto value = take(name);
-        if (!value) {
-            return false;
-        }
-        if (!m_index.isString(*value)) {
-            return fail(Code::WrongType, *value, name);
-        }
-        text = exactstring::unescape(m_index.token(*value));
-        return !exactstring::hasLoneSurrogate(text) || fail(Code::BadText, *value, name);
-    }
-
-    bool takeText(const QByteArray &name, QString &text)
-    {
-        QByteArray bytes;
-        const bool fine = takeText(name, bytes);
-        text = exactstring::shown(bytes);
-        return fine;
-    }
-
-    bool takeBytes(QByteArray &bytes)
-    {
-        if (!m_members.contains("base64")) {
-            return takeText("text", bytes);
-        }
-        const auto at = m_members["base64"];
-        QByteArray encoded;
-        if (!takeText("base64", encoded)) {
-            return false;
-        }
-        auto decoded = QByteArray::fromBase64Encoding(encoded, QByteArray::AbortOnBase64DecodingErrors);
-        bytes = std::move(decoded.decoded);
-        return decoded.decodingStatus == QByteArray::Base64DecodingStatus::Ok || fail(Code::BadText, at, "base64");
-    }
-
-    template <typename Words, typename Value>
-    bool takeWord(const QByteArray &name, const Words &words, Code unknown, Value &value)
-    {
-        const auto found = m_members.find(name);
-        const auto at = found == m_members.end() ? Token(0) : found->second;
-        QByteArray text;
-        if (!takeText(name, text)) {
-            return false;
-        }
-        for (const auto &word : words) {
-            if (text == word.word) {
-                value = word.value;
-                return true;
-            }
-        }
-        return fail(unknown, at, detailOf(at));
-    }
-
-    bool takeFlag(const QByteArray &name, bool &flag)
-    {
-        const auto value = take(name);
-        if (!value) {
-            return false;
-        }
-        flag = m_index.token(*value) == "true";
-        return flag || m_index.token(*value) == "false" || fail(Code::WrongType, *value, name);
-    }
-
-    void takeStyle(const QByteArray &name, Base64Style &style)
-    {
-        const auto found = m_members.find(name);
-        if (m_version < 4 || found == m_members.end())
-            return;
-        const Token at = found->second;
-        QByteArray words;
-        if (const auto read = takeText(name, words) ? Base64Style::fromText(words) : std::nullopt)
-            style = *read;
-        else
-            fail(Code::UnknownKind, at, detailOf(at));
-    }
-
-    void takeMembersOfVersion2(ChangeSpecification &result)
-    {
-        if (m_members.contains("decrypted")) {
-            takeFlag("decrypted", result.decrypted);
-        }
-        if (m_version >= 3 && m_members.contains("queueDecoders"))
-            takeFlag("queueDecoders", result.needsQueueDecoders);
-        takeStyle("base64", result.spelling.payload);
-        takeStyle("cipherTextBase64", result.spelling.cipherText);
-        const auto list = m_members.contains("decoders") ? take("decoders") : std::nullopt;
-        if (!list) {
-            return;
-        }
-        if (!m_index.isArray(*list)) {
-            fail(Code::WrongType, *list, "decoders");
-            return;
-        }
-        m_index.forEach(*list, [&](Token /*name*/, Token value) {
-            if (!m_index.isString(value)) {
-                return fail(Code::WrongType, value, "decoders");
-            }
-            if (const auto id = decoder::named(QString::fromUtf8(exactstring::unescape(m_index.token(value))))) {
-                result.decoders.push_back(*id);
-                return true;
-            }
-            return fail(Code::UnknownKind, value, detailOf(value));
-        });
-    }
-
-    bool takeLookup(LookupSpecification &lookup)
-    {
-        const auto list = takeText("match", lookup.match) ? take("set") : std::nullopt;
-        if (!list || !m_index.isArray(*list))
-            return fail(Code::WrongType, list.value_or(0), "set");
-        m_index.forEach(*list, [&](Token /*name*/, Token value) {
-            if (!m_index.isString(value))
-                return fail(Code::WrongType, value, "set");
-            lookup.set += exactstring::shown(exactstring::unescape(m_index.token(value)));
-            return true;
-        });
-        return !m_error;
-    }
-
-    bool takeConversion(ConvertSpecification &convert)
-    {
-        using To = ConvertSpecification::To;
-        std::array<Word<To>, ConvertSpecification::names.size()> words{};
-        for (std::size_t i = 0; i < words.size(); ++i)
-            words[i] = {ConvertSpecification::names[i], To(i)};
-        return takeText("place", convert.place) && takeWord("to", words, Code::UnknownKind, convert.to)
-            && (convert.to != To::Date
-                || (takeText("fromFormat", convert.fromFormat) && takeText("toFormat", convert.toFormat)));
-    }
-
-    bool body(ChangeSpecification &result)
-    {
-        switch (result.kind) {
-        case Kind::None:
-            return true;
-        case Kind::Payload:
-            return takeBytes(result.text);
-        case Kind::JsonPatch:
-        case Kind::MergePatch:
-            return takeText("text", result.text);
-        case Kind::Lookup:
-            return takeText("text", result.text) && takeLookup(result.lookup);
-        case Kind::Convert:
-            return takeConversion(result.convert);
-        case Kind::Replace:
-            break;
-        }
-        auto &replace = result.replace;
-        return takeWord("where", wheres, Code::UnknownKind, replace.where) && takeText("place", replace.place)
-            && takeWord("find", finds, Code::UnknownKind, replace.find) && takeText("what", replace.what)
-            && takeFlag("ignoreCase", replace.ignoreCase) && takeText("with", replace.with);
-    }
-
-    const JsonIndex &m_index;
-    std::map<QByteArray, Token> m_members; //!< that nobody took yet
-    std::optional<ChangeError> m_error;
-    int m_version = 0;
-};
+    sharedMembers(in, change, version);
+    if (const auto error = in.finish())
+        return std::unexpected(*error);
+    return change;
+}
 
 } // namespace
 
 QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
 {
-    const bool needsVersion2 = extendedPatch || !specification.decoders.empty() || specification.decrypted;
-    const bool needsVersion3
-        = specification.kind == Kind::Lookup || specification.kind == Kind::Convert || specification.needsQueueDecoders;
-    const int version
-        = specification.spelling != Spelling() ? 4 : std::max(3 * int(needsVersion3), 1 + int(needsVersion2));
-    QByteArray result = R"({"version":)" + QByteArray::number(version);
-    addText(result, "kind", wordOf(kinds, specification.kind));
-    switch (specification.kind) {
-    case Kind::None:
-        break;
-    case Kind::Payload:
-        addBytes(result, specification.text);
-        break;
-    case Kind::JsonPatch:
-    case Kind::MergePatch:
-        addText(result, "text", specification.text);
-        break;
-    case Kind::Lookup: {
-        QByteArrayList fields;
-        for (const QString &field : specification.lookup.set)
-            fields += exactstring::quoted(field.toUtf8());
-        addText(result, "match", specification.lookup.match.toUtf8());
-        add(result, "set", QByteArray('[' + fields.join(',') + ']'));
-        addText(result, "text", specification.text);
-        break;
-    }
-    case Kind::Convert:
-        addText(result, "place", specification.convert.place.toUtf8());
-        addText(result, "to", ConvertSpecification::names[std::size_t(specification.convert.to)]);
-        if (specification.convert.to == ConvertSpecification::To::Date) {
-            addText(result, "fromFormat", specification.convert.fromFormat.toUtf8());
-            addText(result, "toFormat", specification.convert.toFormat.toUtf8());
+    const int version = oldestVersionOf(specification, extendedPatch);
+    const size_t kind = savedKindOf(specification.steps);
+    FixSteps steps = specification.steps;
+    Writer out;
+    out.member("version", version);
+    out.word("kind", kindNames, kind);
+    if (kind == stepsKind) {
+        std::vector<Writer> objects;
+        for (FixStep &step : steps) {
+            objects.emplace_back().word("kind", kindNames, step.index());
+            std::visit(StepMembers{objects.back(), version}, step);
         }
-        break;
-    case Kind::Replace: {
-        const auto &replace = specification.replace;
-        addText(result, "where", wordOf(wheres, replace.where));
-        addText(result, "place", replace.place.toUtf8());
-        addText(result, "find", wordOf(finds, replace.find));
-        addText(result, "what", replace.what.toUtf8());
-        add(result, "ignoreCase", replace.ignoreCase ? "true" : "false");
-        addText(result, "with", replace.with.toUtf8());
-        break;
+        out.array("steps", objects);
+    } else if (kind != noneKind) {
+        std::visit(StepMembers{out, version}, steps.front());
     }
-    }
-    if (!specification.decoders.empty()) {
-        QByteArrayList words;
-        for (const DecoderId id : specification.decoders) {
-            words += exactstring::quoted(QByteArrayView(decoder::nameOf(id)));
-        }
-        add(result, "decoders", QByteArray('[' + words.join(',') + ']'));
-    }
-    if (specification.decrypted) {
-        add(result, "decrypted", "true");
-    }
-    if (specification.needsQueueDecoders)
-        add(result, "queueDecoders", "true");
-    if (specification.spelling.payload != Base64Style())
-        addText(result, "base64", specification.spelling.payload.toText());
-    if (specification.spelling.cipherText != Base64Style())
-        addText(result, "cipherTextBase64", specification.spelling.cipherText.toText());
-    return result + '}';
+    sharedMembers(out, specification, version);
+    return out.text();
 }
 
 std::expected<ChangeSpecification, ChangeError> read(QByteArrayView saved)
 {
+    using Code = ChangeError::Code;
     if (saved.size() > JsonIndex::maxText) {
         return std::unexpected(
             ChangeError{.code = Code::TooLarge, .part = ChangeError::Part::Saved, .offset = JsonIndex::maxText});
@@ -384,7 +218,7 @@ std::expected<ChangeSpecification, ChangeError> read(QByteArrayView saved)
                                            .offset = index.error().offset,
                                            .json = index.error()});
     }
-    return Saved(*index).read();
+    return readSavedChange(*index);
 }
 
 } // namespace dlo::changejson

@@ -25,14 +25,11 @@ QString summaryOf(const JsonIndex &value)
 
 } // namespace
 
-std::vector<FixOperation> summariseFix(const Change &change)
+std::vector<FixOperation> summarisePatch(const step::Patch &step)
 {
     using Kind = FixOperation::Kind;
     using Operation = JsonPatch::Operation;
-    if (change.specification().kind != ChangeSpecification::Kind::JsonPatch) {
-        return {};
-    }
-    const auto patch = JsonPatch::of(change.specification().text);
+    const auto patch = JsonPatch::of(step.text);
     if (!patch) {
         return {};
     }

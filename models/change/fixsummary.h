@@ -10,7 +10,7 @@
 
 namespace dlo {
 
-//! One step of a fix together with its guard. The texts come from messages: show them as plain text.
+//! One operation of a JSON Patch together with its guard. The texts come from messages: show them as plain text.
 struct FixOperation
 {
     enum class Kind : std::uint8_t
@@ -34,9 +34,7 @@ struct FixOperation
     bool operator==(const FixOperation &) const = default;
 };
 
-//! The steps of a change from deriveFix(), also after it was saved and read again. Empty for a change that cannot be
-//! described this way, such as a merge patch or a JSON Patch that overwrites values without a test. Parses the patch,
-//! so call it on a worker.
-[[nodiscard]] std::vector<FixOperation> summariseFix(const Change &change);
+//! The operations of a JSON Patch with their guards. Empty if it is invalid, or overwrites values without a test.
+[[nodiscard]] std::vector<FixOperation> summarisePatch(const step::Patch &step);
 
 } // namespace dlo

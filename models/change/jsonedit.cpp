@@ -74,9 +74,9 @@ QByteArrayView JsonEdit::nameOf(const Child &child) const
     return child.lead != none ? QByteArrayView(m_leads[child.lead].name) : child.content.source->token(child.name);
 }
 
-JsonEdit::Outcome<JsonEdit::Slot> JsonEdit::find(std::span<const QByteArray> path)
+JsonEdit::Outcome<JsonEdit::Slot> JsonEdit::find(std::span<const QByteArray> path, const Slot &from)
 {
-    Slot slot;
+    Slot slot = from;
     for (const auto &segment : path) {
         if (isObject(slot)) {
             const auto found = member(slot, segment);
@@ -421,7 +421,7 @@ JsonEdit::Outcome<QByteArray> JsonEdit::result()
 JsonEdit::Outcome<void> JsonEdit::written(qsizetype bytes, int depth)
 {
     m_written += bytes;
-    m_deepest = std::max(m_deepest, depth);
+    m_deepest = std::max(m_deepest, std::min(depth, jsontext::maxDepth + 1));
     if (m_written > 2 * JsonIndex::maxText) {
         return std::unexpected(Code::ResultTooLarge);
     }

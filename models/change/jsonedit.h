@@ -54,7 +54,8 @@ public:
     Q_DISABLE_COPY_MOVE(JsonEdit)
 
     //! Where \a path (segments without their escapes, WTF-8) leads.
-    [[nodiscard]] Outcome<Slot> find(std::span<const QByteArray> path);
+    [[nodiscard]] Outcome<Slot> find(std::span<const QByteArray> path) { return find(path, Slot()); }
+    [[nodiscard]] Outcome<Slot> find(std::span<const QByteArray> path, const Slot &from);
     //! Nothing when the object at \a object has no member of this name.
     [[nodiscard]] Outcome<std::optional<Slot>> member(const Slot &object, QByteArrayView name);
     [[nodiscard]] bool isObject(const Slot &slot) const;

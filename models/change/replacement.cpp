@@ -13,7 +13,7 @@ namespace dlo {
 
 namespace {
 
-using FindBy = ReplaceSpecification::Find;
+using FindBy = step::Replace::Find;
 using Part = ChangeError::Part;
 
 //! Half a surrogate pair would not survive the way to UTF-8.
@@ -36,7 +36,7 @@ std::expected<JsonIndex, ChangeError> json(const QString &text, Part part)
 
 } // namespace
 
-std::expected<Replacement, ChangeError> Replacement::of(const ReplaceSpecification &specification)
+std::expected<Replacement, ChangeError> Replacement::of(const step::Replace &specification)
 {
     Replacement result;
     result.m_find = specification.find;
@@ -48,7 +48,7 @@ std::expected<Replacement, ChangeError> Replacement::of(const ReplaceSpecificati
         }
     }
     const auto place = specification.place.toUtf8();
-    if (specification.where == ReplaceSpecification::Where::Path) {
+    if (specification.where == step::Replace::Where::Path) {
         auto query = jsonpath::parse(place);
         if (!query) {
             return std::unexpected(query.error());

@@ -20,7 +20,7 @@ namespace dlo {
 class Replacement
 {
 public:
-    [[nodiscard]] static std::expected<Replacement, ChangeError> of(const ReplaceSpecification &specification);
+    [[nodiscard]] static std::expected<Replacement, ChangeError> of(const step::Replace &specification);
 
     //! Set when a value replaces the whole payload, whatever that is.
     [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
@@ -38,7 +38,7 @@ private:
     [[nodiscard]] std::expected<std::vector<Token>, Refusal> places(const JsonIndex &document, Work &work) const;
     [[nodiscard]] std::expected<Token, Refusal> atPointer(const JsonIndex &document, Work &work) const;
 
-    ReplaceSpecification::Find m_find = ReplaceSpecification::Find::Anything;
+    step::Replace::Find m_find = step::Replace::Find::Anything;
     std::optional<jsonpath::Query> m_query; //!< else
     pointerpath::Segments m_pointer;
     JsonIndex m_what;

@@ -27,9 +27,9 @@ QByteArray inString(QStringView text)
 
 } // namespace
 
-std::expected<QRegularExpression, ChangeError> TextReplacement::expression(const ReplaceSpecification &specification)
+std::expected<QRegularExpression, ChangeError> TextReplacement::expression(const step::Replace &specification)
 {
-    using Find = ReplaceSpecification::Find;
+    using Find = step::Replace::Find;
     const auto &what = specification.what;
     if (what.isEmpty()) {
         return std::unexpected(ChangeError{.code = Code::NothingToFind, .part = Part::Find});
@@ -88,10 +88,10 @@ std::expected<std::vector<TextReplacement::Piece>, ChangeError> TextReplacement:
     return result;
 }
 
-std::expected<TextReplacement, ChangeError> TextReplacement::of(const ReplaceSpecification &specification)
+std::expected<TextReplacement, ChangeError> TextReplacement::of(const step::Replace &specification)
 {
     TextReplacement result;
-    result.m_isExpression = specification.find == ReplaceSpecification::Find::Expression;
+    result.m_isExpression = specification.find == step::Replace::Find::Expression;
     auto find = expression(specification);
     if (!find) {
         return std::unexpected(find.error());

@@ -27,7 +27,7 @@ public:
     static constexpr qsizetype maxExpression = 10'000; //!< characters
     static constexpr qsizetype maxWith = 1'000'000;
 
-    [[nodiscard]] static std::expected<TextReplacement, ChangeError> of(const ReplaceSpecification &specification);
+    [[nodiscard]] static std::expected<TextReplacement, ChangeError> of(const step::Replace &specification);
 
     //! The new token; nothing when nothing was found.
     [[nodiscard]] std::expected<std::optional<QByteArray>, Refusal::Code> apply(QByteArrayView token, Work &work) const;
@@ -40,8 +40,7 @@ private:
         int group = -1;
     };
     [[nodiscard]] static std::expected<std::vector<Piece>, ChangeError> pieces(const QString &with, int groups);
-    [[nodiscard]] static std::expected<QRegularExpression, ChangeError> expression(
-        const ReplaceSpecification &specification);
+    [[nodiscard]] static std::expected<QRegularExpression, ChangeError> expression(const step::Replace &specification);
     [[nodiscard]] std::optional<QByteArray> applyPlainly(QByteArrayView token) const;
 
     bool m_isExpression = false;

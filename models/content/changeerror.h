@@ -53,8 +53,14 @@ struct ChangeError
         UnknownKind, //!< detail: which
         UnknownMember, //!< detail: which
         RenamesAcrossObjects, //!< "from" and "path" of a "rename" are not members of the same object
-        BadDecoders, //!< too many, one that cannot encode, or any for kind None or Payload
+        BadDecoders, //!< too many, one that cannot encode, or any without a step that needs them
+        // steps
+        TooManySteps,
+        PayloadWithSteps, //!< step::Payload is not the only step
+        BadWildcard, //!< "*" outside the common beginning of a move's two places
         // lookups and conversions
+        BadTimeZone, //!< detail: which
+        BadParameter, //!< a conversion's amount, values or decimal sign is missing or invalid; detail: which
         BadField, //!< detail: which
         MissingColumn, //!< detail: which
         DuplicateColumn, //!< detail: which
@@ -78,6 +84,7 @@ struct ChangeError
     int operation = -1; //!< of JSON Patch, from 0
     QString detail = {};
     std::optional<JsonError> json = std::nullopt;
+    int step = -1; //!< from 0, if the change has several
 };
 
 } // namespace dlo

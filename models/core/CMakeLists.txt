@@ -35,6 +35,7 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         networkerror.cpp
         networkerror.h
         offload.h
+        overloaded.h
         redactor.cpp
         redactor.h
         redirectpolicy.cpp

@@ -13,7 +13,7 @@ namespace dlo {
 
 namespace {
 
-constexpr size_t step = sizeof(quint64); //!< bytes of a key
+constexpr size_t keyBytes = sizeof(quint64);
 constexpr size_t longest
     = TextOrder::keyLength - 1; //!< bytes that are folded of a text; all are filled up to whole keys
 constexpr size_t few = 16; //!< rows that are compared with each other at once
@@ -47,7 +47,7 @@ void appendFolded(std::vector<char> &bytes, const QString &text)
         bytes.push_back(beyondAscii); // what comes then is not told either
     else if (bytes.size() == begin || bytes.back() != beyondAscii)
         bytes.push_back(endOfText);
-    bytes.resize(begin + (bytes.size() - begin + step - 1) / step * step, endOfText);
+    bytes.resize(begin + (bytes.size() - begin + keyBytes - 1) / keyBytes * keyBytes, endOfText);
 }
 
 quint64 keyAt(const std::vector<char> &bytes, size_t at)
@@ -106,7 +106,7 @@ std::vector<TextOrder::Item> TextOrder::folded(std::span<const quint32> rows, st
     for (const quint32 row : rows) {
         if (m_cancelled)
             break;
-        items.push_back({.row = row, .text = quint32(bytes.size() / step)});
+        items.push_back({.row = row, .text = quint32(bytes.size() / keyBytes)});
         appendFolded(bytes, m_textOf(row));
     }
     return items;
@@ -115,9 +115,9 @@ std::vector<TextOrder::Item> TextOrder::folded(std::span<const quint32> rows, st
 bool TextOrder::isBefore(const Item &a, const std::vector<char> &aBytes, const Item &b,
                          const std::vector<char> &bBytes) const
 {
-    for (size_t at = 0;; at += step) {
-        const quint64 one = keyAt(aBytes, a.text * step + at);
-        const quint64 other = keyAt(bBytes, b.text * step + at);
+    for (size_t at = 0;; at += keyBytes) {
+        const quint64 one = keyAt(aBytes, a.text * keyBytes + at);
+        const quint64 other = keyAt(bBytes, b.text * keyBytes + at);
         if (one != other)
             return m_ascending ? one < other : one > other;
         if (isLast(one))
@@ -134,14 +134,15 @@ void TextOrder::sortFrom(Items items, const std::vector<char> &bytes, size_t fro
         return;
     }
     // Errors mostly begin with the same words.
-    const quint64 firstKey = keyAt(bytes, items.front().text * step + from);
-    if (std::ranges::all_of(items, [&](const Item &item) { return keyAt(bytes, item.text * step + from) == firstKey; }))
-        return isLast(firstKey) ? sortWhole(items) : sortFrom(items, bytes, from + step);
+    const quint64 firstKey = keyAt(bytes, items.front().text * keyBytes + from);
+    if (std::ranges::all_of(items,
+                            [&](const Item &item) { return keyAt(bytes, item.text * keyBytes + from) == firstKey; }))
+        return isLast(firstKey) ? sortWhole(items) : sortFrom(items, bytes, from + keyBytes);
     using Keyed = std::pair<quint64, Item>;
     std::vector<Keyed> keyed;
     keyed.reserve(items.size());
     for (const Item &item : items)
-        keyed.emplace_back(keyAt(bytes, item.text * step + from), item);
+        keyed.emplace_back(keyAt(bytes, item.text * keyBytes + from), item);
     if (m_cancelled)
         return;
     if (m_ascending)
@@ -158,7 +159,7 @@ void TextOrder::sortFrom(Items items, const std::vector<char> &bytes, size_t fro
         if (isLast(key))
             sortWhole(same);
         else if (same.size() > 1)
-            sortFrom(same, bytes, from + step);
+            sortFrom(same, bytes, from + keyBytes);
         first = last;
     }
 }

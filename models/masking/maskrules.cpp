@@ -188,7 +188,8 @@ bool MaskRules::mayMask(const QString &pointer, bool isContainer) const
     return std::ranges::any_of(m_paths->all, [&](const Paths::Path &path) {
         if (const auto *query = path.lowerCase.query())
             return isContainer || std::ranges::all_of(query->segments, isPossible);
-        const auto [inRule, inPointer] = std::ranges::mismatch(path.lowerCase.segments(), *segments);
+        const auto fits = [](const QByteArray &rule, const QByteArray &own) { return own == rule || own == "*"; };
+        const auto [inRule, inPointer] = std::ranges::mismatch(path.lowerCase.segments(), *segments, fits);
         return inRule == path.lowerCase.segments().end() || inPointer == segments->end();
     });
 }

@@ -4,7 +4,7 @@
 #include "plan/changescope.h"
 
 #include "content/decodedmessage.h"
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "payload/decode/registrycodec.h"
 #include "content/chain/decoderchain.h"
 
@@ -18,7 +18,7 @@ bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRul
         return true;
     // A schema problem stays in the plan, so that the dry run names it.
     const auto changed = fix.apply(*payload, rules.changeContextOf(unwrapped));
-    return changed || changed.error().concernsSchema();
+    return changed ? !changed->unchanged || fix.isNone() : changed.error().concernsSchema();
 }
 
 FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLetter> candidates,
@@ -26,7 +26,7 @@ FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLet
 {
     FixScope scope;
     for (DeadLetter &letter : candidates) {
-        if (stop.stop_requested() || !hasErrorSignature(letter.error, cause))
+        if (stop.stop_requested() || !hasCause(letter, cause, rules.decoder()))
             continue;
         ++scope.ofCause;
         if (fixMayMatch(fix, letter, rules))

@@ -25,7 +25,7 @@ std::expected<QByteArray, LetterRefusal> changedPayload(const Change &change, co
 
 RedrivePlan::PayloadFor payloadByChange(const Change &change)
 {
-    if (change.specification().kind == ChangeSpecification::Kind::None)
+    if (change.isNone())
         return {};
     return [change](const DeadLetter &letter) { return changedPayload(change, letter, {}); };
 }
@@ -47,7 +47,7 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .madeAt = head.madeAt,
                      .payloadsAtBroker = head.payloadsAtBroker,
                      .copy = head.copy,
-                     .hasValuePerMessage = head.change.specification().kind == ChangeSpecification::Kind::Lookup,
+                     .constants = head.change.constants(),
                      .spelling = head.change.specification().spelling,
                      .hasDecryptedValues = head.change.specification().decrypted,
                      .unverifiable = unverifiable};

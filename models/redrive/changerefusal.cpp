@@ -9,13 +9,15 @@ namespace dlo {
 
 LetterRefusal letterRefusalOf(const Refusal &why)
 {
-    // Reports count refusals by their detail. A JSON Patch or a schema has few paths; others can have one per payload.
+    // Reports count refusals by their detail. Patches, steps and schemas have few paths; a search has one per payload.
     QString detail = QString::number(int(why.code));
     if (!why.detail.isEmpty() || why.limit != DecodeLimit::None)
         detail += u':' + QString::fromLatin1(QUrl::toPercentEncoding(why.detail));
     if (why.limit != DecodeLimit::None)
         detail += u':' + QString::number(int(why.limit));
-    if (why.operation >= 0 || why.concernsSchema())
+    const bool isPlaceOfStep = why.code == Refusal::Code::PathNotFound || why.code == Refusal::Code::TestFailed
+        || why.code == Refusal::Code::AlreadyExists;
+    if (why.operation >= 0 || isPlaceOfStep || why.concernsSchema())
         detail += why.pointer;
     return {VerdictCode::DoesNotApply, detail};
 }

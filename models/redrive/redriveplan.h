@@ -114,7 +114,7 @@ struct RedrivePlan
 
     CopyOptions copy = {};
     bool isAddressed = false; //!< \c to is final, also without a partition
-    bool hasValuePerMessage = false; //!< its change looks values up
+    QSet<QByteArray> constants = {}; //!< Change::constants()
     Spelling spelling = {}; //!< that its change was made with
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
     //! Destinations from which a repeat failure reaches no DLQ, by the preflight. No read can verify what goes there.

@@ -40,9 +40,9 @@ namespace dlo::redrivesummary {
 
 namespace {
 
-//! In the order of ChangeSpecification::Kind.
+//! In the order of RunNote::Kind.
 constexpr std::array changeNames
-    = {"none"_L1, "payload"_L1, "json-patch"_L1, "merge-patch"_L1, "replace"_L1, "lookup"_L1, "convert"_L1};
+    = {"none"_L1, "payload"_L1, "json-patch"_L1, "merge-patch"_L1, "replace"_L1, "lookup"_L1, "convert"_L1, "steps"_L1};
 constexpr int sampledEntries = 200; //!< of a run without a note, to name its queues
 constexpr size_t runsPerTurn = 20; //!< other work on the journal gets its turn in between
 constexpr EpochMs noLimit = std::numeric_limits<EpochMs>::max();
@@ -75,7 +75,7 @@ RunNote readNote(Sql &sql, const RunRecord &run)
         note.queues = QJsonDocument::fromJson(stored.value(0).toString().toUtf8()).toVariant().toStringList();
         note.mayHaveMoreQueues = stored.value(1).toBool();
         if (const auto name = std::ranges::find(changeNames, stored.value(2).toString()); name != changeNames.end())
-            note.change = ChangeSpecification::Kind(name - changeNames.begin());
+            note.change = RunNote::Kind(name - changeNames.begin());
         note.patch = stored.value(3).toString();
         return note;
     }

@@ -44,43 +44,62 @@ QString notedOperation(const FixOperation &operation)
     return {};
 }
 
+//! Stored in the journal, so it is not translated.
+struct StepNotes
+{
+    QStringList notes = {};
+
+    void operator()(const step::Payload &) { }
+    void operator()(const step::Patch &patch)
+    {
+        const auto guarded = summarisePatch(patch);
+        std::ranges::transform(guarded, std::back_inserter(notes), notedOperation);
+        const QJsonArray operations = guarded.empty() ? QJsonDocument::fromJson(patch.text).array() : QJsonArray();
+        for (const auto &each : operations) {
+            const QJsonObject operation = each.toObject();
+            notes.append(operation.value("op"_L1).toString() + u' ' + operation.value("path"_L1).toString());
+        }
+    }
+    void operator()(const step::Merge &merge)
+    {
+        for (const QString &name : QJsonDocument::fromJson(merge.text).object().keys())
+            notes.append(u'/' + name);
+    }
+    void operator()(const step::Replace &replace) { arrow(replace.place, notedValue(replace.with)); }
+    void operator()(const step::Lookup &lookup) { arrow(lookup.match, lookup.set.join(", "_L1)); }
+    void operator()(const step::Convert &convert)
+    {
+        arrow(convert.place, QLatin1StringView(step::Convert::names[size_t(convert.to)]));
+    }
+    void operator()(const step::Mend &) { arrow({}, u"JSON"_s); }
+    void operator()(const step::Set &set)
+    {
+        arrow(set.only ? u"%1: %2"_s.arg(set.place, value(*set.only)) : set.place, value(set.value));
+    }
+    void operator()(const step::Add &add) { notes.append(u"+ %1: %2"_s.arg(add.place, value(add.value))); }
+    void operator()(const step::Remove &remove) { notes.append(u"− "_s + remove.place); }
+    void operator()(const step::Move &move) { arrow(move.place, move.to); }
+
+    static QString value(const QByteArray &json) { return notedValue(QString::fromUtf8(json)); }
+    void arrow(const QString &from, const QString &to) { notes.append(u"%1 → %2"_s.arg(from, to).trimmed()); }
+};
+
 QStringList notedSteps(const Change &change)
 {
-    const ChangeSpecification &specification = change.specification();
-    QStringList steps;
-    switch (specification.kind) {
-    case ChangeSpecification::Kind::JsonPatch:
-        for (const FixOperation &operation : summariseFix(change))
-            steps.append(notedOperation(operation));
-        if (steps.isEmpty()) {
-            const QJsonArray operations = QJsonDocument::fromJson(specification.text).array();
-            for (const auto &each : operations) {
-                const QJsonObject operation = each.toObject();
-                steps.append(operation.value("op"_L1).toString() + u' ' + operation.value("path"_L1).toString());
-            }
-        }
-        break;
-    case ChangeSpecification::Kind::MergePatch:
-        for (const QString &name : QJsonDocument::fromJson(specification.text).object().keys())
-            steps.append(u'/' + name);
-        break;
-    case ChangeSpecification::Kind::Replace:
-        steps.append(u"%1 → %2"_s.arg(specification.replace.place, notedValue(specification.replace.with)));
-        break;
-    case ChangeSpecification::Kind::Lookup:
-        steps.append(u"%1 → %2"_s.arg(specification.lookup.match, specification.lookup.set.join(", "_L1)));
-        break;
-    case ChangeSpecification::Kind::Convert:
-        steps.append(
-            u"%1 → %2"_s.arg(specification.convert.place,
-                             QLatin1StringView(ConvertSpecification::names[size_t(specification.convert.to)])));
-        break;
-    case ChangeSpecification::Kind::None:
-    case ChangeSpecification::Kind::Payload:
-        break;
-    }
-    steps.removeAll(QString());
-    return steps;
+    StepNotes steps;
+    for (const FixStep &step : change.specification().steps)
+        std::visit(steps, step);
+    steps.notes.removeAll(QString());
+    return steps.notes;
+}
+
+RunNote::Kind notedKind(const FixSteps &steps)
+{
+    using enum RunNote::Kind;
+    constexpr std::array kinds{Payload, JsonPatch, MergePatch, Replace, Lookup, Convert}; // in the order of FixStep
+    if (steps.empty())
+        return None;
+    return steps.size() == 1 && steps.front().index() < kinds.size() ? kinds[steps.front().index()] : Steps;
 }
 
 } // namespace
@@ -88,7 +107,7 @@ QStringList notedSteps(const Change &change)
 RunNote RunNote::of(const SavedPlan &plan)
 {
     const PlanHead &head = plan.head;
-    RunNote note{.change = head.change.specification().kind};
+    RunNote note{.change = notedKind(head.change.specification().steps)};
     bool isEncrypted = head.change.specification().decrypted || head.change.specification().needsQueueDecoders;
     for (const DeadLetter &letter : plan.letters) {
         isEncrypted

@@ -3,7 +3,7 @@
 
 #include "sharing/incidentwriter.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/maskedmessage.h"
 #include "content/maskmarker.h"
@@ -56,6 +56,25 @@ public:
         return masked;
     }
 
+    [[nodiscard]] const ErrorSignatures &ownCause(const LetterEntry &entry) const
+    {
+        return signaturesOf(entry, m_decoder);
+    }
+
+    //! The failure cause that a reader of the file finds.
+    [[nodiscard]] QString causeInFile(const LetterEntry &entry) const
+    {
+        const QString &own = ownCause(entry).current;
+        if (m_rules.isEmpty() || (own == entry.signatures().current && error(entry) == entry.error()))
+            return own;
+        const MaskScan scan(m_rules, entry.letter(), m_decoder);
+        DeadLetter masked = MessageMasker(scan, m_values, MessageMasker::Markers::Numbered).letter();
+        masked.error = error(entry);
+        MessageDecoder::Settings settings = m_decoder.forPortable().settings();
+        settings.expectations = m_decoder.settings().expectations;
+        return causeOf(masked, MessageDecoder(std::move(settings)));
+    }
+
     [[nodiscard]] QString text(const QString &text) const
     {
         const MaskScan nothing(m_rules, {}, {});
@@ -94,18 +113,20 @@ public:
 
     void add(const LetterEntry &entry)
     {
-        const QString &own = entry.signatures().current;
-        IncidentCause names{.queue = entry.queue(), .cause = own, .sourceCause = own};
-        if (const QString masked = m_masking.error(entry); masked != entry.error()) {
-            names.cause = errorSignature(masked);
-            names.sourceCause = maskedCause(entry.error(), masked);
-        }
+        const ErrorSignatures &own = m_masking.ownCause(entry);
+        IncidentCause names{.queue = entry.queue(),
+                            .cause = m_masking.causeInFile(entry),
+                            .sourceCause = maskedCause(own.current, entry.error(), m_masking.error(entry))};
+        if (own.current != entry.signatures().current) // it has words from the payload or a header
+            names.sourceCause = m_masking.text(names.sourceCause);
         IncidentCause &cause = m_causes.try_emplace({names.queue, names.cause, names.sourceCause}, names).first->second;
         ++cause.messages;
-        if (const CauseNote note = noteOf(m_sources.notes, entry.signatures()); !note.isEmpty() && note != cause.note)
+        if (const CauseNote note = noteOf(m_sources.notes, own); !note.isEmpty() && note != cause.note)
             cause.note = mergeNotes(cause.note, note);
-        if (m_described.insert({names.queue, names.cause, own}).second) // masking may join several causes
-            describe(cause, own);
+        for (const QString &name : QStringList(own.current) + own.aliases) {
+            if (m_described.insert({names.queue, names.cause, name}).second) // masking may join several causes
+                describe(cause, name, name != own.current);
+        }
     }
 
     [[nodiscard]] std::vector<IncidentCause> causes() const
@@ -121,12 +142,12 @@ public:
     [[nodiscard]] qint64 fixesLeftOut() const { return std::ssize(m_leftOut); }
 
 private:
-    void describe(IncidentCause &cause, const QString &own)
+    void describe(IncidentCause &cause, const QString &own, bool isAlias)
     {
         for (const IncidentCause &earlier : m_sources.base.causes) {
             if (earlier.queue != cause.queue || earlier.cause != own)
                 continue;
-            if (cause.sourceCause == own)
+            if (cause.sourceCause == own || (isAlias && earlier.sourceCause != own))
                 cause.sourceCause = earlier.sourceCause;
             std::ranges::copy(earlier.runs, std::back_inserter(cause.runs));
             for (const IncidentFix &fix : earlier.fixes)
@@ -136,14 +157,15 @@ private:
             if (fix.queue == cause.queue && fix.cause == own)
                 addFix(cause, {fix.name, fix.change});
         }
-        std::ranges::copy_if(m_sources.runs, std::back_inserter(cause.runs),
-                             [&](const CauseAction &run) { return run.queue == cause.queue && run.cause == own; });
+        std::ranges::copy_if(m_sources.runs, std::back_inserter(cause.runs), [&](const CauseAction &run) {
+            return run.queue == cause.queue && run.cause == own && (!isAlias || run.lacksPayload);
+        });
     }
 
     void addFix(IncidentCause &cause, const IncidentFix &fix)
     {
         const ChangeSpecification &change = fix.change.specification();
-        if ((change.decrypted && !m_what.decrypted) || change.text.contains(maskmarker::bytes)
+        if ((change.decrypted && !m_what.decrypted) || fix.change.toJson().contains(maskmarker::bytes)
             || m_masking.isRevealedBy(fix.change))
             m_leftOut.insert(fix.change.toJson());
         else if (!std::ranges::contains(cause.fixes, fix.change, &IncidentFix::change))

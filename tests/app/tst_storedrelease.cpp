@@ -4,7 +4,7 @@
 #include "alerts/alertrulestore.h"
 #include "application.h"
 #include "journal/trash/journalarchive.h"
-#include "change/derivedfix.h"
+#include "change/change.h"
 #include "depth/depthhistory.h"
 #include "drafts/draftfile.h"
 #include "exchange/lettercsv.h"
@@ -336,7 +336,7 @@ private Q_SLOTS:
             Journal journal(path);
             JournalArchive archive(journal);
             QCOMPARE(await(archive.empty({1})).value().letters, 1); // before there is a note
-            const auto fix = deriveFix({.original = "{\"name\":\"Meier\"}", .edited = "{\"name\":\"Meyer\"}"});
+            const auto fix = Change::of({.steps = {step::Set{u"/name"_s, "\"Meyer\"", "\"Meier\""}}});
             const SavedPlan plan{.head = {.action = RedriveAction::Republish, .change = fix.value()}};
             QVERIFY(await(redrivesummary::storeNote(&journal, 3, plan)));
             const auto note = [&] { return await(redrivesummary::runs(&journal)).value().front().note; };
@@ -349,7 +349,7 @@ private Q_SLOTS:
             QVERIFY(note().patch.contains(u"Meier"_s));
             QCOMPARE(await(archive.empty({3})).value().letters, 1);
             QCOMPARE(note().patch, QString());
-            QCOMPARE(note().change, std::optional(ChangeSpecification::Kind::JsonPatch));
+            QCOMPARE(note().change, std::optional(RunNote::Kind::Steps));
         }
         QVERIFY(!contentsOf(path).contains("Meier") && !contentsOf(path + "-wal"_L1).contains("Meier"));
     }
@@ -419,7 +419,8 @@ private Q_SLOTS:
         QCOMPARE(head.pace.perSecond, paced ? std::optional(50.0) : std::nullopt);
         QCOMPARE(head.pace.keepOrder, paced);
         const bool patches = head.action == RedriveAction::Republish;
-        QCOMPARE(head.change.specification().text, patches ? contentsOf(file(u"fix.json"_s)) : QByteArray());
+        QVERIFY(head.change.specification().steps
+                == (patches ? FixSteps{step::Merge{contentsOf(file(u"fix.json"_s))}} : FixSteps()));
         QCOMPARE(head.change.apply(payloadOf(2)).value().bytes, payloadOf(2, patches ? 3 : 7));
         compareLetters(plan->letters, letters);
     }

@@ -225,6 +225,42 @@ class Decryption(DecoderCase):
         self.decoders("decrypt")
         self.assertEqual(self.repair(*self.fix, left=sealed), [])
 
+    def steps(self, *steps):
+        change = json.dumps({"version": 5, "steps": steps}, indent=2)
+        return "--change", self.file("change.json", change)
+
+    def test_steps_and_conversions_mend_encrypted_text(self):
+        text = "\ufeff{'p': [19.99], 'at': '2026-11-13 15:46:23.123456', 'n': 1.10}"
+        sealed = self.seed([Jwe().seal(each.encode()) for each in (text, text[:-1])])
+        [copy] = self.repair(
+            *self.steps(
+                {"kind": "mend", "defect": "byteOrderMark"},
+                {"kind": "mend", "defect": "pythonLiteral"},
+            ),
+            *("--convert=/p/*:scale=2", "--convert=at:date"),
+            *("--from-format=iso", "--to-format=iso"),
+            left=sealed[1:],
+        )
+        self.assertEqual(
+            Jwe().open(copy),
+            b'{"p": [1999], "at": "2026-11-13T15:46:23.123456Z", "n": 1.10}',
+        )
+
+    def test_no_step_takes_a_value_out_of_its_encryption(self):
+        sealed = self.seed([b'{"a":[null,{"card":"%s"}]}' % Jwe().seal(b'{"no":1}')])
+        for step in (
+            {"kind": "move", "place": "/a/*/card/no", "to": "/a/*/no"},
+            {"kind": "move", "place": "", "to": "/data"},
+            {"kind": "remove", "place": "/a/*", "only": None},
+            {"kind": "convert", "place": "/a", "to": "quote"},
+        ):
+            self.assertEqual(self.repair(*self.steps(step), left=sealed), [])
+            self.assertIn("is encrypted", self.output)
+        rename = {"kind": "move", "place": "/a/*/card/no", "to": "/a/*/card/number"}
+        [copy] = self.repair(*self.steps(rename))
+        card = json.loads(copy)["a"][1]["card"].encode()
+        self.assertEqual(Jwe().open(card), b'{"number":1}')
+
     def test_ambiguous_number_is_not_converted(self):
         left = self.seed([b'{"x":"1.234"}'])
         self.assertEqual(self.repair("--convert", "x:number", left=left), [])

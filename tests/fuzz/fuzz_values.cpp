@@ -23,9 +23,8 @@ int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
         const auto saved = Change::fromJson(change->toJson());
         fuzz::require(saved && saved->apply(payload).value_or(Changed()).bytes == changed.value_or(Changed()).bytes);
     };
-    check({.kind = ChangeSpecification::Kind::Lookup, .text = parts[3], .lookup = {text(1), {text(2)}}});
-    for (std::size_t to = 0; to < ConvertSpecification::names.size(); ++to)
-        check({.kind = ChangeSpecification::Kind::Convert,
-               .convert = {text(1), ConvertSpecification::To(to), text(2), text(3)}});
+    check({.steps = {step::Lookup{text(1), {text(2)}, parts[3]}}});
+    for (std::size_t to = 0; to < step::Convert::names.size(); ++to)
+        check({.steps = {step::Convert{text(1), step::Convert::To(to), text(2), text(3)}}});
     return 0;
 }

@@ -13,6 +13,7 @@ namespace {
 //! The rows of the table in order: how each begins, and the constants of its figures as "file:name,name" in models/.
 const QList<std::pair<QString, QString>> limitRows{
     {u"Patch or replacement value"_s, u"change/change.h:maxSpecification,maxSpecificationDepth"_s},
+    {u"Fix"_s, u"change/change.h:maxSteps"_s},
     {u"JSON Patch"_s, u"change/jsonpatch.h:maxOperations"_s},
     {u"JSONPath"_s, u"content/jsonpath/parser.h:maxQuery,maxNesting"_s},
     {u"Find and replace"_s, u"change/textreplacement.h:maxExpression,maxWith"_s},

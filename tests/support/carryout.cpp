@@ -56,7 +56,7 @@ struct World
 };
 
 //! The kernel's timer kills it, because a parent that reads the words may be too slow to do so before the end.
-void step(World *world, const char *word)
+void reportStep(World *world, const char *word)
 {
     say(word);
     if (world->stepsLeft-- != 0)
@@ -72,7 +72,7 @@ QCoro::Task<bool> resolveAll(World *world)
     world->redriver->copySearch()->setSettleLimit(std::chrono::milliseconds(100)); // the broker is local
     for (const JournalEntry &entry : *unfinished) {
         co_await world->redriver->resolve(entry);
-        step(world, "resolved");
+        reportStep(world, "resolved");
     }
     co_return true;
 }
@@ -99,7 +99,7 @@ QCoro::Task<std::optional<std::vector<DeadLetter>>> readList(World *world)
 void tellProgress(World *world)
 {
     for (const auto ended = world->runner->counts().ended(); world->told < ended; ++world->told)
-        step(world, "ended");
+        reportStep(world, "ended");
 }
 
 void onState(World *world)

@@ -10,7 +10,7 @@
 #include "views/common/style.h"
 #include "views/export/tickettext.h"
 #include "views/text/causetexts.h"
-#include "views/text/fixtexts.h"
+#include "views/text/steptexts.h"
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
@@ -79,9 +79,7 @@ QString IncidentDialog::causesText(const Incident &incident)
         if (!cause.note.isEmpty())
             lines << causetexts::line(cause.note);
         for (const IncidentFix &fix : cause.fixes)
-            lines << tr("Fix “%1”: %2")
-                         .arg(visible(fix.name), fixtexts::describe(fix.change, summariseFix(fix.change)))
-                         .replace(u'\n', "; "_L1);
+            lines << tr("Fix “%1”: %2").arg(visible(fix.name), describeChange(fix.change)).replace(u'\n', "; "_L1);
         for (const CauseAction &run : cause.runs)
             lines << tr("%1, %2 by %3: %4 done, %5 not done, %6 unfinished, at least %7 failed again")
                          .arg(sentences::utcTime(run.at), causeActionName(run), visible(run.who),

@@ -36,6 +36,8 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         sentences.cpp
         sentences.h
         sentencescontext.h
+        steptexts.cpp
+        steptexts.h
         timerange.cpp
         timerange.h
         verdictparts.h
@@ -49,9 +51,11 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         runcontext.h
         plantexts.cpp
         plantexts.h
+        diagnosistexts.cpp
+        diagnosistexts.h
         entrytexts.cpp
         entrytexts.h
         trashtexts.cpp
         trashtexts.h
     OPTIMISE visibletext.cpp
-    LINK dlo_plan dlo_session dlo_watch)
+    LINK dlo_repair dlo_plan dlo_session dlo_watch)

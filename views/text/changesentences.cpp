@@ -117,9 +117,21 @@ QString what(const ChangeError &error)
         return Tr::
             tr("“%1” is not a date format. Use iso, seconds, milliseconds or a pattern such as dd.MM.yyyy HH:mm:ss.")
                 .arg(detail);
-    case Code::UnknownVersion:
+    case Code::TooManySteps:
+        return Tr::tr("The change has more than the limit of %L1 steps.").arg(Change::maxSteps);
+    case Code::PayloadWithSteps:
+        return Tr::tr("Replacing the whole payload cannot be combined with other steps.");
+    case Code::BadWildcard:
+        return Tr::tr("Both paths must be the same up to the last “*”. Example: /items/*/qty and /items/*/quantity");
+    case Code::BadTimeZone:
+        return Tr::tr("“%1” is not a time zone. Examples: UTC, +02:00, Europe/Berlin").arg(detail);
+    case Code::BadParameter:
+        return Tr::tr("The conversion's setting “%1” is missing or invalid.").arg(detail);
     case Code::UnknownKind:
     case Code::UnknownMember:
+        return Tr::tr("“%1” is misspelt, or this change was created by another version of Dead Letter Office.")
+            .arg(detail);
+    case Code::UnknownVersion:
         break;
     }
     return Tr::tr("This change was created by another version of Dead Letter Office.");
@@ -180,6 +192,8 @@ QString schemaSentence(const Refusal &refusal)
         return Tr::tr("The type of %1 is ambiguous. Add :text, :number or :boolean to the field.").arg(path);
     case Code::AmbiguousNumber:
         return Tr::tr("The number for %1 is ambiguous: its separator may mark decimals or thousands.").arg(path);
+    case Code::NoTimeZone:
+        return Tr::tr("The time in %1 has no zone. Enter the zone in the step that converts it.").arg(path);
     case Code::NotConvertible:
         return Tr::tr("The value for %1 does not have the expected type or format, or the field is an object or array.")
             .arg(path);
@@ -192,9 +206,10 @@ QString schemaSentence(const Refusal &refusal)
 
 QString ofError(const ChangeError &error)
 {
-    return error.operation < 0
+    const QString text = error.operation < 0
         ? what(error)
         : Tr::tr("Operation %1: %2", "of a JSON Patch, counted from 1").arg(error.operation + 1).arg(what(error));
+    return error.step < 0 ? text : Tr::tr("Step %1: %2").arg(error.step + 1).arg(text);
 }
 
 QString ofRefusal(Refusal::Code code)
@@ -321,35 +336,6 @@ QString ofLimit(DecodeLimit limit)
         return payloadDepth(decoder::maxNesting);
     }
     return {};
-}
-
-QString ofNoFix(NoFix reason)
-{
-    switch (reason) {
-    case NoFix::Unchanged:
-        return Tr::tr("The payload has not been edited.");
-    case NoFix::FormattingOnly:
-        return Tr::tr("The edit changes only the formatting or the order of fields.");
-    case NoFix::OriginalNotJson:
-        return Tr::tr("A fix needs a JSON payload. If this one is encoded, add a decoder.");
-    case NoFix::EditedNotJson:
-        return Tr::tr("The edited payload is not valid JSON.");
-    case NoFix::WholeValue:
-        return Tr::tr("The edit replaces the whole payload. A fix can only change its fields.");
-    case NoFix::DuplicateName:
-        return Tr::tr("A duplicate key makes the edit ambiguous.");
-    case NoFix::NotDecodable:
-        return Tr::tr("The decoders cannot read both the original and the edited payload.");
-    case NoFix::NotReversible:
-        return ofRefusal(Refusal::Code::NotEncodable);
-    case NoFix::TooLarge:
-        return Tr::tr("The edit is too large for a fix.");
-    case NoFix::MaskedValue:
-        return Tr::tr("The edit changes a masked value. A fix can only rename, move, copy or remove one.");
-    case NoFix::NotReproducible:
-        break;
-    }
-    return Tr::tr("The edit cannot be expressed as a patch.");
 }
 
 QString ofSavedFixesError(const Error &error)

@@ -44,19 +44,21 @@ QString patch(const RunNote &note)
     if (!note.change || !note.patch.isEmpty())
         return visible(note.patch);
     switch (*note.change) {
-    case ChangeSpecification::Kind::None:
+    case RunNote::Kind::None:
         return Tr::tr("Unchanged");
-    case ChangeSpecification::Kind::Payload:
+    case RunNote::Kind::Payload:
         return Tr::tr("Whole payload replaced");
-    case ChangeSpecification::Kind::JsonPatch:
+    case RunNote::Kind::JsonPatch:
         return Tr::tr("JSON Patch");
-    case ChangeSpecification::Kind::MergePatch:
+    case RunNote::Kind::MergePatch:
         return Tr::tr("JSON Merge Patch");
-    case ChangeSpecification::Kind::Lookup:
+    case RunNote::Kind::Lookup:
         return Tr::tr("Values from a CSV file");
-    case ChangeSpecification::Kind::Convert:
+    case RunNote::Kind::Convert:
         return Tr::tr("Convert a field");
-    case ChangeSpecification::Kind::Replace:
+    case RunNote::Kind::Steps:
+        return Tr::tr("Payload changed");
+    case RunNote::Kind::Replace:
         break;
     }
     return Tr::tr("Find and replace");

@@ -65,7 +65,7 @@ std::optional<Refusal::Code> doubtOfText(const QString &old, const QString &cell
 
 } // namespace
 
-std::expected<std::vector<LookupField>, ChangeError> ValueLookup::fieldsOf(const LookupSpecification &specification)
+std::expected<std::vector<LookupField>, ChangeError> ValueLookup::fieldsOf(const step::Lookup &specification)
 {
     std::vector<LookupField> fields;
     for (const QString &text : QStringList(specification.match)
@@ -79,14 +79,14 @@ std::expected<std::vector<LookupField>, ChangeError> ValueLookup::fieldsOf(const
     return fields;
 }
 
-std::expected<ValueLookup, ChangeError> ValueLookup::of(const LookupSpecification &specification, const QByteArray &csv)
+std::expected<ValueLookup, ChangeError> ValueLookup::of(const step::Lookup &specification)
 {
     const auto fields = fieldsOf(specification);
     if (!fields)
         return std::unexpected(fields.error());
     QStringList columns;
     std::ranges::transform(*fields, std::back_inserter(columns), &LookupField::column);
-    auto table = LookupTable::of(csv, columns);
+    auto table = LookupTable::of(specification.csv, columns);
     if (!table)
         return std::unexpected(table.error());
     if (table->reducedCsv().size() > specificationtext::maxText)

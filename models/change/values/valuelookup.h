@@ -15,9 +15,8 @@ class ValueLookup
 public:
     //! The field to match, then those to set.
     [[nodiscard]] static std::expected<std::vector<LookupField>, ChangeError> fieldsOf(
-        const LookupSpecification &specification);
-    [[nodiscard]] static std::expected<ValueLookup, ChangeError> of(const LookupSpecification &specification,
-                                                                    const QByteArray &csv);
+        const step::Lookup &specification);
+    [[nodiscard]] static std::expected<ValueLookup, ChangeError> of(const step::Lookup &specification);
 
     [[nodiscard]] const LookupTable &table() const { return m_table; }
     [[nodiscard]] std::expected<Replacement::Result, Refusal> apply(const JsonIndex &document,

@@ -4,6 +4,7 @@
 #include "payload/decode/recordenvelope.h"
 
 #include "json/jsonindex.h"
+#include "json/jsonmend.h"
 #include "payload/decode/jsoninstring.h"
 
 #include <QHash>
@@ -76,8 +77,9 @@ std::optional<RecordEnvelope> RecordEnvelope::of(QByteArrayView payload)
         && (!members.contains('t') || index->kind(members['t']) == JsonTokenKind::Number);
     // Any word of four letters is Base64, so an ordinary key-value pair can have this form.
     const QByteArray value = record.value.value_or(QByteArray()).trimmed();
-    const bool isDistinct
-        = members.size() > 2 || ((value.startsWith('{') || value.startsWith('[')) && jsontext::validate(value));
+    const bool isDistinct = members.size() > 2
+        || ((value.startsWith('{') || value.startsWith('[')) && jsontext::validate(value))
+        || jsonmend::inspect(value).verdict == jsonmend::Inspection::Verdict::Mendable;
     return isValid && isDistinct ? std::optional(std::move(record)) : std::nullopt;
 }
 

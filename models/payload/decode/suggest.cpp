@@ -3,6 +3,7 @@
 
 #include "payload/decode/decoder.h"
 
+#include "json/jsonmend.h"
 #include "json/jsontext.h"
 #include "json/utf8.h"
 #include "payload/decode/avrocontainer.h"
@@ -79,7 +80,8 @@ bool isZlib(QByteArrayView bytes)
 //! Something that a person would recognise.
 bool looksLikeSomething(QByteArrayView bytes)
 {
-    return isJsonContainer(bytes) || hasAnyMagic(bytes) || isZlib(bytes) || (bytes.size() >= 6 && isText(bytes));
+    return isJsonContainer(bytes) || hasAnyMagic(bytes) || isZlib(bytes) || (bytes.size() >= 6 && isText(bytes))
+        || jsonmend::inspect(bytes).verdict == jsonmend::Inspection::Verdict::Mendable;
 }
 
 bool isBase64Like(QByteArrayView bytes, DecoderId id)

@@ -5,6 +5,7 @@
 
 #include "brokers/failures/retrystate.h"
 #include "content/chain/decoderchain.h"
+#include "diagnosis/queueexpectations.h"
 #include "json/jsonprecision.h"
 #include "payload/envelope.h"
 #include "redrive/fidelity.h"
@@ -56,8 +57,9 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     if (!isChanged || (row >= allCompared && row % 97 != 0))
         return;
     SchemaContext context = rules.republish.decoder().contextOf(letter(), queue());
-    if (!rules.hasValuePerMessage)
-        filled = filledFields(content.unedited, content.payload, context);
+    if (const auto &expected = rules.republish.decoder().settings().expectations; !rules.constants.isEmpty())
+        filled = filledFields(content.unedited, content.payload, context, rules.constants,
+                              expected ? expected->of(letter().address.queue) : Expectations());
     context.spelling = rules.spelling.orElse(context.spelling);
     if (isEdited() && !content.isSentDecrypted)
         spelling = doubtOfSpelling(content.unedited, content.payload, context);

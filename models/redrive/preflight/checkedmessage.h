@@ -25,7 +25,7 @@ struct CheckedMessage
         RepublishRules republish = {};
         std::shared_ptr<AttachedSchemas> schemas = nullptr;
         bool hasChange = false;
-        bool hasValuePerMessage = false;
+        QSet<QByteArray> constants = {}; //!< RedrivePlan::constants
         Spelling spelling = {}; //!< RedrivePlan::spelling
     };
 

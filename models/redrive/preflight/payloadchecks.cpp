@@ -4,22 +4,23 @@
 #include "redrive/preflight/payloadchecks.h"
 
 #include "content/decodedmessage.h"
+#include "content/exactstring.h"
+#include "content/pointerpattern.h"
+#include "diagnosis/expectations.h"
+#include "diagnosis/payloadprofile.h"
 #include "json/jsonindex.h"
 
 #include <QSet>
 #include <QFile>
 #include <QFileInfo>
 
+#include <deque>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
-
-bool isBlankValue(const JsonIndex &json, JsonIndex::Token value)
-{
-    return json.isNull(value) || json.token(value) == R"("")" || (json.isContainer(value) && json.isEmpty(value));
-}
 
 //! By name, or by index in an array.
 QHash<QByteArray, JsonIndex::Token> childValues(const JsonIndex &json, JsonIndex::Token container)
@@ -103,40 +104,44 @@ bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after)
 {
     if (!startsLikeJson(before))
         return false;
-    const auto message = decodedText(before);
-    return message != before && message == decodedText(after);
+    const auto message = DecodedMessage::of(before);
+    if (message && message->text() == before)
+        return false;
+    const auto changed = DecodedMessage::of(after);
+    if (!message || !changed)
+        return !message && !changed;
+    return message->text() == changed->text() && message->decoders() == changed->decoders();
 }
 
-QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after, const SchemaContext &registry)
+QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after, const SchemaContext &registry,
+                                const QSet<QByteArray> &constants, const Expectations &expectations)
 {
+    using Token = JsonIndex::Token;
     constexpr qsizetype mostFields = 20;
-    const auto old = JsonIndex::of(decodedText(before, registry).value_or(QByteArray()));
+    int budget = 200; // finding a value's pointer takes time in proportion to the payload
+    const auto old = JsonIndex::of(decodedText(before, registry).value_or(QByteArray())); // it may have been mended
     const auto now = JsonIndex::of(decodedText(after, registry).value_or(QByteArray()));
-    if (!old || !now)
+    if (!now)
         return {};
-    std::vector<JsonIndex::Token> added;
-    QSet<QByteArrayView> removed;
-    for (std::vector<std::pair<JsonIndex::Token, JsonIndex::Token>> open{{0, 0}}; !open.empty();) {
-        const auto [from, to] = open.back();
-        open.pop_back();
-        if (!old->isContainer(from) || !now->isContainer(to) || old->value(from) == now->value(to))
-            continue;
-        auto earlier = childValues(*old, from);
-        const auto later = childValues(*now, to);
-        for (const auto &[name, value] : later.asKeyValueRange()) {
-            const JsonIndex::Token was = earlier.take(name); // 0, the root, if there is none
-            if (was != 0 && !isBlankValue(*old, was))
-                open.emplace_back(was, value);
-            else if (!isBlankValue(*now, value))
-                added.push_back(value);
-        }
-        for (const JsonIndex::Token value : std::as_const(earlier))
-            removed.insert(old->value(value));
-    }
+    const PayloadProfile *profile = expectations.isEmpty() ? nullptr : expectations.profileFor(*now);
     QList<FilledField> filled;
-    for (const JsonIndex::Token value : added) {
-        if (filled.size() < mostFields && !removed.contains(now->value(value)))
-            filled.append({now->pointerOf(value), qHash(now->value(value))});
+    std::deque<std::pair<std::optional<Token>, Token>> open{{old ? std::optional<Token>(0) : std::nullopt, 0}};
+    for (; !open.empty() && filled.size() < mostFields && budget > 0; open.pop_front()) {
+        const auto [from, to] = open.front();
+        const QByteArrayView value = now->value(to);
+        if (from && old->value(*from) == value)
+            continue;
+        if (now->isContainer(to)) {
+            const auto earlier = from ? childValues(*old, *from) : QHash<QByteArray, Token>();
+            const auto later = childValues(*now, to);
+            for (const auto &[name, child] : later.asKeyValueRange())
+                open.emplace_back(earlier.contains(name) ? std::optional(earlier[name]) : std::nullopt, child);
+        } else if (constants.contains(now->isString(to) ? exactstring::unescape(value) : value.toByteArray())) {
+            --budget;
+            const FilledField field{pointerpattern::of(*now, now->pointerOf(to)), qHash(value)};
+            if (!filled.contains(field) && isIndividualValue(field.first, value.toByteArray(), profile))
+                filled.append(field);
+        }
     }
     return filled;
 }

@@ -15,6 +15,8 @@
 // What a preview checks in the content of the payloads. These parse: call them on a worker.
 namespace dlo {
 
+class Expectations;
+
 //! The JSON Schemas that are attached to queues. Thread-safe.
 class AttachedSchemas
 {
@@ -58,8 +60,9 @@ private:
 
 using FilledField = std::pair<QString, size_t>; //!< JSON Pointer, and a hash of the value
 
-//! The fields that are missing, null or empty in \a before and have a value in \a after that was not moved there.
+//! The fields to which \a after gives one of a change's \a constants, where that is an ID or another individual value.
 [[nodiscard]] QList<FilledField> filledFields(const QByteArray &before, const QByteArray &after,
-                                              const SchemaContext &registry);
+                                              const SchemaContext &registry, const QSet<QByteArray> &constants,
+                                              const Expectations &expectations);
 
 } // namespace dlo

@@ -176,7 +176,7 @@ QCoro::Task<> Preflight::run()
                       RepublishRules::of(broker(), plan().ids),
                       m_schemas,
                       bool(plan().payloadBySchema),
-                      plan().hasValuePerMessage,
+                      plan().constants,
                       plan().spelling};
     std::deque<QFuture<Batch>> ahead;
     Batch checked; // the next worker clears and reuses it

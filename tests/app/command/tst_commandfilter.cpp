@@ -157,9 +157,8 @@ private Q_SLOTS:
 
     void aSavedFixGoesThroughAPipe()
     {
-        const auto change = Change::of({.kind = ChangeSpecification::Kind::JsonPatch,
-                                        .text = "[{\"op\":\"test\",\"path\":\"/v\",\"value\":7},"
-                                                "{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"});
+        const auto change = Change::of({.steps = {step::Patch{"[{\"op\":\"test\",\"path\":\"/v\",\"value\":7},"
+                                                              "{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"}}});
         const QString folder = QFileInfo(m_program->journalFile()).path();
         QVERIFY(change && QDir().mkpath(folder));
         QVERIFY(SavedFixesFile(folder + u"/fixes.json"_s)

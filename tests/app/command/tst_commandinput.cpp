@@ -89,8 +89,7 @@ private Q_SLOTS:
         serve();
         for (const QString &group : {u"audit"_s, u"billing"_s})
             m_broker->addDeadLetter(u"refunds"_s, u"p"_s, group, u"of-"_s + group, "{\"v\":7}", u"broken"_s);
-        const auto change = Change::of({.kind = ChangeSpecification::Kind::JsonPatch,
-                                        .text = "[{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"});
+        const auto change = Change::of({.steps = {step::Patch{"[{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"}}});
         const QString folder = QFileInfo(m_program->journalFile()).path();
         QVERIFY(change && QDir().mkpath(folder));
         QVERIFY(SavedFixesFile(folder + u"/fixes.json"_s)

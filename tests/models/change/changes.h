@@ -15,15 +15,16 @@ inline QByteArray requoted(QByteArray text)
     return text.replace('\'', '"');
 }
 
-inline std::expected<Change, ChangeError> made(ChangeSpecification::Kind kind, const QByteArray &text)
+template <typename Step>
+std::expected<Change, ChangeError> made(const QByteArray &text)
 {
-    return Change::of({.kind = kind, .text = text});
+    return Change::of({.steps = {Step{text}}});
 }
 
-inline std::expected<Changed, Refusal> applied(ChangeSpecification::Kind kind, const QByteArray &text,
-                                               const QByteArray &payload)
+template <typename Step>
+std::expected<Changed, Refusal> applied(const QByteArray &text, const QByteArray &payload)
 {
-    const auto change = made(kind, text);
+    const auto change = made<Step>(text);
     if (!change) {
         qWarning("no change: code %d at %lld", int(change.error().code), qlonglong(change.error().offset));
         return std::unexpected(Refusal{});
@@ -33,12 +34,12 @@ inline std::expected<Changed, Refusal> applied(ChangeSpecification::Kind kind, c
 
 inline std::expected<Changed, Refusal> patched(const QByteArray &patch, const QByteArray &payload)
 {
-    return applied(ChangeSpecification::Kind::JsonPatch, patch, payload);
+    return applied<step::Patch>(patch, payload);
 }
 
 inline std::expected<Changed, Refusal> merged(const QByteArray &patch, const QByteArray &payload)
 {
-    return applied(ChangeSpecification::Kind::MergePatch, patch, payload);
+    return applied<step::Merge>(patch, payload);
 }
 
 //! The bytes, or "refused N".

@@ -13,8 +13,6 @@ using namespace dlo;
 using namespace dlo::test;
 using namespace Qt::StringLiterals;
 
-using Kind = ChangeSpecification::Kind;
-
 class TestChange : public QObject
 {
     Q_OBJECT
@@ -48,13 +46,13 @@ void TestChange::none()
 void TestChange::oneEditedPayload()
 {
     const QByteArray bytes("not JSON \xff\0", 11);
-    const auto change = made(Kind::Payload, bytes);
+    const auto change = made<step::Payload>(bytes);
     const auto result = change->apply("[1]");
     QCOMPARE(result->bytes, bytes);
     QCOMPARE(result->places, 1);
     QVERIFY(!result->unchanged);
     QVERIFY(change->apply(bytes)->unchanged);
-    QCOMPARE(made(Kind::Payload, QByteArray(Change::maxEditedPayload + 1, 'x')).error().code,
+    QCOMPARE(made<step::Payload>(QByteArray(Change::maxEditedPayload + 1, 'x')).error().code,
              ChangeError::Code::TooLarge);
 }
 
@@ -76,8 +74,8 @@ void TestChange::badPayloads_data()
 void TestChange::badPayloads()
 {
     QFETCH(QByteArray, payload);
-    for (const auto &change : {made(Kind::JsonPatch, "[]"), made(Kind::MergePatch, "{}"),
-                               Change::of({.kind = Kind::Replace, .replace = {.place = u"/a"_s, .with = u"1"_s}})}) {
+    for (const auto &change : {made<step::Patch>("[]"), made<step::Merge>("{}"),
+                               Change::of({.steps = {step::Replace{.place = u"/a"_s, .with = u"1"_s}}})}) {
         const auto result = change->apply(payload);
         QVERIFY(!result);
         QCOMPARE(result.error().code, Refusal::Code::NotJson);
@@ -122,8 +120,8 @@ void TestChange::tooLarge()
     for (int i = 0; i < 10'001; ++i)
         many += R"({"op":"test","path":"","value":1},)";
     many.chop(1);
-    QCOMPARE(made(Kind::JsonPatch, many + "]").error().code, ChangeError::Code::TooManyOperations);
-    QCOMPARE(made(Kind::JsonPatch, QByteArray(Change::maxSpecification + 1, ' ')).error().code,
+    QCOMPARE(made<step::Patch>(many + "]").error().code, ChangeError::Code::TooManyOperations);
+    QCOMPARE(made<step::Patch>(QByteArray(Change::maxSpecification + 1, ' ')).error().code,
              ChangeError::Code::TooLarge);
 }
 
@@ -132,22 +130,21 @@ void TestChange::saved_data()
     QTest::addColumn<ChangeSpecification>("specification");
     QTest::addColumn<QByteArray>("json");
     QTest::newRow("none") << ChangeSpecification{} << QByteArray(R"({"version":1,"kind":"none"})");
-    QTest::newRow("payload") << ChangeSpecification{.kind = Kind::Payload, .text = "{\"a\": 1.10}\n"}
+    QTest::newRow("payload") << ChangeSpecification{.steps = {step::Payload{"{\"a\": 1.10}\n"}}}
                              << QByteArray(R"({"version":1,"kind":"payload","text":"{\"a\": 1.10}\n"})");
     QTest::newRow("patch")
-        << ChangeSpecification{.kind = Kind::JsonPatch, .text = " [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"}
+        << ChangeSpecification{.steps = {step::Patch{" [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"}}}
         << QByteArray(
                R"({"version":1,"kind":"jsonPatch","text":" [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"})");
-    QTest::newRow("merge") << ChangeSpecification{.kind = Kind::MergePatch, .text = "{\"\\u0041\xc3\xa9\":1}"}
+    QTest::newRow("merge") << ChangeSpecification{.steps = {step::Merge{"{\"\\u0041\xc3\xa9\":1}"}}}
                            << QByteArray(
                                   "{\"version\":1,\"kind\":\"mergePatch\",\"text\":\"{\\\"\\\\u0041\xc3\xa9\\\":1}\"}");
-    QTest::newRow("replace") << ChangeSpecification{.kind = Kind::Replace,
-                                                    .replace = {.where = ReplaceSpecification::Where::Path,
-                                                                .place = u"$.é"_s,
-                                                                .find = ReplaceSpecification::Find::Expression,
-                                                                .what = u"\ufeff(a)"_s,
-                                                                .ignoreCase = true,
-                                                                .with = u"\\1\u0001"_s}}
+    QTest::newRow("replace") << ChangeSpecification{.steps = {step::Replace{.where = step::Replace::Where::Path,
+                                                                            .place = u"$.é"_s,
+                                                                            .find = step::Replace::Find::Expression,
+                                                                            .what = u"\ufeff(a)"_s,
+                                                                            .ignoreCase = true,
+                                                                            .with = u"\\1\u0001"_s}}}
                              << QByteArray(
                                     "{\"version\":1,\"kind\":\"replace\",\"where\":\"path\",\"place\":\"$.\xc3\xa9\","
                                     "\"find\":\"expression\",\"what\":\"\xef\xbb\xbf(a)\",\"ignoreCase\":true,"
@@ -169,11 +166,11 @@ void TestChange::saved()
 void TestChange::bytesThatAreNoText()
 {
     for (const auto &bytes : {QByteArray("\xff\0\x01", 3), QByteArray(1000, '\1'), QByteArray()}) {
-        const auto change = made(Kind::Payload, bytes);
+        const auto change = made<step::Payload>(bytes);
         const auto json = change->toJson();
         QCOMPARE(json.contains("base64"), !bytes.isEmpty());
         QVERIFY(json.size() < 100 + 2 * bytes.size());
-        QCOMPARE(Change::fromJson(json)->specification().text, bytes);
+        QCOMPARE(Change::fromJson(json)->specification().only<step::Payload>()->bytes, bytes);
     }
 }
 
@@ -187,7 +184,13 @@ void TestChange::notASavedChange_data()
     row("", Code::NotJson);
     row("[]", Code::WrongType);
     row("{}", Code::MissingMember);
-    row(R"({"version":5,"kind":"none"})", Code::UnknownVersion);
+    row(R"({"version":6,"kind":"none"})", Code::UnknownVersion);
+    row(R"({"version":4,"kind":"steps","steps":[]})", Code::UnknownKind);
+    row(R"({"version":4,"kind":"convert","place":"/a","to":"array"})", Code::UnknownKind);
+    row(R"({"version":5,"steps":[1]})", Code::WrongType);
+    row(R"({"version":5,"steps":[{"kind":"steps"}]})", Code::UnknownKind);
+    row(R"({"version":5,"steps":[{"kind":"remove","place":"/a","onyl":1}]})", Code::UnknownMember);
+    row(R"({"version":5,"steps":[{"kind":"convert","place":"/a","to":"round"}]})", Code::MissingMember);
     row(R"({"version":1.0,"kind":"none"})", Code::UnknownVersion);
     row(R"({"version":"1","kind":"none"})", Code::UnknownVersion);
     row(R"({"version":[1],"kind":"none"})", Code::UnknownVersion);
@@ -218,19 +221,18 @@ void TestChange::notASavedChange()
 
 void TestChange::everyCutIsRefused()
 {
-    const auto json = made(Kind::MergePatch, R"({"a":[1.10,"x"]})")->toJson();
+    const auto json = made<step::Merge>(R"({"a":[1.10,"x"]})")->toJson();
     for (qsizetype size = 0; size < json.size(); ++size)
         QCOMPARE(Change::fromJson(json.first(size)).error().code, ChangeError::Code::NotJson);
 }
 
 void TestChange::manyThreads()
 {
-    const auto change = Change::of({.kind = Kind::Replace,
-                                    .replace = {.where = ReplaceSpecification::Where::Path,
-                                                .place = u"$[?match(@.k,'a.')].v"_s,
-                                                .find = ReplaceSpecification::Find::Expression,
-                                                .what = u"(\\d+)"_s,
-                                                .with = u"<\\1>"_s}});
+    const auto change = Change::of({.steps = {step::Replace{.where = step::Replace::Where::Path,
+                                                            .place = u"$[?match(@.k,'a.')].v"_s,
+                                                            .find = step::Replace::Find::Expression,
+                                                            .what = u"(\\d+)"_s,
+                                                            .with = u"<\\1>"_s}}});
     QVERIFY(change);
     QThreadPool pool;
     pool.setMaxThreadCount(4);
@@ -250,7 +252,7 @@ void TestChange::largePayloadIsPatched()
         patch += R"({"op":"replace","path":"/rows/)" + QByteArray::number(i * 100) + R"(/name","value":"x"},)"
             + R"({"op":"add","path":"/rows/0","value":{"id":1}},)";
     patch.chop(1);
-    const auto change = made(Kind::JsonPatch, patch + "]");
+    const auto change = made<step::Patch>(patch + "]");
     QVERIFY(change);
     const auto payload = [](int rows) {
         QByteArray result("{\"rows\": [");

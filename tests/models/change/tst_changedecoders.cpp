@@ -3,7 +3,7 @@
 
 #include "changes.h"
 
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 #include "payload/payloaddocument.h"
 
 #include <QFile>
@@ -41,8 +41,7 @@ QByteArray editedThrough(const Decoders &decoders, const QByteArray &payload, co
 
 Change mergeThrough(const Decoders &decoders, const char *patch)
 {
-    return Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = requoted(patch), .decoders = decoders})
-        .value();
+    return Change::of({.steps = {step::Merge{requoted(patch)}}, .decoders = decoders}).value();
 }
 
 QByteArray storedChange(const QString &name)
@@ -172,7 +171,7 @@ void ChangeDecodersTest::version1IsReadAndStillWritten()
     const QByteArray stored = storedChange(u"change-1.json"_s);
     const PayloadEdit edit{.original = requoted("{'version':7}"), .edited = requoted("{'version':3}")};
     QCOMPARE(test::outcome(Change::fromJson(stored).value().apply(edit.original)), edit.edited);
-    QCOMPARE(deriveFix(edit).value().toJson(), stored);
+    QCOMPARE(Change::fromJson(stored).value().toJson(), stored);
 }
 
 void ChangeDecodersTest::version2IsReadAndWritten()
@@ -189,18 +188,16 @@ void ChangeDecodersTest::version2IsReadAndWritten()
 
 void ChangeDecodersTest::eachFeatureNeedsVersion2()
 {
-    const QByteArray original = requoted("{'a':1}");
-    const QByteArray replaced = requoted("{'a':2}");
-    const std::array<PayloadEdit, 4> edits{{
-        {.original = original, .edited = requoted("{'a':1,'b':2}")},
-        {.original = original, .edited = requoted("{'b':1}")},
-        {.original = original, .edited = replaced, .decrypted = true},
-        {.original = original.toBase64(), .edited = replaced.toBase64(), .decoders = {DecoderId::Base64}},
+    const std::array<ChangeSpecification, 4> changes{{
+        {.steps = {step::Patch{requoted("[{'op':'create','path':'/b','value':2}]")}}},
+        {.steps = {step::Patch{requoted("[{'op':'rename','from':'/a','path':'/b'}]")}}},
+        {.steps = {step::Merge{"{}"}}, .decrypted = true},
+        {.steps = {step::Merge{"{}"}}, .decoders = {DecoderId::Base64}},
     }};
-    for (const PayloadEdit &edit : edits) {
-        const Change fix = deriveFix(edit).value();
+    for (const ChangeSpecification &change : changes) {
+        const Change fix = Change::of(change).value();
         QVERIFY2(fix.toJson().startsWith(requoted("{'version':2,")), fix.toJson().constData());
-        QCOMPARE(Change::fromJson(fix.toJson()).value().specification().decrypted, edit.decrypted);
+        QCOMPARE(Change::fromJson(fix.toJson()).value().specification(), change);
     }
 }
 

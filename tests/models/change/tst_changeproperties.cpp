@@ -75,7 +75,7 @@ void TestChangeProperties::patchesComeOutAsElsewhere()
     for (int i = 0; i < PatchGenerator::documents; ++i) {
         const auto document = generator.document();
         const auto patch = generator.patch(document);
-        const auto change = made(ChangeSpecification::Kind::JsonPatch, patch);
+        const auto change = made<step::Patch>(patch);
         if (!change) { // moves into itself: there is no such change
             QCOMPARE(change.error().code, ChangeError::Code::MovesIntoItself);
             continue;

@@ -9,8 +9,6 @@ using namespace Qt::StringLiterals;
 using namespace dlo;
 using namespace dlo::test;
 
-using Kind = ChangeSpecification::Kind;
-
 //! A bulk change never discards a payload silently.
 class TestDiscardedPayload : public QObject
 {
@@ -21,26 +19,26 @@ private Q_SLOTS:
         using Code = ChangeError::Code;
         QTest::addColumn<ChangeSpecification>("specification");
         QTest::addColumn<Code>("code");
-        const auto row = [](const char *name, Kind kind, const char *text, Code code) {
-            QTest::newRow(name) << ChangeSpecification{.kind = kind, .text = text} << code;
+        const auto row = [](const char *name, auto step, const char *text, Code code) {
+            step.text = text;
+            QTest::newRow(name) << ChangeSpecification{.steps = {step}} << code;
         };
-        row("merge: JSON Patch", Kind::MergePatch, R"( [{"path":"/a","op":"remove"}])", Code::JsonPatchAsMergePatch);
-        row("merge: array", Kind::MergePatch, R"([{"a":1}])", Code::MergePatchNotObject);
-        row("merge: empty array", Kind::MergePatch, "[]", Code::MergePatchNotObject);
-        row("merge: null", Kind::MergePatch, "null", Code::MergePatchNotObject);
-        row("merge: string", Kind::MergePatch, R"("bar")", Code::MergePatchNotObject);
-        row("patch: add", Kind::JsonPatch, R"([{"op":"add","path":"","value":{}}])", Code::PatchReplacesPayload);
-        row("patch: only a field is tested", Kind::JsonPatch,
+        row("merge: JSON Patch", step::Merge(), R"( [{"path":"/a","op":"remove"}])", Code::JsonPatchAsMergePatch);
+        row("merge: array", step::Merge(), R"([{"a":1}])", Code::MergePatchNotObject);
+        row("merge: empty array", step::Merge(), "[]", Code::MergePatchNotObject);
+        row("merge: null", step::Merge(), "null", Code::MergePatchNotObject);
+        row("merge: string", step::Merge(), R"("bar")", Code::MergePatchNotObject);
+        row("patch: add", step::Patch(), R"([{"op":"add","path":"","value":{}}])", Code::PatchReplacesPayload);
+        row("patch: only a field is tested", step::Patch(),
             R"([{"op":"test","path":"/a","value":1},{"op":"replace","path":"","value":2}])",
             Code::PatchReplacesPayload);
-        row("patch: tested too late", Kind::JsonPatch,
+        row("patch: tested too late", step::Patch(),
             R"([{"op":"replace","path":"","value":2},{"op":"test","path":"","value":2}])", Code::PatchReplacesPayload);
         QTest::newRow("value: no pointer")
-            << ChangeSpecification{.kind = Kind::Replace, .replace = {.with = u"3"_s}} << Code::ValueReplacesPayload;
-        QTest::newRow("value: $") << ChangeSpecification{.kind = Kind::Replace,
-                                                         .replace = {.where = ReplaceSpecification::Where::Path,
-                                                                     .place = u"$"_s,
-                                                                     .with = u"3"_s}}
+            << ChangeSpecification{.steps = {step::Replace{.with = u"3"_s}}} << Code::ValueReplacesPayload;
+        QTest::newRow("value: $") << ChangeSpecification{.steps = {step::Replace{.where = step::Replace::Where::Path,
+                                                                                 .place = u"$"_s,
+                                                                                 .with = u"3"_s}}}
                                   << Code::ValueReplacesPayload;
     }
     void changeThatDiscardsEveryPayload()
@@ -59,8 +57,8 @@ private Q_SLOTS:
 
     void mergePatchGivenAsJsonPatch()
     {
-        QCOMPARE(made(Kind::JsonPatch, R"({"v":3})").error().code, ChangeError::Code::MergePatchAsJsonPatch);
-        QCOMPARE(made(Kind::JsonPatch, R"({"op":"remove","path":"/a"})").error().code, ChangeError::Code::NotAnArray);
+        QCOMPARE(made<step::Patch>(R"({"v":3})").error().code, ChangeError::Code::MergePatchAsJsonPatch);
+        QCOMPARE(made<step::Patch>(R"({"op":"remove","path":"/a"})").error().code, ChangeError::Code::NotAnArray);
     }
 
     void mergeIntoAnotherShape_data()
@@ -85,11 +83,9 @@ private Q_SLOTS:
     void textReplacementThatEmptiesThePayload()
     {
         const auto erase = [](const QString &place, const QByteArray &payload) {
-            return outcome(
-                Change::of(
-                    {.kind = Kind::Replace,
-                     .replace = {.place = place, .find = ReplaceSpecification::Find::Expression, .what = u"a.*"_s}})
-                    ->apply(payload));
+            return outcome(Change::of({.steps = {step::Replace{
+                                           .place = place, .find = step::Replace::Find::Expression, .what = u"a.*"_s}}})
+                               ->apply(payload));
         };
         QCOMPARE(erase({}, R"( "abc" )"), refused(Refusal::Code::DiscardsPayload));
         QCOMPARE(erase({}, R"("xabc")"), R"("x")");

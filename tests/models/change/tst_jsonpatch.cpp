@@ -282,7 +282,7 @@ void TestJsonPatch::notAPatch_data()
 void TestJsonPatch::notAPatch()
 {
     QFETCH(QByteArray, patch);
-    const auto change = made(ChangeSpecification::Kind::JsonPatch, patch);
+    const auto change = made<step::Patch>(patch);
     QVERIFY(!change);
     QTEST(change.error().code, "code");
     QTEST(change.error().operation, "operation");

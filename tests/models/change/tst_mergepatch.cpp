@@ -93,17 +93,16 @@ void TestMergePatch::refusals()
 
 void TestMergePatch::notAPatch()
 {
-    using Kind = ChangeSpecification::Kind;
     using Code = ChangeError::Code;
-    QCOMPARE(made(Kind::MergePatch, "{\"a\":}").error().code, Code::NotJson);
-    const auto twice = made(Kind::MergePatch, R"({"o":{"a":1,"\u0061":null}})");
+    QCOMPARE(made<step::Merge>("{\"a\":}").error().code, Code::NotJson);
+    const auto twice = made<step::Merge>(R"({"o":{"a":1,"\u0061":null}})");
     QVERIFY(!twice);
     QCOMPARE(twice.error().code, Code::DuplicateMember);
     QCOMPARE(twice.error().offset, 12);
     QCOMPARE(twice.error().detail, QStringLiteral("a"));
-    QVERIFY(made(Kind::MergePatch, R"({"a":[{"b":1,"b":2}]})").has_value());
+    QVERIFY(made<step::Merge>(R"({"a":[{"b":1,"b":2}]})").has_value());
     const QByteArray deep = QByteArray("{\"a\":").repeated(1001) + "1" + QByteArray("}").repeated(1001);
-    QCOMPARE(made(Kind::MergePatch, deep).error().code, Code::TooDeep);
+    QCOMPARE(made<step::Merge>(deep).error().code, Code::TooDeep);
     const QByteArray fine = QByteArray("{\"a\":").repeated(1000) + "1" + QByteArray("}").repeated(1000);
     QCOMPARE(outcome(merged(fine, "{}")), fine);
 }

@@ -32,7 +32,7 @@ AesGcmMessage sealed(const QByteArray &plain, qsizetype nonceSize = AesGcmMessag
 
 QByteArray patched(const QByteArray &payload, const QByteArray &patch, const SchemaContext &context)
 {
-    const Change change = Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = patch}).value_or(Change());
+    const Change change = Change::of({.steps = {step::Merge{patch}}}).value_or(Change());
     return change.apply(payload, context).value_or(Changed{"refused"}).bytes;
 }
 
@@ -76,9 +76,7 @@ class TestProducerFormats : public QObject
     [[nodiscard]] QByteArray lookedUp(const QByteArray &csv, const QByteArray &payload) const
     {
         const auto text = userfile::read(write(u"v.csv"_s, csv), {.limit = 1000, .isFromSpreadsheet = true});
-        const auto change = Change::of({.kind = ChangeSpecification::Kind::Lookup,
-                                        .text = text.value_or(QByteArray()),
-                                        .lookup = {u"id"_s, {u"v"_s}}});
+        const auto change = Change::of({.steps = {step::Lookup{u"id"_s, {u"v"_s}, text.value_or(QByteArray())}}});
         const auto saved = change ? Change::fromJson(change->toJson()) : change;
         return saved ? saved->apply(payload).value_or(Changed{"refused"}).bytes : "unreadable";
     }

@@ -3,12 +3,11 @@
 
 #include "changes.h"
 
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using test::requoted;
-using Kind = ChangeSpecification::Kind;
 
 namespace {
 // {"t": …} with 2020-01-01 and 2021-01-01 in MessagePack, and with 256 and 257 in CBOR.
@@ -52,23 +51,21 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, payload);
         QFETCH(QByteArray, patch);
-        const auto change = Change::of({.kind = patch.startsWith('[') ? Kind::JsonPatch : Kind::MergePatch,
-                                        .text = patch,
-                                        .decoders = {formatOf(payload)}});
+        const auto change
+            = Change::of({.steps = {patch.startsWith('[') ? FixStep(step::Patch{patch}) : step::Merge{patch}},
+                          .decoders = {formatOf(payload)}});
         QTEST(change.value().apply(payload).value_or(Changed()).bytes, "expected");
     }
 
     void aReplacementReachesATimestampOnlyByName()
     {
         const auto replaceAt = [](const QString &path) {
-            const ReplaceSpecification replace{.where = ReplaceSpecification::Where::Path,
-                                               .place = path,
-                                               .find = ReplaceSpecification::Find::Text,
-                                               .what = u"2020"_s,
-                                               .with = u"2021"_s};
-            return Change::of({.kind = Kind::Replace, .replace = replace, .decoders = {DecoderId::MessagePack}})
-                .value()
-                .apply(in2020);
+            const step::Replace replace{.where = step::Replace::Where::Path,
+                                        .place = path,
+                                        .find = step::Replace::Find::Text,
+                                        .what = u"2020"_s,
+                                        .with = u"2021"_s};
+            return Change::of({.steps = {replace}, .decoders = {DecoderId::MessagePack}}).value().apply(in2020);
         };
         QCOMPARE(replaceAt(u"$..*"_s).error().code, Refusal::Code::NothingFound);
         QCOMPARE(replaceAt(u"$..['$timestamp']"_s).value().bytes, in2021);
@@ -76,10 +73,18 @@ private Q_SLOTS:
 
     void aFixIsDerivedFromTheReadableForm()
     {
-        for (const auto &[before, after] : {std::pair(in2020, in2021), std::pair(big256, big257)}) {
-            const auto fix = deriveFix({.original = before, .edited = after, .decoders = {formatOf(before)}});
-            QCOMPARE(Change::fromJson(fix.value().toJson()).value().apply(before).value().bytes, after);
-        }
+        const auto fix = deriveFix({.original = in2020, .edited = in2021, .decoders = {formatOf(in2020)}});
+        QCOMPARE(Change::fromJson(fix.value().toJson()).value().apply(in2020).value().bytes, in2021);
+        // The digits of a big number look like an ID.
+        const auto ofNumber = deriveFix({.original = big256, .edited = big257, .decoders = {formatOf(big256)}});
+        QCOMPARE(ofNumber.error_or(NoFix::Unchanged), NoFix::IndividualValue);
+    }
+
+    void typedStepsSeeTheReadableForm()
+    {
+        const step::Set set{QStringLiteral("/t/$timestamp"), requoted("'2021-01-01T00:00:00Z'")};
+        const auto change = Change::of({.steps = {set}, .decoders = {formatOf(in2020)}});
+        QCOMPARE(test::outcome(change.value().apply(in2020)), in2021);
     }
 
     void theEditorAndOldDraftsMayUseEitherForm()

@@ -7,19 +7,18 @@ using namespace dlo;
 using namespace dlo::test;
 using namespace Qt::StringLiterals;
 
-using Where = ReplaceSpecification::Where;
-using Find = ReplaceSpecification::Find;
+using Where = step::Replace::Where;
+using Find = step::Replace::Find;
 using Code = Refusal::Code;
 
 namespace {
 
-std::expected<Change, ChangeError> replacing(const ReplaceSpecification &replace)
+std::expected<Change, ChangeError> replacing(const step::Replace &replace)
 {
-    return Change::of({.kind = ChangeSpecification::Kind::Replace, .replace = replace});
+    return Change::of({.steps = {replace}});
 }
 
-ReplaceSpecification at(const QString &place, Find find, const QString &what, const QString &with,
-                        bool ignoreCase = false)
+step::Replace at(const QString &place, Find find, const QString &what, const QString &with, bool ignoreCase = false)
 {
     return {.where = place.startsWith(u'$') ? Where::Path : Where::Pointer,
             .place = place,
@@ -49,12 +48,13 @@ private Q_SLOTS:
 void TestReplacement::values_data()
 {
     QTest::addColumn<QByteArray>("payload");
-    QTest::addColumn<ReplaceSpecification>("replace");
+    QTest::addColumn<step::Replace>("replace");
     QTest::addColumn<QByteArray>("expected");
     QTest::addColumn<int>("places");
     const auto row
-        = [](const char *name, const char *payload, const ReplaceSpecification &replace, const char *expected,
-             int places) { QTest::newRow(name) << QByteArray(payload) << replace << QByteArray(expected) << places; };
+        = [](const char *name, const char *payload, const step::Replace &replace, const char *expected, int places) {
+              QTest::newRow(name) << QByteArray(payload) << replace << QByteArray(expected) << places;
+          };
     row("anything at a pointer", "{ \"a\" : {\"x\":1} , \"b\":1.0}", at(u"/a"_s, Find::Anything, {}, u"1.10"_s),
         "{ \"a\" : 1.10 , \"b\":1.0}", 1);
     row("the whole", " [1]\n", at({}, Find::Value, u"[1]"_s, u"{\"a\":2}"_s), " {\"a\":2}\n", 1);
@@ -77,7 +77,7 @@ void TestReplacement::values_data()
 void TestReplacement::values()
 {
     QFETCH(QByteArray, payload);
-    QFETCH(ReplaceSpecification, replace);
+    QFETCH(step::Replace, replace);
     const auto result = replacing(replace)->apply(payload);
     QTEST(outcome(result), "expected");
     QTEST(result->places, "places");
@@ -86,12 +86,11 @@ void TestReplacement::values()
 void TestReplacement::texts_data()
 {
     QTest::addColumn<QByteArray>("payload");
-    QTest::addColumn<ReplaceSpecification>("replace");
+    QTest::addColumn<step::Replace>("replace");
     QTest::addColumn<QByteArray>("expected");
-    const auto row
-        = [](const char *name, const char *payload, const ReplaceSpecification &replace, const char *expected) {
-              QTest::newRow(name) << QByteArray(payload) << replace << QByteArray(expected);
-          };
+    const auto row = [](const char *name, const char *payload, const step::Replace &replace, const char *expected) {
+        QTest::newRow(name) << QByteArray(payload) << replace << QByteArray(expected);
+    };
     row("a text", R"({"a":"one two one","one":"one"})", at(u"/a"_s, Find::Text, u"one"_s, u"1"_s),
         R"({"a":"1 two 1","one":"one"})");
     row("other escapes stay", R"(["\u0041\/ x \ud800\n"])", at(u"/0"_s, Find::Text, u"x"_s, u"\"\t"_s),
@@ -120,7 +119,7 @@ void TestReplacement::texts_data()
 void TestReplacement::texts()
 {
     QFETCH(QByteArray, payload);
-    QFETCH(ReplaceSpecification, replace);
+    QFETCH(step::Replace, replace);
     const auto change = replacing(replace);
     QVERIFY(change);
     QTEST(outcome(change->apply(payload)), "expected");
@@ -129,12 +128,13 @@ void TestReplacement::texts()
 void TestReplacement::refusals_data()
 {
     QTest::addColumn<QByteArray>("payload");
-    QTest::addColumn<ReplaceSpecification>("replace");
+    QTest::addColumn<step::Replace>("replace");
     QTest::addColumn<Refusal::Code>("code");
     QTest::addColumn<QString>("pointer");
     const auto row
-        = [](const char *name, const char *payload, const ReplaceSpecification &replace, Code code,
-             const QString &pointer) { QTest::newRow(name) << QByteArray(payload) << replace << code << pointer; };
+        = [](const char *name, const char *payload, const step::Replace &replace, Code code, const QString &pointer) {
+              QTest::newRow(name) << QByteArray(payload) << replace << code << pointer;
+          };
     row("no such place", "{}", at(u"/a/b"_s, Find::Anything, {}, u"1"_s), Code::PathNotFound, u"/a/b"_s);
     row("behind the end", "[1]", at(u"/-"_s, Find::Anything, {}, u"1"_s), Code::PathNotFound, u"/-"_s);
     row("nothing selected", "{}", at(u"$.a"_s, Find::Anything, {}, u"1"_s), Code::NothingSelected, {});
@@ -150,7 +150,7 @@ void TestReplacement::refusals_data()
 void TestReplacement::refusals()
 {
     QFETCH(QByteArray, payload);
-    QFETCH(ReplaceSpecification, replace);
+    QFETCH(step::Replace, replace);
     const auto result = replacing(replace)->apply(payload);
     QVERIFY(!result);
     QTEST(result.error().code, "code");
@@ -159,14 +159,15 @@ void TestReplacement::refusals()
 
 void TestReplacement::notASpecification_data()
 {
-    QTest::addColumn<ReplaceSpecification>("replace");
+    QTest::addColumn<step::Replace>("replace");
     QTest::addColumn<ChangeError::Code>("code");
     QTest::addColumn<ChangeError::Part>("part");
     QTest::addColumn<qsizetype>("offset");
     using Error = ChangeError::Code;
     using Part = ChangeError::Part;
-    const auto row = [](const char *name, const ReplaceSpecification &replace, Error code, Part part,
-                        qsizetype offset) { QTest::newRow(name) << replace << code << part << offset; };
+    const auto row = [](const char *name, const step::Replace &replace, Error code, Part part, qsizetype offset) {
+        QTest::newRow(name) << replace << code << part << offset;
+    };
     row("no pointer", at(u"a"_s, Find::Anything, {}, u"1"_s), Error::BadPointer, Part::Place, 0);
     row("no path", at(u"$.é["_s, Find::Anything, {}, u"1"_s), Error::BadPath, Part::Place, 4);
     row("with is not JSON", at(u"/a"_s, Find::Anything, {}, u"\"é\",1"_s), Error::NotJson, Part::With, 3);
@@ -182,7 +183,7 @@ void TestReplacement::notASpecification_data()
 
 void TestReplacement::notASpecification()
 {
-    QFETCH(ReplaceSpecification, replace);
+    QFETCH(step::Replace, replace);
     const auto change = replacing(replace);
     QVERIFY(!change);
     QTEST(change.error().code, "code");

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 #include "content/decodedmessage.h"
 #include "payload/decode/registrycodec.h"
 
@@ -24,8 +24,7 @@ SchemaLookup versionSchema(const SchemaId &id)
 std::expected<Changed, Refusal> mergeInto(const char *hex, const QByteArray &patch,
                                           const std::vector<DecoderId> &decoders = {})
 {
-    const auto change
-        = Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = patch, .decoders = decoders});
+    const auto change = Change::of({.steps = {step::Merge{patch}}, .decoders = decoders});
     return change.value().apply(QByteArray::fromHex(hex), {.source = versionSchema});
 }
 
@@ -74,7 +73,7 @@ private Q_SLOTS:
 
     void aMissingRegistryIsNamed()
     {
-        const auto change = Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = "{\"v\":1}"}).value();
+        const auto change = Change::of({.steps = {step::Merge{"{\"v\":1}"}}}).value();
         const Refusal byPrefix = change.apply(QByteArray::fromHex("000000012c0e")).error();
         QVERIFY(byPrefix.code == Refusal::Code::NoRegistry && byPrefix.detail == u"300");
         const SchemaContext header{.header = '\1' + QByteArray(16, 'a')};

@@ -14,13 +14,13 @@ class ValueChangesTest : public QObject
     Q_OBJECT
 
     using Code = Refusal::Code;
-    using To = ConvertSpecification::To;
+    using To = step::Convert::To;
     using Applied = std::expected<QByteArray, Code>;
 
     static Applied refused(Code code) { return std::unexpected(code); }
     static std::expected<Change, ChangeError> lookup(const QByteArray &csv, const QString &set = u"v"_s)
     {
-        return Change::of({.kind = ChangeSpecification::Kind::Lookup, .text = csv, .lookup = {u"id"_s, {set}}});
+        return Change::of({.steps = {step::Lookup{u"id"_s, {set}, csv}}});
     }
     //! After saving and reading it again.
     static Applied apply(const std::expected<Change, ChangeError> &change, const QByteArray &payload)
@@ -30,8 +30,9 @@ class ValueChangesTest : public QObject
     }
     static Applied convert(const QByteArray &payload, To to, const QString &from = {}, const QString &format = {})
     {
-        return apply(Change::of({.kind = ChangeSpecification::Kind::Convert, .convert = {u"$[*]"_s, to, from, format}}),
-                     payload);
+        return apply(
+            Change::of({.steps = {step::Convert{u"$[*]"_s, to, from, format, to == To::Date ? u"UTC"_s : QString()}}}),
+            payload);
     }
 
 private Q_SLOTS:
@@ -108,8 +109,7 @@ private Q_SLOTS:
                          u"yyyy-MM-dd"_s),
                  Applied(R"(["2026-03-01","2026-12-31"])"));
         for (const QString &format : {u"yyyy-MM-dd HH:MM"_s, u"yyyy-MM-dd HH:mm AP"_s, u"YYYY-MM-DD"_s})
-            QVERIFY(!Change::of(
-                {.kind = ChangeSpecification::Kind::Convert, .convert = {u"a"_s, To::Date, u"iso"_s, format}}));
+            QVERIFY(!Change::of({.steps = {step::Convert{u"a"_s, To::Date, u"iso"_s, format}}}));
         QCOMPARE(convert("[1000000000]", To::Date, u"milliseconds"_s, u"iso"_s), refused(Code::NotConvertible));
     }
 };

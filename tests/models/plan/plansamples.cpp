@@ -30,22 +30,19 @@ QString randomText(QRandomGenerator &random)
 
 Change randomChange(QRandomGenerator &random)
 {
-    using Kind = ChangeSpecification::Kind;
     static const std::array<ChangeSpecification, 7> specifications{
         ChangeSpecification{},
-        ChangeSpecification{.kind = Kind::Payload, .text = "{\"a\":1.10,\"a\":2}\n"},
-        ChangeSpecification{.kind = Kind::Payload, .text = QByteArray("\xff\x00\xfe", 3)},
-        ChangeSpecification{.kind = Kind::JsonPatch,
-                            .text = "[ {\"op\":\"add\", \"path\":\"/\\u0061\", \"value\":1.10} ]"},
-        ChangeSpecification{.kind = Kind::MergePatch, .text = "{\"a\":{\"b\":12345678901234567890}}"},
-        ChangeSpecification{.kind = Kind::Replace,
-                            .replace = {.where = ReplaceSpecification::Where::Path,
-                                        .place = u"$..currency"_s,
-                                        .find = ReplaceSpecification::Find::Expression,
-                                        .what = u"(E)UR"_s,
-                                        .ignoreCase = true,
-                                        .with = u"\\1X"_s}},
-        ChangeSpecification{.kind = Kind::Replace, .replace = {.place = u"/version"_s, .with = u"8.0"_s}}};
+        ChangeSpecification{.steps = {step::Payload{"{\"a\":1.10,\"a\":2}\n"}}},
+        ChangeSpecification{.steps = {step::Payload{QByteArray("\xff\x00\xfe", 3)}}},
+        ChangeSpecification{.steps = {step::Patch{"[ {\"op\":\"add\", \"path\":\"/\\u0061\", \"value\":1.10} ]"}}},
+        ChangeSpecification{.steps = {step::Merge{"{\"a\":{\"b\":12345678901234567890}}"}}},
+        ChangeSpecification{.steps = {step::Replace{.where = step::Replace::Where::Path,
+                                                    .place = u"$..currency"_s,
+                                                    .find = step::Replace::Find::Expression,
+                                                    .what = u"(E)UR"_s,
+                                                    .ignoreCase = true,
+                                                    .with = u"\\1X"_s}}},
+        ChangeSpecification{.steps = {step::Replace{.place = u"/version"_s, .with = u"8.0"_s}}}};
     return changeOf(specifications.at(std::size_t(random.bounded(int(specifications.size())))));
 }
 
@@ -94,7 +91,7 @@ PlanHead fullHead()
             .action = RedriveAction::Republish,
             .to = Destination{.queue = u"orders-fixed"_s, .partition = {}},
             .removeOriginal = false,
-            .change = changeOf({.kind = ChangeSpecification::Kind::MergePatch, .text = "{ \"version\": 8.0 }"}),
+            .change = changeOf({.steps = {step::Merge{"{ \"version\": 8.0 }"}}}),
             .reason = u"ticket 4711"_s,
             .knowsSentBefore = true,
             .pace = {.concurrency = 3,

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/derivedfix.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
 #include "plan/runkeeper.h"
@@ -17,7 +16,7 @@ using namespace dlo;
 using namespace dlo::test;
 using namespace dlo::test::redrive;
 
-//! A derived fix in plan files, runs and resumed runs.
+//! A fix in plan files, runs and resumed runs.
 class PlanFixTest : public QObject, protected RunnerFixture
 {
     Q_OBJECT
@@ -39,11 +38,11 @@ class PlanFixTest : public QObject, protected RunnerFixture
             }
             m_broker->setLetters(letters);
         });
-        const PayloadEdit edit{.original = encoded(orderFor(0, "old-secret")),
-                               .edited = encoded(orderFor(0, "new-secret")),
-                               .decoders = decoders,
-                               .decrypted = protection != Protection::Plain};
-        return {.head = {.action = RedriveAction::Republish, .change = deriveFix(edit).value()},
+        const ChangeSpecification fix{.steps
+                                      = {step::Set{QStringLiteral("/customer"), "\"new-secret\"", "\"old-secret\""}},
+                                      .decoders = decoders,
+                                      .decrypted = protection != Protection::Plain};
+        return {.head = {.action = RedriveAction::Republish, .change = Change::of(fix).value()},
                 .letters = m_plan.letters};
     }
     Result<void> begin(const SavedPlan &plan)

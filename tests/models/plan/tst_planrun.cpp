@@ -59,7 +59,7 @@ private Q_SLOTS:
     void changeIsMadeOfWhatIsReadAgain()
     {
         PlanHead head{.action = RedriveAction::Republish};
-        head.change = *Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = "{\"version\":8}"});
+        head.change = *Change::of({.steps = {step::Merge{"{\"version\":8}"}}});
         QVERIFY(fromFile(head));
         make();
         QVERIFY(runs());

@@ -241,8 +241,7 @@ RedrivePlan randomPlan(World &world, const std::vector<DeadLetter> &dead, QRando
     plan.sideEffects = SideEffectPolicy(dice.bounded(3));
     plan.pace = defaultPace(plan.action, can, plan.letters);
     if (plan.pushes() && dice.bounded(2) == 0)
-        plan.payload = payloadByChange(
-            Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = R"({"v":3})"}).value());
+        plan.payload = payloadByChange(Change::of({.steps = {step::Merge{R"({"v":3})"}}}).value());
     if (const QStringList others = world.destinations(); plan.action != RedriveAction::Remove && dice.bounded(3) == 0)
         plan.to = Destination{others.at(dice.bounded(int(others.size()))), {}};
     return plan;

@@ -58,7 +58,7 @@ class RepublishRulesTest : public QObject
     {
         SavedPlan made{.head = {.action = RedriveAction::Republish}, .letters = m_world->sqs.all().value().letters};
         if (!mergePatch.isEmpty())
-            made.head.change = Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = mergePatch}).value();
+            made.head.change = Change::of({.steps = {step::Merge{mergePatch}}}).value();
         return made;
     }
     //! Checks that the run ends as its preview said.

@@ -24,8 +24,7 @@ namespace {
 RedrivePlan repair(const QueenWorld &world, std::vector<DeadLetter> letters)
 {
     RedrivePlan plan{.action = RedriveAction::Republish, .letters = std::move(letters)};
-    plan.payload
-        = payloadByChange(Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = R"({"v":3})"}).value());
+    plan.payload = payloadByChange(Change::of({.steps = {step::Merge{R"({"v":3})"}}}).value());
     plan.pace = defaultPace(plan.action, world.client->info().capabilities, plan.letters);
     return plan;
 }

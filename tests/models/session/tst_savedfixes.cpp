@@ -36,8 +36,7 @@ class SavedFixesTest : public QObject
     }
     static SavedFix fix(const QString &name, const QString &cause = u"timeout"_s, bool decrypted = false)
     {
-        const ChangeSpecification patch{
-            .kind = ChangeSpecification::Kind::MergePatch, .text = "{\"p\": 1.10}", .decrypted = decrypted};
+        const ChangeSpecification patch{.steps = {step::Merge{"{\"p\": 1.10}"}}, .decrypted = decrypted};
         return {.name = name, .queue = u"orders"_s, .cause = cause, .change = Change::of(patch).value()};
     }
     static QString namesOf(const std::vector<SavedFix> &fixes)

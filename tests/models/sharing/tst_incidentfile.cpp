@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/derivedfix.h"
 #include "plan/lettersimport.h"
 #include "sharing/filebroker.h"
+#include "sharing/fixprivacy.h"
 #include "sharing/incidentwriter.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -62,16 +62,16 @@ class TestIncidentFile : public QObject
             letters.push_back(message(number));
         return LetterEntry::ofAll(letters);
     }
-    [[nodiscard]] SavedFix fix(const QString &name, const QByteArray &before, const QByteArray &after) const
+    [[nodiscard]] SavedFix fix(const QString &name, const FixStep &step) const
     {
-        return {name, u"orders"_s, m_cause, deriveFix({.original = before, .edited = after}).value()};
+        return {name, u"orders"_s, m_cause, Change::of({.steps = {step}}).value()};
     }
     [[nodiscard]] IncidentSources sources(const MaskRules &rules = {}) const
     {
         return {.base = {.link = {.kind = u"queen"_s, .address = u"http://q:1"_s, .queue = u"orders"_s}},
                 .notes = {{causeNoteKey(m_cause), m_note}, {causeNoteKey(u"other"_s), {u"unrelated"_s}}},
-                .fixes = {fix(u"total"_s, R"({"total":1.10})", R"({"total":2.20})"),
-                          fix(u"email"_s, R"({"email":"ana1@example.org"})", R"({"email":"x"})")},
+                .fixes = {fix(u"total"_s, step::Set{u"/total"_s, "2.20", "1.10"}),
+                          fix(u"email"_s, step::Set{u"/email"_s, "\"x\"", "\"ana1@example.org\""})},
                 .runs
                 = {{.action = RedriveAction::Republish, .run = 3, .done = 2, .queue = u"orders"_s, .cause = m_cause},
                    {.run = 4, .queue = u"payments"_s, .cause = m_cause}},
@@ -121,13 +121,9 @@ private Q_SLOTS:
     {
         QVERIFY(!write(messageList(3), sources({{u"/email"_s}, {}})).file.error);
         IncidentSources reply{.base = summary()->incident};
-        reply.fixes
-            = {fix(u"new"_s, "{}", R"({"a":1})"),
-               {u"blind"_s,
-                u"orders"_s,
-                {},
-                Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = R"({"login":"***MASKED***"})"})
-                    .value()}};
+        reply.fixes = {
+            fix(u"new"_s, step::Add{u"/a"_s, "1"}),
+            {u"blind"_s, u"orders"_s, {}, Change::of({.steps = {step::Merge{R"({"login":"***MASKED***"})"}}}).value()}};
         for (SavedFix &each : reply.fixes)
             each.cause = reply.base.causes.at(0).cause;
         QCOMPARE(write(LetterEntry::ofAll(messages()), reply).fixesLeftOut, 1);
@@ -136,6 +132,23 @@ private Q_SLOTS:
         QCOMPARE(back.causes.at(0).sourceCause, m_cause);
         QCOMPARE(back.causes.at(0).fixes.size(), 2);
         QCOMPARE(back.causes.at(0).runs.size(), 1);
+    }
+
+    void stepsWithPrivateValuesAreRecognised()
+    {
+        const MaskRules rules = MaskRules({u"/people/0/name"_s}, {}) + MaskRules::builtIn();
+        const auto reveals = [&rules](const FixStep &step) {
+            return mayRevealMaskedValue(Change::of({.steps = {step::Mend(), step}}).value(), rules, {}, {});
+        };
+        for (const QString &place : {u"/people/*/name"_s, u"/people/*/state"_s}) {
+            for (const FixStep &step :
+                 FixSteps{step::Set{place, "\"Anna\""}, step::Set{place, "null", "\"Anna\""},
+                          step::Add{place, "\"Anna\""}, step::Remove{place, "\"Anna\""},
+                          step::Convert{.place = place, .to = step::Convert::To::Allowed, .values = {u"Anna"_s}}})
+                QCOMPARE(reveals(step), place.endsWith(u"name"));
+            QVERIFY(!reveals(step::Remove{place}));
+        }
+        QVERIFY(reveals(step::Move{u"/a"_s, u"/anna@example.com"_s}));
     }
 
     void decryptedValuesAreWrittenOnlyOnRequest()
@@ -174,7 +187,7 @@ private Q_SLOTS:
         QVERIFY(summary()->ending.isWhole());
         overwrite(QByteArray(whole).replace(R"(incident","version":1)", R"(incident","version":2)"));
         QVERIFY(summary().error().detail.contains(u"newer version"_s));
-        overwrite(QByteArray(whole).replace(R"("kind":"jsonPatch")", R"("kind":"jsonPatch","command":"x")"));
+        overwrite(QByteArray(whole).replace(R"("kind":"set")", R"("kind":"set","command":"x")"));
         QVERIFY(summary().error().detail.contains(u"“change”"_s));
     }
 

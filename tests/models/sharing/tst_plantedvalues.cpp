@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 #include "content/exactstring.h"
 #include "content/maskmarker.h"
 #include "brokers/failures/errorsignature.h"
@@ -69,6 +69,15 @@ class TestPlantedValues : public QObject
     }
 
 private Q_SLOTS:
+    void aCauseKeepsTheNoteOfItsEarlierSignature()
+    {
+        const DeadLetter letter = message("{'customer':'cus_A1b'}", "No such customer: 'cus_A1b'");
+        QVERIFY(!written({letter}, {.notes = {{causeNoteKey(letter.error), {.text = u"Deleted"_s}}}}).isEmpty());
+        const IncidentCause cause = FileSummary::read(path(), false).value().incident.causes.at(0);
+        QCOMPARE(cause.cause, u"No such customer: '<customer>'"_s);
+        QCOMPARE(cause.note.text, u"Deleted"_s);
+    }
+
     void aValueIsGoneFromTheFile_data()
     {
         QTest::addColumn<DeadLetter>("letter");
@@ -157,16 +166,15 @@ private Q_SLOTS:
 
     void aValueIsGoneFromOtherMessagesNotesAndFixes()
     {
-        const auto fix = [](const QString &name, const QByteArray &before, const QByteArray &after) {
-            return SavedFix{name, u"orders.dlq"_s, u"boom"_s,
-                            deriveFix({.original = json(before), .edited = json(after)}).value()};
+        const auto fix = [](const QString &name, const FixStep &step) {
+            return SavedFix{name, u"orders.dlq"_s, u"boom"_s, Change::of({.steps = {step}}).value()};
         };
         const QByteArray file = written(
             {message("{}", "same as Zoltan Quill"), message("{'name':'Zoltan Quill','login':'Zoltan Quill'}")},
             {.notes = {{causeNoteKey(u"boom"_s), {u"Call Zoltan Quill"_s}}},
-             .fixes = {fix(u"login"_s, "{'login':'Zoltan Quill'}", "{'login':'x'}"),
-                       fix(u"new"_s, "{}", "{'to':{'name':'Zoltan Other'}}"),
-                       fix(u"For Zoltan Quill"_s, "{}", "{'items':[]}")},
+             .fixes = {fix(u"login"_s, step::Set{u"/login"_s, json("'x'"), json("'Zoltan Quill'")}),
+                       fix(u"new"_s, step::Patch{json("[{'op':'add','path':'/to','value':{'name':'Zoltan Other'}}]")}),
+                       fix(u"For Zoltan Quill"_s, step::Add{u"/items"_s, "[]"})},
              .rules = MaskRules({u"$..name"_s}, {})});
         QVERIFY2(!reveals(file, "Zoltan"), file.constData());
         const IncidentCause cause = FileSummary::read(path(), false)->incident.causes.at(0);
@@ -288,7 +296,7 @@ private Q_SLOTS:
         const DeadLetter letter
             = message("{}", "Traceback (most recent call last):\n  File \"app.py\", line 3, in run\nKeyError: 'sku'");
         const CauseNote note{u"Do not redrive"_s, CauseStatus::WontFix};
-        QVERIFY(!written({letter}, {.notes = {{causeNoteKey(errorSignatures(letter.error).legacy.value()), note}}})
+        QVERIFY(!written({letter}, {.notes = {{causeNoteKey(errorSignatures(letter.error).aliases.constLast()), note}}})
                      .isEmpty());
         QCOMPARE(FileSummary::read(path(), false)->incident.causes.at(0).note, note);
     }

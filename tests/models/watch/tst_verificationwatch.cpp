@@ -4,7 +4,7 @@
 #include "watchfixture.h"
 
 #include "brokers/queueroles.h"
-#include "change/derivedfix.h"
+#include "change/change.h"
 #include "plan/savedplan.h"
 #include "repeats/redrivesummary.h"
 #include "support/journalsteps.h"
@@ -288,8 +288,8 @@ private Q_SLOTS:
 
     void theNoteKeepsNoPersonalOrDecryptedValues()
     {
-        const auto fix = deriveFix(
-            {.original = "{\"v\":7,\"to\":\"ada@example.com\"}", .edited = "{\"v\":3,\"to\":\"ada@example.org\"}"});
+        const auto fix = Change::of({.steps = {step::Set{u"/v"_s, "3", "7"},
+                                               step::Set{u"/to"_s, "\"ada@example.org\"", "\"ada@example.com\""}}});
         QVERIFY(fix);
         SavedPlan plan{.head = {.action = RedriveAction::Republish, .change = *fix},
                        .letters = {sampleLetter(1), sampleLetter(2, u"emails"_s), sampleLetter(3)}};
@@ -302,7 +302,7 @@ private Q_SLOTS:
         secret.protection = Protection::DecryptedByBroker;
         plan.letters = {sampleLetter(1), secret};
         QCOMPARE(RunNote::of(plan).patch, QString());
-        QCOMPARE(RunNote::of(plan).change, std::optional(ChangeSpecification::Kind::JsonPatch));
+        QCOMPARE(RunNote::of(plan).change, std::optional(RunNote::Kind::Steps));
     }
 };
 

@@ -67,7 +67,7 @@ QByteArray containerWith(const QByteArray &schema)
 //! As a dry run shows it, where the refusal has passed through the text that the journal stores.
 QString refusalOfPatch(const SchemaSource &source, const QByteArray &data, const QByteArray &patch = "{\"v\":1}")
 {
-    const Change change = Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = patch}).value();
+    const Change change = Change::of({.steps = {step::Merge{patch}}}).value();
     const auto changed = change.apply(QByteArray::fromHex("0000000007") + data, {.source = source});
     return changed ? QString() : sentences::ofRefusal(letterRefusalOf(changed.error()));
 }
@@ -100,22 +100,19 @@ private Q_SLOTS:
 
     void changes()
     {
-        using Kind = ChangeSpecification::Kind;
         const auto of = [](const ChangeSpecification &specification) {
             return changesentences::ofError(Change::of(specification).error_or(ChangeError()));
         };
         const auto path = [&](const QString &place) {
-            return of({.kind = Kind::Replace,
-                       .replace = {.where = ReplaceSpecification::Where::Path, .place = place, .with = u"1"_s}});
+            return of({.steps = {step::Replace{.where = step::Replace::Where::Path, .place = place, .with = u"1"_s}}});
         };
         const auto text = [&](qsizetype what, qsizetype with) {
-            return of({.kind = Kind::Replace,
-                       .replace = {.find = ReplaceSpecification::Find::Text,
-                                   .what = QString(what, u'a'),
-                                   .with = QString(with, u'b')}});
+            return of(
+                {.steps = {step::Replace{
+                     .find = step::Replace::Find::Text, .what = QString(what, u'a'), .with = QString(with, u'b')}}});
         };
-        VERIFY_NAMES(of({.kind = Kind::MergePatch, .text = QByteArray(Change::maxSpecification + 1, ' ')}), "8 MiB");
-        VERIFY_NAMES(of({.kind = Kind::MergePatch, .text = nestedIn(1001, "{\"a\":", "1", "}")}), "1,000 levels");
+        VERIFY_NAMES(of({.steps = {step::Merge{QByteArray(Change::maxSpecification + 1, ' ')}}}), "8 MiB");
+        VERIFY_NAMES(of({.steps = {step::Merge{nestedIn(1001, "{\"a\":", "1", "}")}}}), "1,000 levels");
         VERIFY_NAMES(path(u"$."_s + QString(10'000, u'a')), "10,000");
         VERIFY_NAMES(path(u"$[?"_s + QString(101, u'(') + u'@' + QString(101, u')') + u']'), "100 levels");
         VERIFY_NAMES(text(10'001, 1), "10,000 characters");
