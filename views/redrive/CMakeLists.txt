@@ -4,14 +4,10 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         advancedform.h
         bulkredrivecontroller.cpp
         bulkredrivecontroller.h
-        changeform.cpp
-        changeform.h
         columnfitter.cpp
         columnfitter.h
         fileworkdialog.cpp
         fileworkdialog.h
-        fixform.cpp
-        fixform.h
         importdialog.cpp
         importdialog.h
         lookthrough.h
@@ -63,8 +59,14 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         samplepreview.h
         samplesview.cpp
         samplesview.h
+        savefixform.cpp
+        savefixform.h
         saveplandialog.cpp
         saveplandialog.h
         startform.cpp
         startform.h
+        stepform.cpp
+        stepform.h
+        steplist.cpp
+        steplist.h
     LINK dlo_views_export dlo_views_send dlo_change dlo_plan dlo_watch)

@@ -22,12 +22,13 @@ namespace dlo {
 
 namespace {
 
-std::expected<Change, QString> readLookup(const QString &file, const LookupSpecification &lookup)
+std::expected<FixStep, QString> readLookup(const QString &file, const step::Lookup &lookup)
 {
     const auto text = userfile::read(file, {.limit = Change::maxSpecification, .isFromSpreadsheet = true});
     if (!text)
         return std::unexpected(text.error().sentence());
-    return Change::of({.kind = ChangeSpecification::Kind::Lookup, .text = *text, .lookup = lookup})
+    return Change::of({.steps = {step::Lookup{lookup.match, lookup.set, *text}}})
+        .transform([](const Change &change) { return change.specification().steps.front(); })
         .transform_error([&](const ChangeError &error) {
             return FileFault::at(file, *text, error.offset, changesentences::ofError(error)).sentence();
         });
@@ -67,12 +68,23 @@ LookupForm::LookupForm(QWidget *parent)
     connect(m_file, &FileField::changed, this, &LookupForm::invalidate);
     connect(m_reload, &QPushButton::clicked, this, &LookupForm::invalidate);
     connect(m_template, &QPushButton::clicked, this, &LookupForm::askForTemplate);
+    setFocusProxy(m_match);
     invalidate();
 }
 
-LookupSpecification LookupForm::specification() const
+step::Lookup LookupForm::specification() const
 {
-    return {m_match->text(), m_set->text().split(u',')};
+    return {m_match->text(), m_set->text().split(u','), m_table};
+}
+
+void LookupForm::setStep(const step::Lookup &lookup)
+{
+    m_table = lookup.csv;
+    m_match->setText(lookup.match);
+    m_set->setText(lookup.set.join(u','));
+    m_file->setFile({});
+    m_status->hide();
+    invalidate();
 }
 
 void LookupForm::invalidate()
@@ -81,12 +93,16 @@ void LookupForm::invalidate()
     m_typing.stop();
     const auto fields = ValueLookup::fieldsOf(specification());
     m_template->setEnabled(fields.has_value());
-    if (!fields) {
-        m_change = std::unexpected(changesentences::ofError(fields.error()));
+    if (m_match->text().isEmpty()) {
+        m_step = std::unexpected(tr("Under Match, enter the field that identifies a message."));
+    } else if (!fields) {
+        m_step = std::unexpected(changesentences::ofError(fields.error()));
+    } else if (m_file->file().isEmpty() && !m_table.isEmpty()) {
+        m_step = specification();
     } else if (m_file->file().isEmpty()) {
-        m_change = std::unexpected(tr("Choose a CSV file, or save a template to fill in."));
+        m_step = std::unexpected(tr("Choose a CSV file, or save a template to fill in."));
     } else {
-        m_change = std::unexpected(tr("Reading the CSV file…"));
+        m_step = std::unexpected(tr("Reading the CSV file…"));
         m_typing.start();
     }
     Q_EMIT changed();
@@ -95,10 +111,10 @@ void LookupForm::invalidate()
 void LookupForm::read()
 {
     onWorker(readLookup, m_file->file(), specification())
-        .then(this, [this, reading = m_reading](const std::expected<Change, QString> &change) {
+        .then(this, [this, reading = m_reading](const std::expected<FixStep, QString> &step) {
             if (reading != m_reading)
                 return;
-            m_change = change;
+            m_step = step;
             Q_EMIT changed();
         });
 }

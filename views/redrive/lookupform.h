@@ -17,7 +17,7 @@ namespace dlo {
 class FileField;
 class PlainLabel;
 
-//! The fields of a change that takes its values from a CSV file. The file is read on a worker.
+//! The fields of a step that takes its values from a CSV file. The file is read on a worker.
 class LookupForm final : public QWidget
 {
     Q_OBJECT
@@ -26,7 +26,9 @@ public:
     explicit LookupForm(QWidget *parent);
 
     //! The error is a sentence.
-    [[nodiscard]] const std::expected<Change, QString> &change() const { return m_change; }
+    [[nodiscard]] const std::expected<FixStep, QString> &step() const { return m_step; }
+    //! Its table stays in use until a file is chosen.
+    void setStep(const step::Lookup &lookup);
     void writeTemplate(const QString &file, const RedrivePlan &plan, const RepublishRules &rules);
 
 Q_SIGNALS:
@@ -34,7 +36,7 @@ Q_SIGNALS:
     void templateRequested(const QString &file);
 
 private:
-    [[nodiscard]] LookupSpecification specification() const;
+    [[nodiscard]] step::Lookup specification() const;
     void invalidate();
     void read();
     void askForTemplate();
@@ -47,7 +49,8 @@ private:
     PlainLabel *m_status;
     QTimer m_typing;
     quint64 m_reading = 0;
-    std::expected<Change, QString> m_change;
+    QByteArray m_table; //!< of setStep()
+    std::expected<FixStep, QString> m_step;
 };
 
 } // namespace dlo

@@ -7,15 +7,14 @@
 #include "core/displaytime.h"
 #include "core/workerresult.h"
 #include "letters/manyletters.h"
-#include "masking/displaymask.h"
 #include "plan/runlauncher.h"
+#include "redrive/changerefusal.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
-#include "views/common/masknotice.h"
 #include "views/redrive/advancedform.h"
-#include "views/redrive/changeform.h"
+#include "views/redrive/steplist.h"
 #include "views/send/dryrunview.h"
-#include "views/redrive/fixform.h"
+#include "views/redrive/savefixform.h"
 #include "views/redrive/lookupform.h"
 #include "views/redrive/movedialog.h"
 #include "views/redrive/samplesview.h"
@@ -60,7 +59,7 @@ PlanReview::PlanReview(RedriveAction action, PlannedLetters letters, Session *se
           {.head = {.account = session->info().identity.toString(), .action = action}, .letters = std::move(letters)},
           false, session, window)
 {
-    buildFields(nullptr);
+    buildFields();
     connectFields();
     takeChange();
     findScope();
@@ -72,7 +71,7 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
     const PlanHead &head = plan.head;
     if (!session->isBrokerOf(head.broker, head.account) || head.account.isEmpty())
         m_given.head.account = session->info().identity.toString();
-    buildFields(nullptr);
+    buildFields();
     m_preflight->setPolicy(head.sideEffects);
     m_preflight->setChoices(head.copy);
     m_advanced->route().setChoice(head.copy.route);
@@ -86,7 +85,7 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
         m_advanced->setDestination(head.to);
     m_advanced->setPace(head.pace);
     if (pushes())
-        m_form->setChange(head.change);
+        m_steps->setChange(head.change);
     connectFields();
     takeChange();
     findScope();
@@ -100,26 +99,24 @@ PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &
            .letters = std::move(similar)},
           false, session, window)
 {
-    buildFields(new FixForm(fix, store, m_dialog));
-    m_form->setChange(fix.change);
+    buildFields(&fix, &store);
+    m_steps->setChange(fix.change);
     connectFields();
     takeChange(); // and with it the scope
 }
 
 //! In tab order.
-void PlanReview::buildFields(FixForm *fix)
+void PlanReview::buildFields(const SavedFix *fix, SavedFixes *store)
 {
     const RedriveAction action = m_given.head.action;
     QVBoxLayout &fields = m_dialog->fields();
-    m_fix = fix;
-    m_dialog->showMethod(m_fix || m_given.head.change.specification().kind != ChangeSpecification::Kind::None,
-                         !m_fix && !m_isFromFile);
-    if (m_fix)
-        fields.addWidget(m_fix);
-    fields.addWidget(m_form = new ChangeForm(m_dialog));
-    fields.addWidget(m_formMasked = new MaskNotice(tr("The patch may contain masked values."), m_dialog));
-    m_isFormWanted = pushes() && !m_fix;
-    updateForm();
+    m_dialog->showMethod(fix || !m_given.head.change.isNone(), !fix && !m_isFromFile);
+    fields.addWidget(m_steps = new StepList(m_dialog));
+    m_steps->setVisible(pushes());
+    if (fix) {
+        fields.addWidget(m_fix = new SaveFixForm(*fix, *store, m_dialog));
+        m_steps->addButton(m_fix->button());
+    }
     m_decrypted = m_dialog->addLine("planDecrypted"_L1);
     m_same = m_dialog->addLine("planSameMessage"_L1);
     m_onlyFirst
@@ -171,28 +168,19 @@ void PlanReview::addOffers()
 
 void PlanReview::connectFields()
 {
-    setUpDelay(m_typing, std::chrono::milliseconds(300), this, &PlanReview::takeChange);
-    connect(&m_form->lookup(), &LookupForm::templateRequested, this, [this](const QString &file) {
+    connect(m_steps, &StepList::templateRequested, this, [this](LookupForm *form, const QString &file) {
         if (m_session)
-            m_form->lookup().writeTemplate(file, m_given.redrivePlan(), RepublishRules::of(m_session->client()));
+            form->writeTemplate(file, m_given.redrivePlan(), RepublishRules::of(m_session->client()));
     });
-    connect(m_form, &ChangeForm::changed, this, [this] {
+    connect(m_steps, &StepList::changed, this, &PlanReview::takeChange);
+    connect(m_steps, &StepList::edited, this, [this] {
         m_change.reset();
         m_changeError.clear();
         m_samples->setStale();
         if (m_fix)
             m_fix->setChange(std::nullopt);
         m_preflight->invalidate();
-        m_typing.start();
     });
-    if (m_fix) {
-        connect(m_fix, &FixForm::editRequested, this, [this] {
-            m_isFormWanted = true;
-            updateForm();
-            m_form->setFocus();
-        });
-    }
-    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &PlanReview::updateForm);
     connect(&m_dialog->reason(), &QLineEdit::textChanged, this, &PlanReview::updateButtons);
     connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, &PlanReview::recheck);
     for (auto *box : {m_onlyFirst, m_keep})
@@ -215,18 +203,13 @@ void PlanReview::connectFields()
 
 void PlanReview::takeChange()
 {
-    const auto made = m_form->change();
+    const auto &made = m_steps->change();
     m_changeError = made.error_or(QString());
     m_change = made ? std::optional(*made) : std::nullopt;
     markChange();
-    m_samples->setChange(m_form->isNone() ? std::nullopt : m_change);
-    if (m_fix) {
-        if (m_change)
-            findScope();
-        else
-            m_isFormWanted = true;
-    }
-    updateForm();
+    m_samples->setChange(m_steps->isEmpty() ? std::nullopt : m_change);
+    if (m_fix && m_change)
+        findScope();
     recheck();
 }
 
@@ -245,14 +228,9 @@ void PlanReview::markChange()
         m_fix->setChange(m_change);
 }
 
-//! What the user types here stays visible. A patch from a fix or a plan file may hold values of messages.
-void PlanReview::updateForm()
+void PlanReview::prepareLookup(const QStringList &fields)
 {
-    const bool isGiven
-        = m_fix || (m_isFromFile && m_given.head.change.specification().kind != ChangeSpecification::Kind::None);
-    const bool isMasked = isGiven && DisplayMask::active().masksPayloads();
-    m_form->setVisible(m_isFormWanted && !isMasked);
-    m_formMasked->setVisible(m_isFormWanted && isMasked);
+    m_steps->addStep(step::Lookup{.set = fields});
 }
 
 void PlanReview::findScope()
@@ -395,7 +373,7 @@ void PlanReview::showFidelity()
 {
     if (!m_scope || !m_session)
         return;
-    const FidelityQuestion question{.action = m_given.head.action, .editsPayload = !m_form->isNone()};
+    const FidelityQuestion question{.action = m_given.head.action, .editsPayload = !m_steps->isEmpty()};
     auto fidelity
         = fidelityOfMany(m_scope->unlike, question.with(m_preflight->report()), m_session->info().capabilities);
     if (const auto *report = m_preflight->report();
@@ -416,6 +394,10 @@ void PlanReview::showDryRun()
     if (m_preflight->report()) {
         m_samples->setRecovered(m_preflight->recovered());
         offerToMarkPassed();
+        if (std::ranges::any_of(m_preflight->report()->refusals.keys(), [](const LetterRefusal &refusal) {
+                return changeRefusalOf(refusal).value_or(Refusal()).code == Refusal::Code::NoTimeZone;
+            }))
+            m_steps->askForZone();
         m_samples->setKeepsRetryState(m_preflight->keepsRetryState());
         m_sentBefore->setRefused(m_preflight->report()->refusals.value({VerdictCode::SentBefore}));
         showFidelity();
@@ -483,7 +465,7 @@ void PlanReview::updateButtons()
         whyNot(processed));
     m_dialog->setDestination(m_advanced->destination().value_or(Destination()).queue);
     m_dialog->setOptionsSummary(m_advanced->summary());
-    m_dialog->setCanSwitch(!m_advanced->hasChanges() && m_form->isNone() && !m_keep->isChecked());
+    m_dialog->setCanSwitch(!m_advanced->hasChanges() && m_steps->isEmpty() && !m_keep->isChecked());
     m_save->setEnabled(isComplete()); // also while nothing may be sent
     if (!m_advanced->problem().isEmpty())
         m_dialog->expandOptions();

@@ -8,7 +8,6 @@
 
 #include <QObject>
 #include <QPointer>
-#include <QTimer>
 
 #include <optional>
 
@@ -19,16 +18,15 @@ class QWidget;
 namespace dlo {
 
 class AdvancedForm;
-class ChangeForm;
-class FixForm;
-class MaskNotice;
 class PlainLabel;
 class PreflightPanel;
 class ReviewDialog;
 class SamplesView;
 class SavedFixes;
+class SaveFixForm;
 class SentBeforeForm;
 class Session;
+class StepList;
 struct SavedFix;
 
 /*! Reviews a bulk action in a ReviewDialog named "plan", with its change, sample diffs and run settings. The messages
@@ -53,6 +51,8 @@ public:
 
     //! The message that a fix was made on, whose diff is right in any case.
     void setEdited(const LetterKey &letter);
+    //! Adds a step that takes \a fields (JSON Pointers) from a CSV file, and opens it with the button for the template.
+    void prepareLookup(const QStringList &fields);
 
 Q_SIGNALS:
     void saveRequested();
@@ -61,13 +61,12 @@ Q_SIGNALS:
 
 private:
     PlanReview(SavedPlan given, bool isFromFile, Session *session, QWidget *window);
-    void buildFields(FixForm *fix);
+    void buildFields(const SavedFix *fix = nullptr, SavedFixes *store = nullptr);
     void addOffers();
     void connectFields();
 
     void takeChange();
     void markChange();
-    void updateForm();
     void findScope();
     void takeScope(const PlanScope &scope);
     void takeDefaults();
@@ -99,12 +98,9 @@ private:
     PlannedLetters m_letters; //!< of the plan
     std::optional<Change> m_change; //!< nothing: it is being typed, or invalid
     QString m_changeError;
-    QTimer m_typing;
 
-    FixForm *m_fix = nullptr; //!< null unless a fix is reviewed
-    ChangeForm *m_form = nullptr;
-    MaskNotice *m_formMasked = nullptr;
-    bool m_isFormWanted = false;
+    SaveFixForm *m_fix = nullptr; //!< null unless a fix is reviewed
+    StepList *m_steps = nullptr;
     PlainLabel *m_decrypted = nullptr;
     SamplesView *m_samples = nullptr;
     PlainLabel *m_same = nullptr;

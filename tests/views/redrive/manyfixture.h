@@ -14,6 +14,8 @@
 #include "support/preflightwait.h"
 
 #include <QLabel>
+#include <QMenu>
+#include <QToolButton>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -77,6 +79,18 @@ protected:
     PlanReview *review() { return question()->findChild<PlanReview *>(); }
     RunPane *shownRun() { return find<RunPane>("runPane"); }
     QString text(const char *name) { return find<QLabel>(name)->text(); }
+    void addStep(QStringView title)
+    {
+        const auto actions = find<QPushButton>("stepAdd")->menu()->actions();
+        const auto action = std::ranges::find(actions, title.toString(), &QAction::text);
+        QVERIFY(action != actions.end());
+        (*action)->trigger();
+    }
+    void removeFirstStep()
+    {
+        find<QToolButton>("stepRemove")->click();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
     void confirm()
     {
         auto *button = find<QPushButton>("planConfirm");

@@ -188,7 +188,7 @@ private Q_SLOTS:
     {
         begin(4);
         m_flow->ask(RedriveAction::Republish, entries());
-        find<QComboBox>("changeKind")->setCurrentIndex(3);
+        addStep(u"Apply JSON Merge Patch");
         find<QPlainTextEdit>("changePatch")->setPlainText(u"{\"fixed\":true}"_s);
         QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
         for (int i = 0; i < 3; ++i) // as often as it is tried by itself

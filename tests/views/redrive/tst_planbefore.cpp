@@ -107,7 +107,7 @@ private Q_SLOTS:
         begin(3);
         SavedPlan plan;
         plan.head.action = RedriveAction::Republish;
-        plan.head.change = *Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = R"({"version":9})"});
+        plan.head.change = *Change::of({.steps = {step::Merge{R"({"version":9})"}}});
         for (DeadLetter letter : m_letters) {
             letter.payload = {};
             test::refreeze(plan.letters, [&](auto &list) { list.push_back(letter); });

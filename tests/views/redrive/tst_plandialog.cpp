@@ -7,7 +7,6 @@
 #include "views/send/effectsview.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
-#include "views/redrive/changeform.h"
 #include "views/redrive/samplesview.h"
 #include "views/redrive/startform.h"
 #include "letters/manyletters.h"
@@ -260,7 +259,7 @@ private Q_SLOTS:
         begin(3);
         m_flow->ask(RedriveAction::Republish, entries());
         QStringList names;
-        const QWidget *first = find<QWidget>("changeKind");
+        const QWidget *first = find<QWidget>("stepAdd");
         for (auto *next = first->nextInFocusChain(); next != first; next = next->nextInFocusChain()) {
             if (next->isVisible() && !next->focusProxy() && (next->focusPolicy() & Qt::TabFocus))
                 names.append(next->objectName());
@@ -400,8 +399,7 @@ private Q_SLOTS:
         for (const auto &letter : m_letters)
             letters.push_back(LetterEntry::of(letter));
         m_flow->ask(RedriveAction::Republish, letters);
-        auto *kind = find<QComboBox>("changeKind");
-        kind->setCurrentIndex(1); // one value
+        addStep(u"Set a field");
         auto *confirm = find<QPushButton>("planConfirm");
         QVERIFY(!confirm->isEnabled()); // not before it is known
         QTest::keyClicks(find<QLineEdit>("changePlace"), u"/currency"_s);
@@ -411,7 +409,7 @@ private Q_SLOTS:
         find<QLineEdit>("changeWith")->setText(u"\"USD\""_s);
         QTRY_VERIFY(confirm->isEnabled());
         QCOMPARE(confirm->text(), u"&Republish 4 messages"_s);
-        QVERIFY2(text("planRefusals").contains(u"2 × The path was not found."_s), qPrintable(text("planRefusals")));
+        QVERIFY2(text("planRefusals").contains(u"2 × /currency was not found."_s), qPrintable(text("planRefusals")));
         const auto plan = review()->plan().redrivePlan();
         QCOMPARE(plan.payloadOf(m_letters[0]).value(), QByteArray("{\"currency\":\"USD\",\"total\":1.10}"));
         QCOMPARE(codeName(plan.payloadOf(m_letters[5]).error()), u"does-not-apply"_s);
@@ -421,25 +419,29 @@ private Q_SLOTS:
     {
         begin(3);
         m_flow->ask(RedriveAction::Republish, entries());
-        auto *form = question()->findChild<ChangeForm *>();
-        auto *patch = form->findChild<QPlainTextEdit *>();
         const auto says = [this](const QString &cause) {
             QTRY_VERIFY2(text("planWhyNot").contains(cause), qPrintable(text("planWhyNot")));
             QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
         };
-        find<QComboBox>("changeKind")->setCurrentIndex(1); // one value
+        addStep(u"Set a field");
         find<QLineEdit>("changeWith")->setText(u"3"_s);
         says(u"Specify the field to set"_s);
-        find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch
-        patch->setPlainText(uR"([{"op":"remove","path":"/a"}])"_s);
+        removeFirstStep();
+        addStep(u"Apply JSON Merge Patch");
+        find<QPlainTextEdit>("changePatch")->setPlainText(uR"([{"op":"remove","path":"/a"}])"_s);
         says(u"looks like a JSON Patch"_s);
-        find<QComboBox>("changeKind")->setCurrentIndex(4); // JSON Patch
-        patch->setPlainText(uR"({"a":1})"_s);
+        removeFirstStep();
+        addStep(u"Apply JSON Patch");
+        find<QPlainTextEdit>("changePatch")->setPlainText(uR"({"a":1})"_s);
         says(u"looks like a JSON Merge Patch"_s);
-        patch->setPlainText(u"\uFEFF[]"_s); // pasted from a file
-        QVERIFY(form->change());
+        find<QPlainTextEdit>("changePatch")->setPlainText(u"\uFEFF[]"_s); // pasted from a file
+        QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
 
-        form->setChange(Change::fromJson(R"({"version":1,"kind":"mergePatch","text":"[1]"})").value());
+        SavedPlan plan = review()->plan();
+        plan.head.change = Change::fromJson(R"({"version":1,"kind":"mergePatch","text":"[1]"})").value();
+        question()->reject();
+        QTRY_VERIFY(!question());
+        m_flow->askPlan(plan, {});
         QTRY_VERIFY2(text("planRefusals").contains(u"3 × The change would discard the whole payload."_s),
                      qPrintable(text("planRefusals")));
     }
@@ -473,7 +475,7 @@ private Q_SLOTS:
         QVERIFY2(text("planSampleWords").startsWith(u"The payload is sent as received"_s),
                  qPrintable(text("planSampleWords")));
 
-        find<QComboBox>("changeKind")->setCurrentIndex(1); // one value
+        addStep(u"Set a field");
         find<QLineEdit>("changePlace")->setText(u"/currency"_s);
         find<QLineEdit>("changeWith")->setText(u"\"EUR\""_s);
         QTRY_VERIFY(!diff->isHidden());
@@ -502,7 +504,7 @@ private Q_SLOTS:
         auto *samples = question()->findChild<SamplesView *>();
         QVERIFY(samples);
         const auto changeTo = [](const QByteArray &value) {
-            return Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = "{\"a\":" + value + '}'}).value();
+            return Change::of({.steps = {step::Merge{"{\"a\":" + value + '}'}}}).value();
         };
         const QSignalSpy shown(samples, &SamplesView::shown);
         samples->setChange(changeTo("2"));

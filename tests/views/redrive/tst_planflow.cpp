@@ -68,7 +68,7 @@ private Q_SLOTS:
     {
         start(2);
         PlanHead head{.broker = m_session->broker(), .action = RedriveAction::Republish};
-        head.change = *Change::of({.kind = ChangeSpecification::Kind::Payload, .text = "{\"all\":\"alike\"}"});
+        head.change = *Change::of({.steps = {step::Payload{"{\"all\":\"alike\"}"}}});
         head.pace = {.perSecond = 0.25,
                      .attempts = 7,
                      .failureLimit = FailureLimit{.share = 0.123, .among = 9},
@@ -196,8 +196,7 @@ private Q_SLOTS:
     {
         start(2);
         PlanHead head{.action = RedriveAction::Republish};
-        head.change
-            = *Change::of({.kind = ChangeSpecification::Kind::MergePatch, .text = "{\"a\":1}", .decrypted = true});
+        head.change = *Change::of({.steps = {step::Merge{"{\"a\":1}"}}, .decrypted = true});
         m_flow->askPlan({.head = head, .letters = m_letters}, {});
         QVERIFY(text("planDecrypted").contains(u"cannot be resumed"_s));
         find<QPushButton>("planSave")->click();
@@ -238,11 +237,9 @@ private Q_SLOTS:
     {
         start(2);
         m_flow->ask(RedriveAction::Republish, entries());
-        auto *kind = question()->findChild<QComboBox *>(u"changeKind"_s);
-        QVERIFY(kind);
-        kind->setCurrentIndex(1);
+        addStep(u"Set a field");
         QVERIFY(!find<QPushButton>("planSave")->isEnabled());
-        kind->setCurrentIndex(0);
+        removeFirstStep();
         QTRY_VERIFY(find<QPushButton>("planSave")->isEnabled());
     }
 

@@ -171,7 +171,7 @@ void TrashWindowTest::oneMessageOffersTheFullForm()
     openFromADelete();
     find<QPushButton>("trashPutBack")->click();
     QTRY_VERIFY(find<ReviewDialog>("planDialog"));
-    QVERIFY(find<QWidget>("changeKind")->isVisible() && find<QWidget>("planAdvanced")->isVisible());
+    QVERIFY(find<QWidget>("stepAdd")->isVisible() && find<QWidget>("planAdvanced")->isVisible());
     QVERIFY(m_broker->stored().empty());
 }
 

@@ -18,20 +18,19 @@ namespace dlo {
 
 class PlainLabel;
 
-/*! A fix in the review: what it does, and fields to save it by name. Object names: fixSummary, fixEdit, fixSave,
+/*! The fields that save the fix under review by name. Object names: fixSave,
    fixName, fixDecrypted, fixReplace, fixSaveConfirm, fixSaveStatus. */
-class FixForm final : public QWidget
+class SaveFixForm final : public QWidget
 {
     Q_OBJECT
 public:
     //! \a fix gives the queue and the failure cause to save it for, and its name if it has one.
-    FixForm(SavedFix fix, SavedFixes &store, QWidget *parent);
+    SaveFixForm(SavedFix fix, SavedFixes &store, QWidget *parent);
 
     //! The fix as it is now. Nothing: it is being typed, or invalid.
     void setChange(const std::optional<Change> &change);
-
-Q_SIGNALS:
-    void editRequested();
+    //! Opens the fields. The caller puts it into a layout.
+    [[nodiscard]] QPushButton *button() const { return m_offerSave; }
 
 private:
     void buildSaveFields();
@@ -43,8 +42,6 @@ private:
     QPointer<SavedFixes> m_store;
     bool m_isValid = false;
     bool m_isSaving = false;
-    PlainLabel *m_summary;
-    QPushButton *m_edit;
     QPushButton *m_offerSave;
     QWidget *m_fields;
     QLineEdit *m_name;

@@ -1,15 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/fixform.h"
+#include "views/redrive/savefixform.h"
 
 #include "core/errorcode.h"
-#include "core/workerresult.h"
-#include "masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/text/changesentences.h"
-#include "views/text/fixtexts.h"
 #include "views/text/visibletext.h"
 
 #include <QHBoxLayout>
@@ -22,12 +19,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-FixForm::FixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
+SaveFixForm::SaveFixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
     : QWidget(parent)
     , m_fix(std::move(fix))
     , m_store(&store)
-    , m_summary(wrappedLabel("fixSummary"_L1, this))
-    , m_edit(plainButton("fixEdit"_L1, tr("&Edit patch"), this))
     , m_offerSave(plainButton("fixSave"_L1, tr("Save &fix"), this))
     , m_fields(new QWidget(this))
     , m_name(new QLineEdit(m_fix.name, m_fields))
@@ -36,27 +31,18 @@ FixForm::FixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
     , m_save(plainButton("fixSaveConfirm"_L1, tr("Save"), m_fields))
     , m_status(wrappedLabel("fixSaveStatus"_L1, this))
 {
-    m_summary->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     m_offerSave->setToolTip(tr("Suggest this fix when the failure cause returns"));
     m_status->hide();
     buildSaveFields();
+    hide();
 
-    auto *line = new QHBoxLayout;
-    line->addWidget(m_summary, 1);
-    line->addWidget(m_edit, 0, Qt::AlignTop);
-    line->addWidget(m_offerSave, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addLayout(line);
     column->addWidget(m_fields);
     column->addWidget(m_status);
 
-    connect(m_edit, &QPushButton::clicked, this, &FixForm::editRequested);
-    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
-        m_summary->setText({});
-        setChange(m_isValid ? std::optional(m_fix.change) : std::nullopt);
-    });
     connect(m_offerSave, &QPushButton::clicked, this, [this] {
+        show();
         m_fields->show();
         m_name->setFocus();
         m_name->selectAll();
@@ -65,7 +51,7 @@ FixForm::FixForm(SavedFix fix, SavedFixes &store, QWidget *parent)
     updateButtons();
 }
 
-void FixForm::buildSaveFields()
+void SaveFixForm::buildSaveFields()
 {
     m_name->setObjectName("fixName"_L1);
     fieldlimit::guard(m_name, int(SavedFix::longestName));
@@ -84,42 +70,36 @@ void FixForm::buildSaveFields()
         m_replace->hide();
         updateButtons();
     });
-    connect(m_decrypted, &QCheckBox::toggled, this, &FixForm::updateButtons);
+    connect(m_decrypted, &QCheckBox::toggled, this, &SaveFixForm::updateButtons);
     connect(m_name, &QLineEdit::returnPressed, m_save, &QPushButton::click);
     connect(m_save, &QPushButton::clicked, this, [this] { save(); });
 }
 
-void FixForm::setChange(const std::optional<Change> &change)
+void SaveFixForm::setChange(const std::optional<Change> &change)
 {
     m_isValid = change.has_value();
-    m_summary->setEnabled(m_isValid);
     if (change) {
         if (*change != m_fix.change)
             say({}); // what was saved is another fix
         m_fix.change = *change;
-        onWorker(summariseFix, *change).then(this, [this, described = *change](const std::vector<FixOperation> &steps) {
-            if (described != m_fix.change)
-                return;
-            m_summary->setText(tr("Fix: %1").arg(fixtexts::describe(described, steps)));
-        });
     }
     updateButtons();
 }
 
-void FixForm::updateButtons()
+void SaveFixForm::updateButtons()
 {
     const ChangeSpecification &fix = m_fix.change.specification();
-    const bool canSave = m_isValid && fix.kind != ChangeSpecification::Kind::None;
+    const bool canSave = m_isValid && !fix.steps.empty();
     m_offerSave->setEnabled(canSave);
     m_decrypted->setVisible(fix.decrypted);
     m_save->setEnabled(canSave && !m_name->text().trimmed().isEmpty() && (!fix.decrypted || m_decrypted->isChecked()));
 }
 
-QCoro::Task<void> FixForm::save()
+QCoro::Task<void> SaveFixForm::save()
 {
     if (!m_store || m_isSaving)
         co_return;
-    const QPointer<FixForm> self(this);
+    const QPointer<SaveFixForm> self(this);
     SavedFix fix = m_fix;
     fix.name = m_name->text().trimmed();
     const SaveFixOptions options{.replace = m_replace->isChecked(), .decrypted = m_decrypted->isChecked()};
@@ -137,7 +117,7 @@ QCoro::Task<void> FixForm::save()
     say(saved ? tr("Saved as “%1”.").arg(visible(fix.name)) : changesentences::ofSavedFixesError(saved.error()));
 }
 
-void FixForm::say(const QString &status)
+void SaveFixForm::say(const QString &status)
 {
     showLine(m_status, status);
 }
