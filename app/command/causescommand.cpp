@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "diagnosis/cause.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/letterfilter.h"
@@ -25,15 +26,16 @@ namespace dlo {
 namespace {
 
 //! Keeps only what grouping by cause looks at, so that payloads do not fill the memory.
-void appendFailures(EntryList &failures, const std::vector<DeadLetter> &page)
+std::vector<LetterEntry> withOnlyCauses(const std::vector<DeadLetter> &page, const MessageDecoder &decoder)
 {
     std::vector<DeadLetter> reduced(page.size());
-    for (std::size_t row = 0; row < page.size(); ++row) {
-        reduced[row].error = page[row].error;
+    for (std::size_t row = 0; row < page.size(); ++row)
         reduced[row].failedAt = page[row].failureTime();
-    }
-    for (LetterEntry &entry : LetterEntry::ofAll(std::move(reduced)))
-        failures.push_back(std::move(entry));
+    const auto whole = LetterEntry::ofAll(page);
+    auto entries = LetterEntry::ofAll(std::move(reduced));
+    for (std::size_t row = 0; row < page.size(); ++row)
+        entries[row].block().signatureColumn().preset(entries[row].at(), signaturesOf(whole[row], decoder));
+    return entries;
 }
 
 LetterGroups causesOf(const EntryList &failures)
@@ -116,20 +118,21 @@ ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QStri
 
 CommandPage causesPage()
 {
-    return {.name = u"causes"_s,
-            .arguments = u"QUEUE"_s,
-            .least = 1,
-            .most = 1,
-            .summary = u"Count a queue's dead letters by failure cause."_s,
-            .description
-            = u"A failure cause is an error text with its variable parts, such as IDs and numbers, replaced by "
-              "placeholders. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
-              "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
-              "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note} per cause. "
-              "The last four are entered in the window. cause is null for messages "
-              "without an error text, and filter is null for a cause that is too long to search for.\n\n"
-              "Exit code 6 means that some messages are missing from the counts."_s,
-            .options = LetterFilter::options() + stateOptions() + queryOptions() + connectionOptions()};
+    return {
+        .name = u"causes"_s,
+        .arguments = u"QUEUE"_s,
+        .least = 1,
+        .most = 1,
+        .summary = u"Count a queue's dead letters by failure cause."_s,
+        .description
+        = u"A failure cause is a field and the rule that it breaks, or else an error text with placeholders for "
+          "its values. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
+          "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
+          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note} per cause. "
+          "The last four are entered in the window. cause is null for messages "
+          "without an error text or a known fault, and filter is null for a cause that is too long to search for.\n\n"
+          "Exit code 6 means that some messages are missing from the counts."_s,
+        .options = LetterFilter::options() + stateOptions() + queryOptions() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runCauses(CommandContext *context)
@@ -144,6 +147,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
         co_return may;
     Broker *broker = (*opened)->broker.get();
     LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    filter.needCauses();
     EntryList failures;
     while (true) {
         const auto page = co_await filter.next(&stream);
@@ -151,12 +155,15 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
             co_return page.error();
         if (page->empty())
             break;
-        appendFailures(failures, *page);
+        auto reducing = QtConcurrent::run(withOnlyCauses, *page, MessageDecoder::of(broker));
+        auto entries = co_await qCoro(reducing).takeResult();
+        for (LetterEntry &entry : entries)
+            failures.push_back(std::move(entry));
     }
     auto grouping = QtConcurrent::run(causesOf, failures);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
     auto matching = QtConcurrent::run([failures, stored = notesOf(*context, (*opened)->profile)] {
-        const auto legacy = findLegacyCauses(failures, {stored.keyBegin(), stored.keyEnd()}, false);
+        const auto legacy = findLegacyCauses(failures, {stored.keyBegin(), stored.keyEnd()}, {}, false);
         return withLegacyNotes(stored, legacy.value_or(LegacyCauses()));
     });
     const CauseNotes notes = co_await qCoro(matching).takeResult();

@@ -13,12 +13,12 @@
 
 namespace dlo {
 
-//! A folded error text (errorSignature()) as it was seen in a list of dead letters.
+//! A failure cause as it was seen in a list of dead letters.
 struct SeenError
 {
     QString signature = {};
     std::optional<EpochMs> newest = std::nullopt; //!< when the newest letter with it failed, by the broker's clock
-    QSet<QString> legacySignatures = {}; //!< under which release 0.1.0 may have reported the same messages
+    QSet<QString> legacySignatures = {}; //!< under which the same messages may have been reported before
 };
 
 /*! Which errors of one queue, or one group of it, are no news. What the first look finds is not new, and neither is

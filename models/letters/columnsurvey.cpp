@@ -27,7 +27,10 @@ void surveySample(ColumnSurvey &survey, const EntryList &letters, const MessageD
         const QString key = lettercell::recordKey(letter.headers());
         keys.insert(key);
         for (const auto &[column, text] :
-             {std::pair(Key, key), std::pair(Error, lettercell::firstLine(letter.error())),
+             {std::pair(Key, key),
+              std::pair(Error,
+                        letter.signatures().isRule ? letter.signatures().current
+                                                   : lettercell::firstLine(letter.error())),
               std::pair(TransactionId, letter.transactionId()), std::pair(MessageId, letter.messageId()),
               std::pair(Queue, letter.sourceQueue().isEmpty() ? letter.queue() : letter.sourceQueue())}) {
             if (text.size() > survey.longest.value(column).size())

@@ -37,6 +37,34 @@ void LetterTableModel::setPayloadPaths(const std::vector<FieldPath> &paths)
     endInsertColumns();
 }
 
+const QString &LetterTableModel::faultField() const
+{
+    return m_cells->faultField();
+}
+
+void LetterTableModel::setFaultField(const QString &field)
+{
+    if (field == faultField())
+        return;
+    m_cells->setFaultField(field);
+    Q_EMIT headerDataChanged(Qt::Horizontal, Error, Error);
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, Error), index(rowCount() - 1, Error), {Qt::DisplayRole, PreviewRole});
+    if (m_sortColumn == Error)
+        reorder();
+}
+
+//! The tool tip keeps the error's own words.
+QString LetterTableModel::errorCell(int row, bool isToolTip) const
+{
+    const auto cells = m_cells->of(m_store.serials()[m_order[size_t(row)]], entry(row));
+    if (!cells)
+        return m_cells->isMasking() || !faultField().isEmpty() ? u"…"_s : shown(row).error;
+    if (!isToolTip && (!cells->fault.isEmpty() || !faultField().isEmpty()))
+        return cells->fault;
+    return m_cells->isMasking() ? cells->error : shown(row).error;
+}
+
 void LetterTableModel::removePayloadColumn(int at)
 {
     const int column = ColumnCount + at;
@@ -112,8 +140,7 @@ void LetterTableModel::showPayloadCells(quint64 serial)
         return;
     }
     const int at = int(shown - m_order.begin());
-    Q_EMIT dataChanged(index(at, m_cells->isMasking() ? Error : Key), index(at, columnCount() - 1),
-                       {Qt::DisplayRole, PreviewRole});
+    Q_EMIT dataChanged(index(at, Error), index(at, columnCount() - 1), {Qt::DisplayRole, PreviewRole});
 }
 
 } // namespace dlo

@@ -78,6 +78,9 @@ LetterSorter LetterTableModel::sorter() const
         path = payloadPaths()[size_t(m_sortColumn - ColumnCount)];
     else if (m_sortColumn == Preview)
         path = *FieldPath::parse(previewColumnPath);
+    else if (m_sortColumn == Error && !faultField().isEmpty())
+        path = FieldPath::parse(QString(faultField()).replace(QLatin1String("/*"), QLatin1String("/0")))
+                   .value_or(FieldPath());
     return {m_search,
             m_failedBetween,
             {.column = m_sortColumn, .path = path, .order = m_sortOrder},

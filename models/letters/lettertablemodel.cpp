@@ -3,6 +3,7 @@
 
 #include "letters/lettertablemodel.h"
 
+#include "diagnosis/cause.h"
 #include "content/headerfield.h"
 #include "core/displaytime.h"
 #include "letters/lettercell.h"
@@ -189,6 +190,13 @@ void LetterTableModel::setDecoder(MessageDecoder decoder)
 {
     m_decoder = std::move(decoder);
     m_search.setDecoder(m_decoder);
+    if (total() > 0)
+        forgetCauses();
+    refreshCauses();
+}
+
+void LetterTableModel::refreshCauses()
+{
     m_cells->setDecoder(m_decoder);
     if (rowCount() > 0)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
@@ -254,13 +262,11 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
     if (index.column() >= Key) {
         return payloadData(index, role);
     }
-    std::optional<DeadLetter> masked;
+    std::optional<DeadLetter> worded;
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
-    if (isText && index.column() == Error && m_cells->isMasking()) {
-        const auto cells = m_cells->of(m_store.serials()[m_order[size_t(index.row())]], entry(index.row()));
-        masked = DeadLetter{.error = cells ? cells->error : u"…"_s};
-    }
-    const auto &letter = masked ? *masked : shown(index.row());
+    if (isText && index.column() == Error)
+        worded = DeadLetter{.error = errorCell(index.row(), role == Qt::ToolTipRole)};
+    const auto &letter = worded ? *worded : shown(index.row());
     const auto known = [&](const QString &text, const QString &otherwise) { return text.isEmpty() ? otherwise : text; };
     switch (role) {
     case Qt::DisplayRole:
@@ -343,7 +349,7 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
     case FailedAt:
         return tr("Failed (%1)", "a time zone").arg(DisplayTime::zoneName());
     case Error:
-        return tr("Error");
+        return faultField().isEmpty() ? tr("Error") : faultField();
     case Queue:
         return m_hasTopics ? tr("Topic") : tr("Queue");
     case Group:

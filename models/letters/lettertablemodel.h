@@ -108,6 +108,10 @@ public:
     void setCountsOnlyReceives(bool counts);
     [[nodiscard]] bool rangeUsesSendTime() const { return m_countsOnlyReceives; }
     void setDecoder(MessageDecoder decoder);
+    void refreshCauses(); //!< the expectations of decoder() have changed
+    //! While one cause is listed, the Error column shows the value at its PayloadFault::field. Empty: the error.
+    void setFaultField(const QString &field);
+    [[nodiscard]] const QString &faultField() const;
     void setPartitionTitle(const QString &title) { m_partitionTitle = title; }
     void setHasTopics(bool has); //!< renames the Queue column
     //! For RedrivesRole, which is DeadLetter::redrives without one. It is called for each row that is painted.
@@ -170,6 +174,7 @@ private:
     [[nodiscard]] QStringList remarks(const QModelIndex &index) const;
     [[nodiscard]] QVariant payloadData(const QModelIndex &index, int role) const;
     [[nodiscard]] std::optional<QString> payloadCell(const QModelIndex &index) const;
+    [[nodiscard]] QString errorCell(int row, bool isToolTip) const;
     void removePayloadColumn(int at);
     void showPayloadCells(quint64 serial);
     void noteExpiry(bool known);

@@ -3,6 +3,9 @@
 
 #include "letters/payloadcells.h"
 
+#include "letters/groups/maskedgroups.h"
+#include "diagnosis/diagnosis.h"
+#include "diagnosis/cause.h"
 #include "core/workerresult.h"
 #include "masking/maskedmessage.h"
 #include "content/maskmarker.h"
@@ -16,13 +19,32 @@ namespace dlo {
 
 namespace {
 
+//! The first faulty value in \a field, with the quotes that tell its type and show its white space.
+QString faultyValue(const Diagnosis &diagnosis, const QString &field, FieldReader &shown, bool isMasking)
+{
+    const auto fault = std::ranges::find(diagnosis.faults, field, &PayloadFault::field);
+    const auto path = FieldPath::parse(fault == diagnosis.faults.end() ? field : fault->pointers.value(0, field));
+    if (!path)
+        return {};
+    const FieldReader::Found found = shown.find(*path);
+    if (found.values.empty())
+        return isMasking ? QString(maskmarker::text) : QString();
+    return lettercell::firstLine(
+        QString::fromUtf8(found.json->value(found.values.front()).left(PayloadValue::longest)).replace(u'\n', u' '));
+}
+
 PayloadCells::Cells cellsOf(const LetterEntry &letter, const MessageDecoder &decoder,
-                            const std::vector<FieldPath> &paths, const MaskRules &masks)
+                            const std::vector<FieldPath> &paths, const MaskRules &masks, const QString &faultField)
 {
     ShownMessage shown(letter, decoder, masks);
     PayloadCells::Cells cells{.error = masks.isEmpty() ? QString() : shown->letter().error(),
                               .key = lettercell::recordKey(shown->letter().headers()),
                               .preview = previewOf(shown->text())};
+    if (!faultField.isEmpty())
+        cells.fault = faultyValue(faultField.contains(u'*') ? diagnose(letter.letter(), decoder) : Diagnosis(),
+                                  faultField, *shown, !masks.isEmpty());
+    else if (const ErrorSignatures &cause = signaturesOf(letter, decoder); cause.isRule)
+        cells.fault = masks.isEmpty() ? cause.current : maskedCause(cause.current, letter.error(), cells.error);
     FieldReader real(letter, decoder);
     for (const FieldPath &path : paths) {
         const PayloadValue value = cellValue(*shown, path);
@@ -47,6 +69,12 @@ void PayloadCells::setPaths(const std::vector<FieldPath> &paths)
     ++m_generation;
 }
 
+void PayloadCells::setFaultField(const QString &field)
+{
+    m_faultField = field;
+    setPaths(m_paths);
+}
+
 void PayloadCells::setMasks(const MaskRules &masks)
 {
     m_masks = masks;
@@ -62,7 +90,7 @@ std::optional<PayloadCells::Cells> PayloadCells::of(quint64 serial, const Letter
         ask(serial, letter);
         return std::nullopt;
     }
-    Cells cells = cellsOf(letter, m_decoder, m_paths, m_masks);
+    Cells cells = cellsOf(letter, m_decoder, m_paths, m_masks, m_faultField);
     m_rows.insert(serial, new Row{letter, cells});
     return cells;
 }
@@ -73,8 +101,8 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
     if (m_asked.contains(serial) || m_asked.size() >= mostAsked)
         return;
     m_asked.insert(serial);
-    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks, decoder = m_decoder] {
-        return cellsOf(letter, decoder, paths, masks);
+    onWorker(&m_pool, [letter, paths = m_paths, masks = m_masks, decoder = m_decoder, field = m_faultField] {
+        return cellsOf(letter, decoder, paths, masks, field);
     }).then(this, [this, serial, letter, generation = m_generation](const Cells &cells) {
         if (generation != m_generation)
             return;

@@ -38,6 +38,8 @@ public:
     [[nodiscard]] const std::vector<FieldPath> &paths() const { return m_paths; }
     void setMasks(const MaskRules &masks);
     void setDecoder(const MessageDecoder &decoder);
+    void setFaultField(const QString &field);
+    [[nodiscard]] const QString &faultField() const { return m_faultField; }
     [[nodiscard]] bool isMasking() const { return !m_masks.isEmpty(); }
 
     //! All of it is masked.
@@ -47,6 +49,7 @@ public:
         QString error = {}; //!< only while isMasking()
         QString key = {};
         PayloadPreview preview = {};
+        QString fault = {}; //!< the value at faultField(), or else the cause if that is a rule
     };
     //! Nothing: found() follows.
     [[nodiscard]] std::optional<Cells> of(quint64 serial, const LetterStore::Entry &letter);
@@ -64,6 +67,7 @@ private:
 
     QThreadPool &m_pool;
     std::vector<FieldPath> m_paths;
+    QString m_faultField;
     MaskRules m_masks;
     MessageDecoder m_decoder;
     QCache<quint64, Row> m_rows{mostKept};

@@ -11,7 +11,7 @@
 // What a payload change does to the messages of a plan. These may wait for a Schema Registry: call them on a worker.
 namespace dlo {
 
-//! False if \a fix does not apply to the payload. True for one that cannot be read yet: the dry run decrypts and checks
+//! False if \a fix does not change the payload. True for one that cannot be read yet: the dry run decrypts and checks
 //! it.
 [[nodiscard]] bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules);
 
@@ -21,7 +21,7 @@ struct FixScope
     std::vector<DeadLetter> letters = {};
     qint64 ofCause = 0; //!< candidates with the fix's failure cause, whether it matches them or not
 };
-//! Those of \a candidates whose errorSignature() is \a cause and that \a fix may match.
+//! Those of \a candidates that have \a cause and that \a fix may match.
 [[nodiscard]] FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLetter> candidates,
                                   const RepublishRules &rules, const std::stop_token &stop);
 

@@ -4,7 +4,7 @@
 #include "redrive/plantotals.h"
 
 #include "brokers/queueroles.h"
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "letters/serialindex.h"
 #include "brokers/messageidentity.h"
 #include "redrive/preconditions.h"
@@ -109,23 +109,21 @@ private:
     QHash<QString, qsizetype> m_numbers;
 };
 
-std::vector<Kind> kindsOf(const PlannedLetters &letters, qsizetype most)
+std::vector<Kind> kindsOf(const PlannedLetters &letters, qsizetype most, const MessageDecoder &decoder)
 {
     Numbers signatures;
     Numbers groups;
     Numbers partitions;
-    QHash<QString, qsizetype> signatureOf; // of an error text: folding it takes long
     std::map<std::array<qsizetype, 3>, qsizetype> places;
     std::vector<Kind> kinds;
     constexpr qsizetype enough = 10'000; // to meet every kind that is frequent
     const qsizetype step = 1 + (std::ssize(letters) - 1) / enough;
     for (qsizetype i = 0; i < std::ssize(letters); i += step) {
         const auto &letter = letters[std::size_t(i)];
-        auto signature = signatureOf.constFind(letter.error);
-        if (signature == signatureOf.cend())
-            signature = signatureOf.insert(letter.error, signatures.of(errorSignature(letter.error)));
+        const QString cause
+            = letters.visit(std::size_t(i), [&decoder](const auto &stored) { return causeOf(stored, decoder); });
         const std::array values{
-            *signature, groups.of(letter.address.group),
+            signatures.of(cause), groups.of(letter.address.group),
             partitions.of(letter.address.queue + QChar(u'\0') + letter.address.partition.value_or(QString()))};
         const auto [place, isNew] = places.try_emplace(values, std::ssize(kinds));
         if (isNew)
@@ -188,9 +186,9 @@ bool copiesEachLetter(RedriveAction action, bool removesOriginal, const Capabili
         && preconditions::reach(capabilities, action, removesOriginal) == RemovalReach::RowOnly;
 }
 
-std::vector<qsizetype> spreadSamples(const PlannedLetters &letters, qsizetype most)
+std::vector<qsizetype> spreadSamples(const PlannedLetters &letters, qsizetype most, const MessageDecoder &decoder)
 {
-    auto kinds = kindsOf(letters, most);
+    auto kinds = kindsOf(letters, most, decoder);
     std::ranges::stable_sort(kinds, std::ranges::greater(), &Kind::count);
     // How often each error, group and partition is shown already.
     std::array<std::vector<qsizetype>, 3> shown;

@@ -49,7 +49,8 @@ struct PlanTotals
 /*! Which of \a letters to look at as examples, at most \a most, by index and in order: as many different errors, groups
    and partitions as they can show, the frequent ones first. Of more than 100,000 only so many are looked at, evenly
    spread. */
-[[nodiscard]] std::vector<qsizetype> spreadSamples(const PlannedLetters &letters, qsizetype most);
+[[nodiscard]] std::vector<qsizetype> spreadSamples(const PlannedLetters &letters, qsizetype most,
+                                                   const MessageDecoder &decoder = {});
 
 //! Some of \a letters come from or go \a to FIFO groups, whose consumers rely on their order. On a standard queue a
 //! group only names a tenant. A queue whose type is not among \a queues counts as FIFO.

@@ -12,11 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-QByteArray causeNoteKey(const QString &cause)
-{
-    return GroupValue::ofText(cause == errorSignature({}) ? QString() : cause).key;
-}
-
 CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
 {
     for (const auto part : {&CauseNote::text, &CauseNote::owner, &CauseNote::ticket}) {
@@ -57,9 +52,12 @@ CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy)
 CauseNote noteOf(const CauseNotes &stored, const ErrorSignatures &cause)
 {
     const QByteArray key = causeNoteKey(cause.current);
-    if (!cause.legacy || !stored.contains(causeNoteKey(*cause.legacy)))
-        return stored.value(key);
-    return withLegacyNotes(stored, {{key, {causeNoteKey(*cause.legacy)}}}).value(key);
+    LegacyCauses legacy;
+    for (const QString &alias : cause.aliases) {
+        if (stored.contains(causeNoteKey(alias)))
+            legacy[key].insert(causeNoteKey(alias));
+    }
+    return withLegacyNotes(stored, legacy).value(key);
 }
 
 } // namespace dlo

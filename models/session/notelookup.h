@@ -11,7 +11,6 @@ namespace dlo {
 
 using CauseNotes = QHash<QByteArray, CauseNote>; //!< by GroupValue::key
 
-[[nodiscard]] QByteArray causeNoteKey(const QString &cause);
 //! \a stored, with the notes of \a legacy signatures added to their current causes.
 [[nodiscard]] CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy);
 [[nodiscard]] CauseNote noteOf(const CauseNotes &stored, const ErrorSignatures &cause);

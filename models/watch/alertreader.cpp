@@ -102,9 +102,8 @@ void AlertReader::takeList()
     if (loader.state() != LetterLoader::State::Complete || loader.query().range.states != StateFilter::Open
         || !(wants(AlertKind::NewSignature, {}) || wants(AlertKind::Oldest, {})))
         return;
-    const auto work = [letters = m_session.letters().store().snapshot()](const std::atomic_bool &) {
-        return std::optional(summarise(*letters));
-    };
+    const auto work = [letters = m_session.letters().store().snapshot(), decoder = m_session.letters().decoder()](
+                          const std::atomic_bool &) { return std::optional(summarise(*letters, decoder)); };
     m_summary.start(*QThreadPool::globalInstance(), this, work,
                     [this, covered = loader.query(), whole = loader.tellsAll()](const auto &summary) {
                         takeSummary(summary, covered, whole);
@@ -188,8 +187,9 @@ QCoro::Task<void> AlertReader::look(QString queue)
         std::ranges::move(page->letters, std::back_inserter(letters));
     }
     reader.reset();
-    auto future = QtConcurrent::run(
-        [letters = std::move(letters)] mutable { return summarise(LetterStore::Entry::ofAll(std::move(letters))); });
+    auto future = QtConcurrent::run([letters = std::move(letters), decoder = m_session.letters().decoder()] mutable {
+        return summarise(LetterStore::Entry::ofAll(std::move(letters)), decoder);
+    });
     const auto summary = co_await qCoro(future).takeResult();
     if (!self)
         co_return;

@@ -3,6 +3,7 @@
 
 #include "watch/lettersummary.h"
 
+#include "diagnosis/cause.h"
 #include "watch/oldestletters.h"
 
 #include <QHash>
@@ -11,21 +12,22 @@
 
 namespace dlo {
 
-std::map<DepthKey, LetterSummary> summarise(const EntryList &letters)
+std::map<DepthKey, LetterSummary> summarise(const EntryList &letters, const MessageDecoder &decoder)
 {
     QHash<DepthKey, QHash<QString, SeenError>> collected; // then by signature
     const auto take = [&collected](const DepthKey &key, const ErrorSignatures &of, std::optional<EpochMs> failedAt) {
         SeenError &seen = collected[key][of.current];
         seen.signature = of.current;
         seen.newest = std::max(seen.newest, failedAt);
-        if (of.legacy)
-            seen.legacySignatures.insert(*of.legacy);
+        for (const QString &alias : of.aliases)
+            seen.legacySignatures.insert(alias);
     };
     for (const auto &letter : letters) {
+        const ErrorSignatures &cause = signaturesOf(letter, decoder);
         // Only the broker's time: a send time or a wrong stated time could make a new error look old.
-        take({letter.queue(), {}}, letter.signatures(), letter.failedAt());
+        take({letter.queue(), {}}, cause, letter.failedAt());
         if (!letter.group().isEmpty())
-            take({letter.queue(), letter.group()}, letter.signatures(), letter.failedAt());
+            take({letter.queue(), letter.group()}, cause, letter.failedAt());
     }
     const OldestLetters::Table oldest = OldestLetters::of(letters, {});
     std::map<DepthKey, LetterSummary> result;

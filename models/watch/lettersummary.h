@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "alerts/knownerrors.h"
 #include "depth/depthpoint.h"
 #include "letters/letterstore.h"
@@ -21,6 +22,6 @@ struct LetterSummary
 };
 
 //! Of each queue in \a letters and each of its groups. Any thread; a million letters take about a second.
-[[nodiscard]] std::map<DepthKey, LetterSummary> summarise(const EntryList &letters);
+[[nodiscard]] std::map<DepthKey, LetterSummary> summarise(const EntryList &letters, const MessageDecoder &decoder = {});
 
 } // namespace dlo

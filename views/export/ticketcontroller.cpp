@@ -3,7 +3,7 @@
 
 #include "views/export/ticketcontroller.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "core/workerresult.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
@@ -96,17 +96,15 @@ void TicketController::start()
     Session *session = m_workspace.current();
     if (!session || !m_sample)
         return;
-    const Ticket ticket{
-        .connection = session->profile().name,
-        .at = QDateTime::currentMSecsSinceEpoch(),
-        .sample = *m_sample,
-        .rules = rulesOf(session->profile().id),
-        .decoder = session->letters().decoder(),
-        .loaded = session->letters().store().snapshot(),
-        .isListComplete
-        = session->loader().state() == LetterLoader::State::Complete && session->loader().query().range.isDefault(),
-        .link = linkToList(*session),
-        .note = noteOf(m_notes.notes(session->profile().id, GroupBy().id()), errorSignatures(m_sample->error))};
+    const Ticket ticket{.connection = session->profile().name,
+                        .at = QDateTime::currentMSecsSinceEpoch(),
+                        .sample = *m_sample,
+                        .rules = rulesOf(session->profile().id),
+                        .decoder = session->letters().decoder(),
+                        .loaded = session->letters().store().snapshot(),
+                        .isListComplete = session->loader().state() == LetterLoader::State::Complete
+                            && session->loader().query().range.isDefault(),
+                        .link = linkToList(*session)};
     if (ticket.hasDecryptedSample())
         askAboutDecrypted(ticket);
     else
@@ -156,10 +154,16 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
 {
     const QPointer self(this);
     const auto generation = ++m_generation;
+    const CauseNotes notes = m_notes.notes(m_workspace.current()->profile().id, GroupBy().id());
     const auto actions = co_await readCauseActions(&m_workspace.journal(), m_workspace.current()->broker(),
-                                                   ticket.sample.address.queue, errorSignature(ticket.sample.error));
-    if (actions)
+                                                   ticket.sample.address.queue, std::nullopt, ticket.decoder);
+    auto finding = QtConcurrent::run([ticket] { return signaturesOf(ticket.sample, ticket.decoder); });
+    const ErrorSignatures cause = co_await finding;
+    ticket.note = noteOf(notes, cause);
+    if (actions) {
         ticket.actions = *actions;
+        std::erase_if(ticket.actions->actions, [&cause](const CauseAction &action) { return !action.concerns(cause); });
+    }
     auto writing = QtConcurrent::run(ticketText, ticket);
     const TicketText text = co_await writing;
     if (!self || generation != m_generation)

@@ -3,9 +3,8 @@
 
 #include "views/export/tickettext.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "content/chain/decoderchain.h"
-#include "letters/groups/groupreader.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/markdown.h"
 #include "masking/masksurvey.h"
@@ -56,14 +55,13 @@ QStringList ticketCounts(const Ticket &ticket)
     };
     std::map<QString, Count> groups;
     groups.try_emplace(ticket.sample.address.group);
-    GroupReader causes({});
-    const quint32 cause = causes.numberOf(LetterEntry::of({.error = ticket.sample.error}));
+    const QString cause = causeOf(ticket.sample, ticket.decoder);
     for (const LetterEntry &letter : *ticket.loaded) {
         if (letter.queue() != ticket.sample.address.queue)
             continue;
         Count &count = groups[letter.group()];
         ++count.all;
-        if (causes.numberOf(letter) != cause)
+        if (causeOf(letter, ticket.decoder) != cause)
             continue;
         ++count.ofCause;
         if (const auto at = letter.failureTime()) {
@@ -143,8 +141,8 @@ QString causeActionName(const CauseAction &row)
 DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules, const MessageDecoder &decoder)
 {
     list.queue = sample.address.queue;
-    const QString cause = errorSignature(sample.error);
-    if (rules.isEmpty() || maskedCause(sample.error, maskMessage(rules, sample, decoder).error) == cause)
+    const QString cause = causeOf(sample, decoder);
+    if (rules.isEmpty() || maskedCause(cause, sample.error, maskMessage(rules, sample, decoder).error) == cause)
         list.cause = cause;
     else
         list.message = sample.rowId;
@@ -165,7 +163,7 @@ TicketText ticketText(const Ticket &ticket)
     QStringList blocks{
         "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
         TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
-        ticketBlock(maskedCause(ticket.sample.error, masked.error))};
+        ticketBlock(maskedCause(causeOf(ticket.sample, ticket.decoder), ticket.sample.error, masked.error))};
     CauseNote note = ticket.note;
     for (QString *text : {&note.text, &note.ticket})
         *text = MessageMasker(scan).text(*text);

@@ -3,6 +3,9 @@
 
 #include "views/list/causescontroller.h"
 
+#include "brokers/failures/ruletext.h"
+#include "diagnosis/diagnosis.h"
+#include "diagnosis/cause.h"
 #include "letters/groups/searchline.h"
 #include "session/groupnotes.h"
 #include "session/notelookup.h"
@@ -16,6 +19,26 @@
 #include <utility>
 
 namespace dlo {
+
+namespace {
+
+//! Empty unless the cause of \a letter is about a value that it has.
+QString faultFieldOf(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    if (!signaturesOf(letter, decoder).isRule)
+        return {};
+    const Diagnosis diagnosis = diagnose(letter.letter(), decoder);
+    const auto fault = std::ranges::find_if(diagnosis.faults, [](const PayloadFault &each) {
+        return each.basis != PayloadFault::Basis::Hint && each.violation.rule != Violation::Rule::Missing;
+    });
+    // A name that the cause leaves out is the key of a map, and differs between its messages.
+    return fault == diagnosis.faults.end()
+            || ruletext::fieldOf(fault->field.split(u'/').mid(1)).count(u'*') != fault->field.count(u'*')
+        ? QString()
+        : fault->field;
+}
+
+} // namespace
 
 CausesController::CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes,
                                    QObject *parent)
@@ -37,6 +60,10 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(&pane, &CausesPane::selectionAsked, this,
             [this] { m_pane.askAboutSelected(m_letters.table()->selectedLetters()); });
     connect(&pane, &CausesPane::causeRecognised, &letters, &LettersPane::showAsChip);
+    connect(&pane, &CausesPane::causeRecognised, this, [this](const QString &clause) {
+        if (m_pane.rows()->groupBy().kind == GroupBy::Kind::Signature && std::exchange(m_causeClause, clause) != clause)
+            showFaultField();
+    });
     connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
@@ -48,10 +75,12 @@ void CausesController::sessionChanged()
     m_commonClause.clear();
     m_then = CausesPane::Then::Nothing;
     m_collecting.cancel();
+    m_findingField.cancel();
     m_legacy.clear();
     m_pane.setLetters(m_session ? &m_session->letters() : nullptr);
     if (m_session) {
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::finishFilter);
+        connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::showFaultField);
         connect(&m_session->letters(), &QAbstractItemModel::modelReset, this, [this] { m_collecting.cancel(); });
         connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::dropEmptiedCause);
         m_notes->load(); // others may have written meanwhile
@@ -81,6 +110,7 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
 void CausesController::showCause(const QString &clause, const QString &text)
 {
     m_letters.removeChip();
+    m_causeClause = clause;
     filter(clause, CausesPane::Then::FocusList);
     m_letters.showAsChip(clause, text);
 }
@@ -98,6 +128,27 @@ void CausesController::finishFilter()
         m_letters.selectFirst();
     if (then != SelectFirst)
         m_letters.focusList();
+}
+
+void CausesController::showFaultField()
+{
+    m_findingField.cancel();
+    if (!m_session)
+        return;
+    LetterTableModel &letters = m_session->letters();
+    if (!searchline::without(letters.filter(), m_causeClause))
+        return letters.setFaultField({});
+    if (letters.isBusy() || letters.rowCount() == 0)
+        return;
+    m_findingField.start(
+        *QThreadPool::globalInstance(), this,
+        [first = letters.entry(0), decoder = letters.decoder()](const std::atomic_bool &) {
+            return std::optional(faultFieldOf(first, decoder));
+        },
+        [this](const QString &field) {
+            if (m_session)
+                m_session->letters().setFaultField(field);
+        });
 }
 
 void CausesController::dropEmptiedCause()
@@ -140,7 +191,7 @@ QHash<QByteArray, CauseNote> CausesController::storedNotes() const
                      : QHash<QByteArray, CauseNote>();
 }
 
-//! A note that belongs to no row may have been written by release 0.1.0 for messages that are in the list.
+//! A note that belongs to no row may have been stored under an alias of messages that are in the list.
 void CausesController::findLegacyNotes()
 {
     const LetterGroups &groups = m_pane.rows()->groups();
@@ -157,9 +208,8 @@ void CausesController::findLegacyNotes()
         return take({});
     m_findingLegacy.start(
         *QThreadPool::globalInstance(), this,
-        [letters = m_session->letters().store().snapshot(), keys](const std::atomic_bool &cancelled) {
-            return findLegacyCauses(*letters, keys, cancelled);
-        },
+        [letters = m_session->letters().store().snapshot(), keys, decoder = m_session->letters().decoder()](
+            const std::atomic_bool &cancelled) { return findLegacyCauses(*letters, keys, decoder, cancelled); },
         take);
 }
 

@@ -38,6 +38,7 @@ private:
     void sessionChanged() override;
     void filter(const QString &clause, CausesPane::Then then);
     void finishFilter();
+    void showFaultField();
     void dropEmptiedCause();
     void updateUi() override;
     void collect(RedriveAction action, const QByteArray &key);
@@ -52,9 +53,11 @@ private:
     QString m_commonClause; //!< that "Find common fields" added to the filter last
     QString m_awaitedFilter; //!< m_then follows once it is in force
     CausesPane::Then m_then = CausesPane::Then::Nothing;
+    QString m_causeClause; //!< of the failure cause that was chosen last
+    LatestJob<QString> m_findingField;
     LatestJob<LetterList> m_collecting;
     LatestJob<LegacyCauses> m_findingLegacy;
-    LegacyCauses m_legacy; //!< causes that show notes which release 0.1.0 stored under another signature
+    LegacyCauses m_legacy; //!< causes that show notes which are stored under an alias
 };
 
 } // namespace dlo

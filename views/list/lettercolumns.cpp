@@ -474,6 +474,8 @@ void LetterColumns::arrange()
     shown.insert(Model::State, m_scope.withHandled);
     shown.insert(Model::Key, m_choices.value(Model::Key, m_survey.varied.contains(Model::Key)));
     shown.insert(Model::Preview, m_choices.value(Model::Preview, m_survey.empty.contains(Model::Error)));
+    if (!m_letters->faultField().isEmpty())
+        shown.insert(Model::Error, true);
     std::vector<ListColumn> optional;
     for (ListColumn each : m_automatic) {
         if (each.field == ListColumn::FailedAt && isRedundant(each.field) && !shown.contains(each.field))

@@ -123,11 +123,11 @@ void SamplesView::setLetters(const PlannedLetters &letters)
     m_letters = letters;
     m_list->setHidden(letters.size() == 1);
     const auto listing = ++m_listing;
-    const auto choose = [](const PlannedLetters &all) { return spreadSamples(all, mostSamples); };
-    lookThrough(letters, choose, this, [this, listing](const std::vector<qsizetype> &samples) {
-        if (listing == m_listing)
-            fillList(samples);
-    });
+    onWorker(spreadSamples, letters, mostSamples, DisplayMask::decoderFor())
+        .then(this, [this, listing](const std::vector<qsizetype> &samples) {
+            if (listing == m_listing)
+                fillList(samples);
+        });
 }
 
 void SamplesView::fillList(const std::vector<qsizetype> &samples)

@@ -3,7 +3,7 @@
 
 #include "views/send/causenotesview.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "core/workerresult.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
@@ -26,30 +26,25 @@ namespace dlo {
 
 namespace {
 
-const ErrorSignatures &signaturesOfStored(const LetterEntry &entry)
-{
-    return entry.signatures();
-}
-
-ErrorSignatures signaturesOfStored(const DeadLetter &letter)
-{
-    return errorSignatures(letter.error);
-}
-
 std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &messages,
-                                                   const QHash<QByteArray, CauseNote> &notes)
+                                                   const QHash<QByteArray, CauseNote> &notes,
+                                                   const MessageDecoder &decoder)
 {
-    std::map<ErrorSignatures, qsizetype> counts;
-    for (size_t row = 0; row < messages.size(); ++row)
-        messages.visit(row, [&counts](const auto &stored) { ++counts[signaturesOfStored(stored)]; });
-    std::vector<CauseNotesView::Cause> causes;
-    for (const auto &[signatures, count] : counts) {
-        const CauseNote note = noteOf(notes, signatures);
-        if (!causes.empty() && causes.back().signature == signatures.current)
-            causes.back().messages += count;
-        else if (!note.isEmpty())
-            causes.push_back({signatures.current, count, note});
+    std::map<std::pair<QString, QStringList>, qsizetype> counts;
+    for (size_t row = 0; row < messages.size(); ++row) {
+        messages.visit(row, [&](const auto &stored) {
+            const ErrorSignatures &cause = signaturesOf(stored, decoder);
+            ++counts[{cause.current, cause.aliases}];
+        });
     }
+    std::vector<CauseNotesView::Cause> causes;
+    for (const auto &[names, count] : counts) {
+        if (causes.empty() || causes.back().signature != names.first)
+            causes.push_back({.signature = names.first});
+        causes.back().messages += count;
+        causes.back().note = mergeNotes(causes.back().note, noteOf(notes, {names.first, names.second}));
+    }
+    std::erase_if(causes, [](const CauseNotesView::Cause &cause) { return cause.note.isEmpty(); });
     std::ranges::stable_sort(causes, std::greater(), &CauseNotesView::Cause::messages);
     return causes;
 }
@@ -94,7 +89,7 @@ void CauseNotesView::findCauses()
     if (notes.isEmpty())
         take({});
     else
-        onWorker(causesWithNotes, m_messages, notes).then(this, take);
+        onWorker(causesWithNotes, m_messages, notes, DisplayMask::decoderFor(m_connection)).then(this, take);
 }
 
 void CauseNotesView::showCauses()

@@ -6,6 +6,7 @@
 #include "content/maskmarker.h"
 #include "letters/groups/groupby.h"
 #include "session/groupnotes.h"
+#include "session/heldfixes.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
@@ -130,12 +131,14 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
             sources.base.failureOptions.insert(option, m_session->profile().options.value(option));
     }
     sources.base.author = platform::userName();
+    std::ranges::copy(m_session->heldFixes().fixes(), std::back_inserter(sources.fixes));
     std::ranges::copy(m_work.value(id).fixes, std::back_inserter(sources.fixes));
     const QPointer self(this);
     auto editing = m_parts.fixes.currentFix();
     if (!file) {
-        const auto runs = co_await readCauseActions(&m_workspace.journal(), m_session->broker(),
-                                                    m_session->loader().query().queue, std::nullopt);
+        const auto runs
+            = co_await readCauseActions(&m_workspace.journal(), m_session->broker(), m_session->loader().query().queue,
+                                        std::nullopt, m_session->letters().decoder());
         sources.base.hasAllRuns = runs && runs->isComplete;
         sources.runs = runs ? runs->actions : std::vector<CauseAction>();
     }

@@ -68,6 +68,10 @@ public:
     [[nodiscard]] bool hasProducer(quint32 at) const { return m_rows[at].producer != 0; }
     [[nodiscard]] QString error(quint32 at) const;
     [[nodiscard]] const ErrorSignatures &signatures(quint32 at) const { return m_signatures.at(*this, at); }
+    [[nodiscard]] SignatureColumn &signatureColumn() const { return m_signatures; }
+    //! Name and type of the headers of all packed letters.
+    [[nodiscard]] const std::vector<std::pair<QString, QString>> &headerNames() const { return m_headerNames; }
+    [[nodiscard]] bool isPacked(quint32 at) const { return whole(at) == nullptr; }
     [[nodiscard]] QString sequence(quint32 at) const { return id(at, 4); }
     [[nodiscard]] bool hasSequence(quint32 at) const;
     [[nodiscard]] bool isLogRecord(quint32 at) const;

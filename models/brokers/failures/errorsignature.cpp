@@ -3,12 +3,15 @@
 
 #include "brokers/failures/errorsignature.h"
 
+#include "brokers/failures/ruletext.h"
 #include "brokers/failures/stacktrace.h"
 
+#include <QCache>
 #include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
+#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -269,24 +272,67 @@ QString signatureWith(const QString &text, const SpecialStretches &stretches)
     return beginning(result.simplified());
 }
 
-QString signatureOfText(QStringView error)
+//! \a error with "0" for each number and ID. What may be the status of a failed request stays.
+QString shapeOfError(QStringView error)
+{
+    constexpr qsizetype shortestId = 8;
+    QString shape(error.size(), Qt::Uninitialized);
+    QChar *out = shape.data();
+    for (const QChar *at = error.begin(); at != error.end();) {
+        if (!isWord(*at)) {
+            *out++ = *at++;
+            continue;
+        }
+        const QStringView word(at, std::find_if_not(at, error.end(), isWord));
+        const bool isStatus = word.size() == 3 && (*at == u'4' || *at == u'5');
+        if (!isStatus && std::ranges::any_of(word, isDigit)
+            && (word.size() >= shortestId || std::ranges::all_of(word, isHex)))
+            *out++ = u'0';
+        else
+            out = std::ranges::copy(word, out).out;
+        at = word.end();
+    }
+    shape.truncate(out - shape.constData());
+    return shape;
+}
+
+//! readError(), which is too slow for a million errors that differ only in an ID and are no validator's.
+ErrorReading readErrorOnce(QStringView error)
+{
+    constexpr qsizetype mostCharacters = 1'000'000;
+    static std::mutex mutex;
+    static QCache<QString, ErrorReading::Kind> kinds(mostCharacters);
+    if (error.size() > longestRead)
+        return readError(error);
+    const QString shape = shapeOfError(error);
+    if (const std::scoped_lock lock(mutex); const auto *kind = kinds.object(shape))
+        return {.kind = *kind};
+    ErrorReading reading = readError(error);
+    if (reading.kind != ErrorReading::Kind::Validation) {
+        const std::scoped_lock lock(mutex);
+        kinds.insert(shape, new ErrorReading::Kind(reading.kind), error.size());
+    }
+    return reading;
+}
+
+bool namesItsField(const Violation &violation)
+{
+    using enum Violation::Rule;
+    return violation.path && violation.rule != Syntax
+        && !(violation.path->isEmpty() && (violation.rule == Missing || violation.rule == Unknown));
+}
+
+} // namespace
+
+QString foldedError(QStringView error)
 {
     const QString text = readPart(error);
     return signatureWith(text, specialStretches(text));
 }
 
-} // namespace
-
 QString errorSignature(QStringView error)
 {
-    const QString exception = stacktrace::exceptionOf(error.trimmed());
-    return signatureOfText(exception.isEmpty() ? error : exception);
-}
-
-bool hasErrorSignature(QStringView error, const QString &signature)
-{
-    const ErrorSignatures signatures = errorSignatures(error);
-    return signatures.current == signature || signatures.legacy == signature;
+    return errorSignatures(error).current;
 }
 
 QString legacyErrorSignature(QStringView error)
@@ -294,21 +340,39 @@ QString legacyErrorSignature(QStringView error)
     return legacySignatureOf(readPart(error));
 }
 
+ErrorReading::Kind errorKind(QStringView error)
+{
+    return readErrorOnce(error).kind;
+}
+
+void ErrorSignatures::rename(const QString &cause)
+{
+    if (cause == current)
+        return;
+    aliases.removeAll(cause);
+    aliases.append(std::exchange(current, cause));
+}
+
 ErrorSignatures errorSignatures(QStringView error)
 {
-    if (const QString exception = stacktrace::exceptionOf(error.trimmed()); !exception.isEmpty()) {
-        ErrorSignatures signatures{.current = signatureOfText(exception), .legacy = signatureOfText(error)};
-        if (signatures.legacy == signatures.current)
-            signatures.legacy.reset();
-        return signatures;
-    }
+    // The forms of all releases, oldest first.
     const QString text = readPart(error);
-    const SpecialStretches stretches = specialStretches(text);
-    ErrorSignatures signatures{.current = signatureWith(text, stretches)};
-    if (!stretches.empty()) {
-        if (QString legacy = legacySignatureOf(text); legacy != signatures.current)
-            signatures.legacy = std::move(legacy);
-    }
+    const ErrorReading reading = readErrorOnce(error);
+    ErrorSignatures signatures{.current = legacySignatureOf(text), .kind = reading.kind};
+    if (const SpecialStretches stretches = specialStretches(text); !stretches.empty())
+        signatures.rename(signatureWith(text, stretches));
+    if (const QString exception = stacktrace::exceptionOf(error.trimmed()); !exception.isEmpty())
+        signatures.rename(foldedError(exception));
+    if (reading.violations.empty() || !std::ranges::all_of(reading.violations, namesItsField))
+        return signatures;
+    QStringList rules;
+    for (const Violation &violation : reading.violations)
+        rules.append(ruletext::of(ruletext::fieldOf(*violation.path), violation));
+    signatures.rename(ruletext::joined(std::move(rules)));
+    signatures.isRule = true;
+    // Otherwise the error may be only the first line of a text whose path is in the stack trace.
+    signatures.isFinal = std::ranges::none_of(
+        reading.violations, [](const Violation &each) { return each.path->isEmpty() || each.isPathPartial; });
     return signatures;
 }
 

@@ -3,31 +3,38 @@
 
 #pragma once
 
-#include <QString>
+#include "brokers/failures/validation/errorreader.h"
 
-#include <optional>
-
+// The failure cause as far as an error text alone tells it; diagnosis/cause.h adds the payload. Any thread.
 namespace dlo {
+
+//! The rule and the field if a validator names them, otherwise foldedError() of the text or of a trace's exception.
+[[nodiscard]] QString errorSignature(QStringView error);
 
 /*! Masks what varies in an error text, so that equal causes look equal: IDs, dates, numbers, e-mail addresses and the
    rejected value in "currency EURO is not a valid code". HTTP and SMTP status codes and the numbers of standards stay.
-   Of a stack trace, only the exception counts. Reads at most the first 16,384 characters. Any thread. */
-[[nodiscard]] QString errorSignature(QStringView error);
+   Reads at most the first 16,384 characters. Stored signatures depend on its exact result. */
+[[nodiscard]] QString foldedError(QStringView error);
 
 /*! The signature as release 0.1.0 stored it in notes, alerts and filters: IDs, dates and every number masked, as in
-   queen-http.md section 2 ("dlq-signatures, Folding"). Any thread. */
+   queen-http.md section 2 ("dlq-signatures, Folding"). */
 [[nodiscard]] QString legacyErrorSignature(QStringView error);
 
+//! A failure cause, with the other names under which its message may have been stored.
 struct ErrorSignatures
 {
     QString current = {};
-    std::optional<QString> legacy = std::nullopt; //!< if it differs; for a stack trace, that of its whole text
+    QStringList aliases = {}; //!< from earlier releases, or from the error alone
+    ErrorReading::Kind kind = ErrorReading::Kind::Other;
+    bool isRule = false; //!< \c current states a broken rule, not the error's words
+    bool isFinal = false; //!< the rest of the message cannot change it
 
-    auto operator<=>(const ErrorSignatures &) const = default;
+    [[nodiscard]] bool has(const QString &stored) const { return current == stored || aliases.contains(stored); }
+    void rename(const QString &cause); //!< the name so far becomes an alias
+    bool operator==(const ErrorSignatures &) const = default;
 };
-//! Both signatures, for most errors at the cost of one. Any thread.
 [[nodiscard]] ErrorSignatures errorSignatures(QStringView error);
-//! Whether a stored \a signature is one of errorSignatures().
-[[nodiscard]] bool hasErrorSignature(QStringView error, const QString &signature);
+//! The kind that readError() gives. Fast for a text that differs from an earlier one only in IDs and numbers.
+[[nodiscard]] ErrorReading::Kind errorKind(QStringView error);
 
 } // namespace dlo

@@ -4,9 +4,11 @@
 #include "journal/entries/causeactions.h"
 
 #include "journal/journalworker.h"
-#include "brokers/failures/errorsignature.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <limits>
@@ -24,17 +26,20 @@ struct CauseSearch
     QString broker;
     std::optional<QString> queue;
     std::optional<QString> cause;
+    MessageDecoder decoder;
     qint64 below = std::numeric_limits<qint64>::max(); //!< entry ID
     qint64 read = 0;
     bool hasMore = true;
     std::map<std::tuple<qint64, RedriveAction, QString, bool, QString, QString>, CauseAction> found = {};
+    std::vector<std::pair<JournalEntry, DeadLetter>> unsorted = {};
 
-    void add(const JournalEntry &entry, const QString &signature)
+    void add(const JournalEntry &entry, const QString &signature, bool lacksPayload)
     {
         CauseAction &row
             = found[{entry.run, entry.action, entry.who, wasTakenAlong(entry), entry.letter.queue, signature}];
         row.queue = entry.letter.queue;
         row.cause = signature;
+        row.lacksPayload = row.lacksPayload || lacksPayload;
         row.at = entry.at;
         row.action = entry.action;
         row.run = entry.run;
@@ -44,22 +49,35 @@ struct CauseSearch
         row.failedAgain += entry.diedAgainAt ? 1 : 0;
     }
 
+    //! May wait for a decoder, so not on the journal's worker.
+    void sortPiece()
+    {
+        for (const auto &[entry, letter] : std::exchange(unsorted, {})) {
+            if (const QString signature = causeOf(letter, decoder); !cause || signature == cause)
+                add(entry, signature, !letter.payload.isPresent());
+        }
+    }
+
     Result<void> readPiece(JournalFile &file)
     {
         constexpr int piece = 500;
-        auto rows = file.query(u"SELECT %1 FROM entries WHERE id<? ORDER BY id DESC LIMIT ?"_s.arg(journalrow::columns),
-                               {below, piece});
+        constexpr int largestPayload = 256 * 1024;
+        auto rows
+            = file.query(u"SELECT %1, CASE WHEN length(payload)<=? THEN payload END AS small_payload FROM entries "
+                         "WHERE id<? ORDER BY id DESC LIMIT ?"_s.arg(journalrow::columns),
+                         {largestPayload, below, piece});
         int count = 0;
         for (; rows.next(); ++count) {
             const JournalEntry entry = journalrow::entryOf(rows.row());
             below = entry.id;
             if (entry.broker != broker || (queue && entry.letter.queue != queue) || isOfAll(entry.action))
                 continue;
-            const auto letter = readLetterRecord(rows.value(u"letter"_s).toByteArray());
+            auto letter = readLetterRecord(rows.value(u"letter"_s).toByteArray());
             if (!letter)
                 continue;
-            if (const QString signature = errorSignature(letter->error); !cause || signature == cause)
-                add(entry, signature);
+            if (const QVariant payload = rows.value(u"small_payload"_s); !payload.isNull())
+                letter->payload = Slice::of(payload.toByteArray());
+            unsorted.emplace_back(entry, *std::move(letter));
         }
         read += count;
         hasMore = count == piece;
@@ -70,13 +88,17 @@ struct CauseSearch
 } // namespace
 
 QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker,
-                                                   std::optional<QString> queue, std::optional<QString> cause)
+                                                   std::optional<QString> queue, std::optional<QString> cause,
+                                                   MessageDecoder decoder)
 {
-    const auto search = std::make_shared<CauseSearch>(std::move(broker), std::move(queue), std::move(cause));
+    const auto search
+        = std::make_shared<CauseSearch>(std::move(broker), std::move(queue), std::move(cause), std::move(decoder));
     while (search->hasMore && search->read < CauseActions::mostEntries) {
         auto reading = callJournal(journal, [search](JournalFile &file) { return search->readPiece(file); });
         if (const auto piece = co_await reading; !piece)
             co_return fail(piece.error());
+        auto sorting = QtConcurrent::run([search] { search->sortPiece(); });
+        co_await sorting;
     }
     CauseActions result{.isComplete = !search->hasMore};
     result.actions.reserve(search->found.size());

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "diagnosis/cause.h"
 #include "journal/journal.h"
 
 #include <QPointer>
@@ -22,7 +23,13 @@ struct CauseAction
     qint64 open = 0; //!< in progress, or the outcome is unknown
     qint64 failedAgain = 0; //!< as recorded so far
     QString queue = {};
-    QString cause = {}; //!< errorSignature()
+    QString cause = {}; //!< causeOf()
+    bool lacksPayload = false; //!< so \c cause is that of the error alone
+
+    [[nodiscard]] bool concerns(const ErrorSignatures &other) const
+    {
+        return lacksPayload ? other.has(cause) : other.current == cause;
+    }
 };
 
 struct CauseActions
@@ -33,10 +40,11 @@ struct CauseActions
     bool isComplete = true; //!< false: there are older entries
 };
 
-/*! What the journal has on messages of \a queue at \a broker whose errorSignature() is \a cause; without one, on all
+/*! What the journal has on messages of \a queue at \a broker whose causeOf() is \a cause; without one, on all
    queues or causes. Messages erased from the trash no longer have an error text and are not found. Reads in short
    pieces on the journal's worker. Errors are those of Journal. GUI thread. */
 QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QString broker,
-                                                   std::optional<QString> queue, std::optional<QString> cause);
+                                                   std::optional<QString> queue, std::optional<QString> cause,
+                                                   MessageDecoder decoder = {});
 
 } // namespace dlo

@@ -3,7 +3,7 @@
 
 #include "letters/groups/groupreader.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 
 #include <utility>
 
@@ -20,7 +20,7 @@ GroupValue valueOfText(const GroupBy &by, const QString &text)
 }
 
 //! What \a by looks at, of all but Field.
-QString textOf(const GroupBy &by, const LetterEntry &letter)
+QString textOf(const GroupBy &by, const LetterEntry &letter, const MessageDecoder &decoder)
 {
     switch (by.kind) {
     case GroupBy::Kind::Queue:
@@ -30,7 +30,7 @@ QString textOf(const GroupBy &by, const LetterEntry &letter)
     case GroupBy::Kind::Partition: // as the search language has it
         return letter.partition().value_or(letter.partitionId());
     default:
-        return letter.signatures().current;
+        return causeOf(letter, decoder);
     }
 }
 
@@ -67,7 +67,7 @@ GroupReader::GroupReader(GroupBy by, MessageDecoder decoder)
 quint32 GroupReader::numberOf(const LetterEntry &letter)
 {
     return m_by.kind == GroupBy::Kind::Field ? numberOf(valueOf(m_by, letter, m_decoder))
-                                             : numberOfText(textOf(m_by, letter));
+                                             : numberOfText(textOf(m_by, letter, m_decoder));
 }
 
 GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter, const MessageDecoder &decoder)
@@ -86,7 +86,8 @@ GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter, co
         return value;
     }
     FieldReader message(letter, decoder);
-    return by.kind == GroupBy::Kind::Field ? valueOfField(message, by.field) : valueOfText(by, textOf(by, letter));
+    return by.kind == GroupBy::Kind::Field ? valueOfField(message, by.field)
+                                           : valueOfText(by, textOf(by, letter, decoder));
 }
 
 quint32 GroupReader::numberOfText(const QString &text)

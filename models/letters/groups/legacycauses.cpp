@@ -3,22 +3,29 @@
 
 #include "letters/groups/legacycauses.h"
 
+#include "diagnosis/cause.h"
 #include "letters/groups/groupby.h"
 
 namespace dlo {
 
+QByteArray causeNoteKey(const QString &cause)
+{
+    static const QString noMessage = errorSignature({});
+    return GroupValue::ofText(cause == noMessage ? QString() : cause).key;
+}
+
 std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
-                                             const std::atomic_bool &cancelled)
+                                             const MessageDecoder &decoder, const std::atomic_bool &cancelled)
 {
     LegacyCauses causes;
     for (const LetterEntry &letter : letters) {
         if (cancelled)
             return std::nullopt;
-        const ErrorSignatures &signatures = letter.signatures();
-        if (!signatures.legacy)
-            continue;
-        if (const QByteArray key = GroupValue::ofText(*signatures.legacy).key; legacyKeys.contains(key))
-            causes[GroupValue::ofText(signatures.current).key].insert(key);
+        const ErrorSignatures &signatures = signaturesOf(letter, decoder);
+        for (const QString &alias : signatures.aliases) {
+            if (const QByteArray key = causeNoteKey(alias); legacyKeys.contains(key))
+                causes[causeNoteKey(signatures.current)].insert(key);
+        }
     }
     return causes;
 }

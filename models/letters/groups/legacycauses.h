@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "letters/entrylist.h"
 
 #include <QByteArray>
@@ -15,12 +16,15 @@
 
 namespace dlo {
 
-//! For the key of a failure cause (GroupValue::key), the keys that release 0.1.0 gave its messages.
+//! For the key of a failure cause (GroupValue::key), the keys of its aliases.
 using LegacyCauses = QHash<QByteArray, std::set<QByteArray>>;
 
-/*! Finds the causes of \a letters whose messages release 0.1.0 grouped under one of \a legacyKeys. Causes whose key is
-   unchanged are left out. Nothing if \a cancelled became true. For a worker. */
+//! The GroupValue::key of \a cause.
+[[nodiscard]] QByteArray causeNoteKey(const QString &cause);
+
+//! Finds the causes of \a letters that have an alias among \a legacyKeys. Nothing if \a cancelled. For a worker.
 [[nodiscard]] std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
+                                                           const MessageDecoder &decoder,
                                                            const std::atomic_bool &cancelled);
 
 } // namespace dlo

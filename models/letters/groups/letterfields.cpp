@@ -6,7 +6,7 @@
 #include "content/exactstring.h"
 #include "json/jsonindex.h"
 #include "content/pointerpath.h"
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 
 #include <QSet>
 
@@ -120,7 +120,7 @@ std::vector<LetterFact> factsOf(const DeadLetter &letter)
         if (!text.isEmpty())
             facts.push_back(fact({.kind = kind}, GroupValue::ofText(text)));
     };
-    add(Kind::Signature, letter.error.trimmed().isEmpty() ? QString() : errorSignature(letter.error));
+    add(Kind::Signature, letter.error.trimmed().isEmpty() ? QString() : causeOf(letter, {}));
     add(Kind::Queue, letter.address.queue);
     add(Kind::Group, letter.failedGroup());
     add(Kind::Partition, letter.address.partition ? *letter.address.partition : letter.address.partitionId);

@@ -6,6 +6,7 @@
 #include "letters/groups/groupby.h"
 #include "letters/groups/lettersnapshot.h"
 
+#include <QSet>
 #include <QThreadPool>
 
 #include <array>
@@ -30,6 +31,8 @@ struct LetterGroup
     //! Letters over the time of all groups (LetterGroups::time), in equal parts.
     std::array<quint32, buckets> overTime = {};
     QString maskedText = {}; //!< if not empty, shown instead of the value; see maskGroups()
+    //! Of a failure cause: a few of its aliases, and all that name another group. A filter matches them too.
+    QSet<QString> aliases = {};
 };
 
 //! Letters in groups. A value.

@@ -22,8 +22,8 @@ QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const Dead
 {
     const DeadLetter masked = maskedCopy(rules, letter, decoder);
     if (by.kind == GroupBy::Kind::Signature) {
-        const QString cause = maskedCause(letter.error, masked.error);
-        return cause == errorSignature(letter.error) ? QString() : cause;
+        const QString cause = maskedCause(value.text, letter.error, masked.error);
+        return cause == value.text ? QString() : cause;
     }
     return GroupReader::valueOf(by, LetterEntry::of(masked), decoder.forPortable()) == value
         ? QString()
@@ -32,9 +32,8 @@ QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const Dead
 
 } // namespace
 
-QString maskedCause(const QString &error, const QString &maskedError)
+QString maskedCause(const QString &cause, const QString &error, const QString &maskedError)
 {
-    const QString cause = errorSignature(error);
     return repeatsMaskedWord(cause, error, maskedError) ? errorSignature(maskedError) : cause;
 }
 

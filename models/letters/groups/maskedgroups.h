@@ -8,8 +8,8 @@
 
 namespace dlo {
 
-//! The failure cause of \a error, made from \a maskedError if it would otherwise repeat a masked value. Any thread.
-[[nodiscard]] QString maskedCause(const QString &error, const QString &maskedError);
+//! \a cause, or that of \a maskedError if it would repeat a value that is masked in \a error. Any thread.
+[[nodiscard]] QString maskedCause(const QString &cause, const QString &error, const QString &maskedError);
 
 //! Sets LetterGroup::maskedText wherever \a rules mask the group's value in its first readable message. For a worker.
 void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,

@@ -118,11 +118,10 @@ std::optional<Clause> ofField(const LetterGroups &groups, const GroupValue &valu
 }
 
 /*! A part of the text is enough where no other group has it too: that reads better. A signature term also matches the
-   legacy signature, in which status codes are masked and addresses and rejected values are not. */
+   aliases of other causes, in which addresses and rejected values may not be masked. */
 Clause ofSignature(const LetterGroups &groups, const GroupValue &value)
 {
     const QString text = value.kind == GroupValue::Kind::Unknown ? errorSignature({}) : value.text;
-    const bool hasNumber = text.contains(u"<n>");
     const bool isOneWord = !text.contains(u' ');
     bool isOnlyOne = groups.untoldGroups == 0 && !hasHidden(text);
     const TextPattern pattern(text, TextPattern::Kind::Contains);
@@ -131,11 +130,10 @@ Clause ofSignature(const LetterGroups &groups, const GroupValue &value)
         if (group.value == value)
             continue;
         const QString &other = group.value.text;
-        const QString legacy = hasNumber ? legacyErrorSignature(other) : QString();
-        if (pattern.matches(other) || (hasNumber && pattern.matches(legacy))
-            || (isOneWord && (other.contains(u"<email>") || other.contains(u"<value>"))))
+        if (pattern.matches(other) || (isOneWord && group.aliases.size() > 1)
+            || std::ranges::any_of(group.aliases, [&pattern](const QString &alias) { return pattern.matches(alias); }))
             isOnlyOne = false;
-        if (legacy == text)
+        if (group.aliases.contains(text))
             exclusions += u" and not signature:~"_s + exactly(other);
     }
     return {.line = isOnlyOne ? u"signature:"_s + quoted(text) : ofCause(text) + exclusions};

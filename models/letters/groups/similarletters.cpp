@@ -1,18 +1,20 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "diagnosis/cause.h"
 #include "letters/groups/similarletters.h"
 
 namespace dlo {
 
-LetterList similarLetters(const EntryList &all, const DeadLetter &letter)
+LetterList similarLetters(const EntryList &all, const DeadLetter &letter, const MessageDecoder &decoder)
 {
     const LetterEntry own = LetterEntry::of(letter);
-    const QString &cause = own.signatures().current;
+    const QString &cause = signaturesOf(own, decoder).current;
     std::vector<quint32> rows;
     for (size_t row = 0; row < all.size(); ++row) {
         const LetterEntry &entry = all[row];
-        if (entry.queue() != own.queue() || entry.group() != own.group() || entry.signatures().current != cause)
+        if (entry.queue() != own.queue() || entry.group() != own.group()
+            || signaturesOf(entry, decoder).current != cause)
             continue;
         if (entry.keyHash() != own.keyHash() || entry.key() != own.key())
             rows.push_back(quint32(row));

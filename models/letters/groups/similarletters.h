@@ -3,13 +3,14 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "letters/letterlist.h"
 
 namespace dlo {
 
 //! The other messages in \a all (a LetterStore::snapshot()) with the queue, consumer group and failure cause
-//! (errorSignature()) of \a letter, in the order of \a all. \a letter need not be in the list any more. Pure; reads
+//! (causeOf()) of \a letter, in the order of \a all. \a letter need not be in the list any more. Pure; reads
 //! every message, so call it on a worker.
-[[nodiscard]] LetterList similarLetters(const EntryList &all, const DeadLetter &letter);
+[[nodiscard]] LetterList similarLetters(const EntryList &all, const DeadLetter &letter, const MessageDecoder &decoder);
 
 } // namespace dlo

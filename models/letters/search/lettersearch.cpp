@@ -3,6 +3,7 @@
 
 #include "letters/search/lettersearch.h"
 
+#include "diagnosis/cause.h"
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
 #include "payload/decode/recordenvelope.h"
@@ -60,11 +61,11 @@ bool hasError(const LetterEntry &letter, const TextPattern &pattern)
         || (!letter.exceptionType().isEmpty() && pattern.matches(letter.exceptionType()));
 }
 
-//! Filters that release 0.1.0 saved name the legacy signature.
-bool hasSignature(const LetterEntry &letter, const TextPattern &pattern)
+//! A saved filter may name an alias.
+bool hasSignature(const ErrorSignatures &signatures, const TextPattern &pattern)
 {
-    const ErrorSignatures &signatures = letter.signatures();
-    return pattern.matches(signatures.current) || (signatures.legacy && pattern.matches(*signatures.legacy));
+    const auto matches = [&pattern](const QString &name) { return pattern.matches(name); };
+    return matches(signatures.current) || std::ranges::any_of(signatures.aliases, matches);
 }
 
 bool hasOutsidePayload(const LetterEntry &letter, const TextPattern &pattern)
@@ -75,7 +76,7 @@ bool hasOutsidePayload(const LetterEntry &letter, const TextPattern &pattern)
         || hasHeader(letter, pattern);
 }
 
-bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pattern)
+bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pattern, const MessageDecoder &decoder)
 {
     switch (field) {
     case SearchField::Queue:
@@ -90,7 +91,7 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     case SearchField::Header:
         return hasHeaderLine(letter, pattern);
     case SearchField::Signature:
-        return hasSignature(letter, pattern);
+        return hasSignature(signaturesOf(letter, decoder), pattern);
     case SearchField::Id:
         return hasId(letter, pattern);
     case SearchField::Trace:
@@ -135,6 +136,7 @@ class SearchEvaluation
 public:
     SearchEvaluation(const LetterEntry &letter, const MessageDecoder &decoder)
         : m_letter(letter)
+        , m_decoder(decoder)
         , m_message(letter, decoder)
     { }
 
@@ -193,7 +195,7 @@ private:
 
     SearchMatch testText(SearchField field, const TextPattern &pattern)
     {
-        const bool isFound = hasText(m_letter, field, pattern);
+        const bool isFound = hasText(m_letter, field, pattern, m_decoder);
         // A list that has partition IDs but no message IDs, as that of Queen 1.x, has no trace IDs either.
         if (field == SearchField::Trace && m_letter.traceId().isEmpty() && m_letter.messageId().isEmpty()
             && !m_letter.partitionId().isEmpty())
@@ -216,6 +218,7 @@ private:
     }
 
     const LetterEntry &m_letter;
+    const MessageDecoder &m_decoder;
     FieldReader m_message;
 };
 
@@ -262,7 +265,13 @@ std::expected<LetterSearch, SearchError> LetterSearch::read(const QString &line,
 
 bool LetterSearch::needsPayload() const
 {
-    return m_root && usesAny(*m_root, {SearchField::Anywhere, SearchField::Payload, SearchField::Size});
+    return m_root
+        && usesAny(*m_root, {SearchField::Anywhere, SearchField::Payload, SearchField::Size, SearchField::Signature});
+}
+
+bool LetterSearch::needsCauses() const
+{
+    return m_root && usesAny(*m_root, {SearchField::Signature});
 }
 
 QString LetterSearch::spelledOut(const QString &exists) const

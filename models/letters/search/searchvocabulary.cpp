@@ -3,6 +3,7 @@
 
 #include "letters/search/searchvocabulary.h"
 
+#include "diagnosis/cause.h"
 #include "content/exactstring.h"
 #include "json/jsonindex.h"
 #include "content/pointerpath.h"
@@ -135,7 +136,7 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
         queues.add(letter.queue());
         groups.add(letter.failedGroup());
         partitions.add(letter.partition().value_or(letter.partitionId()));
-        const QString &cause = letter.signatures().current;
+        const QString &cause = signaturesOf(letter, decoder).current;
         ShownMessage shown(letter, decoder, masks);
         if (masks.isEmpty() || !repeatsMaskedWord(cause, letter.error(), shown->letter().error()))
             signatures.add(cause);

@@ -50,7 +50,7 @@ private Q_SLOTS:
             QTest::newRow(name) << QString::fromUtf8(trace) << QString::fromUtf8(signature);
         };
         row("Python", "Traceback (most recent call last):\n  File \"a.py\", line 4, in f\n    g()\nKeyError: 'id'\n",
-            "KeyError: 'id'");
+            "/id: missing");
         row("Python, chained",
             "Traceback (most recent call last):\n  File \"a.py\", line 4, in f\nOSError: x\n\nThe above exception was "
             "the "
@@ -95,7 +95,7 @@ private Q_SLOTS:
         QFETCH(QString, signature);
         QCOMPARE(errorSignature(trace), signature);
         QCOMPARE(errorSignatures(trace).current, signature);
-        QVERIFY(hasErrorSignature(trace, legacyErrorSignature(trace))); // as in a saved fix
+        QVERIFY(errorSignatures(trace).has(legacyErrorSignature(trace))); // as in a saved fix
     }
 
     void symfonyStampIsRemovedAndReferencesFollow()

@@ -58,7 +58,7 @@ void ErrorSignatureTest::folds()
     QFETCH(QString, error);
     QTEST(errorSignature(error), "signature");
     QTEST(legacyErrorSignature(error), "signature");
-    QVERIFY(!errorSignatures(error).legacy);
+    QVERIFY(errorSignatures(error).aliases.isEmpty());
 }
 
 void ErrorSignatureTest::refines_data()
@@ -102,7 +102,7 @@ void ErrorSignatureTest::refines()
     QTEST(legacyErrorSignature(error), "legacy");
     const ErrorSignatures both = errorSignatures(error);
     QTEST(both.current, "signature");
-    QTEST(both.legacy.value_or(both.current), "legacy");
+    QTEST(both.aliases.value(0, both.current), "legacy");
 }
 
 void ErrorSignatureTest::cutsLongTexts()

@@ -151,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(cell(1, Model::ColumnCount), u"2"_s);
         letGo();
         QTRY_COMPARE(changed.size(), 1);
-        QCOMPARE(changed[0][0].toModelIndex(), m_model->index(0, Model::Key));
+        QCOMPARE(changed[0][0].toModelIndex(), m_model->index(0, Model::Error));
         QCOMPARE(cell(0, Model::ColumnCount), u"far"_s);
         // An answer for columns that are others by now is dropped.
         list[1].payload = list[0].payload;

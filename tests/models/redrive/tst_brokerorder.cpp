@@ -174,7 +174,7 @@ private Q_SLOTS:
         for (const LetterEntry &entry : model.store().entries()) {
             const DeadLetter &letter = letters[rows.size()];
             QCOMPARE(entry.signatures().current, u"HTTP %1 for order <n>"_s.arg(500 + rows.size() % 3));
-            QCOMPARE(entry.signatures().legacy, u"HTTP <n> for order <n>"_s);
+            QCOMPARE(entry.signatures().aliases.value(0), u"HTTP <n> for order <n>"_s);
             QCOMPARE(PlannedLetters::Columns::of(entry).isLogRecord, letter.isLogRecord());
             QCOMPARE(PlannedLetters::Columns::of(entry).hasSequence, !letter.sequence.isEmpty());
             rows.push_back(quint32(rows.size()));

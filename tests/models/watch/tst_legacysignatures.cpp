@@ -15,6 +15,20 @@ class TestLegacySignatures : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void anErrorThatBecameARuleIsNotNew()
+    {
+        KnownErrors known;
+        const QString error = u"json: cannot unmarshal string into Go struct field Refund.%1 of type int64"_s;
+        known.know(error.arg(u"fee"));
+        known.know(u"(no message)"_s);
+        known.takeNone();
+        const auto letters = LetterEntry::ofAll(
+            {{.error = error.arg(u"fee")}, {.error = error.arg(u"tax")}, {.payload = Slice::of("[1,"_ba)}});
+        const auto fresh = known.take(summarise(letters).begin()->second.errors);
+        QCOMPARE(fresh.size(), 1U);
+        QCOMPARE(fresh.front().signature, u"/tax: expected integer, got string"_s);
+    }
+
     void whatTheFirstReleaseReportedIsNotNew()
     {
         KnownErrors known;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "session/groupnotesfile.h"
+#include "masking/displaymask.h"
 #include "session/groupnotes.h"
 #include "views/common/plainlabel.h"
 #include "views/causes/failurebars.h"
@@ -113,6 +114,42 @@ private Q_SLOTS:
             line()->window()->close();
             QTRY_VERIFY(!line());
         }
+    }
+
+    void aChosenCauseShowsItsField()
+    {
+        auto messages = made(4);
+        for (size_t i = 1; i < messages.size(); ++i) {
+            messages[i].error
+                = u"1 validation error for Order\nitems.1.qty\n  Input should be a valid integer [type=int_type, input_value='2', input_type=str]"_s;
+            messages[i].payload = Slice::of(R"({"items":[{"qty":1},{"qty":"2"}]})"_ba);
+        }
+        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), messages);
+        QTRY_COMPARE(groups()->model()->rowCount(), 2);
+        const LetterTableModel &list = m_session->letters();
+        const auto title = [&] { return list.headerData(LetterTableModel::Error, Qt::Horizontal, Qt::DisplayRole); };
+        const auto cell = [&] { return list.index(list.rowOf(messages[1].key()), LetterTableModel::Error); };
+        const QString cause = u"/items/*/qty: expected integer, got string"_s;
+        QCOMPARE(groups()->model()->index(0, 0).data(), cause);
+        QCOMPARE(cell().data(), cause);
+        QVERIFY(cell().data(Qt::ToolTipRole).toString().contains(u"1 validation error"));
+
+        click(0);
+        QTRY_COMPARE(title(), u"/items/*/qty"_s);
+        QCOMPARE(cell().data(), u"\"2\""_s);
+        QCOMPARE(letters()->selectedCount(), 1);
+        QVERIFY(list.payloadPaths().empty());
+        DisplayMask::instance().setRules({{m_session->profile().id, MaskRules({u"$..qty"_s}, {})}});
+        const QString masked = cell().data().toString();
+        DisplayMask::instance().setRules({});
+        QVERIFY2(masked.contains(u"MASKED"), qPrintable(masked));
+        QTRY_COMPARE(groups()->model()->rowCount(), 2);
+        click(1);
+        QTRY_COMPARE(title(), u"Error"_s);
+        click(0);
+        QTRY_COMPARE(title(), u"/items/*/qty"_s);
+        chip()->click();
+        QTRY_COMPARE(cell().data(), cause);
     }
 
     void isAPaneOfItsOwn()

@@ -33,7 +33,7 @@ class SimilarLettersTest : public QObject
             failed(8, {}),
         });
         QStringList rows;
-        for (const LetterEntry &entry : similarLetters(all, letter))
+        for (const LetterEntry &entry : similarLetters(all, letter, {}))
             rows << entry.rowId();
         return rows;
     }
@@ -51,7 +51,7 @@ private Q_SLOTS:
     void thereMayBeNone()
     {
         QCOMPARE(rowsLike(failed(2, u"timeout"_s)), QStringList());
-        QVERIFY(similarLetters({}, failed(1, {})).empty());
+        QVERIFY(similarLetters({}, failed(1, {}), {}).empty());
     }
 };
 

@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "diagnosis/cause.h"
+#include "diagnosis/queueexpectations.h"
+#include "letters/groups/legacycauses.h"
+#include "letters/groups/lettergroupsmodel.h"
+#include "letters/groups/searchline.h"
+#include "letters/groups/similarletters.h"
+
+#include <QTest>
+
+using namespace dlo;
+using namespace Qt::StringLiterals;
+
+class TestCause : public QObject
+{
+    Q_OBJECT
+
+    //! A backtick stands for a double quote.
+    static QByteArray json(QByteArray text) { return text.replace('`', '"'); }
+    static DeadLetter message(const QByteArray &error, const QByteArray &payload)
+    {
+        return {.rowId = QString::number(qHash(payload)),
+                .address = {.queue = u"q"_s},
+                .error = QString::fromUtf8(json(error)),
+                .payload = Slice::of(json(payload))};
+    }
+    static QByteArray zod(QByteArrayList paths)
+    {
+        for (QByteArray &path : paths)
+            path = "{`expected`:`number`,`code`:`invalid_type`,`path`:[" + path
+                + "],`message`:`Invalid input: expected number, received string`}";
+        return "[\n" + paths.join(',') + "\n]";
+    }
+
+private Q_SLOTS:
+    void isARuleAndAField_data()
+    {
+        QTest::addColumn<DeadLetter>("letter");
+        QTest::addColumn<QString>("cause");
+        const auto row = [](const char *name, const QByteArray &error, const QByteArray &payload, const char *cause) {
+            QTest::newRow(name) << message(error, payload) << QString::fromUtf8(cause);
+        };
+        row("repeats", zod({"`items`,0,`qty`", "`items`,7,`qty`"}), "{}", "/items/*/qty: expected number, got string");
+        row("several", zod({"`b`", "`a`"}), "{}", "/a: expected number, got string; /b: expected number, got string");
+        row("map key", zod({"`by`,`ana@example.org`,`line1`"}), "{}", "/by/*/line1: expected number, got string");
+        row("position", "invalid type: string `5`, expected u8 at line 1 column 12", "{`stars`:`5`}",
+            "/stars: expected integer, got string");
+        row("NUL", "A string literal cannot contain NUL (0x00) characters.", "{`memo`:`a\\u0000`}",
+            "/memo: contains a NUL character");
+        row("Python's parser", "Expecting value: line 1 column 6 (char 5)", "{`a`:", "Invalid JSON: cut off");
+        row("Go's parser", "unexpected end of JSON input", "{`a`:`b", "Invalid JSON: cut off");
+        row("XML", "Expecting value: line 1 column 1 (char 0)", "<order/>", "Invalid JSON: empty or another format");
+        row("another document", "unexpected end of JSON input", "{}", "unexpected end of JSON input");
+        row("no error", "", "{`a`:1,}", "Invalid JSON: trailing comma");
+        row("no error, no JSON", "", "<order/>", "(no message)");
+        row("outage", "HTTP Error 503: Service Unavailable", "{`a`:", "HTTP Error 503: Service Unavailable");
+        row("quoted", "No such record: 'cus_A1b'", "{`customer`:`cus_A1b`}", "No such record: '<customer>'");
+        row("other field", "No such record: 'p_9x'", "{`items`:[{`sku`:`p_9x`}]}", "No such record: '<items.sku>'");
+        row("encoded", "No such record: 'cus_A1b'", json("{`customer`:`cus_A1b`}").toBase64(),
+            "No such record: '<customer>'");
+        row("escaped", "no tariff for São Paulo", "{`city`:`S\\u00e3o Paulo`}", "no tariff for <city>");
+        row("lookup", "KeyError: 'cus_A1b'", "{`customer`:`cus_A1b`}", "KeyError: '<customer>'");
+        row("absent member", "KeyError: 'email'", "{`via`:`email`}", "/email: missing");
+        row("plain word", "payment failed twice", "{`status`:`failed`}", "payment failed twice");
+        row("part of a word", "no tariff for Parish", "{`city`:`Paris`}", "no tariff for Parish");
+        row("member", "cannot use 'email'", "{`via`:`email`,`email`:1}", "cannot use 'email'");
+        row("recorded failure", "bank said card_stolen", "{`errorCode`:`card_stolen`}", "bank said card_stolen");
+        row("provider", "request to Stripe timed out", "{`via`:`Stripe`}", "request to Stripe timed out");
+    }
+    void isARuleAndAField()
+    {
+        QFETCH(DeadLetter, letter);
+        QTEST(causeOf(letter, {}), "cause");
+        QTEST(causeOf(LetterEntry::of(letter), {}), "cause");
+    }
+
+    void longCausesStayApart()
+    {
+        QByteArrayList paths;
+        for (int number = 0; number < 15; ++number)
+            paths.append("`field" + QByteArray::number(number) + '`');
+        const QString cause = causeOf(message(zod(paths), "{}"), {});
+        QVERIFY(cause.size() < 300);
+        QVERIFY(cause != causeOf(message(zod(paths << "`z`"), "{}"), {}));
+    }
+
+    void isFoundInAStackTraceHeader()
+    {
+        DeadLetter letter = message("Listener failed", "{`traceId`:1}");
+        letter.headers
+            = {{u"kafka_dlt-original-topic"_s, u"text"_s, "orders"_ba},
+               {u"kafka_dlt-exception-stacktrace"_s, u"text"_s,
+                json("a.ListenerExecutionFailedException: Listener failed\n\tat a.B.c(B.java:1)\n\tat a.B.d(B.java:2)\n"
+                     "Caused by: a.UnrecognizedPropertyException: Unrecognized field `traceId` (class a.Order), not "
+                     "marked as ignorable (one known property: `id`])\n"
+                     " at [Source: REDACTED; line: 1, column: 13] (through reference chain: a.Order[`traceId`])\n\tat "
+                     "a.C.d(C.java:2)\n")}};
+        QCOMPARE(causeOf(letter, {}), u"/traceId: unknown field"_s);
+        QVERIFY(errorTextOf(letter, {}).contains(u"Unrecognized field"));
+        QVERIFY(hasCause(letter, u"Listener failed"_s, {}));
+        letter.error = u"Connection timed out"_s;
+        QCOMPARE(causeOf(letter, {}), letter.error);
+        QCOMPARE(errorTextOf(letter, {}), letter.error);
+    }
+
+    //! As commit f4646484 names them.
+    void storedSignaturesStillMatch_data()
+    {
+        QTest::addColumn<DeadLetter>("letter");
+        QTest::addColumn<QString>("stored");
+        QTest::newRow("validator")
+            << message("1 validation error for Payment\namount\n  Input should be a valid number, unable to parse "
+                       "string as a number [type=float_parsing, input_value='4,99', input_type=str]",
+                       "{}")
+            << u"<n> validation error for Payment amount Input should be a valid number, unable to parse string as a number [type=float_p"_s;
+        QTest::newRow("value") << message("No such customer: 'cus_A1b'", "{`c`:`cus_A1b`}")
+                               << u"No such customer: 'cus_A1b'"_s;
+        QTest::newRow("parser") << message("Expecting value: line 1 column 7 (char 6)", "{`a`: ")
+                                << u"Expecting value: line <n> column <n> (char <n>)"_s;
+        QTest::newRow("trace") << message(
+            "Traceback (most recent call last):\n  File `a.py`, line 4, in f\nLookupError: HTTP 404 for cus_A1b",
+            "{`c`:`cus_A1b`}") << u"LookupError: HTTP 404 for cus_A1b"_s;
+        QTest::newRow("no error") << message("", "{`a`:") << u"(no message)"_s;
+    }
+    void storedSignaturesStillMatch()
+    {
+        QFETCH(DeadLetter, letter);
+        QFETCH(QString, stored);
+        const QString cause = causeOf(letter, {});
+        QVERIFY(cause != stored);
+        QVERIFY(hasCause(letter, stored, {}));
+        QVERIFY(hasCause(letter, legacyErrorSignature(letter.error), {}));
+        QVERIFY(LetterSearch::read(searchline::ofCause(stored), {})->matches(letter));
+        const auto noted = findLegacyCauses(LetterEntry::ofAll({letter}), {causeNoteKey(stored)}, {}, false);
+        QVERIFY(noted->value(causeNoteKey(cause)).contains(causeNoteKey(stored)));
+    }
+
+    void deadLettersAloneTellTypesApartPerEventType()
+    {
+        const auto expected = std::make_shared<QueueExpectations>();
+        const QByteArrayList letters = QByteArrayList(20, json("{`type`:`paid`,`ref`:1,`fee`:1}"))
+            + QByteArrayList(20, json("{`type`:`sent`,`ref`:`a`}"));
+        expected->set(u"q"_s, Expectations::of(Expectations::Source::DeadLetters, letters));
+        const MessageDecoder decoder({.expectations = expected});
+        QCOMPARE(causeOf(message("", "{`type`:`paid`,`ref`:`b`}"), decoder), u"/ref: expected number, got string"_s);
+        QCOMPARE(causeOf(message("", "{`type`:`sent`,`ref`:`b`}"), decoder), u"(no message)"_s);
+    }
+
+    void groupsAndFiltersFollowTheHealthyMessages()
+    {
+        const auto expected = std::make_shared<QueueExpectations>();
+        LetterTableModel list(nullptr);
+        list.setDecoder(MessageDecoder({.expectations = expected}));
+        const DeadLetter faulty = message("", "{`id`:1,`tags`:`a`}");
+        list.append(
+            {faulty, message("", "{`id`:2,`tags`:`b`}"), message("", "{`id`:3,`tags`:[`a`]}"), message("", "{`id`:")});
+        LetterGroupsModel causes(nullptr);
+        causes.setLetters(&list);
+        causes.setActive(true);
+        list.setFilter(u"signature:\"/tags: expected array\""_s);
+        QTRY_COMPARE(causes.rowCount(), 2);
+        QCOMPARE(list.rowCount(), 0);
+
+        QByteArrayList healthy;
+        for (int id = 0; id < 20; ++id)
+            healthy.append(json("{`id`:" + QByteArray::number(id) + ",`tags`:[`a`]}"));
+        expected->set(u"q"_s, Expectations::of(Expectations::Source::File, healthy));
+        list.refreshCauses();
+        QTRY_COMPARE(causes.rowCount(), 3);
+        QCOMPARE(list.rowCount(), 2);
+        QCOMPARE(similarLetters(*list.store().snapshot(), faulty, list.decoder()).size(), 1U);
+        for (const LetterGroup &group : causes.groups().groups) { // "(no message)" is an alias of the other two
+            list.setFilter(searchline::ofGroup(causes.groups(), group.value)->line);
+            QCOMPARE(list.rowCount(), group.count);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCause)
+#include "tst_cause.moc"
