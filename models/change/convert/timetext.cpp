@@ -3,6 +3,7 @@
 
 #include "change/convert/timetext.h"
 
+#include "change/values/numerictime.h"
 #include "content/exactstring.h"
 
 #include <QRegularExpression>
@@ -92,6 +93,10 @@ std::optional<Time> readFormatted(QString text, QString format)
     static const QRegularExpression definiteZone(uR"(\dZ|\b(Z|UTC|GMT)\b|[+-]\d\d:?\d\d\z)"_s); // unlike CST or IST
     static const QRegularExpression ending(uR"((?:(?<=:\d\d:\d\d|\d{6})[.,](\d+))?)"_s + zonePattern + uR"(\z)"_s);
     static const QRegularExpression finalFraction(uR"([.,]z+\z)"_s);
+    if (const QDateTime clock = readNumericTime(text, format); clock.isValid())
+        return Time{.clock = clock,
+                    .offset = statesUtc(format) ? std::optional(0) : std::nullopt,
+                    .hasTimeOfDay = format.contains(u'H')};
     const QString fields = withoutLiterals(format);
     Time time{.hasTimeOfDay = fields.contains(u'h', Qt::CaseInsensitive)};
     QDateTime parsed;

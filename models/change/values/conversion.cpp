@@ -78,6 +78,9 @@ std::expected<QByteArray, Refusal::Code> unquotedContainer(QByteArray json)
 
 std::expected<QByteArray, Refusal::Code> numberFromText(const QByteArray &text, bool mayGroupWithDots)
 {
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    if (!text.isEmpty() && text.front() != '0' && std::ranges::all_of(text, isDigit))
+        return text;
     static const QRegularExpression number(uR"(\A-?(0|[1-9]\d*)([.,]\d+)?([Ee][+-]?\d+)?\z)"_s);
     static const QRegularExpression grouped(uR"(\A-?[1-9]\d{0,2}[.,]\d{3}\z)"_s);
     // Two different signs, or two of the same, show which groups the digits.
