@@ -40,9 +40,9 @@ bool isIndividualScalar(const QString &field, QByteArrayView value)
             field,
             " name firstname lastname surname address street city postcode zip zipcode subject title text description lat lon lng latitude longitude "_L1))
         return true;
-    static const QRegularExpression precise(uR"([1-9]\.?\d[\d.]*[1-9])"_s);
+    static const QRegularExpression precise(uR"([1-9]\.?\d[\d.]*[1-9]|\A[1-9]{2}\d\d)"_s);
     static const QRegularExpression generated(
-        uR"(\d{3}|\A[a-z]{2,8}[_-](?=\w*[A-Z\d])\w{6,}\z|\d[A-Za-z]+\d|[a-z][A-Z]{2,}[a-z].*[a-z][A-Z]|\A(?:\S++ ){4})"_s);
+        uR"(\d{3}|\A\p{L}+[-_]?\d\d\z|\A[a-z]{2,8}[_-](?=\w*[A-Z\d])\w{6,}\z|\d[A-Za-z]+\d|[a-z][A-Z]{2,}[a-z].*[a-z][A-Z]|\A(?:\S++ ){4})"_s);
     static const QRegularExpression amount(uR"(\A-?\d[\d.,]*\z)"_s);
     const QString text = textOfValue(value).left(200);
     return (isMoney(field) && text.contains(amount))
@@ -63,7 +63,7 @@ QStringList wordsOf(const QString &name)
 bool isIdentifier(const QString &field)
 {
     constexpr auto entities
-        = " customer client user account order ticket product invoice payment device session tenant merchant patient employee owner recipient sender "_L1;
+        = " customer client user account order ticket product invoice payment device session tenant merchant patient employee owner recipient sender author buyer seller driver guest member subscriber assignee by "_L1;
     const QString name = pointerpattern::nameOf(field).toLower();
     return endsWithOneOf(
                field,

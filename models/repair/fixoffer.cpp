@@ -39,6 +39,12 @@ public:
         , m_cancelled(cancelled)
     { }
 
+    [[nodiscard]] bool isForShown(const FixOffer &offer) const
+    {
+        const LetterEntry &shown = m_sources.shown;
+        return shown && shown.queue() == offer.fix.queue && causeOf(shown, m_decoder) == offer.fix.cause;
+    }
+
     [[nodiscard]] Offer ofEdit(Source source, const MessageEdit &edit) const
     {
         // The list may have only cipher text, which gives another cause.
@@ -55,7 +61,8 @@ public:
             offer.noFix = readings.error().reason;
             offer.individualFields = readings.error().individualFields;
         } else if (settle(offer, *readings, false)) {
-            offer.example = isShown ? exampleOf(offer.fix.change, edit.letter, m_sources.rules) : std::nullopt;
+            if (isForShown(offer))
+                offer.example = exampleOf(offer.fix.change, isShown ? edit.letter : shownLetter(), m_sources.rules);
             count(offer);
         }
         offer.includesShown = isShown && (offer.matching != 0 || offer.noFix == NoFix::IndividualValue);
@@ -222,14 +229,15 @@ std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList 
     const OfferSearch search(sources, all, cancelled);
     if (auto offer = sources.edit ? search.ofEdit(Edit, *sources.edit) : std::nullopt)
         return offer;
-    if (auto offer = sources.sent ? search.ofEdit(SentEdit, *sources.sent) : std::nullopt;
-        offer && (offer->matching != 0 || offer->question))
-        return offer;
-    if (sources.edit || !sources.shown)
-        return std::nullopt;
+    auto sent = sources.sent ? search.ofEdit(SentEdit, *sources.sent) : std::nullopt;
+    if (sent && sent->matching == 0 && !sent->question)
+        sent.reset();
+    if (sources.edit || !sources.shown || (sent && search.isForShown(*sent)))
+        return sent;
     return search.ofStored(Saved, sources.saved)
         .or_else([&] { return search.ofStored(Held, sources.held); })
-        .or_else([&] { return search.ofEvidence(); });
+        .or_else([&] { return search.ofEvidence(); })
+        .or_else([&] { return sent; });
 }
 
 qsizetype countMatching(const FixOffer &offer, const RepublishRules &rules, const std::atomic_bool &cancelled)

@@ -29,6 +29,8 @@ private Q_SLOTS:
         value("7", "3", "8", "-");
         value("7", "70", "7", "70");
         value("7", "70", "8", "question");
+        value("null", "'V12'", "null", "individual");
+        value("null", "4500", "null", "individual");
         value("null", "0", "null", "0");
         value("'12'", "12", "'9007199254740993123'", "9007199254740993123");
         value("'4,50'", "4.50", "'1.234,10'", "1234.10");
