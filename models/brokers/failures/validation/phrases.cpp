@@ -125,7 +125,7 @@ const PatternTable &distinctivePhrases()
 
         // Python. A key that looks like an ID is a failed lookup, not a missing member.
         {u"keyerror|undefined array key|undefined index|undefined property",
-         uR"((?:KeyError(?:: |\()|Undefined (?:array key |index: |property: stdClass::\$))['"]?)"
+         uR"((?:KeyError(?:: |\()(?!\w+ )|Undefined (?:array key |index: |property: stdClass::\$))['"]?)"
          uR"((?<names>(?-i:[a-z_]++\d?|[A-Za-z][a-z]++(?:[A-Z][a-z]++|ID)*+\d?))(?![\w@.-]))",
          Missing},
         {u"required positional|required keyword",
