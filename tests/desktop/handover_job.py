@@ -141,7 +141,7 @@ class HandOverJob(MainJob):
         dialog = app.dialog("Incident")
         app.click("Continue on the broker", "push button", dialog)
         app.wait_until_closed(dialog)
-        app.click(re.compile(f"^Apply saved fix .* to {len(similar)} messages"))
+        app.click(re.compile(f"^Review for all {len(similar)}…"))
         title = f"Republish {len(similar)} messages"
         review = app.dialog(title)
         app.find_text("Owner: Ana · Since the deploy", review)

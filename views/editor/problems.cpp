@@ -12,6 +12,19 @@
 
 namespace dlo {
 
+QTextCharFormat problemFormat(bool isHint, const QPalette &palette)
+{
+    QTextCharFormat format;
+    format.setUnderlineStyle(isHint ? QTextCharFormat::DashUnderline : QTextCharFormat::WaveUnderline);
+    format.setUnderlineColor(colours::accent(isHint ? colours::State::Info : colours::State::Error, palette));
+    if (!isHint) {
+        QColor tint = format.underlineColor();
+        tint.setAlphaF(0.1F);
+        format.setBackground(tint);
+    }
+    return format;
+}
+
 Problems::Problems(TextEditor *editor)
     : QObject(editor)
     , m_editor(editor)
@@ -19,20 +32,30 @@ Problems::Problems(TextEditor *editor)
     connect(editor, &TextEditor::viewMoved, this, &Problems::mark);
 }
 
-void Problems::setViolations(const std::vector<Violation> &violations)
+void Problems::setViolations(const std::vector<TextProblem> &violations)
 {
-    if (violations.empty() && m_violations.empty())
+    replace(m_violations, violations);
+}
+
+void Problems::setFaults(const std::vector<TextProblem> &faults)
+{
+    replace(m_faults, faults);
+}
+
+void Problems::replace(std::vector<Problem> &list, const std::vector<TextProblem> &problems)
+{
+    if (problems.empty() && list.empty())
         return;
-    m_violations.clear();
-    for (const auto &violation : violations) {
-        if (m_violations.size() == maxShown)
+    list.clear();
+    for (const auto &problem : problems) {
+        if (list.size() == maxShown)
             break;
-        m_violations.push_back(placed(violation));
+        list.push_back(placed(problem));
     }
     update();
 }
 
-void Problems::setSyntaxError(const std::optional<Violation> &error)
+void Problems::setSyntaxError(const std::optional<TextProblem> &error)
 {
     if (!error && m_syntax.empty())
         return;
@@ -43,7 +66,7 @@ void Problems::setSyntaxError(const std::optional<Violation> &error)
 }
 
 //! Something has to be seen of it: at a line's end it is the character before.
-Problems::Problem Problems::placed(const Violation &violation) const
+Problems::Problem Problems::placed(const TextProblem &violation) const
 {
     const auto *document = m_editor->document();
     const auto last = qsizetype(document->characterCount()) - 1;
@@ -58,17 +81,16 @@ Problems::Problem Problems::placed(const Violation &violation) const
     QTextCursor place(m_editor->document());
     place.setPosition(from);
     place.setPosition(to, QTextCursor::KeepAnchor);
-    return {.place = place, .message = violation.message};
+    return {.place = place, .message = violation.message, .isHint = violation.isHint};
 }
 
 std::vector<const Problems::Problem *> Problems::sorted() const
 {
     std::vector<const Problem *> all;
-    all.reserve(m_violations.size() + 1);
-    for (const auto &problem : m_syntax)
-        all.push_back(&problem);
-    for (const auto &problem : m_violations)
-        all.push_back(&problem);
+    for (const auto *list : {&m_syntax, &m_faults, &m_violations}) {
+        for (const auto &problem : *list)
+            all.push_back(&problem);
+    }
     std::ranges::stable_sort(all, {}, [](const Problem *problem) { return problem->place.selectionStart(); });
     return all;
 }
@@ -85,8 +107,10 @@ QString Problems::messageAt(int position) const
 
 bool Problems::isAt(const QTextBlock &block) const
 {
-    const auto in = [&](const Problem &problem) { return block.contains(problem.place.selectionStart()); };
-    return std::ranges::any_of(m_syntax, in) || std::ranges::any_of(m_violations, in);
+    const auto in
+        = [&](const Problem &problem) { return !problem.isHint && block.contains(problem.place.selectionStart()); };
+    return std::ranges::any_of(m_syntax, in) || std::ranges::any_of(m_faults, in)
+        || std::ranges::any_of(m_violations, in);
 }
 
 void Problems::step(bool back)
@@ -124,8 +148,7 @@ void Problems::mark()
             continue;
         QTextEdit::ExtraSelection mark;
         mark.cursor = problem->place;
-        mark.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
-        mark.format.setUnderlineColor(colours::accent(colours::State::Error, m_editor->palette()));
+        mark.format = problemFormat(problem->isHint, m_editor->palette());
         marks.append(mark);
     }
     m_editor->setMarks(TextEditor::Layer::Problems, marks);

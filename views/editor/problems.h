@@ -5,11 +5,13 @@
 
 #include <QObject>
 #include <QString>
+#include <QTextCharFormat>
 #include <QTextCursor>
 
 #include <optional>
 #include <vector>
 
+class QPalette;
 class QTextBlock;
 
 namespace dlo {
@@ -17,15 +19,18 @@ namespace dlo {
 class TextEditor;
 
 //! Something wrong with a stretch of text, in UTF-16 units. The message can have text from outside in it.
-struct Violation
+struct TextProblem
 {
     qsizetype from = 0;
     qsizetype to = 0;
     QString message = {};
+    bool isHint = false; //!< it may be harmless
 };
 
-//! What is wrong with the text of a TextEditor: where it is not JSON, and what a schema says. Marked by a wavy line and
-//! beside the line's number; the places move with the text until others are told.
+[[nodiscard]] QTextCharFormat problemFormat(bool isHint, const QPalette &palette);
+
+//! What is wrong with the text of a TextEditor: syntax, schema violations and diagnosed faults. Marked by a wavy line
+//! and beside the line's number; the places move with the text until others are told.
 class Problems : public QObject
 {
     Q_OBJECT
@@ -34,10 +39,11 @@ public:
 
     explicit Problems(TextEditor *editor);
 
-    void setViolations(const std::vector<Violation> &violations);
-    void setSyntaxError(const std::optional<Violation> &error);
+    void setViolations(const std::vector<TextProblem> &violations);
+    void setFaults(const std::vector<TextProblem> &faults);
+    void setSyntaxError(const std::optional<TextProblem> &error);
 
-    [[nodiscard]] bool isEmpty() const { return m_violations.empty() && m_syntax.empty(); }
+    [[nodiscard]] bool isEmpty() const { return m_violations.empty() && m_faults.empty() && m_syntax.empty(); }
     //! Of what is at \a position, one a line; empty when nothing is.
     [[nodiscard]] QString messageAt(int position) const;
     [[nodiscard]] bool isAt(const QTextBlock &block) const;
@@ -53,8 +59,10 @@ private:
     {
         QTextCursor place;
         QString message;
+        bool isHint;
     };
-    [[nodiscard]] Problem placed(const Violation &violation) const;
+    void replace(std::vector<Problem> &list, const std::vector<TextProblem> &problems);
+    [[nodiscard]] Problem placed(const TextProblem &violation) const;
     [[nodiscard]] std::vector<const Problem *> sorted() const;
     void step(bool back);
     void update();
@@ -62,6 +70,7 @@ private:
 
     TextEditor *m_editor;
     std::vector<Problem> m_violations;
+    std::vector<Problem> m_faults;
     std::vector<Problem> m_syntax; //!< one at most
 };
 

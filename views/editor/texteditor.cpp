@@ -267,9 +267,8 @@ void TextEditor::mousePressEvent(QMouseEvent *event)
 void TextEditor::resizeEvent(QResizeEvent *event)
 {
     QPlainTextEdit::resizeEvent(event);
-    // A line that appears below the editor must not cover the line that is being edited.
-    if (hasFocus() && event->size().height() < event->oldSize().height()
-        && QRect(QPoint(), event->oldSize()).contains(cursorRect()))
+    // A line that appears below the editor must not cover the cursor's line.
+    if (event->size().height() < event->oldSize().height() && QRect(QPoint(), event->oldSize()).contains(cursorRect()))
         ensureCursorVisible();
     placeLineNumbers();
     m_moved.start();

@@ -3,17 +3,22 @@
 
 #include "views/fixes/fixcontroller.h"
 
+#include "exchange/letterline.h"
+#include "masking/displaymask.h"
 #include "session/fileconnection.h"
+#include "session/healthysamples.h"
+#include "session/heldfixes.h"
 #include "session/workspace.h"
 #include "views/common/dialogparts.h"
-#include "views/common/icons.h"
 #include "views/common/windowactions.h"
-#include "views/fixes/fixofferbar.h"
+#include "views/fixes/fixcard.h"
 #include "views/fixes/savedfixesdialog.h"
+#include "views/letter/fixapplier.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/planreview.h"
 #include "views/send/reviewdialog.h"
+#include "views/send/unlockdialog.h"
 #include "views/text/sentences.h"
 
 #include <QAction>
@@ -62,19 +67,19 @@ FixController::FixController(Workspace &workspace, LetterPane &pane, BulkRedrive
     , m_pane(&pane)
     , m_many(many)
     , m_window(window)
-    , m_bar(new FixOfferBar(&pane))
-    , m_apply(new QAction(lineIcon(u"run"_s), tr("&Apply fix to similar messages…"), this))
-    , m_manage(new QAction(lineIcon(u"edit"_s), tr("Saved &fixes…"), this))
+    , m_card(new FixCard(m_actions, &pane))
     , m_saved(fixesFile)
 {
-    buildActions();
-    pane.setOffer(m_bar);
-    setUpDelay(m_searchSoon, std::chrono::milliseconds(250), this, &FixController::search);
-    connect(m_bar, &FixOfferBar::accepted, m_apply, &QAction::trigger);
-    connect(m_bar, &FixOfferBar::dismissed, this, [this] {
-        if (m_offer)
-            dismiss(*m_offer, m_offerSources);
+    connectActions();
+    pane.setOffer(m_card);
+    setUpDelay(m_searchSoon, std::chrono::milliseconds(250), this, [this] {
+        if (m_search.isRunning()) // a growing list must not keep cancelling it
+            m_searchSoon.start();
+        else
+            search();
     });
+    connect(m_card, &FixCard::answered, this, &FixController::answer);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &FixController::showOffer);
     connect(&pane, &LetterPane::editChanged, this, &FixController::onEditChanged);
     connect(&pane, &LetterPane::editSent, this, &FixController::onEditSent);
     connect(&many, &BulkRedriveController::runStarted, this,
@@ -85,18 +90,23 @@ FixController::FixController(Workspace &workspace, LetterPane &pane, BulkRedrive
     m_saved.load(); // an error is shown by the dialog, which loads again, and by every attempt to save
 }
 
-void FixController::buildActions()
+void FixController::connectActions()
 {
-    m_apply->setObjectName("actionApplyFix"_L1);
-    m_apply->setShortcuts(
-        {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Return), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_Enter)});
-    m_apply->setStatusTip(tr("Repeat an edit or a saved fix on messages with the same failure cause"));
-    connect(m_apply, &QAction::triggered, this, &FixController::apply);
-    m_manage->setObjectName("actionSavedFixes"_L1);
-    m_manage->setShortcut(QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_F));
-    m_manage->setStatusTip(tr("List, rename and remove saved fixes"));
-    WindowActions::permit(m_manage, {});
-    connect(m_manage, &QAction::triggered, this, [this] { (new SavedFixesDialog(m_saved, m_window))->open(); });
+    connect(m_actions.review, &QAction::triggered, this, &FixController::apply);
+    connect(m_actions.lookUp, &QAction::triggered, this, &FixController::apply);
+    connect(m_actions.applyHere, &QAction::triggered, this, &FixController::applyHere);
+    connect(m_actions.choose, &QAction::triggered, this, &FixController::choose);
+    connect(m_actions.dismiss, &QAction::triggered, this, [this] {
+        if (m_offer)
+            dismiss(*m_offer, m_offerSources);
+    });
+    connect(m_actions.manage, &QAction::triggered, this, [this] { (new SavedFixesDialog(m_saved, m_window))->open(); });
+}
+
+QList<QAction *> FixController::menuActions() const
+{
+    return {m_actions.review,  m_actions.applyHere,         m_actions.choose, m_actions.lookUp,
+            m_actions.dismiss, m_pane->healthyFileAction(), m_actions.manage};
 }
 
 void FixController::sessionChanged()
@@ -108,6 +118,8 @@ void FixController::sessionChanged()
     if (!m_session)
         return;
     connect(m_session, &Session::permissionsChanged, this, &FixController::showOffer);
+    connect(&m_session->healthySamples(), &HealthySamples::changed, this, &FixController::search, Qt::UniqueConnection);
+    connect(&m_session->heldFixes(), &HeldFixes::changed, this, &FixController::search, Qt::UniqueConnection);
     connect(m_session, &Session::acted, this, &FixController::onActed);
     connect(&m_session->loader(), &LetterLoader::changed, this, &FixController::onListChanged);
     connect(&m_session->letters(), &LetterTableModel::totalChanged, this, &FixController::onListChanged);
@@ -120,6 +132,9 @@ void FixController::forgetOffers()
     m_sent.reset();
     m_dismissedEdit.reset();
     m_dismissedNames.clear();
+    m_dismissedFixes.clear();
+    m_answer.reset();
+    m_count.cancel();
     m_offer.reset();
     m_offerSources = {};
     m_reviewWanted.reset();
@@ -149,10 +164,24 @@ void FixController::onEditChanged()
 
 void FixController::onEditSent(const MessageEdit &edit)
 {
-    if (edit.payload.original == edit.payload.edited)
+    if (!m_session || edit.payload.original == edit.payload.edited)
         return;
     m_sent = marked(edit);
+    rememberSent(*m_sent);
     search();
+}
+
+//! So that it is offered again if it holds. An edit with several readings counts only once the user has chosen one.
+void FixController::rememberSent(const MessageEdit &edit)
+{
+    const FixSources from{.edit = edit, .rules = RepublishRules::of(m_session->client()), .answer = m_answer};
+    onWorker([from, all = m_session->letters().store().snapshot()] {
+        const auto offer = findFixOffer(from, *all, std::atomic_bool(false));
+        return offer ? offer->fix : fixOfEdit(*from.edit, from.rules.decoder()).value_or(SavedFix());
+    }).then(this, [session = m_session, key = edit.letter.key()](const SavedFix &fix) {
+        if (session && !fix.change.isNone())
+            session->heldFixes().noteSent(fix, key);
+    });
 }
 
 void FixController::onActed(const Verdict &verdict)
@@ -166,19 +195,23 @@ void FixController::onActed(const Verdict &verdict)
 }
 
 //! A fix may reach the disk only where a draft of its message could.
+bool FixController::mayBeDecrypted(const DeadLetter &letter) const
+{
+    const DraftRule rule = m_session ? m_session->policy().draftRule(letter, letter.protection) : DraftRule::NotKnown;
+    return letter.protection != Protection::Plain || (rule != DraftRule::Keep && rule != DraftRule::Temporary);
+}
+
 MessageEdit FixController::marked(MessageEdit edit) const
 {
-    const DraftRule rule
-        = m_session ? m_session->policy().draftRule(edit.letter, edit.letter.protection) : DraftRule::NotKnown;
-    if (edit.letter.protection != Protection::Plain || (rule != DraftRule::Keep && rule != DraftRule::Temporary))
-        edit.payload.decrypted = true;
+    edit.payload.decrypted = edit.payload.decrypted || mayBeDecrypted(edit.letter);
     return edit;
 }
 
 FixSources FixController::sources() const
 {
-    FixSources sources{.sent = m_sent, .rules = RepublishRules::of(m_session->client())};
-    if (const auto edit = m_pane->edit()) {
+    FixSources sources{.sent = m_sent, .rules = RepublishRules::of(m_session->client()), .answer = m_answer};
+    // After "Apply here", the fix stays on offer as it is, and is not inferred again from its own result.
+    if (const auto edit = m_pane->edit(); edit && (edit->headersEdited || !m_pane->fixApplier().isApplied())) {
         sources.edit = marked(*edit);
         if (isSameEdit(sources.edit, m_dismissedEdit) || isSameEdit(sources.edit, m_sent)) {
             sources.edit.reset();
@@ -189,10 +222,22 @@ FixSources FixController::sources() const
     if (const auto shown = m_pane->letter()) {
         if (const auto row = store.find(shown->key()); row >= 0)
             sources.shown = store.entry(row);
+        if (sources.shown && isDecrypted(shown->protection))
+            sources.opened = shown;
     }
     std::ranges::copy_if(m_saved.fixes(), std::back_inserter(sources.saved),
                          [this](const SavedFix &fix) { return !m_dismissedNames.contains(fix.name); });
+    std::ranges::copy_if(m_session->heldFixes().fixes(), std::back_inserter(sources.held),
+                         [this](const SavedFix &fix) { return !isDismissed(fix); });
     return sources;
+}
+
+bool FixController::isDismissed(const SavedFix &fix) const
+{
+    return std::ranges::any_of(m_dismissedFixes, [&fix](const SavedFix &other) {
+        return other.queue == fix.queue && other.cause == fix.cause
+            && other.change.specification().steps == fix.change.specification().steps;
+    });
 }
 
 void FixController::search()
@@ -203,26 +248,53 @@ void FixController::search()
     if (m_reviewDeadline.hasExpired())
         m_reviewWanted.reset();
     const FixSources from = sources();
-    const auto take = [this, from](std::optional<FixOffer> offer) {
-        m_offer = std::move(offer);
-        m_offerSources = from;
-        showOffer();
-        const bool isWanted = m_offer && m_reviewWanted == m_offer->source;
-        if (isWanted || from.edit) // otherwise the pane may still be composing the edit
-            m_reviewWanted.reset();
-        if (isWanted)
-            review();
-    };
-    if (!from.edit && !from.sent && from.saved.empty()) {
+    if (!from.edit && !from.sent && !from.shown) {
         m_search.cancel();
-        return take(std::nullopt);
+        return take(std::nullopt, from);
     }
     m_search.start(
         *QThreadPool::globalInstance(), this,
         [from, all = m_session->letters().store().snapshot()](const std::atomic_bool &cancelled) {
             return std::make_optional(findFixOffer(from, *all, cancelled));
         },
-        take);
+        [this, from](std::optional<FixOffer> offer) { take(std::move(offer), from); });
+}
+
+void FixController::take(std::optional<FixOffer> offer, const FixSources &from)
+{
+    if (offer && offer->source == FixOffer::Source::Suggested && isDismissed(offer->fix))
+        offer.reset();
+    // Moving through a long list neither loses the count nor starts it again.
+    const bool hasSameCount = offer && m_offer && !offer->matching && offer->source == m_offer->source
+        && offer->fix.cause == m_offer->fix.cause && offer->fix.change == m_offer->fix.change
+        && offer->candidates.size() == m_offer->candidates.size();
+    if (hasSameCount)
+        offer->matching = m_offer->matching;
+    m_offer = std::move(offer);
+    m_offerSources = from;
+    if (!hasSameCount)
+        count();
+    showOffer();
+    const bool isWanted = m_offer && m_reviewWanted == m_offer->source;
+    if (isWanted || from.edit) // otherwise the pane may still be composing the edit
+        m_reviewWanted.reset();
+    if (isWanted)
+        review();
+}
+
+void FixController::count()
+{
+    if (!m_offer || m_offer->matching || m_offer->fix.change.isNone())
+        return m_count.cancel();
+    m_count.start(
+        *QThreadPool::globalInstance(), this,
+        [offer = *m_offer, rules = m_offerSources.rules](const std::atomic_bool &cancelled) {
+            return std::optional(countMatching(offer, rules, cancelled));
+        },
+        [this](qsizetype matching) {
+            m_offer->matching = matching;
+            showOffer();
+        });
 }
 
 QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
@@ -232,7 +304,17 @@ QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
     m_editOfFix = edit;
     if (!edit)
         co_return std::nullopt;
-    auto deriving = QtConcurrent::run(fixOfEdit, *edit);
+    // The offer has the reading that the other messages and the user's answer have settled.
+    const bool isOffered = m_offer && !m_offer->fix.change.isNone()
+        && (m_offer->source == FixOffer::Source::Edit ? isSameEdit(edit, m_offerSources.edit)
+                                                      : shown && m_pane->fixApplier().isApplied());
+    if (isOffered) {
+        const SavedFix &offered = m_offer->fix;
+        co_return SavedFix{.queue = offered.queue,
+                           .cause = offered.cause,
+                           .change = offered.change.marked(edit->payload.decrypted, false)};
+    }
+    auto deriving = QtConcurrent::run(fixOfEdit, *edit, MessageDecoder::of(m_session ? m_session->client() : nullptr));
     const auto fix = co_await deriving;
     co_return fix ? std::optional(*fix) : std::nullopt;
 }
@@ -243,11 +325,14 @@ void FixController::discardEditOfFix()
         m_pane->deleteDraft(m_session->profile().id, m_editOfFix->letter.key());
 }
 
-QString FixController::whyNot() const
+bool FixController::needsUnlock() const
 {
-    if (!m_session || !m_offer || m_offer->matching == 0)
-        return tr("Edit a message that has the same failure cause as others.");
-    if (isFileConnection(m_session->profile()))
+    return m_session && !isFileConnection(m_session->profile()) && m_session->writeLock().isLocked();
+}
+
+QString FixController::whyNotRepublish() const
+{
+    if (!m_session || isFileConnection(m_session->profile()) || needsUnlock())
         return {};
     const Reason reason = m_session->policy().may(RedriveAction::Republish, nullptr).reason;
     return reason == Reason::NothingSelected ? QString() : sentences::whyNot(reason);
@@ -255,12 +340,58 @@ QString FixController::whyNot() const
 
 void FixController::showOffer()
 {
-    const QString why = whyNot();
-    WindowActions::permit(m_apply, why);
-    if (m_bar && m_offer && m_session)
-        m_bar->showOffer(*m_offer, isListComplete(m_session->loader()), why, isFileConnection(m_session->profile()));
-    else if (m_bar)
-        m_bar->hide();
+    const FixOffer *offer = m_session && m_pane && m_offer ? &*m_offer : nullptr;
+    const bool isInFile = offer && isFileConnection(m_session->profile());
+    const bool hasFix = offer && !offer->fix.change.isNone();
+    const bool isAnswer
+        = hasFix && m_answer && m_answer->specification().steps == offer->fix.change.specification().steps;
+    const QString noFix = tr("No fix is on offer. Edit a message that has the same failure cause as others.");
+    const QString whyNot = whyNotRepublish();
+    const QString whyNotHere
+        = hasFix && !m_pane->fixApplier().canApply() ? tr("The payload is already edited.") : QString();
+    WindowActions::permit(m_actions.review, hasFix && offer->matching != 0 ? whyNot : noFix);
+    WindowActions::permit(m_actions.applyHere, hasFix && offer->example ? whyNotHere : noFix);
+    WindowActions::permit(m_actions.choose,
+                          isAnswer || (offer && offer->question) ? QString() : tr("There is nothing to choose."));
+    WindowActions::permit(m_actions.lookUp,
+                          offer && offer->noFix == NoFix::IndividualValue && !isInFile
+                              ? whyNot
+                              : tr("First enter the value in one message of a connection."));
+    WindowActions::permit(m_actions.dismiss, offer ? QString() : noFix);
+    if (!m_card)
+        return;
+    if (!offer)
+        return m_card->hide();
+    using enum FixCard::NextStep;
+    m_card->showOffer(*offer,
+                      {.next = isInFile    ? SaveInFile
+                           : needsUnlock() ? Unlock
+                                           : Review,
+                       .isListComplete = isListComplete(m_session->loader()),
+                       .whyNot = whyNot});
+}
+
+void FixController::applyHere()
+{
+    const auto shown = m_pane ? m_pane->letter() : std::nullopt;
+    if (m_offer && shown && m_offerSources.shown && m_offerSources.shown.key() == shown->key())
+        m_pane->fixApplier().apply(m_offer->fix.change);
+}
+
+void FixController::choose()
+{
+    if (m_card && m_offer && m_offer->question)
+        return m_card->focusAnswers();
+    m_answer.reset();
+    search();
+}
+
+void FixController::answer(int index)
+{
+    if (!m_offer || !m_offer->question)
+        return;
+    m_answer = m_offer->question->answers.at(std::size_t(index)).change;
+    search();
 }
 
 void FixController::apply()
@@ -280,40 +411,53 @@ void FixController::apply()
 
 void FixController::review()
 {
-    if (!m_offer || !whyNot().isEmpty())
+    if (!m_offer || (!m_actions.review->isEnabled() && !m_actions.lookUp->isEnabled()))
         return;
+    if (needsUnlock()) {
+        auto *unlock = new UnlockDialog(m_session, m_window);
+        connect(unlock, &QDialog::accepted, this, &FixController::apply, Qt::QueuedConnection);
+        return unlock->open();
+    }
+    const SavedFix fix = m_offer->fix;
     if (isFileConnection(m_session->profile())) {
-        Q_EMIT chosenForFile(m_offer->fix);
+        Q_EMIT chosenForFile(fix);
         return;
     }
-    auto *sheet = new PlanReview(m_offer->fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
+    auto *sheet = new PlanReview(fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
     sheet->dialog()->setNotice(notice(*m_offer));
     if (m_offerSources.shown)
         sheet->setEdited(m_offerSources.shown.key());
     m_many.review(sheet, m_offer->candidates); // first, so that runStarted() comes before the handler below
+    if (m_offer->noFix == NoFix::IndividualValue)
+        sheet->prepareLookup(m_offer->individualFields);
+    const auto edit = m_pane->fixApplier().isApplied() ? m_pane->edit()
+        : m_offer->source == FixOffer::Source::Edit    ? m_offerSources.edit
+                                                       : std::nullopt;
     connect(sheet->dialog(), &ConfirmationDialog::confirmed, this,
-            [this, sheet, offer = *m_offer, from = m_offerSources] {
-                if (offer.source == FixOffer::Source::Saved)
-                    return; // it is suggested for as long as it matches
-                if (offer.includesShown && !offer.headersEdited && sheet->plan().head.change == offer.fix.change)
-                    m_editInRun = from.edit;
-                dismiss(offer, from);
+            [this, sheet, edit, offer = *m_offer, from = m_offerSources] {
+                if (edit && !edit->headersEdited
+                    && sheet->plan().head.change.specification().steps == offer.fix.change.specification().steps)
+                    m_editInRun = edit;
+                if (offer.source == FixOffer::Source::Edit || offer.source == FixOffer::Source::SentEdit)
+                    dismiss(offer, from); // the others are offered for as long as they match
             });
 }
 
 QString FixController::notice(const FixOffer &offer) const
 {
-    const bool includesEdit = offer.source == FixOffer::Source::Edit && offer.includesShown;
+    const bool includesEdit = offer.source == FixOffer::Source::Edit && offer.includesShown && !offer.noFix;
     QStringList lines;
     if (includesEdit)
         lines.append(tr("Includes your edited message."));
+    else if (m_pane->isEdited() && !m_pane->fixApplier().isApplied())
+        lines.append(tr("Your edit of this message is not included."));
     if (offer.headersEdited)
         lines.append(tr("Header edits are not included."));
     if (!isListComplete(m_session->loader()))
         lines.append(tr("The list is incomplete. Only loaded messages are included."));
     const LetterTableModel &list = m_session->letters();
     const bool hasOtherDrafts = std::ranges::any_of(list.drafts(), [&](const LetterKey &key) {
-        return list.store().find(key) >= 0 && !(includesEdit && key == offer.candidates.front().key());
+        return list.store().find(key) >= 0 && !(m_offerSources.shown && key == m_offerSources.shown.key());
     });
     if (hasOtherDrafts)
         lines.append(tr("Drafts of other messages are ignored."));
@@ -331,8 +475,13 @@ void FixController::dismiss(const FixOffer &offer, const FixSources &from)
         break;
     case FixOffer::Source::Saved:
         m_dismissedNames.insert(offer.fix.name);
+        [[fallthrough]];
+    case FixOffer::Source::Held:
+    case FixOffer::Source::Suggested:
+        m_dismissedFixes.push_back(offer.fix);
         break;
     }
+    m_count.cancel();
     m_offer.reset();
     showOffer();
     search();

@@ -5,8 +5,9 @@
 
 #include "core/latestjob.h"
 #include "session/savedfixes.h"
-#include "views/fixes/fixoffer.h"
+#include "repair/fixoffer.h"
 #include "views/common/sessioncontroller.h"
+#include "views/fixes/fixactions.h"
 
 #include <QDeadlineTimer>
 #include <QSet>
@@ -17,14 +18,14 @@ class QWidget;
 
 namespace dlo {
 
-class FixOfferBar;
+class FixCard;
 class LetterPane;
 class BulkRedriveController;
 class Workspace;
 struct Verdict;
 
-/*! From the edit of one message to a run over similar ones. Offers the fix in the message pane before and after the
-   edit is sent, suggests saved fixes, and opens the review. GUI thread; the search runs on a worker. */
+/*! Finds the fix for the message in the pane, shows it on the card and opens its review. GUI thread; the search runs
+    on a worker. */
 class FixController : public SessionController
 {
     Q_OBJECT
@@ -32,8 +33,9 @@ public:
     FixController(Workspace &workspace, LetterPane &pane, BulkRedriveController &many, const QString &fixesFile,
                   QWidget *window);
 
-    [[nodiscard]] QAction *applyAction() const { return m_apply; }
-    [[nodiscard]] QAction *savedFixesAction() const { return m_manage; }
+    [[nodiscard]] QAction *applyAction() const { return m_actions.review; }
+    [[nodiscard]] QAction *savedFixesAction() const { return m_actions.manage; }
+    [[nodiscard]] QList<QAction *> menuActions() const;
     [[nodiscard]] SavedFixes &saved() { return m_saved; }
     //! The fix that the latest edit gives, whether or not it was sent. It has no name.
     QCoro::Task<std::optional<SavedFix>> currentFix();
@@ -44,18 +46,27 @@ Q_SIGNALS:
 
 private:
     void sessionChanged() override;
-    void buildActions();
+    void connectActions();
     void forgetOffers();
     void onListChanged();
     void onEditChanged();
     void onEditSent(const MessageEdit &edit);
+    void rememberSent(const MessageEdit &edit);
     void onActed(const Verdict &verdict);
 
     [[nodiscard]] FixSources sources() const;
     [[nodiscard]] MessageEdit marked(MessageEdit edit) const;
     void search();
+    void take(std::optional<FixOffer> offer, const FixSources &from);
+    void count();
+    [[nodiscard]] bool isDismissed(const SavedFix &fix) const;
     void showOffer();
-    [[nodiscard]] QString whyNot() const;
+    [[nodiscard]] QString whyNotRepublish() const;
+    [[nodiscard]] bool needsUnlock() const;
+    [[nodiscard]] bool mayBeDecrypted(const DeadLetter &letter) const;
+    void applyHere();
+    void choose();
+    void answer(int index);
     void apply();
     void review();
     [[nodiscard]] QString notice(const FixOffer &offer) const;
@@ -64,9 +75,8 @@ private:
     QPointer<LetterPane> m_pane;
     BulkRedriveController &m_many;
     QWidget *m_window;
-    QPointer<FixOfferBar> m_bar;
-    QAction *m_apply;
-    QAction *m_manage;
+    FixActions m_actions{this};
+    QPointer<FixCard> m_card;
     SavedFixes m_saved;
     std::optional<QString> m_queue; //!< of the list
 
@@ -76,9 +86,12 @@ private:
     std::optional<MessageEdit> m_dismissedEdit;
     std::optional<MessageEdit> m_editInRun; //!< its draft is done with once the run has sent the message
     QSet<QString> m_dismissedNames; //!< of saved fixes
+    std::vector<SavedFix> m_dismissedFixes;
+    std::optional<Change> m_answer;
 
     QTimer m_searchSoon;
     LatestJob<std::optional<FixOffer>> m_search;
+    LatestJob<qsizetype> m_count;
     std::optional<FixOffer> m_offer;
     FixSources m_offerSources; //!< that m_offer was found for
     std::optional<FixOffer::Source> m_reviewWanted; //!< the user accepted an offer that was out of date

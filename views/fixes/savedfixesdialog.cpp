@@ -3,13 +3,12 @@
 
 #include "views/fixes/savedfixesdialog.h"
 
-#include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "content/maskmarker.h"
 #include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/changesentences.h"
-#include "views/text/fixtexts.h"
+#include "views/text/steptexts.h"
 
 #include <QDialogButtonBox>
 #include <QPushButton>
@@ -121,12 +120,7 @@ void SavedFixesDialog::showCurrent()
     if (!fix)
         return m_summary->setText(tr("No saved fixes. Edit a message, apply the edit to similar messages and click "
                                      "“Save fix” in the review."));
-    m_summary->setText({});
-    onWorker(summariseFix, fix->change)
-        .then(this, [this, described = fix->change](const std::vector<FixOperation> &steps) {
-            if (current() && current()->change == described)
-                m_summary->setText(fixtexts::describe(described, steps));
-        });
+    m_summary->setText(describeChange(fix->change));
 }
 
 void SavedFixesDialog::rename(const QTreeWidgetItem *item)

@@ -6,6 +6,8 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         decryptioncontroller.h
         detailsview.cpp
         detailsview.h
+        diagnosiscontroller.cpp
+        diagnosiscontroller.h
         draftcontroller.cpp
         draftcontroller.h
         draftrecords.cpp
@@ -14,6 +16,8 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         edittracker.h
         failureview.cpp
         failureview.h
+        fixapplier.cpp
+        fixapplier.h
         historytexts.cpp
         historytexts.h
         historyview.cpp
@@ -31,7 +35,6 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         linkbar.h
         maskedtabs.cpp
         maskedtabs.h
-        messageedit.h
         schemaloader.cpp
         schemaloader.h
         sendcontroller.cpp

@@ -176,6 +176,16 @@ void DraftController::replaceWithOriginal()
     showOriginal();
 }
 
+void DraftController::edit(Draft draft)
+{
+    draft.protection = m_payload.protection();
+    draft.keyName = m_payload.keyName();
+    draft.at = QDateTime::currentMSecsSinceEpoch();
+    dismissBanner();
+    restore(draft);
+    scheduleSave();
+}
+
 void DraftController::onHeadersChanged()
 {
     m_editedAt = QDateTime::currentMSecsSinceEpoch();

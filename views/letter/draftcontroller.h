@@ -36,6 +36,7 @@ public:
     void showOriginal(); //!< CurrentLetter::shown(), replacing the payload in the editor
     void replaceWithOriginal(); //!< the same, and forgets where the draft came from
     void reloadDecoders(); //!< unless the payload is edited
+    void edit(Draft draft); //!< of the shown payload, as if the user had just made it
     void capture(); //!< copies the editors' content into drafts()
     void flush(); //!< captures and saves
     void remove(const LetterId &id); //!< from memory, disk and the editors

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/letter/messageedit.h"
+#include "repair/messageedit.h"
 
 #include <QObject>
 #include <QTimer>

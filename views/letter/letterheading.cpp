@@ -64,6 +64,8 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_error(wrappedLabel("letterError", this))
     , m_whole(new QPlainTextEdit(this))
     , m_more(new QToolButton(this))
+    , m_healthyFile(new QToolButton(this))
+    , m_hint(elidedLabel("letterHint", this))
     , m_facts(wrappedLabel("letterFacts", this))
     , m_siblings(new Badge(this))
     , m_sentBefore(new SentBefore(this))
@@ -83,6 +85,13 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_more->setObjectName("letterErrorMore"_L1);
     m_more->setCheckable(true);
     m_more->setAutoRaise(true);
+    m_healthyFile->setObjectName("letterHealthyFile"_L1);
+    m_healthyFile->setText(tr("Compare…"));
+    m_healthyFile->setAccessibleName(tr("Compare with healthy messages from a file to find the faulty field"));
+    m_healthyFile->setToolTip(m_healthyFile->accessibleName());
+    m_healthyFile->setAutoRaise(true);
+    m_healthyFile->hide();
+    m_hint->hide();
     m_facts->setAccessibleDescription(tr("Failure time, retries, queue, partition and consumer group"));
     m_siblings->setObjectName("letterSiblings"_L1);
     m_siblings->setContentsMargins(6, 0, 6, 0);
@@ -91,12 +100,14 @@ LetterHeading::LetterHeading(QWidget *parent)
     top->setSpacing(style::gap);
     top->addWidget(m_error, 1);
     top->addWidget(m_more, 0, Qt::AlignTop);
+    top->addWidget(m_healthyFile, 0, Qt::AlignTop);
     auto *facts = new QHBoxLayout;
     facts->setSpacing(style::smallGap);
     facts->addWidget(m_facts, 1);
     facts->addWidget(m_siblings, 0, Qt::AlignTop);
     auto *lines = innerColumn(m_top, 0);
     lines->addLayout(top);
+    lines->addWidget(m_hint);
     lines->addLayout(facts);
     lines->addStretch(1);
     auto *column = innerColumn(this, 0);
@@ -105,6 +116,7 @@ LetterHeading::LetterHeading(QWidget *parent)
     column->addWidget(m_sentBefore);
 
     connect(m_more, &QToolButton::toggled, this, [this](bool open) { fold(!open); });
+    connect(m_healthyFile, &QToolButton::clicked, this, &LetterHeading::healthyFileRequested);
     m_clock.setInterval(30s);
     connect(&m_clock, &QTimer::timeout, this, &LetterHeading::updateFacts);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &LetterHeading::updateFacts);
@@ -135,6 +147,23 @@ void LetterHeading::showLetter(const DeadLetter &letter)
     updateFacts();
 }
 
+void LetterHeading::showDiagnosis(const QString &diagnosis)
+{
+    m_diagnosis = diagnosis;
+    updateTitle();
+}
+
+void LetterHeading::showHint(const QString &hint)
+{
+    showLine(m_hint, visible(hint));
+    updateTitle();
+}
+
+void LetterHeading::offerHealthyFile(bool offered)
+{
+    m_healthyFile->setVisible(offered);
+}
+
 void LetterHeading::showSiblings(const QStringList &groups)
 {
     if (groups.isEmpty())
@@ -162,8 +191,13 @@ void LetterHeading::fold(bool folded)
 
 void LetterHeading::updateTitle()
 {
-    const QString title = m_errorText.isEmpty() ? tr("No error reported") : firstWords(m_errorText);
-    const QString shown = isVisible() ? inTwoLines(title, *m_error) : title;
+    const QString &text = m_diagnosis.isEmpty() ? m_errorText : m_diagnosis;
+    const QString title = text.isEmpty() ? tr("No error reported") : firstWords(text);
+    QString shown = title;
+    if (isVisible()) // a hint takes the second line
+        shown = m_hint->isHidden()
+            ? inTwoLines(title, *m_error)
+            : m_error->fontMetrics().elidedText(title, Qt::ElideRight, m_error->contentsRect().width());
     m_error->setText(shown);
     m_error->setAccessibleName(shown == title ? QString() : title);
     const bool wraps = m_error->fontMetrics().horizontalAdvance(shown) > m_error->contentsRect().width();

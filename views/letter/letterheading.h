@@ -17,17 +17,23 @@ class Badge;
 class PlainLabel;
 class SentBefore;
 
-//! The top of the message pane: the error, then one line that says when and where the message failed. Together
-//! they have the same height for every message, so that the tabs below stay in place.
+//! The top of the message pane: the diagnosis or the error, then one line that says when and where the message failed.
+//! Together they have the same height for every message, so that the tabs below stay in place.
 class LetterHeading : public QWidget
 {
     Q_OBJECT
 public:
     explicit LetterHeading(QWidget *parent = nullptr);
     void showLetter(const DeadLetter &letter);
+    void showDiagnosis(const QString &diagnosis); //!< in place of the error's first line, unless empty
+    void showHint(const QString &hint); //!< below the error
+    void offerHealthyFile(bool offered);
     void setCountsReceives(bool counts) { m_countsReceives = counts; } //!< instead of retries
     void showSiblings(const QStringList &groups); //!< other consumer groups in which the message failed
     [[nodiscard]] SentBefore *sentBefore() const { return m_sentBefore; }
+
+Q_SIGNALS:
+    void healthyFileRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -41,6 +47,7 @@ private:
     void applyStyle();
 
     QString m_errorText;
+    QString m_diagnosis;
     QString m_address;
     std::optional<EpochMs> m_failedAt;
     std::optional<int> m_retries;
@@ -49,6 +56,8 @@ private:
     PlainLabel *m_error;
     QPlainTextEdit *m_whole;
     QToolButton *m_more;
+    QToolButton *m_healthyFile;
+    PlainLabel *m_hint;
     PlainLabel *m_facts;
     Badge *m_siblings;
     SentBefore *m_sentBefore;

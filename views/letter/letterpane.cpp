@@ -4,13 +4,17 @@
 #include "views/letter/letterpane.h"
 
 #include "masking/displaymask.h"
+#include "session/healthysamples.h"
+#include "session/schemastore.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/letter/decryptioncontroller.h"
 #include "views/letter/detailsview.h"
+#include "views/letter/diagnosiscontroller.h"
 #include "views/letter/draftcontroller.h"
 #include "views/letter/edittracker.h"
 #include "views/letter/failureview.h"
+#include "views/letter/fixapplier.h"
 #include "views/letter/historyview.h"
 #include "views/letter/letteractionbar.h"
 #include "views/letter/letteractions.h"
@@ -79,6 +83,8 @@ LetterPane::LetterPane(QWidget *parent)
     m_sending = std::make_unique<SendController>(*m_current, *m_payload, *m_headers, *m_drafts, *m_edits, *m_actions,
                                                  *m_flow, *m_notice);
     m_verdicts = std::make_unique<VerdictController>(*m_current, *m_actions, *m_flow, *m_verdictBanner, this);
+    m_diagnosis = std::make_unique<DiagnosisController>(*m_current, *m_heading, *m_payload, *m_masked, *m_notice);
+    m_fixApplier = std::make_unique<FixApplier>(*m_current, *m_payload, *m_drafts, *m_notice);
     connectControllers();
     connectWidgets();
     showLetter(std::nullopt);
@@ -159,6 +165,7 @@ void LetterPane::connectControllers()
     connect(m_drafts.get(), &DraftController::draftsChanged, this, &LetterPane::draftsChanged);
     connect(m_drafts.get(), &DraftController::evicted, this, &LetterPane::draftsNotKeptAnyMore);
     connect(m_decryption.get(), &DecryptionController::stateChanged, this, &LetterPane::updateState);
+    connect(m_fixApplier.get(), &FixApplier::applied, this, &LetterPane::focusEditor);
     connect(m_edits.get(), &EditTracker::changed, this, &LetterPane::editChanged);
     connect(m_sending.get(), &SendController::stateChanged, this, &LetterPane::updateState);
     connect(m_sending.get(), &SendController::attentionNeeded, m_tabs, &QTabWidget::setCurrentWidget);
@@ -253,6 +260,12 @@ void LetterPane::openKeys()
 void LetterPane::setSchemaStore(SchemaStore *schemas)
 {
     m_schema->setStore(schemas);
+    if (!schemas)
+        return;
+    connect(schemas, &SchemaStore::changed, this, [this] {
+        if (auto *session = m_current->session(); session && m_current->shown())
+            session->healthySamples().reload(m_current->shown()->address.queue);
+    });
 }
 
 void LetterPane::setArchive(JournalArchive *archive)
@@ -295,6 +308,7 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
     m_actions->setSeveral(false);
     m_edits->reset();
     m_current->select(key);
+    m_diagnosis->restart();
 
     auto *session = m_current->session();
     const auto &letter = m_current->listed();
@@ -334,6 +348,11 @@ void LetterPane::showSeveral(qsizetype count)
 std::optional<DeadLetter> LetterPane::letter() const
 {
     return m_current->shown() ? std::optional(m_current->whole()) : std::nullopt;
+}
+
+QAction *LetterPane::healthyFileAction() const
+{
+    return m_diagnosis->healthyFileAction();
 }
 
 bool LetterPane::isEdited() const

@@ -5,7 +5,7 @@
 
 #include "brokers/values.h"
 #include "journal/verdict.h"
-#include "views/letter/messageedit.h"
+#include "repair/messageedit.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -25,11 +25,13 @@ class CurrentLetter;
 class DecryptionController;
 class DecryptionKeys;
 class DetailsView;
+class DiagnosisController;
 class DraftController;
 class Drafts;
 class DraftStore;
 class EditTracker;
 class FailureView;
+class FixApplier;
 class HeadersView;
 class HistoryView;
 class JournalArchive;
@@ -69,13 +71,15 @@ public:
     void setSchemaStore(SchemaStore *schemas);
     void setArchive(JournalArchive *archive); //!< for the history
     void setDraftStore(DraftStore *store);
-    //! Places one line above the buttons, whatever is selected. Takes ownership. The widget shows and hides itself.
+    //! Places a widget above the buttons, whatever is selected. Takes ownership. The widget shows and hides itself.
     void setOffer(QWidget *offer);
 
     void showLetter(const std::optional<LetterKey> &key); //!< of the session's list; none: nothing is selected
     void showSeveral(qsizetype count); //!< until the next showLetter()
     [[nodiscard]] std::optional<DeadLetter> letter() const; //!< as shown, with its details
     [[nodiscard]] LetterActions *actions() const { return m_actions; }
+    [[nodiscard]] QAction *healthyFileAction() const;
+    [[nodiscard]] FixApplier &fixApplier() const { return *m_fixApplier; }
 
     [[nodiscard]] bool isEdited() const; //!< the payload or the headers
     //! None while nothing is edited, or the payload is invalid or still being composed.
@@ -150,6 +154,8 @@ private:
     std::unique_ptr<EditTracker> m_edits;
     std::unique_ptr<SendController> m_sending;
     std::unique_ptr<VerdictController> m_verdicts;
+    std::unique_ptr<DiagnosisController> m_diagnosis;
+    std::unique_ptr<FixApplier> m_fixApplier;
     std::optional<LetterKey> m_goneByRun;
 };
 

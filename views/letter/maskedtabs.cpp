@@ -56,6 +56,36 @@ void MaskedTabs::showLetter(const DeadLetter &letter, const MaskRules &rules, co
         [this](const Texts &texts) { showTexts(texts); });
 }
 
+void MaskedTabs::setFaults(const FaultPlaces &faults)
+{
+    m_faults = faults;
+    markFaults();
+}
+
+void MaskedTabs::markFaults()
+{
+    QPlainTextEdit *view = m_payload.text;
+    if (!view)
+        return;
+    m_marking.start(
+        *QThreadPool::globalInstance(), this,
+        [faults = m_faults, text = view->toPlainText()](const std::atomic_bool &) {
+            return std::optional(faults.in(text, text));
+        },
+        [view](const std::vector<TextProblem> &problems) {
+            QList<QTextEdit::ExtraSelection> marks;
+            for (const TextProblem &problem : problems) {
+                QTextCursor place(view->document());
+                place.setPosition(int(problem.from));
+                if (marks.isEmpty() && view->textCursor().selectionEnd() == 0)
+                    view->setTextCursor(place);
+                place.setPosition(int(problem.to), QTextCursor::KeepAnchor);
+                marks.append({place, problemFormat(problem.isHint, view->palette())});
+            }
+            view->setExtraSelections(marks);
+        });
+}
+
 void MaskedTabs::setEdited(bool edited)
 {
     m_edited = edited;
@@ -127,6 +157,7 @@ void MaskedTabs::showTexts(const Texts &texts)
     fill(m_payload, texts.payload);
     fill(m_headers, texts.headers);
     m_remark = texts.remark;
+    markFaults();
     updateNotices();
     Q_EMIT errorMasked(texts.error);
 }

@@ -7,6 +7,7 @@
 #include "content/messagedecoder.h"
 #include "core/latestjob.h"
 #include "masking/maskrules.h"
+#include "views/payload/faultplaces.h"
 
 #include <QObject>
 
@@ -28,6 +29,7 @@ public:
 
     //! Empty \a rules restore the real pages. Emits errorMasked() at once, and again if a worker had to be used.
     void showLetter(const DeadLetter &letter, const MaskRules &rules, const MessageDecoder &decoder);
+    void setFaults(const FaultPlaces &faults); //!< underlined in the masked payload
     void setEdited(bool edited); //!< there is a draft, which the masked pages do not show
     [[nodiscard]] int indexOf(QWidget *page) const; //!< the tab of a real page, or of its replacement
     //! Focuses Reveal. False if the payload is not masked.
@@ -56,11 +58,14 @@ private:
     void setMasked(Page &page, bool masked);
     void showTexts(const Texts &texts);
     void updateNotices();
+    void markFaults();
 
     QTabWidget &m_tabs;
     Page m_payload;
     Page m_headers;
     LatestJob<Texts> m_job;
+    FaultPlaces m_faults;
+    LatestJob<std::vector<TextProblem>> m_marking;
     QString m_remark;
     bool m_edited = false;
 };

@@ -6,7 +6,7 @@
 #include "brokers/broker.h"
 #include "journal/verdict.h"
 #include "views/letter/currentletter.h"
-#include "views/letter/messageedit.h"
+#include "repair/messageedit.h"
 #include "views/payload/payloadtext.h"
 
 #include <QHash>

@@ -8,6 +8,10 @@ dlo_add_library(NAME views_payload ROOT ${PROJECT_SOURCE_DIR}
         diffview.h
         drafts.cpp
         drafts.h
+        faultmarker.cpp
+        faultmarker.h
+        faultplaces.cpp
+        faultplaces.h
         fieldsmodel.cpp
         fieldsmodel.h
         fieldsview.cpp

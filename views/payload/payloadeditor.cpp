@@ -4,6 +4,7 @@
 #include "views/payload/payloadeditor.h"
 
 #include "core/workerresult.h"
+#include "json/utf8.h"
 #include "views/text/sentences.h"
 #include "views/editor/hiddencharacters.h"
 #include "views/payload/jsonhighlighter.h"
@@ -43,6 +44,19 @@ KSyntaxHighlighting::Repository &syntaxRepository()
         repository->setParent(QCoreApplication::instance());
     }
     return *repository;
+}
+
+EditableText::Composed composeTyped(const EditableText &base, const QString &typed)
+{
+    auto composed = base.compose(typed);
+    if (auto &error = composed.error; error && error->code == JsonError::Code::UnclosedString) {
+        const QByteArray bytes = typed.toUtf8();
+        if (const JsonError real = payloadtext::realError(*error, bytes); real.code != error->code) {
+            error = real;
+            error->offset = utf8::utf16Units(QByteArrayView(bytes).first(real.offset));
+        }
+    }
+    return composed;
 }
 
 } // namespace
@@ -124,7 +138,7 @@ bool PayloadEditor::looksLikeJson() const
     return m_base.isJson() || (m_edited && !m_lastComposed.error);
 }
 
-void PayloadEditor::setViolations(const std::vector<Violation> &violations)
+void PayloadEditor::setViolations(const std::vector<TextProblem> &violations)
 {
     problems()->setViolations(violations);
 }
@@ -151,6 +165,7 @@ void PayloadEditor::chooseHighlighting(const QString &text)
     m_highlighted = text.size() <= maxHighlighted && payloadtext::longestLine(QStringView(text)) <= maxHighlightedLine;
     problems()->setSyntaxError(std::nullopt);
     problems()->setViolations({});
+    problems()->setFaults({});
     QPlainTextEdit::clear();
     m_highlighter.reset();
     if (text.isEmpty() && !m_editable)
@@ -262,7 +277,7 @@ void PayloadEditor::validate()
     noteSeen(rawText);
     if (rawText.size() <= syncLimit) {
         const auto text = typedText();
-        validated(generation, text, m_base.compose(text));
+        validated(generation, text, composeTyped(m_base, text));
         return;
     }
     struct Long
@@ -273,7 +288,7 @@ void PayloadEditor::validate()
     m_composing = generation;
     onWorker([base = m_base, raw = rawText]() mutable {
         raw.replace(QChar::ParagraphSeparator, u'\n');
-        auto composed = base.compose(raw);
+        auto composed = composeTyped(base, raw);
         return Long{.text = std::move(raw), .composed = std::move(composed)};
     }).then(this, [this, generation](const Long &done) { validated(generation, done.text, done.composed); });
 }
@@ -292,10 +307,10 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
             setEditedLines(diff);
     });
     const auto &error = composed.error;
-    problems()->setSyntaxError(
-        error ? std::optional(
-                    Violation{.from = error->offset, .to = error->offset + 1, .message = sentences::jsonError(*error)})
-              : std::nullopt);
+    problems()->setSyntaxError(error ? std::optional(TextProblem{.from = error->offset,
+                                                                 .to = error->offset + 1,
+                                                                 .message = sentences::jsonError(*error)})
+                                     : std::nullopt);
     const bool edited = composed.bytes != m_base.original();
     if (std::exchange(m_edited, edited) != edited)
         Q_EMIT editedChanged(edited);

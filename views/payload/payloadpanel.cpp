@@ -232,11 +232,12 @@ void PayloadPanel::describe(const DeadLetter &letter, bool decrypting)
 void PayloadPanel::updateNote()
 {
     QStringList notes;
-    if (!m_shape.isEmpty())
+    if (!m_shape.isEmpty() && (!isEdited() || m_shape != shapeOf(m_views->controller().document().payload())))
         notes.append(m_shape);
     notes += m_views->notes();
     const auto &base = m_editor->base();
     const auto view = m_views->view();
+    const auto &looks = m_views->controller().looks();
     const bool known = m_hasPayload && !isLoading() && view != PayloadView::Hex && !base.original().isEmpty();
     if (known && m_views->isForeignText())
         notes.append(tr("Read-only: some bytes are not valid in this character set. The Hex view shows all bytes."));
@@ -245,9 +246,8 @@ void PayloadPanel::updateNote()
                         "text editor would change. Edit it in the Hex view."));
     else if (known && !base.isEditable())
         notes.append(tr("Read-only in this view: the payload is not valid UTF-8."));
-    else if (known && !base.isJson() && m_views->controller().looks().isSure && !m_views->controller().looks().isJson
-             && view != PayloadView::Fields)
-        notes.append(tr("Not valid JSON. Shown unformatted."));
+    else if (known && looks.isSure && !looks.isJson && view != PayloadView::Fields && !isEdited() && m_shape.isEmpty())
+        notes.append(looks.error ? sentences::jsonError(*looks.error) : tr("The payload is not JSON."));
     if (isLoading())
         notes.append(tr("Loading…"));
     if (view != PayloadView::Hex && !m_editor->isHighlighted())

@@ -3,6 +3,7 @@
 
 #include "views/payload/payloadtext.h"
 
+#include "json/jsonmend.h"
 #include "json/utf8.h"
 
 #include <algorithm>
@@ -38,6 +39,23 @@ bool beginsLikeJson(const QByteArray &bytes)
 {
     const auto text = QByteArrayView(bytes).trimmed();
     return text.startsWith('{') || text.startsWith('[') || text.startsWith('"');
+}
+
+JsonError jsonErrorAt(JsonError::Code code, QByteArrayView bytes, qsizetype offset)
+{
+    const QByteArrayView before = bytes.first(offset);
+    return {.code = code,
+            .offset = offset,
+            .line = int(before.count('\n')) + 1,
+            .column = int(utf8::characters(before.sliced(before.lastIndexOf('\n') + 1))) + 1};
+}
+
+//! In a payload as it was received, a string that reaches the end was cut off.
+JsonError errorOfReceived(const JsonError &error, QByteArrayView bytes)
+{
+    const bool isCut = error.code == JsonError::Code::UnclosedString && !bytes.sliced(error.offset).contains('\n');
+    const JsonError real = realError(error, bytes);
+    return isCut && real.code == error.code ? jsonErrorAt(JsonError::Code::UnexpectedEnd, bytes, bytes.size()) : real;
 }
 
 //! Whole characters of \a bytes from about \a from to about \a to.
@@ -113,6 +131,16 @@ qsizetype longestLine(QByteArrayView text)
     return longest(text, '\n');
 }
 
+JsonError realError(const JsonError &error, QByteArrayView bytes)
+{
+    if (error.code != JsonError::Code::UnclosedString)
+        return error;
+    const auto syntax = jsonmend::inspect(bytes);
+    const bool hasLineBreak = syntax.verdict == jsonmend::Inspection::Verdict::Mendable
+        && syntax.defects.front() == JsonDefect::ControlCharacter;
+    return hasLineBreak ? jsonErrorAt(JsonError::Code::ControlInString, bytes, syntax.offset) : error;
+}
+
 Looks looksOf(const QByteArray &bytes)
 {
     const auto valid = jsontext::validate(bytes);
@@ -122,7 +150,7 @@ Looks looksOf(const QByteArray &bytes)
     if (!charset || (charset == TextCharset::Utf8 && bytes.contains('\0')))
         return {.view = PayloadView::Hex};
     if (charset == TextCharset::Utf8 && beginsLikeJson(bytes)) // meant to be; the editor shows where it breaks
-        return {.view = PayloadView::Json, .error = valid.error()};
+        return {.view = PayloadView::Json, .error = errorOfReceived(valid.error(), bytes)};
     return {.view = PayloadView::Text, .charset = *charset};
 }
 

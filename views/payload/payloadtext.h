@@ -34,6 +34,10 @@ struct Looks
 //! By the beginning of it, in no time; isSure tells whether that was all.
 [[nodiscard]] Looks looksAtFirst(const QByteArray &bytes);
 
+//! The strict parser's \a error in \a bytes, unless a string only seems to lack its closing quote because it contains a
+//! line break. Offsets count bytes.
+[[nodiscard]] JsonError realError(const JsonError &error, QByteArrayView bytes);
+
 //! Characters, or bytes, of the longest line.
 [[nodiscard]] qsizetype longestLine(QStringView text);
 [[nodiscard]] qsizetype longestLine(QByteArrayView text);

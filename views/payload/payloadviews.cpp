@@ -395,8 +395,7 @@ QStringList PayloadViews::largeNotes() const
     if (m_view == PayloadView::Json && !looks.isSure)
         notes.append(tr("Validating JSON…"));
     else if (m_view == PayloadView::Json && !looks.isJson)
-        notes.append(looks.error ? tr("Not valid JSON. Shown unformatted. %1").arg(sentences::jsonError(*looks.error))
-                                 : tr("Not valid JSON. Shown unformatted."));
+        notes.append(looks.error ? sentences::jsonError(*looks.error) : tr("The payload is not JSON."));
     return notes;
 }
 

@@ -219,7 +219,7 @@ void SchemaView::take(const Checked &checked)
     say(tr("%Ln schema violation(s).", nullptr, count), true);
 }
 
-void SchemaView::setMarks(std::vector<Violation> marks)
+void SchemaView::setMarks(std::vector<TextProblem> marks)
 {
     const bool nothing = marks.empty() && m_marks.empty();
     m_marks = std::move(marks);

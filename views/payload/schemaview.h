@@ -45,7 +45,7 @@ public:
     void setEditorShown(bool shown);
 
     [[nodiscard]] QWidget *menuButton() const;
-    [[nodiscard]] const std::vector<Violation> &marks() const { return m_marks; }
+    [[nodiscard]] const std::vector<TextProblem> &marks() const { return m_marks; }
 
     void attachFile(const QString &path);
     void learnFromFile(const QString &path);
@@ -62,7 +62,7 @@ private:
     struct Checked
     {
         std::expected<JsonSchemaCheck::Report, JsonSchemaCheck::Trouble> report = {};
-        std::vector<Violation> places = {}; //!< one for each violation, without its message
+        std::vector<TextProblem> places = {}; //!< one for each violation, without its message
     };
     QAction *addAction(const char *name, const QString &text, const QString &tip);
     void buildMenu();
@@ -70,7 +70,7 @@ private:
     void reload();
     void checkSoon();
     void take(const Checked &checked);
-    void setMarks(std::vector<Violation> marks);
+    void setMarks(std::vector<TextProblem> marks);
     void offer(const QByteArray &text, const QString &done);
     void askToReplace(const QByteArray &text, const QString &done);
     void attach(const QByteArray &text, const QString &done);
@@ -99,7 +99,7 @@ private:
     bool m_editorShown = true;
     std::optional<Compiled> m_schema;
     QByteArray m_text; //!< of the schema
-    std::vector<Violation> m_marks;
+    std::vector<TextProblem> m_marks;
     quint64 m_queueShown = 0; //!< another for each queue: what was wanted for an older one is not done
     quint64 m_place = 0; //!< another for each schema: answers of an older one are dropped
     bool m_checking = false; //!< on a worker

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/derivedfix.h"
+#include "change/change.h"
 #include "core/error.h"
 
 #include <QString>
@@ -21,8 +21,6 @@ namespace dlo::changesentences {
 [[nodiscard]] QString ofSchemaRefusal(const Refusal &refusal);
 //! Names the limit with its figure. Empty for None.
 [[nodiscard]] QString ofLimit(DecodeLimit limit);
-//! Why an edit cannot be applied to other messages.
-[[nodiscard]] QString ofNoFix(NoFix reason);
 //! An error from SavedFixes.
 [[nodiscard]] QString ofSavedFixesError(const Error &error);
 

@@ -3,14 +3,10 @@
 
 #include "views/text/fixtexts.h"
 
-#include "masking/displaymask.h"
-#include "content/maskmarker.h"
-#include "views/text/decodersentences.h"
+#include "views/text/changesentences.h"
 #include "views/text/visibletext.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
 
 namespace dlo::fixtexts {
 
@@ -21,63 +17,77 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
-QString shownFixValue(const FixOperation &step, const QString &json)
+QString agreeingSamples(const Evidence &evidence)
 {
-    const bool isContainer = json.startsWith(u'{') || json.startsWith(u'[');
-    return DisplayMask::active().mayMask(step.path, isContainer) ? QString(maskmarker::text) : visible(json);
-}
-
-QString describeStep(const FixOperation &step)
-{
-    constexpr qsizetype longestRepeated = 24;
-    const QString path = step.path.isEmpty() ? Tr::tr("(root)") : visible(step.path);
-    const QString before = shownFixValue(step, step.oldValue);
-    const QString after = shownFixValue(step, step.newValue);
-    switch (step.kind) {
-    case FixOperation::Kind::Replace:
-        return (before.size() <= longestRepeated ? Tr::tr("%1: %2 → %3, only where it is %2")
-                                                 : Tr::tr("%1: %2 → %3, only where it has the old value"))
-            .arg(path, before, after);
-    case FixOperation::Kind::Add:
-        return Tr::tr("%1: add %2, never overwriting a value").arg(path, after);
-    case FixOperation::Kind::Remove:
-        return Tr::tr("%1: remove, only where it is %2").arg(path, before);
-    case FixOperation::Kind::Rename:
-        return Tr::tr("%1: rename to %2, only where that name is free").arg(path, visible(step.newPath));
-    case FixOperation::Kind::Copy:
-        return Tr::tr("%1: copy to %2").arg(path, visible(step.newPath));
-    case FixOperation::Kind::Discard:
-        return Tr::tr("%1: remove, whatever its value").arg(path);
-    case FixOperation::Kind::Require:
-        break;
-    }
-    return Tr::tr("Only where %1 is %2").arg(path, before);
+    const QString samples = evidence.source == Expectations::Source::Processed ? Tr::tr("%L1 of %L2 processed messages")
+        : evidence.source == Expectations::Source::HeldRepairs                 ? Tr::tr("%L1 of %L2 repaired messages")
+                                                                               : Tr::tr("%L1 of %L2 healthy messages");
+    return samples.arg(evidence.agreeing).arg(evidence.total);
 }
 
 } // namespace
 
-QString describe(const Change &fix, std::span<const FixOperation> steps)
+QString evidence(const Evidence &evidence)
 {
-    constexpr std::size_t mostSteps = 5;
-    if (fix.specification().kind == ChangeSpecification::Kind::None)
-        return Tr::tr("No change");
-    QStringList lines;
-    for (const FixOperation &step : steps.first(std::min(mostSteps, steps.size())))
-        lines.append(describeStep(step));
-    if (steps.size() > mostSteps)
-        lines.append(Tr::tr("and %Ln more step(s)", nullptr, int(steps.size() - mostSteps)));
-    if (const ChangeSpecification &of = fix.specification(); of.kind == ChangeSpecification::Kind::Lookup)
-        lines.append(
-            Tr::tr("%1: from a CSV file, by %2").arg(visible(of.lookup.set.join(u", ")), visible(of.lookup.match)));
-    else if (of.kind == ChangeSpecification::Kind::Convert)
-        lines.append(Tr::tr("%1: convert (%2)")
-                         .arg(visible(of.convert.place),
-                              QLatin1StringView(ConvertSpecification::names[std::size_t(of.convert.to)])));
-    else if (steps.empty())
-        lines.append(Tr::tr("Custom change"));
-    if (const auto &decoders = fix.specification().decoders; !decoders.empty())
-        lines.append(Tr::tr("Decoded as %1 and encoded again").arg(sentences::decoderChain(decoders)));
-    return lines.join(u'\n');
+    const auto of = [&evidence](const QString &samples, const QString &schema) {
+        return evidence.source == Expectations::Source::Schema ? schema : samples.arg(agreeingSamples(evidence));
+    };
+    switch (evidence.kind) {
+    case Evidence::Kind::Syntax:
+        return Tr::tr("The result is valid JSON.");
+    case Evidence::Kind::Type:
+        return of(Tr::tr("%1 have this type."), Tr::tr("The schema requires this type."));
+    case Evidence::Kind::Format:
+        return of(Tr::tr("%1 have this format."), Tr::tr("The schema requires this format."));
+    case Evidence::Kind::Value:
+        return of(Tr::tr("%1 have this value."), Tr::tr("The schema names this value."));
+    case Evidence::Kind::Member:
+        return of(Tr::tr("%1 have this field."), Tr::tr("The schema requires this field."));
+    case Evidence::Kind::NoMember:
+        return of(Tr::tr("%1 do not have this field."), Tr::tr("The schema does not have this field."));
+    case Evidence::Kind::Error:
+        break;
+    }
+    return Tr::tr("The consumer's error asks for this.");
+}
+
+QString example(const FixExample &example)
+{
+    if (example.before == example.after)
+        return Tr::tr("%1 stays").arg(visible(example.before));
+    return QStringLiteral("%1 → %2").arg(example.before.isEmpty() ? Tr::tr("(absent)") : visible(example.before),
+                                         example.after.isEmpty() ? Tr::tr("(removed)") : visible(example.after));
+}
+
+QString noFix(NoFix reason)
+{
+    switch (reason) {
+    case NoFix::Unchanged:
+        return Tr::tr("The payload has not been edited.");
+    case NoFix::FormattingOnly:
+        return Tr::tr("The edit changes only the formatting or the order of fields.");
+    case NoFix::OriginalNotJson:
+        return Tr::tr("The original is not JSON, and no general rule gives your edit.");
+    case NoFix::EditedNotJson:
+        return Tr::tr("The edited payload is not valid JSON.");
+    case NoFix::WholeValue:
+        return Tr::tr("The edit replaces the whole payload. A fix can only change its fields.");
+    case NoFix::DuplicateName:
+        return Tr::tr("A duplicate key makes the edit ambiguous.");
+    case NoFix::NotDecodable:
+        return Tr::tr("The decoders cannot read both the original and the edited payload.");
+    case NoFix::NotReversible:
+        return changesentences::ofRefusal(Refusal::Code::NotEncodable);
+    case NoFix::TooLarge:
+        return Tr::tr("The edit is too large for a fix.");
+    case NoFix::MaskedValue:
+        return Tr::tr("The edit changes a masked value. A fix can only rename, move, copy or remove one.");
+    case NoFix::IndividualValue:
+        return Tr::tr("The value belongs to this message, so it is not copied to others.");
+    case NoFix::NotReproducible:
+        break;
+    }
+    return Tr::tr("The edit cannot be expressed as steps.");
 }
 
 } // namespace dlo::fixtexts

@@ -3,14 +3,13 @@
 
 #pragma once
 
-#include "change/fixsummary.h"
+#include "repair/fixoffer.h"
 
-#include <span>
-
-//! A fix in readable form. Plain text, translated.
+//! The parts of a FixOffer in words. Plain text, translated; the caller masks it.
 namespace dlo::fixtexts {
 
-//! "/version: 7 → 3, only where it is 7": one line for each of the first steps. \a steps: summariseFix() of \a fix.
-[[nodiscard]] QString describe(const Change &fix, std::span<const FixOperation> steps);
+[[nodiscard]] QString evidence(const Evidence &evidence); //!< "50 of 50 processed messages have this format."
+[[nodiscard]] QString example(const FixExample &example); //!< "7 → 3"
+[[nodiscard]] QString noFix(NoFix reason); //!< why an edit cannot be applied to other messages
 
 } // namespace dlo::fixtexts

@@ -357,7 +357,7 @@ void MainWindow::addMenusAndBars()
                {.edit = *m_edit,
                 .docks = m_layout->toggleActions(),
                 .goTo = m_navigator->actions(),
-                .fixes = {m_fixes->applyAction(), m_fixes->savedFixesAction()},
+                .fixes = m_fixes->menuActions(),
                 .sharing = {m_links->copyAction(), m_ticket->causeLinkAction(), m_ticket->action()},
                 .openFile = m_files->action(),
                 .saveIncident = m_incidents->saveAction(),

@@ -84,7 +84,7 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
               sub(Menus::tr("&Masking"), u"menuMasking"_s, {parts.masking})}}),
         sub(Menus::tr("&Redrive"), u"menuRedrive"_s,
             {{letter.redrive(), method, letter.remove(), actions.reopen},
-             parts.fixes,
+             {sub(Menus::tr("&Fix"), u"menuFix"_s, {parts.fixes})},
              {history, queue},
              {actions.unlock}}),
         sub(Menus::tr("&View"), u"menuView"_s,

@@ -208,7 +208,7 @@ void TestPayloadLarge::whatIsNotJsonIsTold()
     payload.replace(payload.size() - 100, 1, "\x01");
     openWith(payload);
     QVERIFY(large()->isVisible());
-    QTRY_VERIFY(note().contains(u"Not valid JSON. Shown unformatted. Line 1"_s));
+    QTRY_VERIFY(note().contains(u"Line 1, column "_s));
     typeAt(100, u"x"_s); // nobody said that it is JSON
     QTRY_VERIFY(status().startsWith(u"1 byte changed"_s));
     republish();

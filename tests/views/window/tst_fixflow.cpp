@@ -15,6 +15,7 @@
 #include "views/redrive/runpane.h"
 #include "views/send/effectsview.h"
 #include "views/send/readingtime.h"
+#include "views/fixes/fixcard.h"
 #include "views/fixes/fixcontroller.h"
 
 #include <QAction>
@@ -151,10 +152,11 @@ class TestFixFlow : public QObject
     }
     QString offer() const
     {
-        const auto *button = find<QPushButton>("fixOfferApply");
+        const auto *button = find<QPushButton>("fixReviewAll");
         return button->isVisible() ? button->text() : QString();
     }
-    QString note() const { return find<QLabel>("fixOfferNote")->isVisible() ? text("fixOfferNote") : QString(); }
+    QString card() const { return find<FixCard>("fixCard")->text(); }
+    QString note() const { return find<QLabel>("fixEvidence")->isVisible() ? text("fixEvidence") : QString(); }
     ReviewDialog *sheet() const { return find<ReviewDialog>("planDialog"); }
     QList<QByteArray> published(const QString &queue)
     {
@@ -196,7 +198,7 @@ private Q_SLOTS:
         show(u"order-8268-v7"_s);
         QVERIFY(!m_flow->applyAction()->isEnabled());
         editVersion();
-        QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
+        QTRY_COMPARE(offer(), u"Review for all 68…"_s);
         sendEdit();
         QTRY_COMPARE(m_session->letters().total(), before - 1);
         m_pane->showLetter(m_session->letters().entry(0).key()); // the list moves on
@@ -204,14 +206,14 @@ private Q_SLOTS:
         QVERIFY(audit >= 23);
 
         QTRY_VERIFY(!m_pane->edit() && !find<QDialog>("sendDialog"));
-        QTRY_COMPARE(offer(), u"Apply to 67 similar messages…"_s);
-        click("fixOfferApply");
+        QTRY_COMPARE(offer(), u"Review for all 67…"_s);
+        click("fixReviewAll");
         QTRY_VERIFY(text("dryRunResult").contains(u": 67 ready"_s));
-        QTRY_COMPARE(text("fixSummary"), u"Fix: /version: 7 → 3, only where it is 7"_s);
+        QTRY_COMPARE(text("fixSummary"), u"Change /version from 7 to 3"_s);
         QVERIFY(find<EffectsView>("planEffects")->lines().join(u' ').contains(u"audit (%1)"_s.arg(audit)));
         QVERIFY(find<QWidget>("planSampleDiff")->isVisible());
         QCOMPARE(text("planNotice"), QString());
-        QVERIFY(!find<QWidget>("changeForm")->isVisible());
+        QVERIFY(!find<QWidget>("stepForm"));
         QVERIFY(find<QPushButton>("planConfirm")->isEnabled()); // nothing to acknowledge
         QCOMPARE(published(u"orders"_s).size(), 1);
         QCoreApplication::sendPostedEvents();
@@ -235,7 +237,7 @@ private Q_SLOTS:
         addJobs({job(1, 7), job(2, 7), job(3, 8), job(4, 7)});
         show(u"job-1"_s);
         replaceText(u"\"version\": 7"_s, u"\"version\": 5"_s);
-        QTRY_COMPARE(offer(), u"Apply to 2 similar messages…"_s);
+        QTRY_COMPARE(offer(), u"Review for all 3…"_s);
         replaceText(u"\"version\": 5"_s, u"\"version\": 3"_s);
         auto *editor = find<PayloadEditor>("payloadEditor");
         editor->setFocus();
@@ -256,24 +258,23 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_pane->hasUnsentEdits());
     }
 
-    void anEditedPatchChoosesItsMessagesAgain()
+    void anEditedStepChoosesItsMessagesAgain()
     {
         start({.profile = practice::Profile::Raft27, .letters = 0, .consumers = false});
         addJobs({job(1, 7), job(2, 7), job(3, 8)});
         show(u"job-1"_s);
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
-        click("fixOfferApply");
+        click("fixReviewAll");
         click("fixEdit");
-        auto *patch = find<QPlainTextEdit>("changePatch");
-        QVERIFY(patch->isVisible());
-        const QString derived = patch->toPlainText();
-        patch->setPlainText(QString(derived).replace(u'7', u'9'));
+        auto *only = find<QLineEdit>("changeOnly");
+        QTRY_VERIFY(only->isVisible());
+        only->setText(u"9"_s);
         QTRY_COMPARE(text("planWhyNot"), u"None of the messages can be processed."_s);
         QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());
-        patch->setPlainText(QString(derived).replace(u'7', u'8'));
+        only->setText(u"8"_s);
         QTRY_VERIFY(text("dryRunResult").contains(u": 1 ready"_s));
-        QTRY_COMPARE(text("fixSummary"), u"Fix: /version: 8 → 3, only where it is 8"_s);
+        QTRY_COMPARE(text("fixSummary"), u"Change /version from 8 to 3"_s);
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 2);
         QCOMPARE(published(u"jobs"_s), QList{job(3, 3)});
@@ -294,7 +295,7 @@ private Q_SLOTS:
         show(u"job-1"_s);
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
-        click("fixOfferApply");
+        click("fixReviewAll");
         click("startLater");
         click("planConfirm");
         auto *many = m_world->window->findChild<BulkRedriveController *>();
@@ -324,10 +325,11 @@ private Q_SLOTS:
         QTRY_VERIFY(find<PayloadEditor>("payloadEditor")->toPlainText().contains(u"version"_s));
         m_pane->findChild<QAction *>(u"decode_%1"_s.arg(int(DecoderId::JsonInString)))->trigger();
         editVersion();
-        QTRY_COMPARE(offer(), u"Apply to 2 similar messages…"_s);
-        click("fixOfferApply");
+        QTRY_COMPARE(offer(), u"Review for all 3…"_s);
+        click("fixReviewAll");
         QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"_s));
-        QTRY_VERIFY(text("fixSummary").contains(u"/version: 7 → 3"_s) && text("fixSummary").contains(u"Decoded as"_s));
+        QTRY_VERIFY(text("fixSummary").contains(u"/version from 7 to 3"_s)
+                    && text("stepNote").contains(u"Decoded as"_s));
         QTRY_VERIFY(sheet()->findChild<QPlainTextEdit *>(u"diffAfter"_s)->toPlainText().contains(u"\"version\": 3"_s));
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
@@ -341,7 +343,7 @@ private Q_SLOTS:
         show(u"job-1"_s);
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
-        click("fixOfferApply");
+        click("fixReviewAll");
         saveFixAs(u"Rollback"_s);
         QTRY_COMPARE(text("fixSaveStatus"), u"Saved as “Rollback”."_s);
         saveFixAs(u"Rollback"_s);
@@ -353,8 +355,9 @@ private Q_SLOTS:
         openWindow();
         addJobs({job(3, 7), job(4, 7), job(5, 8)}, u"jobs"_s, 3);
         show(u"job-3"_s);
-        QTRY_COMPARE(offer(), u"Apply saved fix “Rollback” to 2 messages…"_s);
-        click("fixOfferApply");
+        QTRY_COMPARE(offer(), u"Review for all 2…"_s);
+        QVERIFY(card().startsWith(u"Saved fix “Rollback”"_s));
+        click("fixReviewAll");
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
         const auto reprinted = [](int id) { return job(id, 3).replace("1.10", "1.1"); };
@@ -368,16 +371,16 @@ private Q_SLOTS:
         show(u"job-1"_s);
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
-        click("fixOfferApply");
+        click("fixReviewAll");
         saveFixAs(u"First"_s);
         QTRY_VERIFY(text("fixSaveStatus").startsWith(u"Saved"_s));
         sheet()->reject();
         show(u"job-2"_s);
-        QTRY_VERIFY(offer().contains(u"“First”"_s));
+        QTRY_VERIFY(card().contains(u"“First”"_s));
 
         m_flow->savedFixesAction()->trigger();
         auto *fixes = find<QTreeWidget>("savedFixesList");
-        QTRY_COMPARE(text("savedFixesSummary"), u"/version: 7 → 3, only where it is 7"_s);
+        QTRY_COMPARE(text("savedFixesSummary"), u"Change /version from 7 to 3"_s);
         fixes->topLevelItem(0)->setText(0, u" "_s);
         QTRY_VERIFY(!text("savedFixesStatus").isEmpty());
         QCOMPARE(fixes->topLevelItem(0)->text(0), u"First"_s);
@@ -385,12 +388,12 @@ private Q_SLOTS:
         QTest::keyClicks(fixes->findChild<QLineEdit *>(), u"Second"_s);
         Q_EMIT DisplayMask::instance().changed(); // refills the list, as a late load does
         QTest::keyClick(fixes->findChild<QLineEdit *>(), Qt::Key_Return);
-        QTRY_VERIFY(offer().contains(u"“Second”"_s));
+        QTRY_VERIFY(card().contains(u"“Second”"_s));
         click("savedFixesRemove");
         QTRY_COMPARE(offer(), QString());
         QVERIFY(SavedFixesFile(fixesFile()).read().value().empty());
         click("savedFixesUndo");
-        QTRY_VERIFY(offer().contains(u"“Second”"_s));
+        QTRY_VERIFY(card().contains(u"“Second”"_s));
     }
 
     void theOfferEndsWhenDismissedOrWithTheQueue()
@@ -401,25 +404,26 @@ private Q_SLOTS:
         show(u"job-1"_s);
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
-        click("fixOfferDismiss");
+        click("fixDismiss");
         QVERIFY(offer().isEmpty() && !m_flow->applyAction()->isEnabled());
         sendEdit();
         QTRY_COMPARE(m_session->letters().total(), 3);
         show(u"job-2"_s);
-        QTRY_COMPARE(offer(), u"Apply to 3 similar messages…"_s);
-        click("fixOfferApply");
+        QTRY_COMPARE(offer(), u"Review for all 3…"_s);
+        click("fixReviewAll");
         QTRY_VERIFY(sheet());
         sheet()->reject();
-        QCOMPARE(offer(), u"Apply to 3 similar messages…"_s);
+        QCOMPARE(offer(), u"Review for all 3…"_s);
 
         list(u"other"_s);
         QCOMPARE(offer(), QString());
         list(u"jobs"_s);
         show(u"job-2"_s);
-        replaceText(u"\"id\": 2"_s, u"\"id\": 20"_s);
-        QTRY_COMPARE(note(), u"No similar message has the values that you changed."_s);
+        replaceText(u"\"id\": 2"_s, u"\"id\": 29"_s);
+        QTRY_VERIFY(!note().isEmpty());
+        QCOMPARE(offer(), QString());
         m_pane->actions()->revert()->trigger();
-        QTRY_VERIFY(!find<QWidget>("fixOffer")->isVisible()); // the sent fix has not come back
+        QTRY_VERIFY(!find<QWidget>("fixCard")->isVisible()); // the sent fix has not come back
     }
 
     void anEditWithoutAFixSaysSo()
@@ -428,7 +432,7 @@ private Q_SLOTS:
         addJobs({"7"_ba, "7"_ba});
         show(u"job-1"_s);
         replaceText(u"7"_s, u"3"_s);
-        QTRY_VERIFY2(note().startsWith(u"No fix for similar messages: "_s), qPrintable(note()));
+        QTRY_VERIFY2(card().startsWith(u"No fix for similar messages"_s), qPrintable(card()));
         QVERIFY(offer().isEmpty() && !m_flow->applyAction()->isEnabled());
     }
 
@@ -443,11 +447,11 @@ private Q_SLOTS:
         show(u"job-1"_s);
         editVersion();
         QTRY_COMPARE(note(), u"Loaded messages only."_s);
-        click("fixOfferApply");
+        click("fixReviewAll");
         QTRY_VERIFY(text("planNotice").contains(u"Only loaded messages are included."_s));
     }
 
-    void aLockedConnectionCannotApply()
+    void aLockedConnectionIsUnlockedBeforeTheReview()
     {
         start({.letters = 0, .consumers = false}, Environment::Production);
         addJobs({job(1, 7), job(2, 7)});
@@ -456,8 +460,28 @@ private Q_SLOTS:
         editVersion();
         QTRY_VERIFY(m_flow->applyAction()->isEnabled());
         m_session->writeLock().lock();
-        QVERIFY(!m_flow->applyAction()->isEnabled() && !find<QPushButton>("fixOfferApply")->isEnabled());
-        QVERIFY(!note().isEmpty());
+        QCOMPARE(offer(), u"Unlock and review…"_s);
+        click("fixReviewAll");
+        QTRY_VERIFY(find<QLineEdit>("unlockName"));
+        QVERIFY(!sheet());
+        find<QLineEdit>("unlockName")->setText(u"practice"_s);
+        click("unlockConfirm");
+        QTRY_VERIFY(text("dryRunResult").contains(u": 2 ready"_s));
+    }
+
+    void aSuggestionIsAppliedToADecryptedPayload()
+    {
+        start();
+        broker().addDeadLetter(u"customers"_s, u"p"_s, u"worker"_s, u"job-1"_s, "{\"pin\":\"9081726\"}"_ba,
+                               u"json: cannot unmarshal string into Go struct field Card.pin of type int"_s);
+        list(u"customers"_s);
+        show(u"job-1"_s);
+        click("fixApplyHere");
+        QTRY_VERIFY(m_pane->edit());
+        QVERIFY(m_pane->edit()->payload.decrypted);
+        sendEdit();
+        QTRY_COMPARE(published(u"customers"_s), QList{"{\"pin\":9081726}"_ba});
+        QVERIFY(!isOnDisk("9081726"));
     }
 
     void decryptedValuesReachTheDiskOnlyOnRequest()
@@ -467,8 +491,8 @@ private Q_SLOTS:
         show(u"job-1"_s);
         QTRY_VERIFY(m_pane->letter().value_or(DeadLetter()).protection != Protection::Plain);
         replaceText(u"whispered"_s, u"murmured"_s);
-        QTRY_COMPARE(offer(), u"Apply to 1 similar message…"_s);
-        click("fixOfferApply");
+        QTRY_COMPARE(offer(), u"Review for all 2…"_s);
+        click("fixReviewAll");
         QTRY_VERIFY(text("dryRunResult").contains(u": 2 ready"_s));
         QVERIFY(find<QLabel>("planDecrypted")->isVisible());
         click("fixSave");

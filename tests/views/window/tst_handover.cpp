@@ -229,8 +229,8 @@ private Q_SLOTS:
             delete theirs.find<QMessageBox>("closeQuestion");
             QTextCursor seven = theirs.editor()->document()->find(u"7"_s);
             seven.insertText(u"3"_s);
-            QTRY_VERIFY(theirs.find<QPushButton>("fixOfferApply")->text().startsWith(u"Save fix for 5 message"_s));
-            theirs.find<QPushButton>("fixOfferApply")->click();
+            QTRY_VERIFY(theirs.find<QPushButton>("fixReviewAll")->text().startsWith(u"Save fix for 5 message"_s));
+            theirs.find<QPushButton>("fixReviewAll")->click();
             finishSaving(theirs, reply);
             QTRY_VERIFY(!theirs.window->letterPane()->hasUnsavedEdits());
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"connections.json"_s)));
@@ -240,15 +240,15 @@ private Q_SLOTS:
         }
         openFile(*m_ours, reply, 6);
         m_ours->find<QToolButton>("bandIncident")->click();
-        QTRY_VERIFY(m_ours->find<QPlainTextEdit>("incidentCauses")->toPlainText().contains(u"/version: 7 → 3"_s));
+        QTRY_VERIFY(m_ours->find<QPlainTextEdit>("incidentCauses")->toPlainText().contains(u"/version from 7 to 3"_s));
         QVERIFY(m_ours->window->findChild<FixController *>()->saved().fixes().empty());
         m_ours->find<QPushButton>("incidentContinue")->click();
         QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
         const GroupNoteId id = noteId(*m_ours->session);
         QCOMPARE(notes(*m_ours).notes(id.connection, id.by).value(id.key),
                  CauseNote(u"Since the deploy · Send version 3"_s, CauseStatus::FixReady, u"Ben"_s));
-        const auto *offer = m_ours->find<QPushButton>("fixOfferApply");
-        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 5 messages…"_s));
+        const auto *offer = m_ours->find<QPushButton>("fixReviewAll");
+        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"all 5…"_s));
     }
 
     void aFixReturnsToACauseThatNamesAMaskedValue()
@@ -273,7 +273,7 @@ private Q_SLOTS:
         m_ours->table()->selectRow(0);
         QTRY_VERIFY(m_ours->editor()->toPlainText().contains(u"***MASKED***"_s) && !m_ours->editor()->isReadOnly());
         m_ours->editor()->document()->find(u"7"_s).insertText(u"3"_s);
-        QTRY_VERIFY(m_ours->find<QPushButton>("fixOfferApply")->isVisible());
+        QTRY_VERIFY(m_ours->find<QPushButton>("fixReviewAll")->isVisible());
         const QString edited = shownId(*m_ours);
         m_ours->table()->selectRow(1); // the edit still counts
         QTRY_VERIFY(shownId(*m_ours) != edited);
@@ -285,8 +285,8 @@ private Q_SLOTS:
         m_ours->find<QToolButton>("bandIncident")->click();
         m_ours->find<QPushButton>("incidentContinue")->click();
         QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
-        const auto *offer = m_ours->find<QPushButton>("fixOfferApply");
-        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 3 messages…"_s));
+        const auto *offer = m_ours->find<QPushButton>("fixReviewAll");
+        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"all 3…"_s));
     }
 
     void whatLooksPrivateIsHiddenWithAClick()
@@ -337,7 +337,7 @@ private Q_SLOTS:
         m_ours->table()->selectRow(0);
         QTRY_VERIFY(m_ours->editor()->toPlainText().contains(u'7') && !m_ours->editor()->isReadOnly());
         m_ours->editor()->document()->find(u"7"_s).insertText(u"3"_s);
-        auto *offer = m_ours->find<QPushButton>("fixOfferApply");
+        auto *offer = m_ours->find<QPushButton>("fixReviewAll");
         QTRY_VERIFY(offer->isVisible());
         offer->click();
         const QString reply = m_ours->dir.filePath(u"reply.jsonl"_s);
@@ -350,7 +350,7 @@ private Q_SLOTS:
         m_ours->find<QComboBox>("incidentSourceQueue")->setEditText(u"orders"_s);
         m_ours->find<QDialog>("incidentSource")->accept();
         QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
-        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"to 6 messages…"_s));
+        QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"all 6…"_s));
     }
 
     void aLinkToAFinishedCauseSaysSo()

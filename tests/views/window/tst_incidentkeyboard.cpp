@@ -13,6 +13,7 @@
 #include <QApplication>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QTableView>
 #include <QTextBlock>
 
 #include <algorithm>
@@ -58,7 +59,7 @@ class TestIncidentKeyboard : public QObject
     }
     QString offer() const
     {
-        const auto *button = child<QPushButton>("fixOfferApply");
+        const auto *button = child<QPushButton>("fixReviewAll");
         return button->isVisible() ? button->text() : QString();
     }
     //! The window manager's part. Within the window, the program decides where the focus is.
@@ -131,7 +132,7 @@ private Q_SLOTS:
         const int broken = int(expected.size());
         const int listed = m_broker->deadLetters(u"orders"_s, u"billing"_s);
         QCOMPARE_GT(broken, RunOptions().concurrency + 1);
-        const QString offered = u"Apply to %1 similar messages…"_s.arg(broken - 1);
+        const QString offered = u"Review for all %1…"_s;
 
         press(Qt::CTRL | Qt::Key_K);
         QCOMPARE(focusName(), u"findConnection"_s);
@@ -149,11 +150,12 @@ private Q_SLOTS:
 
         press(Qt::Key_Return);
         QTRY_COMPARE(focusName(), u"payloadEditor"_s);
+        const QString error = m_world->workspace.current()->letters().entry(0).error();
         for (int i = 0; i < editor->blockCount() && !editor->textCursor().block().text().contains("version"_L1); ++i)
             press(Qt::Key_Down);
         for (const Qt::Key key : {Qt::Key_End, Qt::Key_Backspace, Qt::Key_3})
             press(key);
-        QTRY_COMPARE(offer(), offered);
+        QTRY_COMPARE(offer(), offered.arg(broken));
 
         if (sendsOneFirst) {
             press(Qt::CTRL | Qt::Key_Return);
@@ -161,7 +163,7 @@ private Q_SLOTS:
             QTRY_COMPARE(m_world->workspace.current()->letters().total(), listed - 1);
             QCOMPARE(m_broker->messages(u"orders"_s).size(), 1U);
             QTRY_VERIFY(child<QWidget>("verdictBanner")->isVisible());
-            QTRY_COMPARE(offer(), offered);
+            QTRY_COMPARE(offer(), offered.arg(broken - 1));
         }
         const int rest = sendsOneFirst ? broken - 1 : broken;
         press(Qt::CTRL | Qt::SHIFT | Qt::Key_Return);
@@ -178,6 +180,20 @@ private Q_SLOTS:
         QCOMPARE(arrived, expected);
         QCOMPARE(deadPayloads(true), QByteArrayList());
         QCOMPARE(deadPayloads(false), others);
+
+        // The cause returns.
+        m_broker->addDeadLetter(u"orders"_s, u"p"_s, u"billing"_s, u"again"_s, "{\"version\":7}"_ba, error);
+        Session *session = m_world->workspace.current();
+        session->loader().refresh();
+        const auto select = [&] {
+            for (int row = 0; row < session->letters().rowCount(); ++row) {
+                if (session->letters().entry(row).transactionId() == u"again")
+                    child<QTableView>("letterTable")->selectRow(row);
+            }
+            return text("fixEvidence");
+        };
+        QTRY_COMPARE(select(), u"This fix has held for the same cause before."_s);
+        QCOMPARE(text("fixTitle"), u"Suggested fix: Change /version from 7 to 3"_s);
     }
 };
 

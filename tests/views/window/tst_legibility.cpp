@@ -117,7 +117,19 @@ class TestLegibility : public QObject
         check(state, dialog);
         for (auto *tabs : dialog.findChildren<QTabWidget *>())
             checkEachTab(state, dialog, *tabs);
-        for (const QString &name : {u"connectionKind"_s, u"changeKind"_s, u"alertKind"_s}) {
+        if (const auto *add = dialog.findChild<QPushButton *>(u"stepAdd"_s); add && add->isVisible()) {
+            for (QAction *step : add->menu()->actions()) {
+                step->trigger();
+                check(state + u", "_s + step->text(), dialog);
+                for (auto *remove : dialog.findChildren<QAbstractButton *>(u"stepRemove"_s)) {
+                    if (remove->isVisible()) {
+                        remove->click();
+                        break;
+                    }
+                }
+            }
+        }
+        for (const QString &name : {u"connectionKind"_s, u"alertKind"_s}) {
             auto *kind = dialog.findChild<QComboBox *>(name);
             if (!kind || !kind->isVisible() || !kind->isEnabled())
                 continue;
@@ -200,9 +212,10 @@ class TestLegibility : public QObject
         QPlainTextEdit *editor = m_fixture->editor();
         QTRY_VERIFY(editor->toPlainText().contains(u"\"version\": 7"_s) && !editor->isReadOnly());
         check(u"message"_s, window());
+        editor->moveCursor(QTextCursor::Start);
         QVERIFY(editor->find(u"\"version\": 7"_s));
         editor->insertPlainText(u"\"version\": 3"_s);
-        QTRY_VERIFY(m_fixture->find<QWidget>("fixOfferApply")->isVisible());
+        QTRY_VERIFY(m_fixture->find<QWidget>("fixReviewAll")->isVisible());
     }
 
     void expectNoProblems()
@@ -328,7 +341,7 @@ private Q_SLOTS:
         click("verdictDetails");
         check(u"verdict details"_s, window());
 
-        click("fixOfferApply");
+        click("fixReviewAll");
         QTRY_VERIFY(topWindow());
         QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
         check(u"review"_s, *topWindow());
@@ -426,7 +439,8 @@ private Q_SLOTS:
         }
         expectNoProblems();
         // These need a handled record, a run, which theIncident() has, or an action whose outcome is unknown.
-        QCOMPARE(neverOpened.join(u' '), u"actionReopen actionUnfinished actionShowRun actionResolve"_s);
+        QCOMPARE(neverOpened.join(u' '),
+                 u"actionReopen actionFixFromCsv actionUnfinished actionShowRun actionResolve"_s);
     }
 };
 

@@ -19,6 +19,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QTabWidget>
 #include <QTest>
@@ -147,9 +148,10 @@ class TestMaskingWindow : public QObject
     {
         m_broker = std::make_unique<practice::PracticeBroker>(options);
         QVERIFY(m_broker->start());
+        // In capitals, because a cause leaves out what repeats a payload value exactly.
         for (int id = 1; id <= 3; ++id)
             m_broker->addDeadLetter(u"people"_s, u"p"_s, u"crm"_s, u"person-%1"_s.arg(id), person(id),
-                                    u"no account for Quenby"_s, {{"x-token", "hunter2token"}});
+                                    u"no account for QUENBY"_s, {{"x-token", "hunter2token"}});
         m_fixture = std::make_unique<test::WindowFixture>();
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
@@ -242,7 +244,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, by);
         m_broker->addDeadLetter(u"people"_s, u"p"_s, u"crm"_s, u"other"_s, "{\"name\":\"Ravenscroft\"}",
-                                u"no account for Ravenscroft"_s);
+                                u"no account for RAVENSCROFT"_s);
         m_session->refresh();
         setRules(u"/name"_s);
         find<GroupByChoice>("groupBy")->restore(by);
@@ -320,13 +322,14 @@ private Q_SLOTS:
         click("sendConfirm");
         QTRY_COMPARE(m_session->letters().total(), 2);
 
-        QTRY_VERIFY(find<QPushButton>("fixOfferApply")->text().contains("2 similar"_L1));
-        click("fixOfferApply");
-        QTRY_VERIFY(showing("/version: 7"_L1).contains("fixSummary"_L1) && showing(marker).contains("diffAfter"_L1));
+        QTRY_VERIFY(find<QPushButton>("fixReviewAll")->text().contains("all 2"_L1));
+        click("fixReviewAll");
+        QTRY_VERIFY(showing("/version from 7"_L1).contains("fixSummary"_L1)
+                    && showing(marker).contains("diffAfter"_L1));
         click("fixEdit");
         QCOMPARE(leaks(), QString());
         trigger("actionReveal");
-        for (const auto place : {"fixSummary"_L1, "changePatch"_L1, "diffAfter"_L1, "planSamples"_L1})
+        for (const auto place : {"fixSummary"_L1, "diffAfter"_L1, "planSamples"_L1})
             QTRY_VERIFY2(showing(name).contains(place), place.data());
         trigger("actionReveal");
         QCOMPARE(leaks(), QString());
@@ -373,8 +376,8 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QWidget>("letterEmpty")->isVisible());
         QVERIFY(find<QWidget>("queueSummary")->isVisible());
         trigger("actionRepublish");
-        QTRY_VERIFY(find<QComboBox>("changeKind"));
-        find<QComboBox>("changeKind")->setCurrentIndex(3); // merge patch
+        QTRY_VERIFY(find<QPushButton>("stepAdd"));
+        find<QPushButton>("stepAdd")->menu()->actions().at(8)->trigger(); // merge patch
         find<QPlainTextEdit>("changePatch")->setPlainText(u"{\"name\":\"***MASKED***\"}"_s);
         QTRY_VERIFY(!find<QDialog>("sendDialog") && !showing("contains the masked text"_L1).isEmpty());
         QVERIFY(!find<QPushButton>("planConfirm")->isEnabled());

@@ -152,8 +152,8 @@ private Q_SLOTS:
         editor->moveCursor(QTextCursor::Start);
         QVERIFY(editor->QPlainTextEdit::find(QRegularExpression(u"\"[0-9.]+\""_s)));
         editor->insertPlainText(editor->textCursor().selectedText().remove(u'"'));
-        QTRY_VERIFY(find<QAbstractButton>("fixOfferApply")->text().startsWith(u"Convert /v to a number in 2"_s));
-        click("fixOfferApply");
+        QTRY_VERIFY(find<QAbstractButton>("fixReviewAll")->text().startsWith(u"Review for all 3"_s));
+        click("fixReviewAll");
         click("planConfirm");
         QCOMPARE(sent(), (QByteArrayList{"{\"v\":0.10}", "{\"v\":231.66}", "{\"v\":7}"}));
     }

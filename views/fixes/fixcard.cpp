@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/fixes/fixcard.h"
+
+#include "masking/displaymask.h"
+#include "views/common/dialogparts.h"
+#include "views/common/style.h"
+#include "views/common/theme.h"
+#include "views/fixes/fixactions.h"
+#include "views/text/fixtexts.h"
+#include "views/text/steptexts.h"
+#include "views/text/visibletext.h"
+
+#include <QAction>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QPushButton>
+#include <QToolButton>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+QPushButton *cardButton(const char *name, const QString &text, QAction *action, QWidget *card)
+{
+    auto *button = plainButton(name, text, card);
+    const auto follow = [action, button] {
+        button->setEnabled(action->isEnabled());
+        button->setToolTip(action->toolTip());
+    };
+    QObject::connect(action, &QAction::changed, button, follow);
+    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    follow();
+    return button;
+}
+
+QString cutForCard(const QString &text, qsizetype longest)
+{
+    return text.size() > longest ? QString(text.left(longest) + u'…') : text;
+}
+
+//! The review has all of them.
+QString firstStepsOf(const Change &fix)
+{
+    constexpr qsizetype mostLines = 3;
+    QStringList lines;
+    for (const FixStep &step : fix.specification().steps) {
+        for (const QString &line : describeStep(step).split(u'\n'))
+            lines.append(cutForCard(line, 110));
+    }
+    if (lines.size() > mostLines)
+        lines = lines.first(mostLines - 1)
+            << FixCard::tr("and %Ln more step(s)", nullptr, int(lines.size() - mostLines + 1));
+    return lines.join(u'\n');
+}
+
+//! Empty while anything is masked: without its message, an excerpt cannot be checked against the rules.
+QString shownExample(const FixExample &example)
+{
+    return DisplayMask::active().isEmpty() ? fixtexts::example(example) : QString();
+}
+
+} // namespace
+
+FixCard::FixCard(const FixActions &actions, QWidget *parent)
+    : QFrame(parent)
+    , m_title(wrappedLabel("fixTitle", this))
+    , m_example(elidedLabel("fixExample", this))
+    , m_evidence(wrappedLabel("fixEvidence", this))
+    , m_chooseAgain(cardButton("fixChooseAgain", tr("Back"), actions.choose, this))
+    , m_applyHere(cardButton("fixApplyHere", tr("Apply here"), actions.applyHere, this))
+    , m_template(cardButton("fixTemplate", tr("CSV template…"), actions.lookUp, this))
+    , m_review(cardButton("fixReviewAll", tr("Review for all…"), actions.review, this))
+    , m_dismiss(new QToolButton(this))
+    , m_answerGrid(new QGridLayout)
+{
+    setObjectName("fixCard"_L1);
+    setAccessibleName(tr("Fix"));
+    style::setFont(m_title, style::Text::PaneTitle);
+    m_review->setProperty(theme::primary, true);
+    m_dismiss->setObjectName("fixDismiss"_L1);
+    m_dismiss->setIcon(actions.dismiss->icon());
+    m_dismiss->setAutoRaise(true);
+    m_dismiss->setAccessibleName(actions.dismiss->statusTip());
+    m_dismiss->setToolTip(actions.dismiss->statusTip());
+    connect(m_dismiss, &QToolButton::clicked, actions.dismiss, &QAction::trigger);
+
+    auto *top = new QHBoxLayout;
+    top->addWidget(m_title, 1);
+    top->addWidget(m_dismiss, 0, Qt::AlignTop);
+    auto *buttons = new QHBoxLayout;
+    buttons->setSpacing(style::gap);
+    buttons->addStretch(1);
+    for (auto *button : {m_chooseAgain, m_applyHere, m_template, m_review})
+        buttons->addWidget(button);
+    m_answerGrid->setColumnStretch(0, 1);
+    m_answerGrid->setSpacing(style::gap);
+    auto *column = innerColumn(this, style::smallGap / 2);
+    column->setContentsMargins(style::barMargins + QMargins(0, 0, 0, style::gap));
+    column->addLayout(top);
+    column->addWidget(m_example);
+    column->addWidget(m_evidence);
+    column->addLayout(m_answerGrid);
+    column->addLayout(buttons);
+    hide();
+}
+
+void FixCard::showOffer(const FixOffer &offer, const Context &context)
+{
+    const bool hasFix = !offer.noFix && !offer.question;
+    const bool wasAnswering
+        = std::ranges::any_of(m_answers, [](const AnswerRow &row) { return row.button->hasFocus(); });
+    m_title->setText(titleOf(offer));
+    showLine(m_example, hasFix && offer.example ? shownExample(*offer.example) : QString());
+    showLine(m_evidence, noteOf(offer, context));
+    showAnswers(offer);
+    m_chooseAgain->setVisible(hasFix && m_chooseAgain->isEnabled());
+    m_applyHere->setVisible(hasFix && offer.example && offer.source != FixOffer::Source::Edit);
+    m_template->setVisible(offer.noFix == NoFix::IndividualValue && context.next != NextStep::SaveInFile);
+    m_review->setText(reviewTextOf(offer, context.next));
+    m_review->setVisible(hasFix && offer.matching != 0);
+    for (auto *button : {m_applyHere, m_template, m_review})
+        button->setAccessibleDescription(m_title->fullText() + u'\n' + m_evidence->fullText());
+    show();
+    if (wasAnswering && hasFix)
+        m_review->setFocus(Qt::OtherFocusReason);
+}
+
+QString FixCard::titleOf(const FixOffer &offer)
+{
+    if (offer.question)
+        return tr("Which result is right?");
+    if (offer.noFix == NoFix::IndividualValue && DisplayMask::active().isEmpty())
+        return tr("Each message needs its own %1").arg(visible(cutForCard(offer.individualFields.join(u", "), 80)));
+    if (offer.noFix)
+        return tr("No fix for similar messages");
+    const QString steps = firstStepsOf(offer.fix.change);
+    switch (offer.source) {
+    case FixOffer::Source::Edit:
+        return tr("Your edit: %1").arg(steps);
+    case FixOffer::Source::SentEdit:
+        return tr("The edit you sent: %1").arg(steps);
+    case FixOffer::Source::Saved:
+        return tr("Saved fix “%1”: %2").arg(visible(cutForCard(offer.fix.name, 30)), steps);
+    case FixOffer::Source::Held:
+    case FixOffer::Source::Suggested:
+        break;
+    }
+    return tr("Suggested fix: %1").arg(steps);
+}
+
+QString FixCard::noteOf(const FixOffer &offer, const Context &context)
+{
+    if (offer.question && !DisplayMask::active().isEmpty())
+        return tr("Reveal the masked values to see the results.");
+    if (offer.question)
+        return tr("For message %1:").arg(visible(cutForCard(offer.question->message.transactionId(), 40)));
+    if (offer.noFix == NoFix::Unchanged && offer.headersEdited)
+        return tr("Header edits cannot be applied to similar messages.");
+    if (offer.noFix)
+        return fixtexts::noFix(*offer.noFix);
+    if (offer.matching == 0)
+        return tr("It changes no similar message.");
+    QStringList notes;
+    if (offer.source == FixOffer::Source::Held)
+        notes.append(tr("This fix has held for the same cause before."));
+    else if (offer.evidence)
+        notes.append(fixtexts::evidence(*offer.evidence));
+    if (offer.headersEdited)
+        notes.append(tr("Without header edits."));
+    if (!context.isListComplete)
+        notes.append(tr("Loaded messages only."));
+    if (!context.whyNot.isEmpty())
+        notes.append(context.whyNot);
+    return notes.join(u' ');
+}
+
+QString FixCard::reviewTextOf(const FixOffer &offer, NextStep next)
+{
+    if (next == NextStep::Unlock)
+        return tr("Unlock and review…");
+    if (!offer.matching)
+        return next == NextStep::SaveInFile ? tr("Save fix…") : tr("Review for all…");
+    const int count = int(*offer.matching) + (offer.source == FixOffer::Source::Edit && offer.includesShown ? 1 : 0);
+    if (next == NextStep::SaveInFile)
+        return tr("Save fix for %Ln message(s)…", nullptr, count);
+    return count == 1 ? tr("Review…") : tr("Review for all %L1…").arg(count);
+}
+
+void FixCard::showAnswers(const FixOffer &offer)
+{
+    const qsizetype count = offer.question ? std::ssize(offer.question->answers) : 0;
+    while (m_answers.size() < count)
+        addAnswerRow();
+    for (qsizetype row = 0; row < m_answers.size(); ++row) {
+        QString text;
+        if (row < count) {
+            const auto &[change, example] = offer.question->answers[std::size_t(row)];
+            text = QString(firstStepsOf(change) + u'\n' + cutForCard(shownExample(example), 110)).trimmed();
+        }
+        showLine(m_answers[row].result, text);
+        m_answers[row].button->setAccessibleName(tr("Choose: %1").arg(text));
+        m_answers[row].button->setVisible(row < count);
+    }
+}
+
+void FixCard::addAnswerRow()
+{
+    const int row = int(m_answers.size());
+    auto *button = plainButton(u"fixAnswer%1"_s.arg(row), tr("Choose"), this);
+    auto *result = wrappedLabel(u"fixResult%1"_s.arg(row), this);
+    m_answerGrid->addWidget(result, row, 0);
+    m_answerGrid->addWidget(button, row, 1);
+    setTabOrder(row == 0 ? m_review : m_answers.last().button, button);
+    connect(button, &QPushButton::clicked, this, [this, row] { Q_EMIT answered(row); });
+    m_answers.append({button, result});
+}
+
+void FixCard::focusAnswers()
+{
+    if (!m_answers.isEmpty())
+        m_answers.first().button->setFocus(Qt::ShortcutFocusReason);
+}
+
+QString FixCard::text() const
+{
+    QStringList lines;
+    for (const auto *label : findChildren<PlainLabel *>()) {
+        if (label->isVisible())
+            lines.append(label->fullText());
+    }
+    for (const auto *button : findChildren<QPushButton *>()) {
+        if (button->isVisible())
+            lines.append(button->text());
+    }
+    return lines.join(u'\n');
+}
+
+void FixCard::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colours::state(colours::State::Info, palette()).background);
+    painter.drawRoundedRect(rect().adjusted(0, 0, 0, -style::smallGap), style::radius, style::radius);
+}
+
+} // namespace dlo
