@@ -202,10 +202,12 @@ private:
     [[nodiscard]] bool belongsToOneMessage(const QString &field, const EditDifference &difference) const
     {
         const Violation::Format format = valueform::formatOf(difference.after);
-        const bool isId = fieldrole::isIdentifier(field) || format == Violation::Format::Uuid
-            || format == Violation::Format::Email
-            || (format == Violation::Format::Any && difference.after.startsWith('"') && !difference.after.contains(' ')
-                && fieldrole::isIndividual({}, difference.after));
+        constexpr qsizetype longestCode = 8; // such as "sha256", with its quotes
+        const bool looksGenerated = format == Violation::Format::Any && difference.after.startsWith('"')
+            && difference.after.size() > longestCode && !difference.after.contains(' ')
+            && fieldrole::isIndividual({}, difference.after);
+        const bool isId = looksGenerated || fieldrole::isIdentifier(field) || format == Violation::Format::Uuid
+            || format == Violation::Format::Email;
         return (isId || valueform::isPlaceholder(difference.before) || difference.after.startsWith('{'))
             && isIndividualValue(field, difference.after, m_profile);
     }

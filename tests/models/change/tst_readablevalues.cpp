@@ -73,11 +73,10 @@ private Q_SLOTS:
 
     void aFixIsDerivedFromTheReadableForm()
     {
-        const auto fix = deriveFix({.original = in2020, .edited = in2021, .decoders = {formatOf(in2020)}});
-        QCOMPARE(Change::fromJson(fix.value().toJson()).value().apply(in2020).value().bytes, in2021);
-        // The digits of a big number look like an ID.
-        const auto ofNumber = deriveFix({.original = big256, .edited = big257, .decoders = {formatOf(big256)}});
-        QCOMPARE(ofNumber.error_or(NoFix::Unchanged), NoFix::IndividualValue);
+        for (const auto &[before, after] : {std::pair(in2020, in2021), std::pair(big256, big257)}) {
+            const auto fix = deriveFix({.original = before, .edited = after, .decoders = {formatOf(before)}});
+            QCOMPARE(Change::fromJson(fix.value().toJson()).value().apply(before).value().bytes, after);
+        }
     }
 
     void typedStepsSeeTheReadableForm()
