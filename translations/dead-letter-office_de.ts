@@ -816,10 +816,6 @@
         </translation>
     </message>
     <message>
-        <source>Several messages lack %1, and all get the same value.</source>
-        <translation>In mehreren Nachrichten fehlt %1, und alle erhalten denselben Wert.</translation>
-    </message>
-    <message>
         <source>If each needs its own, look the values up in a CSV file.</source>
         <translation>Braucht jede einen eigenen, schlagen Sie die Werte in einer CSV-Datei nach.</translation>
     </message>
@@ -1591,6 +1587,10 @@
     <message>
         <source>Not checked: the plan does not specify which cluster or account it is for.</source>
         <translation>Nicht geprüft: Der Plan gibt nicht an, für welchen Cluster oder welches Konto er gilt.</translation>
+    </message>
+    <message>
+        <source>Several messages get the same value for %1.</source>
+        <translation>Mehrere Nachrichten erhalten denselben Wert für %1.</translation>
     </message>
 </context>
 <context>
@@ -3627,6 +3627,13 @@
     </message>
 </context>
 <context>
+    <name>SampleLoader</name>
+    <message>
+        <source>The file has no message that can be decoded as JSON.</source>
+        <translation>Die Datei enthält keine Nachricht, die sich als JSON dekodieren lässt.</translation>
+    </message>
+</context>
+<context>
     <name>SaveFile</name>
     <message>
         <source>A file name cannot contain &quot;%1&quot;</source>
@@ -3975,6 +3982,290 @@
     <message>
         <source>Allow it in the IAM policy or the queue policy.</source>
         <translation>Erlauben Sie die Aktion in der IAM-Richtlinie oder in der Richtlinie der Queue.</translation>
+    </message>
+</context>
+<context>
+    <name>StepText</name>
+    <message>
+        <source>Replace the whole payload</source>
+        <translation>Ganze Payload ersetzen</translation>
+    </message>
+    <message>
+        <source>Apply JSON Merge Patch</source>
+        <translation>JSON Merge Patch anwenden</translation>
+    </message>
+    <message>
+        <source>Take %1 from a CSV file, by %2</source>
+        <translation>%1 anhand von %2 aus einer CSV-Datei übernehmen</translation>
+    </message>
+    <message>
+        <source>Change %1 from %2 to %3</source>
+        <translation>%1 von %2 in %3 ändern</translation>
+    </message>
+    <message>
+        <source>Set %1 to %2</source>
+        <translation>%1 auf %2 setzen</translation>
+    </message>
+    <message>
+        <source>Add %1 as %2 where it is missing</source>
+        <translation>%1 mit %2 ergänzen, wo es fehlt</translation>
+    </message>
+    <message>
+        <source>Remove %1 where it is %2</source>
+        <translation>%1 entfernen, wo es %2 ist</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>Replace %1 with its part %2</source>
+        <translation>%1 durch den Teil %2 ersetzen</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>%1 in %2 umbenennen</translation>
+    </message>
+    <message>
+        <source>Move %1 to %2</source>
+        <translation>%1 nach %2 verschieben</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more step(s)</source>
+        <translation>
+            <numerusform>und %Ln weiterer Schritt</numerusform>
+            <numerusform>und %Ln weitere Schritte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the payload</source>
+        <translation>Payload</translation>
+    </message>
+    <message>
+        <source>(root)</source>
+        <translation>(Wurzel)</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3, only where it is %2</source>
+        <translation>%1: %2 → %3, nur wo der Wert %2 ist</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3, only where it has the old value</source>
+        <translation>%1: %2 → %3, nur wo der alte Wert steht</translation>
+    </message>
+    <message>
+        <source>%1: add %2, never overwriting a value</source>
+        <translation>%1: %2 hinzufügen, ohne einen Wert zu überschreiben</translation>
+    </message>
+    <message>
+        <source>%1: remove, only where it is %2</source>
+        <translation>%1: entfernen, nur wo der Wert %2 ist</translation>
+    </message>
+    <message>
+        <source>%1: rename to %2, only where that name is free</source>
+        <translation>%1: in %2 umbenennen, nur wo dieser Name frei ist</translation>
+    </message>
+    <message>
+        <source>%1: copy to %2</source>
+        <translation>%1: nach %2 kopieren</translation>
+    </message>
+    <message>
+        <source>%1: remove, whatever its value</source>
+        <translation>%1: unabhängig vom Wert entfernen</translation>
+    </message>
+    <message>
+        <source>Only where %1 is %2</source>
+        <translation>Nur wo %1 den Wert %2 hat</translation>
+    </message>
+    <message>
+        <source>Apply JSON Patch</source>
+        <translation>JSON Patch anwenden</translation>
+    </message>
+    <message>
+        <source>Replace %2 with %3 in %1</source>
+        <translation>%2 in %1 durch %3 ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace matches of %2 with %3 in %1</source>
+        <translation>Treffer von %2 in %1 durch %3 ersetzen</translation>
+    </message>
+    <message>
+        <source>ISO 8601 in UTC</source>
+        <translation>ISO 8601 in UTC</translation>
+    </message>
+    <message>
+        <source>ISO 8601 without a zone</source>
+        <translation>ISO 8601 ohne Zeitzone</translation>
+    </message>
+    <message>
+        <source>Unix seconds</source>
+        <translation>Unix-Sekunden</translation>
+    </message>
+    <message>
+        <source>Unix milliseconds</source>
+        <translation>Unix-Millisekunden</translation>
+    </message>
+    <message>
+        <source>Unix microseconds</source>
+        <translation>Unix-Mikrosekunden</translation>
+    </message>
+    <message>
+        <source>Unix nanoseconds</source>
+        <translation>Unix-Nanosekunden</translation>
+    </message>
+    <message>
+        <source>Write %1 as %2</source>
+        <translation>%1 als %2 schreiben</translation>
+    </message>
+    <message>
+        <source>%1, read as %2</source>
+        <translation>%1, gelesen als %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2 if it has no zone)</source>
+        <translation>%1 (ohne Zeitzone gilt %2)</translation>
+    </message>
+    <message>
+        <source>Write %1 as a number, reading a decimal comma</source>
+        <translation>%1 mit Dezimalkomma lesen und als Zahl schreiben</translation>
+    </message>
+    <message>
+        <source>Write %1 as a number</source>
+        <translation>%1 als Zahl schreiben</translation>
+    </message>
+    <message>
+        <source>Write %1 as text</source>
+        <translation>%1 als Text schreiben</translation>
+    </message>
+    <message>
+        <source>Write %1 in upper case</source>
+        <translation>%1 in Großbuchstaben schreiben</translation>
+    </message>
+    <message>
+        <source>Write %1 in lower case</source>
+        <translation>%1 in Kleinbuchstaben schreiben</translation>
+    </message>
+    <message>
+        <source>Trim the white space around %1</source>
+        <translation>Leerraum um %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Write %1 as true or false</source>
+        <translation>%1 als true oder false schreiben</translation>
+    </message>
+    <message>
+        <source>Divide %1 by %2</source>
+        <translation>%1 durch %2 teilen</translation>
+    </message>
+    <message>
+        <source>Multiply %1 by %2</source>
+        <translation>%1 mit %2 multiplizieren</translation>
+    </message>
+    <message>
+        <source>%1 where it has a decimal point</source>
+        <translation>%1, wo es einen Dezimalpunkt hat</translation>
+    </message>
+    <message numerus="yes">
+        <source>Round %1 to %n decimal place(s)</source>
+        <translation>
+            <numerusform>%1 auf %n Nachkommastelle runden</numerusform>
+            <numerusform>%1 auf %n Nachkommastellen runden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Write %1 as an integer</source>
+        <translation>%1 als Ganzzahl schreiben</translation>
+    </message>
+    <message numerus="yes">
+        <source>Cut %1 to %n character(s)</source>
+        <translation>
+            <numerusform>%1 auf %n Zeichen kürzen</numerusform>
+            <numerusform>%1 auf %n Zeichen kürzen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove the characters %2 from %1</source>
+        <translation>Die Zeichen %2 aus %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Spell %1 as one of %2</source>
+        <translation>%1 wie einen dieser Werte schreiben: %2</translation>
+    </message>
+    <message>
+        <source>Wrap %1 in an array</source>
+        <translation>%1 in ein Array einschließen</translation>
+    </message>
+    <message>
+        <source>Replace %1 with its only element</source>
+        <translation>%1 durch das einzige Element ersetzen</translation>
+    </message>
+    <message>
+        <source>Split %1 into an array at %2</source>
+        <translation>%1 bei %2 in ein Array aufteilen</translation>
+    </message>
+    <message>
+        <source>Unquote the JSON in %1</source>
+        <translation>JSON aus dem String in %1 auspacken</translation>
+    </message>
+    <message>
+        <source>Write %1 as a JSON string</source>
+        <translation>%1 als JSON-String schreiben</translation>
+    </message>
+    <message>
+        <source>Begin %1 with %2</source>
+        <translation>%1 mit %2 beginnen lassen</translation>
+    </message>
+    <message>
+        <source>End %1 with %2</source>
+        <translation>%1 mit %2 enden lassen</translation>
+    </message>
+    <message>
+        <source>Put %1 between %2 and %3</source>
+        <translation>%1 zwischen %2 und %3 setzen</translation>
+    </message>
+    <message>
+        <source>Remove the byte order mark</source>
+        <translation>Byte Order Mark entfernen</translation>
+    </message>
+    <message>
+        <source>Write NaN, Infinity and undefined as null</source>
+        <translation>NaN, Infinity und undefined als null schreiben</translation>
+    </message>
+    <message>
+        <source>Write Python literals as JSON</source>
+        <translation>Python-Literale als JSON schreiben</translation>
+    </message>
+    <message>
+        <source>Escape line breaks and control characters in strings</source>
+        <translation>Zeilenumbrüche und Steuerzeichen in Strings als Escape-Sequenzen schreiben</translation>
+    </message>
+    <message>
+        <source>Remove trailing commas</source>
+        <translation>Überzählige Kommas entfernen</translation>
+    </message>
+    <message>
+        <source>Remove comments</source>
+        <translation>Kommentare entfernen</translation>
+    </message>
+    <message>
+        <source>Put keys in quotes</source>
+        <translation>Schlüssel in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>Repair invalid escape sequences</source>
+        <translation>Ungültige Escape-Sequenzen reparieren</translation>
+    </message>
+    <message>
+        <source>Remove NUL bytes after the JSON</source>
+        <translation>NUL-Bytes nach dem JSON entfernen</translation>
+    </message>
+    <message>
+        <source>No change</source>
+        <translation>Keine Änderung</translation>
+    </message>
+    <message>
+        <source>Decoded as %1 and encoded again</source>
+        <translation>Als %1 dekodiert und wieder kodiert</translation>
     </message>
 </context>
 <context>
@@ -4877,10 +5168,6 @@
         <translation>Die Bearbeitung ändert nur die Formatierung oder die Reihenfolge der Felder.</translation>
     </message>
     <message>
-        <source>A fix needs a JSON payload. If this one is encoded, add a decoder.</source>
-        <translation>Eine Korrektur erfordert eine JSON-Payload. Fügen Sie einen Decoder hinzu, falls diese kodiert ist.</translation>
-    </message>
-    <message>
         <source>The edited payload is not valid JSON.</source>
         <translation>Die bearbeitete Payload ist kein gültiges JSON.</translation>
     </message>
@@ -4899,10 +5186,6 @@
     <message>
         <source>The edit is too large for a fix.</source>
         <translation>Die Bearbeitung ist zu umfangreich für eine Korrektur.</translation>
-    </message>
-    <message>
-        <source>The edit cannot be expressed as a patch.</source>
-        <translation>Die Bearbeitung lässt sich nicht als Patch ausdrücken.</translation>
     </message>
     <message>
         <source>The saved fixes in %1 need a newer version of Dead Letter Office.</source>
@@ -7932,49 +8215,6 @@
             <numerusform>%Ln Versuche</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1: %2 → %3, only where it is %2</source>
-        <translation>%1: %2 → %3, nur wo der Wert %2 ist</translation>
-    </message>
-    <message>
-        <source>%1: %2 → %3, only where it has the old value</source>
-        <translation>%1: %2 → %3, nur wo der alte Wert steht</translation>
-    </message>
-    <message>
-        <source>%1: add %2, never overwriting a value</source>
-        <translation>%1: %2 hinzufügen, ohne einen Wert zu überschreiben</translation>
-    </message>
-    <message>
-        <source>%1: remove, only where it is %2</source>
-        <translation>%1: entfernen, nur wo der Wert %2 ist</translation>
-    </message>
-    <message>
-        <source>%1: rename to %2, only where that name is free</source>
-        <translation>%1: in %2 umbenennen, nur wo dieser Name frei ist</translation>
-    </message>
-    <message>
-        <source>Only where %1 is %2</source>
-        <translation>Nur wo %1 den Wert %2 hat</translation>
-    </message>
-    <message>
-        <source>No change</source>
-        <translation>Keine Änderung</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %Ln more step(s)</source>
-        <translation>
-            <numerusform>und %Ln weiterer Schritt</numerusform>
-            <numerusform>und %Ln weitere Schritte</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Custom change</source>
-        <translation>Eigene Änderung</translation>
-    </message>
-    <message>
-        <source>Decoded as %1 and encoded again</source>
-        <translation>Als %1 dekodiert und wieder kodiert</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln also deleted</source>
         <translation>
@@ -9131,14 +9371,6 @@
         <translation>Die Zahl für %1 ist mehrdeutig: Ihr Trennzeichen kann Dezimalstellen oder Tausender markieren.</translation>
     </message>
     <message>
-        <source>%1: from a CSV file, by %2</source>
-        <translation>%1: aus einer CSV-Datei, nach %2</translation>
-    </message>
-    <message>
-        <source>%1: convert (%2)</source>
-        <translation>%1: umwandeln (%2)</translation>
-    </message>
-    <message>
         <source>Values from a CSV file</source>
         <translation>Werte aus einer CSV-Datei</translation>
     </message>
@@ -9425,20 +9657,132 @@
         <translation>Die Bearbeitung ändert einen maskierten Wert. Eine Korrektur kann ihn nur umbenennen, verschieben, kopieren oder entfernen.</translation>
     </message>
     <message>
-        <source>%1: copy to %2</source>
-        <translation>%1: nach %2 kopieren</translation>
-    </message>
-    <message>
-        <source>%1: remove, whatever its value</source>
-        <translation>%1: unabhängig vom Wert entfernen</translation>
-    </message>
-    <message>
         <source>Masking rules: %1. Other private data may remain.</source>
         <translation>Maskierungsregeln: %1. Andere vertrauliche Daten können enthalten sein.</translation>
     </message>
     <message>
         <source>not recorded</source>
         <translation>nicht aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>The change has more than the limit of %L1 steps.</source>
+        <translation>Die Änderung überschreitet das Limit von %L1 Schritten.</translation>
+    </message>
+    <message>
+        <source>Replacing the whole payload cannot be combined with other steps.</source>
+        <translation>Das Ersetzen der ganzen Payload lässt sich nicht mit anderen Schritten kombinieren.</translation>
+    </message>
+    <message>
+        <source>Both paths must be the same up to the last “*”. Example: /items/*/qty and /items/*/quantity</source>
+        <translation>Beide Pfade müssen bis zum letzten „*“ gleich sein. Beispiel: /items/*/qty und /items/*/quantity</translation>
+    </message>
+    <message>
+        <source>“%1” is not a time zone. Examples: UTC, +02:00, Europe/Berlin</source>
+        <translation>„%1“ ist keine Zeitzone. Beispiele: UTC, +02:00, Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>The conversion&apos;s setting “%1” is missing or invalid.</source>
+        <translation>Die Einstellung „%1“ der Umwandlung fehlt oder ist ungültig.</translation>
+    </message>
+    <message>
+        <source>“%1” is misspelt, or this change was created by another version of Dead Letter Office.</source>
+        <translation>„%1“ ist falsch geschrieben, oder diese Änderung stammt aus einer anderen Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>The time in %1 has no zone. Enter the zone in the step that converts it.</source>
+        <translation>Die Zeit in %1 hat keine Zeitzone. Geben Sie die Zone in dem Schritt ein, der sie umwandelt.</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>Schritt %1: %2</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 processed messages</source>
+        <translation>%L1 von %L2 verarbeiteten Nachrichten</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 repaired messages</source>
+        <translation>%L1 von %L2 korrigierten Nachrichten</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 healthy messages</source>
+        <translation>%L1 von %L2 intakten Nachrichten</translation>
+    </message>
+    <message>
+        <source>The result is valid JSON.</source>
+        <translation>Das Ergebnis ist gültiges JSON.</translation>
+    </message>
+    <message>
+        <source>%1 have this type.</source>
+        <translation>%1 haben diesen Typ.</translation>
+    </message>
+    <message>
+        <source>The schema requires this type.</source>
+        <translation>Das Schema verlangt diesen Typ.</translation>
+    </message>
+    <message>
+        <source>%1 have this format.</source>
+        <translation>%1 haben dieses Format.</translation>
+    </message>
+    <message>
+        <source>The schema requires this format.</source>
+        <translation>Das Schema verlangt dieses Format.</translation>
+    </message>
+    <message>
+        <source>%1 have this value.</source>
+        <translation>%1 haben diesen Wert.</translation>
+    </message>
+    <message>
+        <source>The schema names this value.</source>
+        <translation>Das Schema nennt diesen Wert.</translation>
+    </message>
+    <message>
+        <source>%1 have this field.</source>
+        <translation>%1 haben dieses Feld.</translation>
+    </message>
+    <message>
+        <source>The schema requires this field.</source>
+        <translation>Das Schema verlangt dieses Feld.</translation>
+    </message>
+    <message>
+        <source>%1 do not have this field.</source>
+        <translation>%1 haben dieses Feld nicht.</translation>
+    </message>
+    <message>
+        <source>The schema does not have this field.</source>
+        <translation>Das Schema kennt dieses Feld nicht.</translation>
+    </message>
+    <message>
+        <source>The consumer&apos;s error asks for this.</source>
+        <translation>Der Fehler des Consumers verlangt dies.</translation>
+    </message>
+    <message>
+        <source>%1 stays</source>
+        <translation>%1 bleibt</translation>
+    </message>
+    <message>
+        <source>(absent)</source>
+        <translation>(fehlt)</translation>
+    </message>
+    <message>
+        <source>(removed)</source>
+        <translation>(entfernt)</translation>
+    </message>
+    <message>
+        <source>The original is not JSON, and no general rule gives your edit.</source>
+        <translation>Das Original ist kein JSON, und keine allgemeine Regel ergibt Ihre Änderung.</translation>
+    </message>
+    <message>
+        <source>The value belongs to this message, so it is not copied to others.</source>
+        <translation>Der Wert gehört zu dieser Nachricht und wird nicht in andere kopiert.</translation>
+    </message>
+    <message>
+        <source>The edit cannot be expressed as steps.</source>
+        <translation>Die Änderung lässt sich nicht in Schritten ausdrücken.</translation>
+    </message>
+    <message>
+        <source>Payload changed</source>
+        <translation>Payload geändert</translation>
     </message>
 </context>
 <context>
@@ -10907,117 +11251,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Press F2 to copy the address.</source>
         <translation>Drücken Sie F2, um die Adresse zu kopieren.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::ChangeForm</name>
-    <message>
-        <source>Patch</source>
-        <translation>Patch</translation>
-    </message>
-    <message>
-        <source>Pay&amp;load:</source>
-        <translation>Pa&amp;yload:</translation>
-    </message>
-    <message>
-        <source>Re&amp;gular expression</source>
-        <translation>Re&amp;gulärer Ausdruck</translation>
-    </message>
-    <message>
-        <source>Unchanged</source>
-        <translation>Unverändert</translation>
-    </message>
-    <message>
-        <source>Set a field</source>
-        <translation>Feld setzen</translation>
-    </message>
-    <message>
-        <source>Find and replace</source>
-        <translation>Suchen und ersetzen</translation>
-    </message>
-    <message>
-        <source>Apply JSON Merge Patch</source>
-        <translation>JSON Merge Patch anwenden</translation>
-    </message>
-    <message>
-        <source>Apply JSON Patch</source>
-        <translation>JSON Patch anwenden</translation>
-    </message>
-    <message>
-        <source>/order/currency or $.lines[*].price</source>
-        <translation>/order/currency oder $.lines[*].price</translation>
-    </message>
-    <message>
-        <source>&amp;Path:</source>
-        <translation>&amp;Pfad:</translation>
-    </message>
-    <message>
-        <source>JSON value, such as &quot;EUR&quot;, 12.50 or null</source>
-        <translation>JSON-Wert, z. B. &quot;EUR&quot;, 12.50 oder null</translation>
-    </message>
-    <message>
-        <source>Find:</source>
-        <translation>Suchen:</translation>
-    </message>
-    <message>
-        <source>New val&amp;ue:</source>
-        <translation>Ne&amp;uer Wert:</translation>
-    </message>
-    <message>
-        <source>Decoded as:</source>
-        <translation>Dekodiert als:</translation>
-    </message>
-    <message>
-        <source>Apply the given change</source>
-        <translation>Vorgegebene Änderung anwenden</translation>
-    </message>
-    <message>
-        <source>Values from a CSV file</source>
-        <translation>Werte aus einer CSV-Datei</translation>
-    </message>
-    <message>
-        <source>Convert a field</source>
-        <translation>Feld umwandeln</translation>
-    </message>
-    <message>
-        <source>Number</source>
-        <translation>Zahl</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <translation>Text</translation>
-    </message>
-    <message>
-        <source>Upper case</source>
-        <translation>Großbuchstaben</translation>
-    </message>
-    <message>
-        <source>Lower case</source>
-        <translation>Kleinbuchstaben</translation>
-    </message>
-    <message>
-        <source>Trimmed text</source>
-        <translation>Text ohne umgebenden Leerraum</translation>
-    </message>
-    <message>
-        <source>Another date format</source>
-        <translation>Anderes Datumsformat</translation>
-    </message>
-    <message>
-        <source>iso, seconds, milliseconds or dd.MM.yyyy HH:mm. Without a zone: UTC</source>
-        <translation>iso, seconds, milliseconds oder dd.MM.yyyy HH:mm. Ohne Zeitzone: UTC</translation>
-    </message>
-    <message>
-        <source>Convert to:</source>
-        <translation>Umwandeln in:</translation>
-    </message>
-    <message>
-        <source>Old format:</source>
-        <translation>Altes Format:</translation>
-    </message>
-    <message>
-        <source>New format:</source>
-        <translation>Neues Format:</translation>
     </message>
 </context>
 <context>
@@ -12688,6 +12921,66 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::DiagnosisController</name>
+    <message>
+        <source>Compare with &amp;healthy messages…</source>
+        <translation>Mit &amp;intakten Nachrichten vergleichen…</translation>
+    </message>
+    <message>
+        <source>Open a file of messages that the consumer accepts</source>
+        <translation>Eine Datei mit Nachrichten öffnen, die der Consumer annimmt</translation>
+    </message>
+    <message>
+        <source>Select a message.</source>
+        <translation>Wählen Sie eine Nachricht aus.</translation>
+    </message>
+    <message>
+        <source>Possibly related: %1</source>
+        <translation>Möglicher Zusammenhang: %1</translation>
+    </message>
+    <message>
+        <source>Open healthy messages</source>
+        <translation>Intakte Nachrichten öffnen</translation>
+    </message>
+    <message>
+        <source>Messages (*.json *.jsonl *.ndjson);;All files (*)</source>
+        <translation>Nachrichten (*.json *.jsonl *.ndjson);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Could not read the healthy messages.</source>
+        <translation>Die intakten Nachrichten konnten nicht gelesen werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This queue is now compared with %Ln healthy message(s).</source>
+        <translation>
+            <numerusform>Diese Queue wird jetzt mit %Ln intakten Nachricht verglichen.</numerusform>
+            <numerusform>Diese Queue wird jetzt mit %Ln intakten Nachrichten verglichen.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DiagnosisTr</name>
+    <message>
+        <source>%1 (limit: %2)</source>
+        <translation>%1 (Grenze: %2)</translation>
+    </message>
+    <message>
+        <source>%1 (the payload has %2)</source>
+        <translation>%1 (vorhanden ist %2)</translation>
+    </message>
+    <message>
+        <source>%1 at byte %2</source>
+        <translation>%1 bei Byte %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %Ln more fault(s)</source>
+        <translation>
+            <numerusform>%1 und %Ln weiterer Fehler</numerusform>
+            <numerusform>%1 und %Ln weitere Fehler</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::DiffView</name>
     <message>
         <source>Comparing…</source>
@@ -14244,32 +14537,136 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Beginnen Sie mit der Queue, die die meisten Dead Letters hat.</translation>
     </message>
     <message>
-        <source>Pick a failure cause, fix one of its messages, then apply the fix to the rest.</source>
-        <translation>Wählen Sie eine Fehlerursache, korrigieren Sie eine ihrer Nachrichten und wenden Sie die Korrektur dann auf die übrigen an.</translation>
+        <source>Pick its top failure cause, review the suggested fix, and wait for “Held”.</source>
+        <translation>Wählen Sie ihre häufigste Fehlerursache, prüfen Sie die vorgeschlagene Korrektur und warten Sie auf „Gehalten“.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FixApplier</name>
+    <message>
+        <source>Could not apply the fix.</source>
+        <translation>Die Korrektur konnte nicht angewendet werden.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FixCard</name>
+    <message numerus="yes">
+        <source>and %Ln more step(s)</source>
+        <translation>
+            <numerusform>und %Ln weiterer Schritt</numerusform>
+            <numerusform>und %Ln weitere Schritte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Apply here</source>
+        <translation>Hier anwenden</translation>
+    </message>
+    <message>
+        <source>CSV template…</source>
+        <translation>CSV-Vorlage…</translation>
+    </message>
+    <message>
+        <source>Review for all…</source>
+        <translation>Für alle prüfen…</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>Korrektur</translation>
+    </message>
+    <message>
+        <source>Which result is right?</source>
+        <translation>Welches Ergebnis ist richtig?</translation>
+    </message>
+    <message>
+        <source>Each message needs its own %1</source>
+        <translation>Jede Nachricht braucht einen eigenen Wert für %1</translation>
+    </message>
+    <message>
+        <source>No fix for similar messages</source>
+        <translation>Keine Korrektur für ähnliche Nachrichten</translation>
+    </message>
+    <message>
+        <source>Your edit: %1</source>
+        <translation>Ihre Änderung: %1</translation>
+    </message>
+    <message>
+        <source>The edit you sent: %1</source>
+        <translation>Gesendete Änderung: %1</translation>
+    </message>
+    <message>
+        <source>Saved fix “%1”: %2</source>
+        <translation>Gespeicherte Korrektur „%1“: %2</translation>
+    </message>
+    <message>
+        <source>Suggested fix: %1</source>
+        <translation>Vorschlag: %1</translation>
+    </message>
+    <message>
+        <source>Reveal the masked values to see the results.</source>
+        <translation>Decken Sie die maskierten Werte auf, um die Ergebnisse zu sehen.</translation>
+    </message>
+    <message>
+        <source>For message %1:</source>
+        <translation>Für die Nachricht %1:</translation>
+    </message>
+    <message>
+        <source>Header edits cannot be applied to similar messages.</source>
+        <translation>Header-Änderungen lassen sich nicht auf ähnliche Nachrichten anwenden.</translation>
+    </message>
+    <message>
+        <source>It changes no similar message.</source>
+        <translation>Sie betrifft keine ähnliche Nachricht.</translation>
+    </message>
+    <message>
+        <source>This fix has held for the same cause before.</source>
+        <translation>Diese Korrektur hat bei derselben Ursache schon einmal gehalten.</translation>
+    </message>
+    <message>
+        <source>Without header edits.</source>
+        <translation>Ohne Header-Änderungen.</translation>
+    </message>
+    <message>
+        <source>Loaded messages only.</source>
+        <translation>Nur geladene Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Unlock and review…</source>
+        <translation>Entsperren und prüfen…</translation>
+    </message>
+    <message>
+        <source>Save fix…</source>
+        <translation>Korrektur speichern…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Save fix for %Ln message(s)…</source>
+        <translation>
+            <numerusform>Korrektur für %Ln Nachricht speichern…</numerusform>
+            <numerusform>Korrektur für %Ln Nachrichten speichern…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Prüfen…</translation>
+    </message>
+    <message>
+        <source>Review for all %L1…</source>
+        <translation>Für alle %L1 prüfen…</translation>
+    </message>
+    <message>
+        <source>Choose: %1</source>
+        <translation>Wählen: %1</translation>
+    </message>
+    <message>
+        <source>Choose</source>
+        <translation>Wählen</translation>
     </message>
 </context>
 <context>
     <name>dlo::FixController</name>
-    <message>
-        <source>&amp;Apply fix to similar messages…</source>
-        <translation>Korrektur auf ähnliche Nachrichten &amp;anwenden…</translation>
-    </message>
-    <message>
-        <source>Saved &amp;fixes…</source>
-        <translation>Gespeicher&amp;te Korrekturen…</translation>
-    </message>
-    <message>
-        <source>Repeat an edit or a saved fix on messages with the same failure cause</source>
-        <translation>Eine Änderung oder gespeicherte Korrektur auf Nachrichten mit derselben Fehlerursache anwenden</translation>
-    </message>
-    <message>
-        <source>List, rename and remove saved fixes</source>
-        <translation>Gespeicherte Korrekturen anzeigen, umbenennen und entfernen</translation>
-    </message>
-    <message>
-        <source>Edit a message that has the same failure cause as others.</source>
-        <translation>Bearbeiten Sie eine Nachricht, deren Fehlerursache auch andere haben.</translation>
-    </message>
     <message>
         <source>Header edits are not included.</source>
         <translation>Header-Änderungen sind nicht enthalten.</translation>
@@ -14286,110 +14683,76 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Includes your edited message.</source>
         <translation>Die bearbeitete Nachricht ist enthalten.</translation>
     </message>
-</context>
-<context>
-    <name>dlo::FixForm</name>
     <message>
-        <source>&amp;Edit patch</source>
-        <translation>Patch &amp;bearbeiten</translation>
+        <source>No fix is on offer. Edit a message that has the same failure cause as others.</source>
+        <translation>Es gibt keinen Vorschlag. Bearbeiten Sie eine Nachricht, deren Fehlerursache auch andere haben.</translation>
     </message>
     <message>
-        <source>Save &amp;fix</source>
-        <translation>Korrektur speic&amp;hern</translation>
+        <source>The payload is already edited.</source>
+        <translation>Die Payload ist bereits bearbeitet.</translation>
     </message>
     <message>
-        <source>Write its decrypted values to disk</source>
-        <translation>Entschlüsselte Werte speichern</translation>
+        <source>There is nothing to choose.</source>
+        <translation>Es gibt nichts auszuwählen.</translation>
     </message>
     <message>
-        <source>Replace the saved fix</source>
-        <translation>Gespeicherte ersetzen</translation>
+        <source>First enter the value in one message of a connection.</source>
+        <translation>Geben Sie den Wert zuerst in einer Nachricht einer Verbindung ein.</translation>
     </message>
     <message>
-        <source>Save</source>
-        <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Suggest this fix when the failure cause returns</source>
-        <translation>Diese Korrektur vorschlagen, wenn die Fehlerursache wieder auftritt</translation>
-    </message>
-    <message>
-        <source>Name:</source>
-        <translation>Name:</translation>
-    </message>
-    <message>
-        <source>Fix: %1</source>
-        <translation>Korrektur: %1</translation>
-    </message>
-    <message>
-        <source>Saved as “%1”.</source>
-        <translation>Als „%1“ gespeichert.</translation>
+        <source>Your edit of this message is not included.</source>
+        <translation>Ihre Änderung an dieser Nachricht ist nicht enthalten.</translation>
     </message>
 </context>
 <context>
-    <name>dlo::FixOfferBar</name>
+    <name>dlo::FixMenu</name>
     <message>
-        <source>Review the fix before anything is sent (%1)</source>
-        <translation>Korrektur prüfen, bevor etwas gesendet wird (%1)</translation>
+        <source>&amp;Review fix for all…</source>
+        <translation>Korrektur für alle &amp;prüfen…</translation>
+    </message>
+    <message>
+        <source>Review the fix for the messages with the same failure cause</source>
+        <translation>Die Korrektur für die Nachrichten mit derselben Fehlerursache prüfen</translation>
+    </message>
+    <message>
+        <source>&amp;Apply fix here</source>
+        <translation>Korrektur &amp;hier anwenden</translation>
+    </message>
+    <message>
+        <source>Apply the fix in the editor, without sending anything</source>
+        <translation>Die Korrektur im Editor anwenden, ohne etwas zu senden</translation>
+    </message>
+    <message>
+        <source>&amp;Choose between fixes</source>
+        <translation>&amp;Zwischen Korrekturen wählen</translation>
+    </message>
+    <message>
+        <source>Show the fixes that fit, with their results</source>
+        <translation>Die passenden Korrekturen mit ihren Ergebnissen anzeigen</translation>
+    </message>
+    <message>
+        <source>Take &amp;values from a CSV file…</source>
+        <translation>&amp;Werte aus CSV-Datei übernehmen…</translation>
+    </message>
+    <message>
+        <source>Save a CSV template, and give each message its own value</source>
+        <translation>Eine CSV-Vorlage speichern und jeder Nachricht ihren eigenen Wert geben</translation>
+    </message>
+    <message>
+        <source>&amp;Dismiss fix</source>
+        <translation>Korrektur &amp;ausblenden</translation>
     </message>
     <message>
         <source>Dismiss this suggestion</source>
         <translation>Vorschlag ausblenden</translation>
     </message>
     <message>
-        <source>Header edits cannot be applied to similar messages.</source>
-        <translation>Header-Änderungen lassen sich nicht auf ähnliche Nachrichten anwenden.</translation>
+        <source>Saved &amp;fixes…</source>
+        <translation>&amp;Gespeicherte Korrekturen…</translation>
     </message>
     <message>
-        <source>No fix for similar messages: %1</source>
-        <translation>Keine Korrektur für ähnliche Nachrichten: %1</translation>
-    </message>
-    <message>
-        <source>No similar message has the values that you changed.</source>
-        <translation>Keine ähnliche Nachricht enthält die geänderten Werte.</translation>
-    </message>
-    <message>
-        <source>Without header edits.</source>
-        <translation>Ohne Header-Änderungen.</translation>
-    </message>
-    <message>
-        <source>Loaded messages only.</source>
-        <translation>Nur geladene Nachrichten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Apply saved fix “%1” to %Ln message(s)…</source>
-        <translation>
-            <numerusform>„%1“ auf %Ln Nachricht anwenden…</numerusform>
-            <numerusform>„%1“ auf %Ln Nachrichten anwenden…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Apply to %Ln similar message(s)…</source>
-        <translation>
-            <numerusform>Auf %Ln ähnliche Nachricht anwenden…</numerusform>
-            <numerusform>Auf %Ln ähnliche Nachrichten anwenden…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Convert %1 to a number in %Ln similar message(s)…</source>
-        <translation>
-            <numerusform>%1 in %Ln ähnlichen Nachricht in eine Zahl umwandeln…</numerusform>
-            <numerusform>%1 in %Ln ähnlichen Nachrichten in eine Zahl umwandeln…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Convert %1 to text in %Ln similar message(s)…</source>
-        <translation>
-            <numerusform>%1 in %Ln ähnlichen Nachricht in Text umwandeln…</numerusform>
-            <numerusform>%1 in %Ln ähnlichen Nachrichten in Text umwandeln…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Save fix for %Ln message(s)…</source>
-        <translation>
-            <numerusform>Korrektur für %Ln Nachricht speichern…</numerusform>
-            <numerusform>Korrektur für %Ln Nachrichten speichern…</numerusform>
-        </translation>
+        <source>List, rename and remove saved fixes</source>
+        <translation>Gespeicherte Korrekturen anzeigen, umbenennen und entfernen</translation>
     </message>
 </context>
 <context>
@@ -15934,6 +16297,14 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Empfänge, Lesen eingerechnet</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Compare…</source>
+        <translation>Vergleichen…</translation>
+    </message>
+    <message>
+        <source>Compare with healthy messages from a file to find the faulty field</source>
+        <translation>Mit intakten Nachrichten aus einer Datei vergleichen, um das fehlerhafte Feld zu finden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterPane</name>
@@ -16591,6 +16962,10 @@ Nicht verfügbar: %2</translation>
         <source>The file contains decrypted values.</source>
         <translation>Die Datei enthält entschlüsselte Werte.</translation>
     </message>
+    <message>
+        <source>Under Match, enter the field that identifies a message.</source>
+        <translation>Geben Sie unter „Schlüssel“ das Feld ein, das eine Nachricht identifiziert.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MainWindow</name>
@@ -16993,6 +17368,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Zoom</source>
         <translation>&amp;Zoom</translation>
+    </message>
+    <message>
+        <source>&amp;Fix</source>
+        <translation>&amp;Korrektur</translation>
     </message>
 </context>
 <context>
@@ -17743,10 +18122,6 @@ Nicht verfügbar: %2</translation>
         <translation>In dieser Ansicht schreibgeschützt: Die Payload ist kein gültiges UTF-8.</translation>
     </message>
     <message>
-        <source>Not valid JSON. Shown unformatted.</source>
-        <translation>Kein gültiges JSON. Anzeige ohne Formatierung.</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
     </message>
@@ -17784,6 +18159,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>at most %1 changed</source>
         <translation>höchstens %1 geändert</translation>
+    </message>
+    <message>
+        <source>The payload is not JSON.</source>
+        <translation>Die Payload ist kein JSON.</translation>
     </message>
 </context>
 <context>
@@ -17857,14 +18236,6 @@ Nicht verfügbar: %2</translation>
         <translation>JSON wird geprüft…</translation>
     </message>
     <message>
-        <source>Not valid JSON. Shown unformatted. %1</source>
-        <translation>Kein gültiges JSON. Anzeige ohne Formatierung. %1</translation>
-    </message>
-    <message>
-        <source>Not valid JSON. Shown unformatted.</source>
-        <translation>Kein gültiges JSON. Anzeige ohne Formatierung.</translation>
-    </message>
-    <message>
         <source>Show undecoded bytes</source>
         <translation>Undekodierte Bytes anzeigen</translation>
     </message>
@@ -17900,6 +18271,10 @@ Nicht verfügbar: %2</translation>
         <source>Could not load the schema. %1</source>
         <translation>Das Schema konnte nicht geladen werden. %1</translation>
     </message>
+    <message>
+        <source>The payload is not JSON.</source>
+        <translation>Die Payload ist kein JSON.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanController</name>
@@ -17922,10 +18297,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>dlo::PlanReview</name>
-    <message>
-        <source>The patch may contain masked values.</source>
-        <translation>Der Patch kann maskierte Werte enthalten.</translation>
-    </message>
     <message>
         <source>Send one cop&amp;y per message and skip the other dead letters</source>
         <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
@@ -19172,6 +19543,193 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::RuleText</name>
+    <message>
+        <source>null</source>
+        <translation>null</translation>
+    </message>
+    <message>
+        <source>boolean</source>
+        <translation>Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>integer</source>
+        <translation>Ganzzahl</translation>
+    </message>
+    <message>
+        <source>number</source>
+        <translation>Zahl</translation>
+    </message>
+    <message>
+        <source>string</source>
+        <translation>Zeichenkette</translation>
+    </message>
+    <message>
+        <source>array</source>
+        <translation>Array</translation>
+    </message>
+    <message>
+        <source>object</source>
+        <translation>Objekt</translation>
+    </message>
+    <message>
+        <source>another type</source>
+        <translation>anderer Typ</translation>
+    </message>
+    <message>
+        <source>not an ISO 8601 time</source>
+        <translation>keine Zeitangabe nach ISO 8601</translation>
+    </message>
+    <message>
+        <source>not an ISO 8601 local time</source>
+        <translation>keine Ortszeit nach ISO 8601</translation>
+    </message>
+    <message>
+        <source>not an ISO 8601 date</source>
+        <translation>kein Datum nach ISO 8601</translation>
+    </message>
+    <message>
+        <source>not a time of day</source>
+        <translation>keine Uhrzeit</translation>
+    </message>
+    <message>
+        <source>not a Unix time in seconds</source>
+        <translation>keine Unix-Zeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>not a Unix time in milliseconds</source>
+        <translation>keine Unix-Zeit in Millisekunden</translation>
+    </message>
+    <message>
+        <source>not a UUID</source>
+        <translation>keine UUID</translation>
+    </message>
+    <message>
+        <source>not an e-mail address</source>
+        <translation>keine E-Mail-Adresse</translation>
+    </message>
+    <message>
+        <source>not a URI</source>
+        <translation>kein URI</translation>
+    </message>
+    <message>
+        <source>wrong format</source>
+        <translation>falsches Format</translation>
+    </message>
+    <message>
+        <source>expected %1</source>
+        <translation>%1 erwartet</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>fehlt</translation>
+    </message>
+    <message>
+        <source>unknown field</source>
+        <translation>unbekanntes Feld</translation>
+    </message>
+    <message>
+        <source>not an allowed value</source>
+        <translation>kein erlaubter Wert</translation>
+    </message>
+    <message>
+        <source>does not match the pattern</source>
+        <translation>passt nicht zum Muster</translation>
+    </message>
+    <message>
+        <source>too long</source>
+        <translation>zu lang</translation>
+    </message>
+    <message>
+        <source>too short</source>
+        <translation>zu kurz</translation>
+    </message>
+    <message>
+        <source>too large</source>
+        <translation>zu groß</translation>
+    </message>
+    <message>
+        <source>too small</source>
+        <translation>zu klein</translation>
+    </message>
+    <message>
+        <source>must not be empty</source>
+        <translation>darf nicht leer sein</translation>
+    </message>
+    <message>
+        <source>contains a NUL character</source>
+        <translation>enthält ein NUL-Zeichen</translation>
+    </message>
+    <message>
+        <source>leading or trailing white space</source>
+        <translation>Leerraum am Anfang oder Ende</translation>
+    </message>
+    <message>
+        <source>not valid</source>
+        <translation>ungültig</translation>
+    </message>
+    <message>
+        <source>byte order mark</source>
+        <translation>Byte Order Mark</translation>
+    </message>
+    <message>
+        <source>NaN, Infinity or undefined</source>
+        <translation>NaN, Infinity oder undefined</translation>
+    </message>
+    <message>
+        <source>single quotes or Python literals</source>
+        <translation>einfache Anführungszeichen oder Python-Literale</translation>
+    </message>
+    <message>
+        <source>line break or control character in a string</source>
+        <translation>Zeilenumbruch oder Steuerzeichen in einer Zeichenkette</translation>
+    </message>
+    <message>
+        <source>trailing comma</source>
+        <translation>Komma am Ende</translation>
+    </message>
+    <message>
+        <source>comment</source>
+        <translation>Kommentar</translation>
+    </message>
+    <message>
+        <source>unquoted name</source>
+        <translation>Name ohne Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>invalid escape</source>
+        <translation>ungültige Escape-Sequenz</translation>
+    </message>
+    <message>
+        <source>trailing NUL bytes</source>
+        <translation>NUL-Bytes am Ende</translation>
+    </message>
+    <message>
+        <source>expected %1, got %2</source>
+        <translation>%1 erwartet, %2 erhalten</translation>
+    </message>
+    <message>
+        <source>Payload</source>
+        <translation>Payload</translation>
+    </message>
+    <message>
+        <source>syntax error</source>
+        <translation>Syntaxfehler</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>abgeschnitten</translation>
+    </message>
+    <message>
+        <source>empty or another format</source>
+        <translation>leer oder ein anderes Format</translation>
+    </message>
+    <message>
+        <source>Invalid JSON: %1</source>
+        <translation>Ungültiges JSON: %1</translation>
+    </message>
+</context>
+<context>
     <name>dlo::RunActions</name>
     <message>
         <source>No connection is open.</source>
@@ -19581,6 +20139,37 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Sample: %L1 of %L2</source>
         <translation>Stichprobe: %L1 von %L2</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SaveFixForm</name>
+    <message>
+        <source>Save &amp;fix</source>
+        <translation>Korrektur speic&amp;hern</translation>
+    </message>
+    <message>
+        <source>Write its decrypted values to disk</source>
+        <translation>Entschlüsselte Werte speichern</translation>
+    </message>
+    <message>
+        <source>Replace the saved fix</source>
+        <translation>Gespeicherte ersetzen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Suggest this fix when the failure cause returns</source>
+        <translation>Diese Korrektur vorschlagen, wenn die Fehlerursache wieder auftritt</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>Name:</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”.</source>
+        <translation>Als „%1“ gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -20081,6 +20670,268 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Connect to %1.</source>
         <translation>Mit %1 verbinden.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::StepForm</name>
+    <message>
+        <source>Number</source>
+        <translation>Zahl</translation>
+    </message>
+    <message>
+        <source>Decimal sign:</source>
+        <translation>Dezimalzeichen:</translation>
+    </message>
+    <message>
+        <source>Detected, unless it is ambiguous</source>
+        <translation>Wird erkannt, sofern es eindeutig ist</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Upper case</source>
+        <translation>Großbuchstaben</translation>
+    </message>
+    <message>
+        <source>Lower case</source>
+        <translation>Kleinbuchstaben</translation>
+    </message>
+    <message>
+        <source>Trimmed text</source>
+        <translation>Text ohne umgebenden Leerraum</translation>
+    </message>
+    <message>
+        <source>Another date format</source>
+        <translation>Anderes Datumsformat</translation>
+    </message>
+    <message>
+        <source>Time zone:</source>
+        <translation>Zeitzone:</translation>
+    </message>
+    <message>
+        <source>For times without one: UTC, +02:00 or Europe/Berlin</source>
+        <translation>Für Zeiten ohne Zone: UTC, +02:00 oder Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>True or false</source>
+        <translation>Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>Scaled number</source>
+        <translation>Skalierte Zahl</translation>
+    </message>
+    <message>
+        <source>Power of ten:</source>
+        <translation>Zehnerpotenz:</translation>
+    </message>
+    <message>
+        <source>2 multiplies by 100, and -3 divides by 1000</source>
+        <translation>2 multipliziert mit 100, -3 teilt durch 1000</translation>
+    </message>
+    <message>
+        <source>Rounded number</source>
+        <translation>Gerundete Zahl</translation>
+    </message>
+    <message>
+        <source>Decimal places:</source>
+        <translation>Nachkommastellen:</translation>
+    </message>
+    <message>
+        <source>Integer</source>
+        <translation>Ganzzahl</translation>
+    </message>
+    <message>
+        <source>Shortened text</source>
+        <translation>Gekürzter Text</translation>
+    </message>
+    <message>
+        <source>Maximum length:</source>
+        <translation>Maximale Länge:</translation>
+    </message>
+    <message>
+        <source>Text without certain characters</source>
+        <translation>Text ohne bestimmte Zeichen</translation>
+    </message>
+    <message>
+        <source>Characters:</source>
+        <translation>Zeichen:</translation>
+    </message>
+    <message>
+        <source>Allowed spelling</source>
+        <translation>Erlaubte Schreibweise</translation>
+    </message>
+    <message>
+        <source>Allowed values:</source>
+        <translation>Erlaubte Werte:</translation>
+    </message>
+    <message>
+        <source>Array with this value</source>
+        <translation>Array mit diesem Wert</translation>
+    </message>
+    <message>
+        <source>Only element of the array</source>
+        <translation>Einziges Element des Arrays</translation>
+    </message>
+    <message>
+        <source>Array of the text&apos;s parts</source>
+        <translation>Array aus den Teilen des Texts</translation>
+    </message>
+    <message>
+        <source>Separator:</source>
+        <translation>Trennzeichen:</translation>
+    </message>
+    <message>
+        <source>JSON from a string</source>
+        <translation>JSON aus einem String</translation>
+    </message>
+    <message>
+        <source>JSON as a string</source>
+        <translation>JSON als String</translation>
+    </message>
+    <message>
+        <source>Text with prefix or suffix</source>
+        <translation>Text mit Präfix oder Suffix</translation>
+    </message>
+    <message>
+        <source>Prefix, suffix:</source>
+        <translation>Präfix, Suffix:</translation>
+    </message>
+    <message>
+        <source>Path:</source>
+        <translation>Pfad:</translation>
+    </message>
+    <message>
+        <source>/order/currency or /lines/*/price</source>
+        <translation>/order/currency oder /lines/*/price</translation>
+    </message>
+    <message>
+        <source>New val&amp;ue:</source>
+        <translation>Ne&amp;uer Wert:</translation>
+    </message>
+    <message>
+        <source>JSON value, such as &quot;EUR&quot;, 12.50 or null</source>
+        <translation>JSON-Wert, z. B. &quot;EUR&quot;, 12.50 oder null</translation>
+    </message>
+    <message>
+        <source>Only if it is:</source>
+        <translation>Nur bei Wert:</translation>
+    </message>
+    <message>
+        <source>Any value</source>
+        <translation>Beliebiger Wert</translation>
+    </message>
+    <message>
+        <source>Patch</source>
+        <translation>Patch</translation>
+    </message>
+    <message>
+        <source>/order/currency or $.lines[*].price</source>
+        <translation>/order/currency oder $.lines[*].price</translation>
+    </message>
+    <message>
+        <source>Find:</source>
+        <translation>Suchen:</translation>
+    </message>
+    <message>
+        <source>Re&amp;gular expression</source>
+        <translation>Re&amp;gulärer Ausdruck</translation>
+    </message>
+    <message>
+        <source>Convert to:</source>
+        <translation>Umwandeln in:</translation>
+    </message>
+    <message>
+        <source>iso, seconds, milliseconds or dd.MM.yyyy HH:mm</source>
+        <translation>iso, seconds, milliseconds oder dd.MM.yyyy HH:mm</translation>
+    </message>
+    <message>
+        <source>Old format:</source>
+        <translation>Altes Format:</translation>
+    </message>
+    <message>
+        <source>New format:</source>
+        <translation>Neues Format:</translation>
+    </message>
+    <message>
+        <source>Repair:</source>
+        <translation>Reparatur:</translation>
+    </message>
+    <message>
+        <source>New path:</source>
+        <translation>Neuer Pfad:</translation>
+    </message>
+    <message>
+        <source>Enter both paths. $ stands for the whole payload.</source>
+        <translation>Geben Sie beide Pfade ein. $ steht für die ganze Payload.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::StepList</name>
+    <message>
+        <source>Set a field</source>
+        <translation>Feld setzen</translation>
+    </message>
+    <message>
+        <source>Add a missing field</source>
+        <translation>Fehlendes Feld ergänzen</translation>
+    </message>
+    <message>
+        <source>Remove a field</source>
+        <translation>Feld entfernen</translation>
+    </message>
+    <message>
+        <source>Rename or move a field</source>
+        <translation>Feld umbenennen oder verschieben</translation>
+    </message>
+    <message>
+        <source>Convert a field</source>
+        <translation>Feld umwandeln</translation>
+    </message>
+    <message>
+        <source>Find and replace</source>
+        <translation>Suchen und ersetzen</translation>
+    </message>
+    <message>
+        <source>Values from a CSV file</source>
+        <translation>Werte aus einer CSV-Datei</translation>
+    </message>
+    <message>
+        <source>Repair broken JSON</source>
+        <translation>Defektes JSON reparieren</translation>
+    </message>
+    <message>
+        <source>Apply JSON Merge Patch</source>
+        <translation>JSON Merge Patch anwenden</translation>
+    </message>
+    <message>
+        <source>Apply JSON Patch</source>
+        <translation>JSON Patch anwenden</translation>
+    </message>
+    <message>
+        <source>Add ste&amp;p</source>
+        <translation>Neuer Ar&amp;beitsschritt</translation>
+    </message>
+    <message>
+        <source>The step may contain masked values.</source>
+        <translation>Der Schritt kann maskierte Werte enthalten.</translation>
+    </message>
+    <message>
+        <source>Change step</source>
+        <translation>Schritt ändern</translation>
+    </message>
+    <message>
+        <source>Remove step</source>
+        <translation>Schritt entfernen</translation>
+    </message>
+    <message>
+        <source>Payload: unchanged</source>
+        <translation>Payload: unverändert</translation>
+    </message>
+    <message>
+        <source>Decoded as %1 and encoded again</source>
+        <translation>Als %1 dekodiert und wieder kodiert</translation>
     </message>
 </context>
 <context>

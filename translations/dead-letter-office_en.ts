@@ -371,6 +371,30 @@
     </message>
 </context>
 <context>
+    <name>StepText</name>
+    <message numerus="yes">
+        <source>and %Ln more step(s)</source>
+        <translation>
+            <numerusform>and %Ln more step</numerusform>
+            <numerusform>and %Ln more steps</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Round %1 to %n decimal place(s)</source>
+        <translation>
+            <numerusform>Round %1 to %n decimal place</numerusform>
+            <numerusform>Round %1 to %n decimal places</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Cut %1 to %n character(s)</source>
+        <translation>
+            <numerusform>Cut %1 to %n character</numerusform>
+            <numerusform>Cut %1 to %n characters</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Tr</name>
     <message numerus="yes">
         <source>Plan saved with %Ln message(s).</source>
@@ -902,13 +926,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>and %Ln more step(s)</source>
-        <translation>
-            <numerusform>and %Ln more step</numerusform>
-            <numerusform>and %Ln more steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln also deleted</source>
         <translation>
             <numerusform>%Ln also deleted</numerusform>
@@ -1155,6 +1172,26 @@
     </message>
 </context>
 <context>
+    <name>dlo::DiagnosisController</name>
+    <message numerus="yes">
+        <source>This queue is now compared with %Ln healthy message(s).</source>
+        <translation>
+            <numerusform>This queue is now compared with %Ln healthy message.</numerusform>
+            <numerusform>This queue is now compared with %Ln healthy messages.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DiagnosisTr</name>
+    <message numerus="yes">
+        <source>%1, and %Ln more fault(s)</source>
+        <translation>
+            <numerusform>%1, and %Ln more fault</numerusform>
+            <numerusform>%1, and %Ln more faults</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::DiffView</name>
     <message numerus="yes">
         <source>%Ln change(s), whitespace only.</source>
@@ -1329,33 +1366,12 @@
     </message>
 </context>
 <context>
-    <name>dlo::FixOfferBar</name>
+    <name>dlo::FixCard</name>
     <message numerus="yes">
-        <source>Apply saved fix “%1” to %Ln message(s)…</source>
+        <source>and %Ln more step(s)</source>
         <translation>
-            <numerusform>Apply saved fix “%1” to %Ln message…</numerusform>
-            <numerusform>Apply saved fix “%1” to %Ln messages…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Apply to %Ln similar message(s)…</source>
-        <translation>
-            <numerusform>Apply to %Ln similar message…</numerusform>
-            <numerusform>Apply to %Ln similar messages…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Convert %1 to a number in %Ln similar message(s)…</source>
-        <translation>
-            <numerusform>Convert %1 to a number in %Ln similar message…</numerusform>
-            <numerusform>Convert %1 to a number in %Ln similar messages…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Convert %1 to text in %Ln similar message(s)…</source>
-        <translation>
-            <numerusform>Convert %1 to text in %Ln similar message…</numerusform>
-            <numerusform>Convert %1 to text in %Ln similar messages…</numerusform>
+            <numerusform>and %Ln more step</numerusform>
+            <numerusform>and %Ln more steps</numerusform>
         </translation>
     </message>
     <message numerus="yes">
