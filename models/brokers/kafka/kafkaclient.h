@@ -5,6 +5,7 @@
 
 #include "brokers/brokerregistry.h"
 #include "brokers/kafka/kafkaconnection.h"
+#include "brokers/kafka/sourcesampler.h"
 
 namespace dlo::kafka {
 
@@ -45,6 +46,7 @@ public:
 
     [[nodiscard]] Reopener *reopener() override { return this; }
     [[nodiscard]] CopyFinder *copyFinder() override { return m_copyFinder.get(); }
+    [[nodiscard]] ProcessedSampler *processedSampler() override { return &m_sampler; }
     [[nodiscard]] std::shared_ptr<SchemaRegistry> schemaRegistry() override { return m_kafka->registry; }
 
 private:
@@ -52,6 +54,7 @@ private:
     const std::shared_ptr<KafkaConnection> m_kafka;
     const std::shared_ptr<KafkaCatalogue> m_catalogue;
     const std::unique_ptr<CopyFinder> m_copyFinder;
+    SourceSampler m_sampler{m_kafka};
     const QString m_boundCluster;
     const bool m_keepsTimestamps;
 };

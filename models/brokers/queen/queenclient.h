@@ -8,6 +8,7 @@
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenpager.h"
 #include "brokers/queen/queenpusher.h"
+#include "brokers/queen/queensampler.h"
 
 namespace dlo::queen {
 
@@ -42,6 +43,7 @@ public:
     [[nodiscard]] Replayer *replayer() override { return this; }
     [[nodiscard]] Purger *purger() override { return this; }
     [[nodiscard]] TraceSource *traceSource() override { return this; }
+    [[nodiscard]] ProcessedSampler *processedSampler() override { return &m_sampler; }
     [[nodiscard]] std::shared_ptr<ActionPreview> preview() override;
     QCoro::Task<Result<MessageTraces>> traces(DeadLetter letter) override;
     [[nodiscard]] const CurlExporter *curlExporter() const override { return this; }
@@ -66,6 +68,7 @@ private:
 
     QueenLink m_link;
     QueueEncryption m_encryption{&m_link};
+    QueenSampler m_sampler{&m_link};
     std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);
     PageSize m_pageSize;
 };

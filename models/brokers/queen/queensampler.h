@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/processedsampler.h"
+
+namespace dlo::queen {
+
+class QueenLink;
+
+//! Lists completed messages. The broker scans a request's whole time range, so that is widened only for a quiet queue.
+class QueenSampler final : public ProcessedSampler
+{
+public:
+    explicit QueenSampler(QueenLink *link)
+        : m_link(link)
+    { }
+
+    QCoro::Task<std::vector<DeadLetter>> sample(std::vector<DeadLetter> failed) override;
+
+private:
+    QueenLink *m_link;
+};
+
+} // namespace dlo::queen
