@@ -80,4 +80,6 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/twinremovals.h
         entries/brokertransactions.cpp entries/brokertransactions.h
         entries/earliercopy.cpp entries/earliercopy.h
+        fixtable.cpp
+        fixtable.h
     LINK dlo_storage dlo_exchange dlo_letters dlo_brokers)

@@ -18,4 +18,6 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         importtarget.h
         lookuptemplate.cpp
         lookuptemplate.h
+        appliedfixes.cpp
+        appliedfixes.h
     LINK dlo_redrive dlo_change dlo_exchange dlo_brokers dlo_storage dlo_core Qt6::Concurrent)

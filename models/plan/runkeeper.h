@@ -56,6 +56,7 @@ public:
     void leave();
     //! Messages are left, or the run was interrupted and some may turn out not to have been sent.
     [[nodiscard]] bool hasRest() const;
+    [[nodiscard]] qint64 id() const { return m_record.id; }
     [[nodiscard]] RedriveCounts counts() const; //!< of the whole, also of what had ended before goOn()
     [[nodiscard]] const RedriveCounts &before() const { return m_before; } //!< changes when a deferred delete completes
 

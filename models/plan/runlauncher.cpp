@@ -4,6 +4,7 @@
 #include "plan/runlauncher.h"
 
 #include "exchange/letterline.h"
+#include "plan/appliedfixes.h"
 #include "plan/brokerpayloads.h"
 #include "plan/keptplan.h"
 #include "core/errorcode.h"
@@ -32,6 +33,7 @@ void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, co
 
 RunLauncher::RunLauncher(const SavedPlan &plan, const MakeRunner &make, Journal &journal, RunKeeper::Attended attended)
     : m_runner(make(plan.redrivePlan()))
+    , m_journal(&journal)
     , m_folder(keptplan::folderOf(journal))
 {
     setParent(m_runner);
@@ -78,8 +80,13 @@ QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
     if (auto plan = std::exchange(m_unwritten, std::nullopt)) {
         if (const Broker *broker = m_runner->redriver().broker())
             plan->head.payloadsAtBroker |= brokerpayloads::mayLeaveOut(*plan, broker->info().capabilities);
-        if (auto begun = co_await m_keeper->begin(*std::move(plan)); !begun || !self)
+        if (auto begun = co_await m_keeper->begin(*plan); !begun || !self)
             co_return begun;
+        const Redriver &redriver = m_runner->redriver();
+        co_await appliedfixes::recordRun(m_journal, redriver.origin().broker, m_keeper->id(), *plan,
+                                         RepublishRules::of(redriver.broker()));
+        if (!self)
+            co_return Result<void>();
     }
     if (m_runner->plan().payloadsAtBroker) {
         const auto isWanted = [self] { return self && self->m_runner->state() == RedriveRunner::State::Ready; };

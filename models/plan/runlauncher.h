@@ -49,6 +49,7 @@ private:
 
     RedriveRunner *m_runner = nullptr;
     RunKeeper *m_keeper = nullptr;
+    QPointer<Journal> m_journal;
     QString m_folder; //!< of kept plans
     std::optional<SavedPlan> m_unwritten; //!< of a new run
 };

@@ -90,4 +90,12 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         queueselection.h
         notelookup.cpp
         notelookup.h
-    LINK dlo_letters dlo_redrive dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)
+        healthysamples.cpp
+        healthysamples.h
+        heldfixes.cpp
+        heldfixes.h
+        repairhistory.cpp
+        repairhistory.h
+        sampleloader.cpp
+        sampleloader.h
+    LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)

@@ -10,6 +10,8 @@
 #include "session/brokerkey.h"
 #include "content/chain/queuedecoders.h"
 #include "session/brokermatcher.h"
+#include "session/healthysamples.h"
+#include "session/heldfixes.h"
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 
@@ -53,6 +55,8 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     , m_journal(journal)
     , m_letters(pool)
     , m_writeLock(m_profile, unlockFor)
+    , m_heldFixes(std::make_unique<HeldFixes>(*this))
+    , m_healthySamples(std::make_unique<HealthySamples>(*this))
 {
     connect(&m_writeLock, &WriteLock::changed, this, &Session::permissionsChanged);
     connect(&m_moves, &MoveWatch::changed, this, &Session::permissionsChanged);
@@ -257,6 +261,7 @@ void Session::attachDecoders(Broker &broker)
 {
     broker.setDecoders(std::make_shared<QueueDecoders>(m_journal.file(), brokerKey(m_profile), m_keys,
                                                        SchemaStore::filesOf(m_journal.file(), {m_profile.id})));
+    broker.setExpectations(m_healthySamples->expectations());
     m_letters.setDecoder(MessageDecoder::of(&broker));
 }
 

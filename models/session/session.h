@@ -27,6 +27,8 @@ class QThreadPool;
 namespace dlo {
 
 class BrokerMatcher;
+class HealthySamples;
+class HeldFixes;
 class KeyRing;
 class ProfileStore;
 
@@ -116,6 +118,8 @@ public:
     [[nodiscard]] auto &siblings(this auto &self) { return self.m_siblings; }
     [[nodiscard]] auto &listUpdater(this auto &self) { return self.m_listUpdater; }
     [[nodiscard]] auto &runs(this auto &self) { return self.m_runs; }
+    [[nodiscard]] HeldFixes &heldFixes() const { return *m_heldFixes; }
+    [[nodiscard]] HealthySamples &healthySamples() const { return *m_healthySamples; }
 
     //! Broker::payloadCheck(); without a broker it refuses nothing.
     [[nodiscard]] Broker::PayloadCheck payloadCheck() const;
@@ -178,6 +182,8 @@ private:
     ListUpdater m_listUpdater{*this};
     ActionPolicy m_policy{*this};
     RunRegistry m_runs{*this};
+    std::unique_ptr<HeldFixes> m_heldFixes;
+    std::unique_ptr<HealthySamples> m_healthySamples;
     std::unique_ptr<Broker> m_broker;
     std::optional<Result<std::unique_ptr<Broker>>> m_waiting; //!< to be opened when nothing is under way
 };

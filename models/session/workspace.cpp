@@ -11,6 +11,7 @@
 #include "brokers/endpointoptions.h"
 #include "session/linktemplate.h"
 #include "session/brokermatcher.h"
+#include "session/healthysamples.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "core/errorcode.h"
@@ -102,6 +103,7 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
         });
     });
     new SpellingWatch(*opened);
+    opened->healthySamples().followList();
     m_sessions.emplace(profile.id, std::move(made));
     Q_EMIT sessionOpened(opened);
     return session(profile.id);

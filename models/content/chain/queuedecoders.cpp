@@ -34,6 +34,14 @@ QueueDecoders::QueueDecoders(const QString &journalFile, const QString &brokerKe
     , m_hasFolder(QFileInfo::exists(QFileInfo(m_folder).path()) && mayExist(m_folder))
 { }
 
+std::shared_ptr<QueueDecoders> QueueDecoders::detached() const
+{
+    auto copy = std::make_shared<QueueDecoders>(m_folder, QString(), m_keys, m_schemaFiles);
+    copy->m_folder = m_folder;
+    copy->m_hasFolder = m_hasFolder.load();
+    return copy;
+}
+
 QString QueueDecoders::fileOf(const QString &queue) const
 {
     return m_folder + u'/' + hashedName(queue) + ".json"_L1;

@@ -25,6 +25,9 @@ public:
     QueueDecoders(const QString &journalFile, const QString &brokerKey, std::shared_ptr<KeyRing> keys,
                   SchemaFiles schemaFiles = {});
 
+    //! The same decoders without shared state, for messages that must not count as seen in their queue.
+    [[nodiscard]] std::shared_ptr<QueueDecoders> detached() const;
+
     //! Null: the queue has none.
     [[nodiscard]] Chain chainOf(const QString &queue) const;
     //! That of the message's source, else of its DLQ, else an automatic one if \a payload looks encrypted.

@@ -5,6 +5,7 @@
 
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+#include "journal/fixtable.h"
 
 #include <algorithm>
 #include <set>
@@ -83,7 +84,7 @@ Result<EmptiedTrash> empty(JournalFile &file, const std::vector<qint64> &ids)
             if (const auto erased = file.query(u"UPDATE run_notes SET patch='' WHERE run=?"_s, {run}).result(); !erased)
                 return fail(erased.error());
         }
-        return done;
+        return fixtable::eraseValues(file, ids).transform([&done] { return done; });
     });
 }
 

@@ -54,6 +54,7 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_root == nullptr; }
     //! Does a term look at the payload or its size?
     [[nodiscard]] bool needsPayload() const;
+    [[nodiscard]] bool needsCauses() const; //!< and with them the expectations of the queue
     //! False if the line may have been meant otherwise, such as pasted text with "not" or a path in it.
     [[nodiscard]] bool isObvious() const { return m_isObvious; }
     //! The line with every operator and quote written out. \a exists wraps a JSON path that stands alone.

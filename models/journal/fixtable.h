@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/values.h"
+#include "journal/journalfile.h"
+
+//! The journal's table "applied_fixes", which is created on first use. For the journal's worker.
+namespace dlo::fixtable {
+
+enum class Retention : std::uint8_t
+{
+    Permanent,
+    WithTrash, //!< it quotes values, so it is erased with the payloads of its messages
+    InMemory //!< it quotes decrypted values
+};
+
+//! A fix that was sent to the messages of one failure cause.
+struct Row
+{
+    qint64 run = 0;
+    qint64 entry = 0; //!< if there is no run
+    QString queue = {};
+    QString cause = {};
+    QByteArray change = {}; //!< Change::toJson()
+};
+
+[[nodiscard]] Result<void> add(JournalFile &file, const QString &broker, const Row &row, Retention retention);
+//! The most recent ones, newest first.
+[[nodiscard]] Result<std::vector<Row>> newest(JournalFile &file, const QString &broker);
+//! Erases the rows with Retention::WithTrash of the journal's \a entries and their runs.
+[[nodiscard]] Result<void> eraseValues(JournalFile &file, const std::vector<qint64> &entries);
+
+} // namespace dlo::fixtable

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "session/sampleloader.h"
+
+#include <QObject>
+
+namespace dlo {
+
+class Session;
+
+//! Keeps the QueueExpectations of a session up to date, in memory only. Queues are DeadLetter::address.queue. GUI
+//! thread.
+class HealthySamples : public QObject
+{
+    Q_OBJECT
+public:
+    explicit HealthySamples(Session &session);
+
+    [[nodiscard]] const std::shared_ptr<QueueExpectations> &expectations() const { return m_expectations; }
+    [[nodiscard]] Expectations of(const QString &queue) const;
+    [[nodiscard]] bool isLoading(const QString &queue) const;
+
+    //! From now on, each queue is sampled when its dead letters are listed.
+    void followList();
+    //! For a message in the list of all queues. Does nothing if \a queue has been sampled.
+    void request(const QString &queue);
+    //! After its schema was attached or detached. The broker is not asked again.
+    void reload(const QString &queue);
+    //! Uses the messages in \a path until the connection is closed. After a fault, the samples stay as they were.
+    QCoro::Task<std::expected<void, FileFault>> takeFile(QString queue, QString path);
+
+Q_SIGNALS:
+    void changed(const QString &queue);
+
+private:
+    struct Sampled;
+
+    [[nodiscard]] std::shared_ptr<Sampled> stateOf(const QString &queue);
+    void onListChanged();
+    QCoro::Task<SampleLoader::Messages> firstLetters(QString queue);
+    QCoro::Task<> load(QString queue);
+    void publish(const QString &queue, const Expectations &found);
+
+    Session &m_session;
+    std::shared_ptr<QueueExpectations> m_expectations;
+    QHash<QString, std::shared_ptr<Sampled>> m_queues;
+};
+
+} // namespace dlo

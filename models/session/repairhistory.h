@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/values.h"
+#include "journal/journalfile.h"
+#include "session/savedfixesfile.h"
+
+//! What the journal knows about earlier repairs on a broker (JournalEntry::broker). For the journal's worker.
+namespace dlo::repairhistory {
+
+//! Those whose latest verified redrive has held, oldest first.
+[[nodiscard]] Result<std::vector<SavedFix>> heldFixes(JournalFile &file, const QString &broker);
+//! Recent dead letters of \a queue whose repair has held, with the repaired payload.
+[[nodiscard]] Result<std::vector<DeadLetter>> heldRepairs(JournalFile &file, const QString &broker,
+                                                          const QString &queue);
+//! \a messages of \a queue, without those that were, or may have been, dead letters once.
+[[nodiscard]] Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString &broker,
+                                                             const QString &queue,
+                                                             const std::vector<DeadLetter> &messages);
+
+} // namespace dlo::repairhistory

@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/sampleloader.h"
+
+#include "brokers/failures/validation/errorreader.h"
+#include "brokers/processedsampler.h"
+#include "content/chain/encryptedvalue.h"
+#include "content/chain/queuedecoders.h"
+#include "content/messagedecoder.h"
+#include "diagnosis/readablepayload.h"
+#include "exchange/lettersreader.h"
+#include "journal/journalworker.h"
+#include "payload/schema/schemafile.h"
+#include "session/repairhistory.h"
+
+#include <QCoroFuture>
+#include <QFile>
+#include <QtConcurrentRun>
+
+#include <random>
+
+namespace dlo {
+
+namespace {
+
+constexpr qsizetype fewSamples = 5; //!< with fewer from the broker, the repairs that held may say more
+
+//! Decodes samples as the dead letters of a queue are decoded. For a worker.
+class SampleDecoder
+{
+public:
+    SampleDecoder(MessageDecoder::Settings settings, DeadLetter model)
+        : m_model(std::move(model))
+    {
+        settings.failures.reset(); // a sample is no failure record
+        if (settings.decoders) // the schema ID of a sample must not keep the dead letters from being changed
+            settings.decoders = settings.decoders->detached();
+        m_decoder = MessageDecoder(std::move(settings));
+    }
+
+    //! \a mayBeDecoded: JSON that the queue's decoders refuse is taken as it is.
+    [[nodiscard]] QByteArrayList texts(const SampleLoader::Messages &samples, bool mayBeDecoded = false) const
+    {
+        QByteArrayList texts;
+        for (DeadLetter sample : samples) {
+            if (std::exchange(sample.address.queue, m_model.address.queue) != m_model.address.queue)
+                sample.sourceQueue = m_model.sourceQueue;
+            if (const auto decoded = readPayload(sample, m_decoder); decoded && jsontext::validate(decoded->text))
+                texts += decoded->text;
+            else if (mayBeDecoded && jsontext::validate(sample.payload.view())
+                     && !EncryptedValue::mayBeIn(sample.payload.view()))
+                texts += sample.payload.bytes();
+        }
+        return texts;
+    }
+
+private:
+    DeadLetter m_model;
+    MessageDecoder m_decoder;
+};
+
+QByteArray attachedSchemaOf(const DeadLetter &letter, const MessageDecoder &decoder)
+{
+    const auto &decoders = decoder.settings().decoders;
+    if (!decoders || !decoders->schemaFiles())
+        return {};
+    for (const QString &file :
+         decoders->schemaFiles()(letter.address.queue) + decoders->schemaFiles()(letter.home().queue)) {
+        if (const auto schema = schemafile::readJsonSchema(file))
+            return *schema;
+    }
+    return {};
+}
+
+Expectations expectationsOfDeadLetters(const SampleLoader::Messages &letters, const MessageDecoder &decoder)
+{
+    const auto isSilent
+        = [](const DeadLetter &letter) { return readError(letter.error).kind == ErrorReading::Kind::Silent; };
+    if (std::ranges::none_of(letters, isSilent))
+        return {};
+    QByteArrayList texts;
+    for (const DeadLetter &letter : letters) {
+        if (const auto decoded = readPayload(letter, decoder))
+            texts += decoded->text;
+    }
+    return Expectations::of(Expectations::Source::DeadLetters, texts);
+}
+
+Expectations chooseExpectations(const SampleLoader::Given &given, const SampleLoader::Messages &processed,
+                                const SampleLoader::Messages &repairs, const SampleLoader::Messages &letters,
+                                const MessageDecoder &decoder)
+{
+    using enum Expectations::Source;
+    const QByteArray schema = given.schema.isEmpty() ? attachedSchemaOf(letters.front(), decoder) : given.schema;
+    const SampleDecoder samples(decoder.settings(), letters.front());
+    if (const QByteArrayList texts = samples.texts(given.file, true); !texts.isEmpty())
+        return Expectations::of(File, texts, schema);
+    const QByteArrayList ofBroker = samples.texts(processed);
+    const QByteArrayList ofRepairs = ofBroker.size() < fewSamples ? samples.texts(repairs) : QByteArrayList();
+    if (ofRepairs.size() > ofBroker.size())
+        return Expectations::of(HeldRepairs, ofRepairs, schema);
+    if (!ofBroker.isEmpty())
+        return Expectations::of(Processed, ofBroker, schema);
+    return schema.isEmpty() ? expectationsOfDeadLetters(letters, decoder) : Expectations::of(Schema, {}, schema);
+}
+
+QCoro::Task<SampleLoader::Messages> readProcessed(SampleLoader::Connection connection, SampleLoader::Messages letters)
+{
+    const QString queue = letters.front().address.queue;
+    ProcessedSampler *sampler = connection.broker->processedSampler();
+    if (!sampler)
+        co_return SampleLoader::Messages();
+    for (DeadLetter &letter : letters) {
+        if (letter.sourceQueue.isEmpty())
+            letter.sourceQueue = connection.broker->deadLetterMarks().value(queue);
+    }
+    auto samples = co_await sampler->sample(letters);
+    if (samples.empty() || !connection.journal)
+        co_return samples;
+    const auto kept
+        = co_await callJournal(connection.journal, repairhistory::withoutRemoved, connection.key, queue, samples);
+    co_return kept.value_or(SampleLoader::Messages());
+}
+
+} // namespace
+
+std::expected<SampleLoader::Messages, FileFault> SampleLoader::readFile(const QString &path, userfile::Source source)
+{
+    const auto file = userfile::open(path, source);
+    if (!file)
+        return std::unexpected(file.error());
+    const auto named = [&path](FileFault fault) {
+        fault.file = path;
+        return std::unexpected(std::move(fault));
+    };
+    LettersReader reader(**file);
+    Messages kept;
+    // Reservoir sampling, because a fixed stride could miss one of several event types that alternate.
+    std::minstd_rand random; // NOLINT(bugprone-random-generator-seed): a file must always give the same causes
+    for (std::size_t count = 1; auto item = reader.next(); ++count) {
+        auto *read = std::get_if<ReadLetter>(&*item);
+        if (!read)
+            return named(std::get<FileFault>(*item));
+        if (std::ssize(kept) < Expectations::mostSamples)
+            kept.push_back(std::move(read->letter));
+        else if (const std::size_t slot = random() % count; slot < kept.size())
+            kept[slot] = std::move(read->letter);
+    }
+    if (reader.fault())
+        return named(reader.fault()->where);
+    if (kept.empty())
+        return std::unexpected(unusableFile(path));
+    return kept;
+}
+
+FileFault SampleLoader::unusableFile(const QString &path)
+{
+    return {.file = path,
+            .detail
+            = QCoreApplication::translate("SampleLoader", "The file has no message that can be decoded as JSON.")};
+}
+
+QCoro::Task<Expectations> SampleLoader::load(Connection connection, Messages letters, Given given)
+{
+    const MessageDecoder decoder = MessageDecoder::of(connection.broker);
+    Messages repairs;
+    if (given.file.empty()) {
+        if (!m_processed && connection.broker) {
+            auto processed = co_await readProcessed(connection, letters);
+            m_processed = std::move(processed);
+        }
+        const auto held = co_await callJournal(connection.journal, repairhistory::heldRepairs, connection.key,
+                                               letters.front().address.queue);
+        repairs = held.value_or(Messages());
+    }
+    auto choosing
+        = QtConcurrent::run(chooseExpectations, given, m_processed.value_or(Messages()), repairs, letters, decoder);
+    co_return co_await qCoro(choosing).takeResult();
+}
+
+} // namespace dlo

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/broker.h"
+#include "core/userfile.h"
+#include "diagnosis/expectations.h"
+
+#include <QPointer>
+
+namespace dlo {
+
+class Journal;
+
+/*! Finds out what the consumer of one queue accepts, for the window and the commands. In order of precedence: a file,
+    the broker, repairs that held, the JSON Schema and the dead letters themselves. Writes nothing. GUI thread. */
+class SampleLoader
+{
+public:
+    using Messages = std::vector<DeadLetter>;
+    static constexpr std::size_t surveyedLetters = 200;
+
+    //! Without \a file, the broker is asked.
+    struct Given
+    {
+        Messages file = {};
+        QByteArray schema = {}; //!< in place of the attached one
+    };
+    struct Connection
+    {
+        QPointer<Broker> broker = nullptr;
+        QPointer<Journal> journal = nullptr; //!< may be null
+        QString key = {}; //!< JournalEntry::broker
+    };
+
+    //! A selection from all of any file that can be imported; never empty. Blocks, so call it on a worker.
+    [[nodiscard]] static std::expected<Messages, FileFault> readFile(const QString &path, userfile::Source source);
+    //! For a file whose messages gave no Expectations.
+    [[nodiscard]] static FileFault unusableFile(const QString &path);
+
+    /*! \a letters: the first surveyedLetters of the queue, and at least one. The broker is asked only once, however
+        often this is called. One call at a time, and keep the loader alive during it. */
+    QCoro::Task<Expectations> load(Connection connection, Messages letters, Given given);
+
+private:
+    std::optional<Messages> m_processed;
+};
+
+} // namespace dlo
