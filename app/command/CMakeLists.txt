@@ -118,4 +118,15 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         copyoptions.h
         valueoptions.cpp
         valueoptions.h
-    LINK dlo_sharing dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)
+        commandsamples.cpp
+        commandsamples.h
+        diagnose/changeoutput.cpp
+        diagnose/changeoutput.h
+        diagnose/diagnosecommand.cpp
+        diagnose/diagnosisoutput.cpp
+        diagnose/diagnosisoutput.h
+        diagnose/diagnosisreport.cpp
+        diagnose/diagnosisreport.h
+        diagnose/editfiles.cpp
+        diagnose/editfiles.h
+    LINK dlo_repair dlo_sharing dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)

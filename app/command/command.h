@@ -41,6 +41,8 @@ QCoro::Task<ExitCode> runReopen(CommandContext *context);
 QCoro::Task<ExitCode> runTrash(CommandContext *context);
 [[nodiscard]] CommandPage causesPage();
 QCoro::Task<ExitCode> runCauses(CommandContext *context);
+[[nodiscard]] CommandPage diagnosePage();
+QCoro::Task<ExitCode> runDiagnose(CommandContext *context);
 [[nodiscard]] CommandPage fixesPage();
 QCoro::Task<ExitCode> runFixes(CommandContext *context);
 [[nodiscard]] CommandPage helpPage();

@@ -13,6 +13,7 @@
 #include "command/namedsecretsources.h"
 #include "command/origin.h"
 #include "command/readwarnings.h"
+#include "command/stoponinterrupt.h"
 #include "core/wakeup.h"
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
@@ -23,6 +24,7 @@
 #include "session/proxypasswords.h"
 #include "session/secretstore.h"
 #include "session/decryptionkeys.h"
+#include "sharing/filebroker.h"
 #include "storage/lockedfile.h"
 #include "views/text/sentences.h"
 #include "verification/verifier.h"
@@ -30,9 +32,11 @@
 #include "session/schemastore.h"
 #include "core/errorcode.h"
 
+#include <QCoroFuture>
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTimer>
+#include <QtConcurrentRun>
 
 #include <utility>
 #include <QSettings>
@@ -205,13 +209,19 @@ Journal &CommandContext::journalForReading()
     return m_scratchJournal ? *m_scratchJournal : journal();
 }
 
-std::unique_ptr<Verifier> CommandContext::verifier(Broker &broker)
+std::pair<Journal *, QString> CommandContext::historyOf(const Broker &broker)
 {
     for (const auto &connection : m_connections) {
-        if (connection->broker.get() == &broker && hasJournalContent(journalFile()))
-            return std::make_unique<Verifier>(journal(), *connection->key);
+        if (connection->broker.get() == &broker && connection->key && hasJournalContent(journalFile()))
+            return {&journal(), *connection->key};
     }
-    return nullptr;
+    return {};
+}
+
+std::unique_ptr<Verifier> CommandContext::verifier(Broker &broker)
+{
+    const auto [history, key] = historyOf(broker);
+    return history ? std::make_unique<Verifier>(*history, key) : nullptr;
 }
 
 BrokerMatcher CommandContext::matcher(const ConnectionProfile &profile, const std::optional<BrokerIdentity> &found)
@@ -557,6 +567,22 @@ QCoro::Task<CommandContext::Opened> CommandContext::open()
         m_arguments.words.first() = queue;
     }
     co_return opened;
+}
+
+QCoro::Task<CommandContext::Opened> CommandContext::openFile(QString path)
+{
+    if (const auto keys = loadKeys(); !keys)
+        co_return std::unexpected(keys.error());
+    auto reading
+        = QtConcurrent::run([path, cancelled = flagOnInterrupt(this)] { return FileSummary::read(path, *cancelled); });
+    const auto summary = co_await qCoro(reading).takeResult();
+    if (!summary)
+        co_return std::unexpected(commandfiles::fail(*this, summary.error()));
+    auto broker = std::make_unique<FileBroker>(*summary);
+    const ConnectionProfile profile = broker->profile();
+    broker->setDecoders(std::make_shared<QueueDecoders>(journalFile(), brokerKey(profile), m_keys->ring()));
+    m_connections.push_back(std::make_unique<CommandConnection>(profile, std::move(broker)));
+    co_return m_connections.back().get();
 }
 
 QCoro::Task<> CommandContext::giveBack()

@@ -44,7 +44,7 @@ struct CommandConnection
 {
     ConnectionProfile profile = {};
     std::unique_ptr<Broker> broker = nullptr;
-    std::shared_ptr<QString> key = nullptr; //!< BrokerMatcher::journalKey()
+    std::shared_ptr<QString> key = nullptr; //!< BrokerMatcher::journalKey(); null for a file
     std::optional<QString> lock = std::nullopt; //!< why nothing may be sent, see connectionchoice::lockOf()
 };
 
@@ -70,6 +70,8 @@ public:
     //! The same, but while there is no journal file, an empty one that is discarded. Nothing may be recorded in it.
     [[nodiscard]] Journal &journalForReading();
     [[nodiscard]] QString journalFile() const;
+    //! The journal, if it has content, and the key of \a broker in it. Null for a file.
+    [[nodiscard]] std::pair<Journal *, QString> historyOf(const Broker &broker);
     //! For one read of \a broker, which open() returned. Null while there is no journal.
     [[nodiscard]] std::unique_ptr<Verifier> verifier(Broker &broker);
     //! Among the saved connections. \a found: as for BrokerMatcher.
@@ -113,6 +115,8 @@ public:
     QCoro::Task<Opened> open(ConnectionProfile profile, Credentials which = Credentials::OfEnvironment);
     //! The one that the arguments mean.
     QCoro::Task<Opened> open();
+    //! An incident file, an export or a dump, in place of a broker.
+    QCoro::Task<Opened> openFile(QString path);
     QCoro::Task<> giveBack(); //!< Broker::giveBack() of all that were opened
 
     //! Keeps \a job until the event loop has ended. It is destroyed before the brokers and the journal.

@@ -17,6 +17,7 @@ const std::vector<CommandEntry> &commandList()
         {decodersPage(), runDecoders},
         {listPage(), runList},
         {causesPage(), runCauses},
+        {diagnosePage(), runDiagnose},
         {showPage(), runShow},
         {exportPage(), runExport},
         {importPage(), runImport},

@@ -31,12 +31,13 @@ LetterFilter::LetterFilter(CommandContext &context)
 
 std::vector<CommandOption> LetterFilter::options()
 {
-    return {
+    const std::vector<CommandOption> own{
         {u"filter"_s, u"LINE"_s,
          u"Only messages that match LINE, as in the window's filter line: error:timeout /amount > 100. Times are "
          "in UTC. See \"Searching\" in the manual."_s},
         {u"saved-filter"_s, u"NAME"_s,
          u"Only messages that match the filter saved under NAME in the window. Its times are in the window's time zone."_s}};
+    return own + CommandSamples::options();
 }
 
 ExitCode LetterFilter::takeSavedFilter()
@@ -70,6 +71,8 @@ ExitCode LetterFilter::readArguments()
 {
     const CommandArguments &arguments = m_context.arguments();
     CommandOutput &out = m_context.out();
+    if (const auto read = m_samples.readArguments(); read != ExitCode::Done)
+        return read;
     const bool isSaved = arguments.has(u"saved-filter"_s);
     if (isSaved == arguments.has(u"filter"_s))
         return isSaved ? out.failUsage(u"--filter and --saved-filter cannot be combined."_s) : ExitCode::Done;
@@ -90,6 +93,7 @@ ExitCode LetterFilter::readArguments()
         return out.fail(ExitCode::Usage, u"The filter is empty. To select every message, leave the option out."_s,
                         {.code = u"empty-filter"_s});
     m_search = *search;
+    m_needsCauses |= m_search.needsCauses();
     if (!m_search.isObvious())
         out.warn(u"filter-reading"_s, sentences::ofSearchReading(m_search) + u'.' + phraseOffer());
     return ExitCode::Done;
@@ -118,22 +122,46 @@ QCoro::Task<std::vector<DeadLetter>> LetterFilter::matchesOf(std::vector<DeadLet
     co_return matches;
 }
 
+//! The first page has as many messages as the window surveys, unless that would receive more than --limit needs.
+QCoro::Task<Result<std::vector<DeadLetter>>> LetterFilter::readPage(LetterStream *stream) const
+{
+    const bool surveys = m_needsCauses && m_tested == 0
+        && (stream->broker().info().capabilities.reading == ReadEffect::None
+            || m_limit >= qint64(SampleLoader::surveyedLetters));
+    auto page = co_await stream->next();
+    while (surveys && page && page->size() < SampleLoader::surveyedLetters) {
+        auto more = co_await stream->next();
+        if (!more)
+            co_return more;
+        if (more->empty())
+            break;
+        std::ranges::move(*more, std::back_inserter(*page));
+    }
+    co_return page;
+}
+
 QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next(LetterStream *stream)
 {
     const auto progress = [this, stream] {
         const QString read = u"Reading: "_s + counted(stream->read(), u"message", u"messages");
         return m_search.isEmpty() ? read : read + u", %1 matched"_s.arg(m_matched);
     };
-    m_search.setDecoder(MessageDecoder::of(&stream->broker()));
     m_progress.follow(progress);
     while (m_matched < m_limit) {
-        auto page = co_await stream->next();
+        auto page = co_await readPage(stream);
         if (!page) {
             m_progress.clear();
             co_return std::unexpected(m_context.out().fail(page.error()));
         }
         if (page->empty())
             break;
+        if (m_needsCauses) {
+            if (const auto loaded = co_await m_samples.load(&stream->broker(), &*page); loaded != ExitCode::Done) {
+                m_progress.clear();
+                co_return std::unexpected(loaded);
+            }
+        }
+        m_search.setDecoder(MessageDecoder::of(&stream->broker()));
         if (auto matches = co_await matchesOf(*std::move(page)); !matches.empty()) {
             m_progress.show(progress()); // the caller may drop the stream
             co_return matches;

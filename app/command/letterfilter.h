@@ -5,6 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/commandpage.h"
+#include "command/commandsamples.h"
 #include "command/letterstream.h"
 #include "command/progressline.h"
 #include "letters/search/lettersearch.h"
@@ -27,6 +28,8 @@ public:
     [[nodiscard]] ExitCode readArguments();
     //! next() ends after this many matches.
     void setLimit(qint64 matches) { m_limit = matches; }
+    //! next() loads the queue's expectations, as it does for a filter on the cause. Use MessageDecoder::of() after it.
+    void needCauses() { m_needsCauses = true; }
 
     //! The next matches; none at the end. An error of the stream has been reported.
     QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> next(LetterStream *stream);
@@ -42,11 +45,14 @@ public:
 
 private:
     [[nodiscard]] ExitCode takeSavedFilter();
+    QCoro::Task<Result<std::vector<DeadLetter>>> readPage(LetterStream *stream) const;
     QCoro::Task<std::vector<DeadLetter>> matchesOf(std::vector<DeadLetter> page);
     [[nodiscard]] QString phraseOffer() const;
 
     CommandContext &m_context;
     ProgressLine m_progress;
+    CommandSamples m_samples{m_context};
+    bool m_needsCauses = false;
     QString m_line;
     QTimeZone m_zone = QTimeZone::UTC;
     LetterSearch m_search;

@@ -29,7 +29,7 @@ public:
         return letter.address.group.isEmpty() || letter.rowId != letter.messageId; // which all groups share
     }
 
-    [[nodiscard]] const Broker &broker() const { return m_broker; }
+    [[nodiscard]] Broker &broker() const { return m_broker; }
     //! With the queue's canonical name.
     [[nodiscard]] const LetterQuery &query() const { return m_query; }
     //! The next letters; none: the end was reached. Errors are the broker's, Malformed "endless-pages", and Rejected

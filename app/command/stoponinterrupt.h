@@ -5,6 +5,7 @@
 
 #include "command/commandcontext.h"
 
+#include <atomic>
 #include <stop_token>
 
 namespace dlo {
@@ -17,6 +18,14 @@ namespace dlo {
         stop.request_stop();
     QObject::connect(context, &CommandContext::interrupted, context, [stop]() mutable { stop.request_stop(); });
     return stop.get_token();
+}
+
+//! The same for a worker that takes a flag.
+[[nodiscard]] inline std::shared_ptr<const std::atomic_bool> flagOnInterrupt(CommandContext *context)
+{
+    auto flag = std::make_shared<std::atomic_bool>(context->isInterrupted());
+    QObject::connect(context, &CommandContext::interrupted, context, [flag] { *flag = true; });
+    return flag;
 }
 
 } // namespace dlo

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "command/commandcontext.h"
+#include "command/diagnose/diagnosisreport.h"
+
+namespace dlo {
+
+//! The filter line that selects the messages of \a cause among those that match \a given.
+[[nodiscard]] QString filterOfCause(const DiagnosisReport::Cause &cause, const QString &given);
+//! A JSON object per message, or a paragraph per cause. \a filter: that the messages were read with.
+QCoro::Task<ExitCode> printDiagnosis(CommandContext *context, const DiagnosisReport *report, QString filter);
+
+} // namespace dlo

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "command/diagnose/diagnosisreport.h"
+
+#include "content/chain/decoderchain.h"
+#include "diagnosis/cause.h"
+
+#include <map>
+#include <set>
+
+namespace dlo {
+
+DiagnosisReport::DiagnosisReport(EntryList letters, FixSources sources, std::optional<EditFiles> edit)
+    : m_letters(std::move(letters))
+    , m_sources(std::move(sources))
+    , m_edit(std::move(edit))
+{ }
+
+void DiagnosisReport::group(const std::atomic_bool &cancelled)
+{
+    std::map<std::tuple<QString, QString, QString>, std::size_t> numbers;
+    std::map<QString, std::set<QString>> byAlias;
+    for (std::size_t row = 0; row < m_letters.size() && !cancelled; ++row) {
+        const LetterEntry &entry = m_letters[row];
+        const ErrorSignatures &names = signaturesOf(entry, m_sources.rules.decoder());
+        const QString &text = names.current;
+        for (const QString &alias : names.aliases)
+            byAlias[alias].insert(text);
+        const auto [found, isNew] = numbers.try_emplace({text, entry.queue(), entry.failedGroup()}, m_causes.size());
+        if (isNew)
+            m_causes.push_back({.text = text, .shown = entry});
+        Cause &cause = m_causes[m_causeOfRow.emplace_back(found->second)];
+        cause.letters.push_back(entry);
+        if (!cause.shown.handling().isOpen())
+            cause.shown = entry;
+    }
+    for (Cause &cause : m_causes)
+        std::ranges::remove_copy(byAlias[cause.text], std::back_inserter(cause.narrower), cause.text);
+}
+
+void DiagnosisReport::findOffers(const std::atomic_bool &cancelled)
+{
+    group(cancelled);
+    const auto isEdited = [&](const LetterEntry &entry) {
+        return !cancelled && m_edit && m_edit->isEditOf(entry.letter(), m_sources.rules.decoder());
+    };
+    bool hasEdited = false;
+    for (Cause &cause : m_causes) {
+        if (const auto edited = std::ranges::find_if(cause.letters, isEdited); edited != cause.letters.end()) {
+            hasEdited = true;
+            cause.shown = *edited;
+            findOffer(cause, std::nullopt, cancelled);
+        }
+    }
+    for (Cause &cause : m_causes) {
+        if (!hasEdited && !cancelled)
+            findOffer(cause, std::nullopt, cancelled);
+    }
+}
+
+void DiagnosisReport::answer(std::size_t cause, const Change &answer, const std::atomic_bool &cancelled)
+{
+    findOffer(m_causes[cause], answer, cancelled);
+}
+
+void DiagnosisReport::findOffer(Cause &cause, const std::optional<Change> &answer,
+                                const std::atomic_bool &cancelled) const
+{
+    FixSources sources = m_sources;
+    sources.answer = answer;
+    if (m_edit) {
+        const auto edit = m_edit->editOf(cause.shown.letter(), sources.rules.decoder());
+        if (!edit) {
+            cause.offer = FixOffer{.noFix = edit.error()};
+            return;
+        }
+        sources.edit = *edit;
+    }
+    if (!sources.edit || sources.edit->letter.key() == cause.shown.key())
+        sources.shown = cause.shown;
+    cause.offer = findFixOffer(sources, cause.letters, cancelled);
+    if (!sources.edit)
+        return;
+    if (cause.offer
+        && (cause.offer->source != FixOffer::Source::Edit
+            || (!sources.shown && cause.hasFix() && cause.offer->matching == 0)))
+        cause.offer.reset();
+    if (!cause.offer && sources.shown) { // it is the only message of its cause
+        const auto fix = fixOfEdit(*sources.edit, sources.rules.decoder());
+        cause.offer = fix ? FixOffer{.fix = *fix} : FixOffer{.noFix = fix.error()};
+    }
+}
+
+bool DiagnosisReport::isDecrypted(const LetterEntry &entry) const
+{
+    const MessageDecoder &decoder = m_sources.rules.decoder();
+    if (entry.protection() != Protection::Plain)
+        return true;
+    const auto chain = decoder.chainOf(decoder.unwrapped(entry.letter()));
+    return chain && chain->mayDecrypt();
+}
+
+DiagnosisReport::Message DiagnosisReport::message(const LetterEntry &entry, const Cause &cause) const
+{
+    const RepublishRules &rules = m_sources.rules;
+    const DeadLetter letter = entry.letter();
+    Message message{.diagnosis = diagnose(letter, rules.decoder())};
+    if (!cause.hasFix() || !entry.handling().isOpen())
+        return message;
+    const DeadLetter original = rules.decoder().unwrapped(letter);
+    const SchemaContext context = rules.changeContextOf(original);
+    const Change &fix = cause.offer->fix.change;
+    const auto changed = fix.apply(original.payload.bytes(), context);
+    if (!changed || changed->unchanged)
+        return message;
+    message.repaired = changed->bytes;
+    message.isDecrypted = fix.specification().decrypted || isDecrypted(entry);
+    if (const auto decoded = fix.decoded(changed->bytes, changed->decoders, context);
+        decoded && decoded->text() != changed->bytes)
+        message.repairedText = decoded->text();
+    return message;
+}
+
+} // namespace dlo
