@@ -61,7 +61,8 @@ struct Refusal
         DamagedNumber, //!< by a spreadsheet
         AmbiguousType,
         AmbiguousNumber, //!< "1,234"
-        NotConvertible
+        NotConvertible,
+        NoTimeZone //!< the time has none, and the step names none
     };
     Code code = Code::NotJson;
     int operation = -1; //!< of JSON Patch, from 0
@@ -70,6 +71,8 @@ struct Refusal
     QString detail = {};
     std::optional<Error> error = std::nullopt; //!< of the request to the registry
     DecodeLimit limit = DecodeLimit::None; //!< if set, it says more than the code
+    int step = -1; //!< from 0, if the change has several
+    bool hasNothingToDo = false; //!< the step does not concern this payload, so other steps may still apply
 
     //! A schema, decoder or lookup stood in the way, so the change itself may well match the payload.
     [[nodiscard]] bool concernsSchema() const { return code >= Code::SchemaNotFound; }

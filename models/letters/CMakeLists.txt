@@ -112,4 +112,4 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         cellvalue.h
     OPTIMISE entrylist.cpp letterordering.cpp lettersorter.cpp letterstore.cpp serialindex.cpp textorder.cpp
         groups/groupreader.cpp groups/lettergroups.cpp search/jsontest.cpp search/lettersearch.cpp search/textpattern.cpp
-    LINK dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)
+    LINK dlo_diagnosis dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -3,7 +3,7 @@
 
 #include "redrivefixture.h"
 
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 #include "plan/planreader.h"
 #include "plan/planwriter.h"
 #include "support/savedforms.h"

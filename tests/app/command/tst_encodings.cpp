@@ -3,7 +3,7 @@
 
 #include "program.h"
 
-#include "change/derivedfix.h"
+#include "repair/derivedfix.h"
 #include "content/chain/keyring.h"
 #include "content/chain/queuedecoders.h"
 #include "content/exactstring.h"
