@@ -50,4 +50,5 @@ dlo_add_library(NAME change ROOT ${PROJECT_SOURCE_DIR}/models
         convert/timetext.h
         convert/version4conversion.cpp
         convert/version4conversion.h
+        stepvalues.h
     LINK dlo_content)

@@ -4,6 +4,7 @@
 #include "plan/appliedfixes.h"
 
 #include "brokers/failures/validation/errorreader.h"
+#include "change/stepvalues.h"
 #include "content/chain/decoderchain.h"
 #include "diagnosis/cause.h"
 #include "journal/entries/journalrow.h"
@@ -28,19 +29,9 @@ bool isReusable(const Change &change)
     return change.specification().editsContent() && !change.specification().has<step::Lookup>();
 }
 
-bool quotesValues(const FixStep &each)
-{
-    if (const auto *convert = std::get_if<step::Convert>(&each))
-        return convert->to == step::Convert::To::Allowed || convert->to == step::Convert::To::Affix
-            || convert->place.contains(u'?'); // a JSONPath filter
-    if (const auto *remove = std::get_if<step::Remove>(&each))
-        return remove->only.has_value();
-    return !std::holds_alternative<step::Mend>(each) && !std::holds_alternative<step::Move>(each);
-}
-
 fixtable::Retention retentionOf(const Change &change, bool isEncrypted)
 {
-    const bool hasValues = std::ranges::any_of(change.specification().steps, quotesValues);
+    const bool hasValues = containPayloadValues(change.specification().steps);
     if (change.specification().decrypted || (hasValues && isEncrypted))
         return fixtable::Retention::InMemory;
     return hasValues ? fixtable::Retention::WithTrash : fixtable::Retention::Permanent;

@@ -3,6 +3,7 @@
 
 #include "repair/editreadings.h"
 
+#include "change/stepvalues.h"
 #include "content/decodedmessage.h"
 #include "content/jsonequal.h"
 #include "repair/generalisation.h"

@@ -3,6 +3,7 @@
 
 #include "repair/fixoffer.h"
 
+#include "change/stepvalues.h"
 #include "diagnosis/cause.h"
 #include "diagnosis/readablepayload.h"
 #include "letters/groups/maskedgroups.h"
@@ -24,6 +25,18 @@ std::expected<std::vector<Change>, EditRejection> readMessageEdit(const MessageE
                                                                   const MessageDecoder &decoder)
 {
     return readEdit(edit.payload, diagnose(edit.letter, decoder).faults, expectationsFor(edit.letter, decoder));
+}
+
+QStringList timeFormatsOf(const Change &fix)
+{
+    QStringList formats;
+    for (const FixStep &each : fix.specification().steps) {
+        if (const auto *conversion = std::get_if<step::Convert>(&each);
+            conversion && conversion->to == step::Convert::To::Date)
+            formats += conversion->fromFormat;
+    }
+    formats.removeDuplicates();
+    return formats;
 }
 
 class OfferSearch
@@ -168,13 +181,17 @@ private:
         return entries;
     }
 
-    //! Without an error text, one cause covers many faults. A fix that would change any payload must then not return.
+    //! Without an error text, one cause covers many faults. The fix must concern this one, and never scale blindly.
     [[nodiscard]] bool isSameFault(const SavedFix &held) const
     {
         using enum ErrorReading::Kind;
         const Diagnosis diagnosis = diagnose(shownLetter(), m_decoder);
         if (diagnosis.error.kind != Silent)
             return diagnosis.error.kind != Unrelated;
+        if (held.cause != causeOf(m_sources.shown, m_decoder) && !diagnosis.faults.empty()) {
+            const auto example = exampleOf(held.change, shownLetter(), m_sources.rules);
+            return example && diagnosis.pointers().contains(example->pointer);
+        }
         return std::ranges::none_of(held.change.specification().steps, [&diagnosis](const FixStep &each) {
             const auto *conversion = std::get_if<step::Convert>(&each);
             return conversion && conversion->to == step::Convert::To::Scale && conversion->fromFormat.isEmpty()
@@ -219,6 +236,8 @@ std::expected<SavedFix, NoFix> fixOfEdit(const MessageEdit &edit, const MessageD
     const auto readings = readMessageEdit(edit, decoder);
     if (!readings)
         return std::unexpected(readings.error().reason);
+    if (timeFormatsOf(readings->front()) != timeFormatsOf(readings->back())) // day and month are equal in this message
+        return std::unexpected(NoFix::NotReproducible);
     return SavedFix{
         .queue = edit.letter.address.queue, .cause = causeOf(edit.letter, decoder), .change = readings->front()};
 }

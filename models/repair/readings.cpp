@@ -5,7 +5,6 @@
 
 #include "content/exactstring.h"
 #include "content/pointerpath.h"
-#include "core/overloaded.h"
 
 using namespace Qt::StringLiterals;
 
@@ -71,17 +70,6 @@ Readings combined(const Readings &first, const Readings &second)
             std::ranges::copy(end, std::back_inserter(all.emplace_back(beginning)));
     }
     return all;
-}
-
-bool containPayloadValues(const FixSteps &steps)
-{
-    return std::ranges::any_of(steps, [](const FixStep &each) {
-        return std::visit(Overloaded{[](const step::Mend &) { return false; }, [](const step::Move &) { return false; },
-                                     [](const step::Remove &removal) { return removal.only.has_value(); },
-                                     [](const step::Convert &conversion) { return !conversion.values.isEmpty(); },
-                                     [](const auto &) { return true; }},
-                          each);
-    });
 }
 
 } // namespace dlo

@@ -18,7 +18,5 @@ using Readings = std::vector<FixSteps>;
 [[nodiscard]] FixSteps placedAt(FixSteps steps, const QString &field);
 //! Each of \a first followed by each of \a second. Empty if there would be too many to ask about.
 [[nodiscard]] Readings combined(const Readings &first, const Readings &second);
-//! Whether \a steps have text or numbers that come from a payload, apart from member names.
-[[nodiscard]] bool containPayloadValues(const FixSteps &steps);
 
 } // namespace dlo

@@ -23,7 +23,7 @@ std::optional<FixOffer> RepairCase::offer() const
     FakeBroker broker;
     broker.setExpectations(std::make_shared<QueueExpectations>());
     broker.expectations()->set(u"orders"_s, expected);
-    FixSources sources{.shown = entries.front(), .rules = RepublishRules::of(&broker), .answer = answer};
+    FixSources sources{.shown = entries.front(), .rules = RepublishRules::of(&broker), .held = held, .answer = answer};
     if (!edited.isEmpty())
         sources.edit = MessageEdit{entries.front().letter(), {requoted(payloads.front()), requoted(edited)}};
     return findFixOffer(sources, EntryList(entries), false);

@@ -17,6 +17,7 @@ struct RepairCase
     Expectations expected = {};
     QByteArray edited = {}; //!< the first payload after the user's edit
     std::optional<Change> answer = std::nullopt;
+    std::vector<SavedFix> held = {};
 
     [[nodiscard]] std::optional<FixOffer> offer() const;
     //! The payloads after the offered fix, "-" for one that stays; or "none", "question" or "individual".

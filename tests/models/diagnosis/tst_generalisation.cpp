@@ -128,6 +128,12 @@ private Q_SLOTS:
         QCOMPARE(dates.outcome(), "{'on':'2027-01-01'} {'on':'2027-02-09'}");
     }
 
+    void anUnansweredQuestionLeavesNoFixToRemember()
+    {
+        QVERIFY(!fixOfEdit({.payload = {test::requoted("['05/05/2027']"), test::requoted("['2027-05-05']")}}, {}));
+        QVERIFY(fixOfEdit({.payload = {test::requoted("['06/05/2027']"), test::requoted("['2027-05-06']")}}, {}));
+    }
+
     void countsOnlyMessagesThatChange()
     {
         QCOMPARE((RepairCase{.payloads = {"{'n':'1'}", "{'n':2}", "{'n':'3'}"}, .edited = "{'n':1}"}

@@ -132,6 +132,22 @@ private Q_SLOTS:
         QCOMPARE(late.outcome(), booking());
     }
 
+    void aHeldFixWithoutErrorTextReturnsOnlyForItsField()
+    {
+        const Change cents
+            = Change::of(
+                  {.steps = {step::Convert{.place = u"/feeCents"_s, .to = step::Convert::To::Scale, .amount = 2}}})
+                  .value();
+        RepairCase later{.expected = bookings(),
+                         .held = {{.queue = u"orders"_s, .cause = errorSignature({}), .change = cents}}};
+        for (const QByteArray &payload : {booking().replace("210", "2.10"), booking().replace("true", "'true'")}) {
+            later.payloads = {payload};
+            QCOMPARE(later.outcome(), booking());
+        }
+        later.payloads = {booking()};
+        QCOMPARE(later.outcome(), "none");
+    }
+
     void deadLettersAreNoEvidence()
     {
         const RepairCase tags{.payloads = {booking().replace("['t10']", "'t10'")},
