@@ -207,10 +207,21 @@ ErrorSignatures refinedSignatures(const LetterEntry &letter, ErrorSignatures sig
             signatures.rename(traced.current);
             signatures.kind = traced.kind;
             signatures.isRule = traced.isRule;
+            signatures.isFinal = traced.isFinal;
         }
     }
-    if (signatures.isRule || !letter.payload())
+    if (!letter.payload())
         return signatures;
+    if (signatures.isRule) {
+        // A shorter path has lost the tag of a union.
+        const qsizetype levels = signatures.current.count(u'/');
+        const QString placed = !signatures.isFinal && levels > 1
+            ? diagnosedCause(letter.letter(), error, signatures.kind, decoder)
+            : QString();
+        if (placed.startsWith(u'/') && placed.count(u'/') < levels)
+            signatures.rename(placed);
+        return signatures;
+    }
     const QString rule = needsDiagnosis(letter, signatures.kind, decoder)
         ? diagnosedCause(letter.letter(), error, signatures.kind, decoder)
         : QString();

@@ -29,6 +29,23 @@ bool endsWithOneOf(const QString &field, QLatin1StringView list)
     return !words.isEmpty() && isListed(words.constLast(), list);
 }
 
+//! Capitals, as in a booking reference, unless the field or the word is that of an enumeration.
+bool isReferenceCode(const QString &field, const QString &text)
+{
+    static const QRegularExpression capitals(uR"(\A(?=.*[A-Z])[A-Z\d][A-Z\d-]{3,}\z)"_s);
+    const auto isCategory = [](const QString &word) {
+        return isListed(
+            word,
+            " status state type kind category class level priority severity mode method channel source origin system "
+            "region country locale language env environment"
+            " tier plan role reason format encoding charset algorithm unit stage phase carrier provider platform direction result visibility policy "_L1);
+    };
+    return !field.isEmpty() && text.contains(capitals)
+        && std::ranges::none_of(wordsOf(pointerpattern::nameOf(field)), isCategory)
+        && !isListed(text.toLower(),
+                     " standard normal other unspecified pending active open manual auto basic main "_L1);
+}
+
 bool isIndividualScalar(const QString &field, QByteArrayView value)
 {
     const Violation::Type type = valueform::typeOf(value);
@@ -45,7 +62,7 @@ bool isIndividualScalar(const QString &field, QByteArrayView value)
         uR"(\d{3}|\A\p{L}+[-_]?\d\d\z|\A[a-z]{2,8}[_-](?=\w*[A-Z\d])\w{6,}\z|\d[A-Za-z]+\d|[a-z][A-Z]{2,}[a-z].*[a-z][A-Z]|\A(?:\S++ ){4})"_s);
     static const QRegularExpression amount(uR"(\A-?\d[\d.,]*\z)"_s);
     const QString text = textOfValue(value).left(200);
-    return (isMoney(field) && text.contains(amount))
+    return isReferenceCode(field, text) || (isMoney(field) && text.contains(amount))
         || text.contains(type == Violation::Type::String ? generated : precise);
 }
 
@@ -78,8 +95,13 @@ bool isMoney(const QString &field)
     return std::ranges::any_of(wordsOf(name), [](const QString &word) {
         return isListed(
             word,
-            " amount amt price total subtotal sum cost fee tax vat balance cent minor currency ccy discount charge salary premium net gross value tip fare eur usd gbp "_L1);
+            " amount amt price total subtotal sum cost fee tax vat balance cent minor currency ccy discount charge salary premium net gross value tip fare rate eur usd gbp "_L1);
     });
+}
+
+bool mayHaveLeadingZeros(const QString &field)
+{
+    return endsWithOneOf(field, " zip zipcode postcode postal plz code phone mobile pin ean upc gtin "_L1);
 }
 
 bool isTime(const QString &field)

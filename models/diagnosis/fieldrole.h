@@ -13,6 +13,7 @@ namespace dlo::fieldrole {
 [[nodiscard]] bool isIndividual(const QString &field, QByteArrayView value);
 [[nodiscard]] bool isIdentifier(const QString &field);
 [[nodiscard]] bool isMoney(const QString &field); //!< an amount or its currency
+[[nodiscard]] bool mayHaveLeadingZeros(const QString &field); //!< a postcode, for example
 [[nodiscard]] bool isTime(const QString &field);
 [[nodiscard]] bool isTimeZone(const QString &field);
 [[nodiscard]] bool isEventType(const QString &field);

@@ -6,6 +6,7 @@
 #include "content/exactstring.h"
 #include "content/jsonequal.h"
 #include "content/maskmarker.h"
+#include "content/plainwords.h"
 #include "content/pointerpattern.h"
 #include "diagnosis/fieldrole.h"
 #include "diagnosis/fieldwalk.h"
@@ -123,8 +124,10 @@ private:
                 return each.before.contains(maskmarker::bytes) || each.after.contains(maskmarker::bytes);
             }))
             return {};
-        const ValueRules rules
+        ValueRules rules
             = first.kind == Kind::Changed ? rulesBetween(first.before, first.after, violationAt(field)) : ValueRules();
+        if (first.after == '"' + first.before + '"' && fieldrole::mayHaveLeadingZeros(field))
+            rules.readings.push_back(asPaddedCode(first.before.size()));
         Readings general;
         for (const FixSteps &steps : rules.readings)
             std::ranges::copy(widened(steps, field, group), std::back_inserter(general));
@@ -208,6 +211,8 @@ private:
             && fieldrole::isIndividual({}, difference.after);
         const bool isId = looksGenerated || fieldrole::isIdentifier(field) || format == Violation::Format::Uuid
             || format == Violation::Format::Email;
+        if (violationAt(field).allowed.contains(textOfValue(difference.after)))
+            return false;
         return (isId || valueform::isPlaceholder(difference.before) || difference.after.startsWith('{'))
             && isIndividualValue(field, difference.after, m_profile);
     }

@@ -3,6 +3,7 @@
 
 #include "repair/readings.h"
 
+#include "brokers/failures/ruletext.h"
 #include "content/exactstring.h"
 #include "content/pointerpath.h"
 
@@ -12,11 +13,17 @@ namespace dlo {
 
 namespace {
 
+//! A name such as "SKU-971", which differs from message to message.
+bool isMapKey(const QByteArray &segment)
+{
+    return segment != "*" && !pointerpath::index(segment) && ruletext::fieldOf({QString::fromUtf8(segment)}) == u"/*";
+}
+
 QString jsonPathOfField(const QString &field)
 {
     QByteArray path = "$";
     for (const QByteArray &segment : pointerpath::parse(field.toUtf8()).value_or(pointerpath::Segments()))
-        path += '[' + (segment == "*" ? segment : exactstring::quoted(segment)) + ']';
+        path += '[' + (segment == "*" || isMapKey(segment) ? "*"_ba : exactstring::quoted(segment)) + ']';
     return QString::fromUtf8(path);
 }
 
@@ -51,6 +58,9 @@ FixSteps placedAt(FixSteps steps, const QString &field)
                     typed.place = field;
             },
             each);
+        if (auto *conversion = std::get_if<step::Convert>(&each);
+            conversion && std::ranges::any_of(field.toUtf8().split('/'), isMapKey))
+            conversion->place = jsonPathOfField(field);
         if (auto *replace = std::get_if<step::Replace>(&each); replace && field.contains("/*"_L1)) {
             replace->where = step::Replace::Where::Path;
             replace->place = jsonPathOfField(field);
@@ -67,7 +77,8 @@ Readings combined(const Readings &first, const Readings &second)
         return all;
     for (const FixSteps &beginning : first) {
         for (const FixSteps &end : second)
-            std::ranges::copy(end, std::back_inserter(all.emplace_back(beginning)));
+            std::ranges::copy_if(end, std::back_inserter(all.emplace_back(beginning)),
+                                 [&beginning](const FixStep &each) { return !std::ranges::contains(beginning, each); });
     }
     return all;
 }

@@ -50,6 +50,10 @@ std::optional<FixStep> wrappingAt(const QString &pointer, const QByteArray &befo
         return step::Convert{.place = pointer, .to = step::Convert::To::Unquote};
     if (const auto source = onlyCopy(after, before))
         return step::Move{source->pointer, pointer};
+    // As in MongoDB's {"$numberLong":"5"}.
+    if (const auto members = membersWithin(pointer, before);
+        members.size() == 1 && !after.startsWith('{') && rulesBetween(members.front().json, after, {}).areEvident)
+        return step::Move{members.front().pointer, pointer};
     if (const auto target = onlyCopy(before, after))
         return step::Move{pointer, target->pointer};
     return std::nullopt;
@@ -73,7 +77,8 @@ int moveLikelihood(const LooseValue &from, const LooseValue &to)
     }
     if (isNamedAlike && areSiblings)
         return 2;
-    return (isNamedAlike || isInPlace) && rulesBetween(from.json, to.json, {}).areEvident ? 1 : 0;
+    const bool sharesStem = nameOf(from.pointer).left(4) == nameOf(to.pointer).left(4); // "weightG" and "weightKg"
+    return (isNamedAlike || isInPlace || sharesStem) && rulesBetween(from.json, to.json, {}).areEvident ? 1 : 0;
 }
 
 std::vector<LooseValue> looseValues(const std::vector<EditDifference> &differences, EditDifference::Kind kind)

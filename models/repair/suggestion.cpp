@@ -143,6 +143,8 @@ private:
             return fault.foundAt ? move(fault) : addConstant(fault);
         if (fault.violation.rule == Rule::Unknown)
             return renameOrRemove(fault);
+        if (fault.violation.actual == Violation::Type::Null)
+            return omitNull(fault);
         QByteArrayList values;
         const auto collect = [&values](const JsonIndex &document, const QString &place) {
             constexpr qsizetype mostValues = 500;
@@ -156,6 +158,18 @@ private:
         for (const JsonIndex &other : m_similar)
             collect(other, fault.field);
         return suggestConversion(fault, values, m_profile);
+    }
+
+    //! Healthy messages leave the member out when they have no value for it.
+    [[nodiscard]] Advice omitNull(const PayloadFault &fault) const
+    {
+        const FieldProfile *healthy = m_profile ? m_profile->at(fault.field) : nullptr;
+        const Evidence evidence = presenceOf(fault.field, Kind::NoMember);
+        if (m_faults.front().basis != Basis::Error || fault.violation.rule != Rule::Type || !healthy
+            || healthy->nonNull() < healthy->count || evidence.agreeing < FieldProfile::fewest
+            || fault.field.endsWith(u"/*") || fieldrole::isMoney(fault.field) || fieldrole::isIdentifier(fault.field))
+            return std::nullopt;
+        return Suggestion{{{step::Remove{fault.field, "null"}}}, evidence};
     }
 
     [[nodiscard]] Advice move(const PayloadFault &missing) const
@@ -227,6 +241,14 @@ private:
         const bool isSurplus = healthy && m_profile->messages() >= FieldProfile::many
             ? m_profile->isForeign(fault.field)
             : !fault.violation.allowed.isEmpty() && absent.isEmpty() && isFlat;
+        // An optional member that none of these messages has may be the same one under its right name.
+        lacksMember |= std::ranges::any_of(absent, [&](const QString &name) {
+            const QString field = parent + jsonpointer::step(name);
+            const FieldProfile *optional = m_profile ? m_profile->at(field) : nullptr;
+            const auto hasIt
+                = [&field](const JsonIndex &other) { return !pointerpattern::values(other, field).empty(); };
+            return optional && optional->countOf(fault.violation.actual) > 0 && std::ranges::none_of(m_similar, hasIt);
+        });
         if (lacksMember || !isSurplus || fieldrole::isMoney(fault.field))
             return std::nullopt;
         return Suggestion{{{step::Remove{fault.field}}}, presenceOf(fault.field, Kind::NoMember)};

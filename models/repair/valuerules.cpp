@@ -206,7 +206,7 @@ FixSteps preparationsFor(const QByteArray &before, const QByteArray &after)
     for (const auto to : {Trim, Upper, Lower, Number, Text, Element})
         steps.emplace_back(step::Convert{.to = to});
     // Exactly this unit or currency, so that another one is refused.
-    static const QRegularExpression unit(uR"(\A[^\d-]{1,5}(?=-?\d)|(?<=\d)\D{1,8}\z)"_s);
+    static const QRegularExpression unit(uR"(\A\p{L}{1,8}[-_](?=\d)|\A[^\d-]{1,5}(?=-?\d)|(?<=\d)\D{1,8}\z)"_s);
     if (const auto match = unit.match(textOfValue(before));
         match.hasMatch() && valueform::isNumeric(valueform::typeOf(after)))
         steps.emplace_back(step::Replace{.find = step::Replace::Find::Text, .what = match.captured()});
@@ -215,11 +215,24 @@ FixSteps preparationsFor(const QByteArray &before, const QByteArray &after)
 
 } // namespace
 
+FixSteps asPaddedCode(qsizetype width)
+{
+    FixSteps steps{step::Convert{.to = step::Convert::To::Text}};
+    for (qsizetype zeros = 1; zeros <= 3 && zeros + 2 < width; ++zeros)
+        steps.emplace_back(step::Replace{.find = step::Replace::Find::Expression,
+                                         .what = uR"(^\d{%1}$)"_s.arg(width - zeros),
+                                         .with = QString(zeros, u'0') + uR"(\0)"_s});
+    return steps;
+}
+
 ValueRules rulesBetween(const QByteArray &before, const QByteArray &after, const Violation &violation)
 {
     ValueRules single = RuleSearch(before, after, violation).run();
     if (single.areEvident)
         return single;
+    if (const FixSteps padding = asPaddedCode(after.size() - 2);
+        after.startsWith("\"0") && resultsForValues(padding, {before}).contains(after))
+        return {{padding}, true};
     for (const FixStep &first : preparationsFor(before, after)) {
         const QByteArray between = resultsForValues({first}, {before}).constFirst();
         if (between.isNull() || between == before)

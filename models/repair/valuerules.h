@@ -18,5 +18,7 @@ struct ValueRules
 
 //! \a before and \a after are JSON values. \a violation is what is known against the first. Pure; for a worker.
 [[nodiscard]] ValueRules rulesBetween(const QByteArray &before, const QByteArray &after, const Violation &violation);
+//! Writes a number as text, and restores up to three leading zeros of a code with \a width digits.
+[[nodiscard]] FixSteps asPaddedCode(qsizetype width);
 
 } // namespace dlo

@@ -207,6 +207,8 @@ private:
     {
         if (valueform::quotedContainer(m_values.constFirst()))
             return adviseType({.to = To::Unquote});
+        if (m_type == Type::Object && m_values.constFirst() == "[]" && !m_field.isEmpty()) // PHP's empty map
+            return Suggestion{{{step::Set{m_field, "{}", "[]"}}}, evidence(Kind::Type, m_healthy.countOf(m_type))};
         if (m_violation.actual == Type::Array)
             return adviseType({.to = To::Element});
         switch (m_type) {
@@ -224,11 +226,32 @@ private:
         }
     }
 
+    //! The typical value is far from that of healthy messages, as with euros in place of cents.
+    [[nodiscard]] bool mayHaveOtherUnit() const
+    {
+        const auto median = [](const QByteArrayList &numbers) {
+            std::vector<double> sizes;
+            for (const QByteArray &number : numbers) {
+                if (number.toDouble() != 0)
+                    sizes.push_back(std::abs(number.toDouble()));
+            }
+            std::ranges::sort(sizes);
+            return sizes.empty() ? 0 : sizes[sizes.size() / 2];
+        };
+        constexpr double factor = 30;
+        const double healthy = median(m_healthy.values.keys());
+        const double own = median(resultsForValues({Convert{.to = To::Number}}, m_values));
+        return healthy > 0 && own > 0 && !fieldrole::isIdentifier(m_field)
+            && (own * factor < healthy || own > healthy * factor);
+    }
+
     [[nodiscard]] Advice number() const
     {
         static const QRegularExpression anySign(u"[.,]"_s);
         static const QRegularExpression comma(u","_s);
         static const QRegularExpression decimalPoint(uR"(\A-?(?:0\.|\d{4,}\.|\d+\.(?!\d{3}\b)))"_s);
+        if (mayHaveOtherUnit())
+            return std::nullopt;
         const bool isMoney = fieldrole::isMoney(m_field);
         if (m_violation.actual == Type::Number) { // 12.0 may be 1200 cents
             const bool allAreWhole = !resultsForValues({Convert{.to = To::Integer}}, m_values).contains(QByteArray());
@@ -250,6 +273,11 @@ private:
         const QByteArrayList healthy = m_healthy.values.keys();
         if (m_format != Format::Any || m_violation.rule == Rule::NotAllowed
             || (!healthy.isEmpty() && !looksHealthy(m_values.constFirst())))
+            return std::nullopt;
+        // Such text has a form that only healthy messages can show.
+        if (healthy.isEmpty()
+            && (fieldrole::isVersion(m_field) || fieldrole::isMoney(m_field) || fieldrole::mayHaveLeadingZeros(m_field)
+                || (!fieldrole::isIdentifier(m_field) && !timetext::formatsOf(m_text).isEmpty())))
             return std::nullopt;
         // A number has lost the leading zeros of a code.
         const auto hasWidth
@@ -273,8 +301,11 @@ private:
         if (m_text.contains(indexed)
             || (elements && !valueform::hasType(m_values.constFirst(), elements->usualType(majority))))
             return std::nullopt;
+        static const QRegularExpression space(u" "_s);
+        const bool spacesMaySeparate
+            = anyValueHas(space) && !(elements && elements->values.keys().join().contains(' '));
         if (!anyValueHas(list))
-            return adviseType({.to = To::Array});
+            return spacesMaySeparate ? std::nullopt : adviseType({.to = To::Array});
         const bool commasSeparate = elements && elements->values.size() >= FieldProfile::fewest
             && !elements->values.keys().join().contains(',');
         return commasSeparate && !anyValueHas(otherList) ? adviseType({.to = To::Split, .values = {u","_s}})

@@ -158,7 +158,7 @@ QString FixCard::noteOf(const FixOffer &offer, const Context &context)
     if (offer.question && !DisplayMask::active().isEmpty())
         return tr("Reveal the masked values to see the results.");
     if (offer.question)
-        return tr("For message %1:").arg(visible(cutForCard(offer.question->message.transactionId(), 40)));
+        return tr("For message %1:").arg(visible(cutForCard(offer.question->message.letter().name(), 40)));
     if (offer.noFix == NoFix::Unchanged && offer.headersEdited)
         return tr("Header edits cannot be applied to similar messages.");
     if (offer.noFix)

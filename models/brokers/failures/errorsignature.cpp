@@ -370,9 +370,13 @@ ErrorSignatures errorSignatures(QStringView error)
         rules.append(ruletext::of(ruletext::fieldOf(*violation.path), violation));
     signatures.rename(ruletext::joined(std::move(rules)));
     signatures.isRule = true;
-    // Otherwise the error may be only the first line of a text whose path is in the stack trace.
-    signatures.isFinal = std::ranges::none_of(
-        reading.violations, [](const Violation &each) { return each.path->isEmpty() || each.isPathPartial; });
+    // Otherwise the error may be only the first line of a text whose path is in the stack trace. And only the
+    // payload tells the tag of a union in Pydantic's path from a member.
+    const bool mayHaveTags
+        = error.contains(u"validation error") || error.contains(u"'loc':") || error.contains(u"\"loc\":");
+    signatures.isFinal = std::ranges::none_of(reading.violations, [mayHaveTags](const Violation &each) {
+        return each.path->isEmpty() || each.isPathPartial || (mayHaveTags && each.path->size() > 1);
+    });
     return signatures;
 }
 

@@ -31,6 +31,13 @@ private Q_SLOTS:
         value("7", "70", "8", "question");
         value("null", "'V12'", "null", "individual");
         value("null", "4500", "null", "individual");
+        value("null", "'JLAAQJ'", "null", "individual");
+        value("2980", "'02980'", "501", "'00501'");
+        value("'ACC-4711'", "4711", "'ACC-12'", "12");
+        value("{'$numberLong':'4711'}", "4711", "{'$numberLong':'12'}", "12");
+        value("{'SKU-971':'1'}", "{'SKU-971':1}", "{'SKU-100':'2','SKU-200':'3'}", "{'SKU-100':2,'SKU-200':3}");
+        row("{'zip':12980}", "{'zip':'12980'}", "{'zip':2980}", "question");
+        row("{'status':null}", "{'status':'SHIPPED'}", "{'status':null}", "{'status':'SHIPPED'}");
         value("null", "0", "null", "0");
         value("'12'", "12", "'9007199254740993123'", "9007199254740993123");
         value("'4,50'", "4.50", "'1.234,10'", "1234.10");

@@ -71,6 +71,8 @@ private Q_SLOTS:
         row("15:46:10Z", "15:46:10", "/at", "question");
         row("2027-03-10", "10/03/2027", "/day", "question");
         row("T15:46:10Z", "", "/at", "none");
+        row("210", "'2'", "/feeCents", "none");
+        row("['t10']", "'t10 t11'", "/tags", "none");
         row("210", "2.10", "/feeCents", "none");
         row("210", "2.0", "/feeCents", "none");
         row("10.50", "'1,050'", "/price", "none");
@@ -170,9 +172,40 @@ private Q_SLOTS:
         RepairCase unknown{.payloads = {booking().replace("null", "null,'who':'g1'")},
                            .error = u"json: unknown field \"who\""_s,
                            .expected = bookings()};
-        QCOMPARE(unknown.outcome(), booking());
+        QCOMPARE(unknown.outcome(), "none"); // it may be the coupon
+        unknown.payloads += booking(1).replace("'X'", "'X','who':'g1'");
+        QCOMPARE(unknown.outcome(), QByteArray(booking() + ' ' + booking(1)));
         unknown.payloads = {booking().replace("guest_id", "who")};
         QCOMPARE(unknown.outcome(), "none");
+    }
+
+    void anErrorAloneDoesNotGiveTheFormOfText()
+    {
+        const auto outcome = [](const QString &name, const QString &value) {
+            return RepairCase{.payloads = {u"{'%1':%2}"_s.arg(name, value).toUtf8()},
+                              .error = u"data/%1 must be string"_s.arg(name)}
+                .outcome();
+        };
+        QCOMPARE(outcome(u"orderId"_s, u"2980"_s), "{'orderId':'2980'}");
+        QCOMPARE(outcome(u"zip"_s, u"2980"_s), "none");
+        QCOMPARE(outcome(u"arrival"_s, u"20270406"_s), "none");
+    }
+
+    void leavesOutAnOptionalNull()
+    {
+        const RepairCase empty{.payloads = {booking().replace("null", "null,'coupon':null")},
+                               .error = u"data/coupon must be string"_s,
+                               .expected = bookings()};
+        QCOMPARE(empty.outcome(), booking());
+    }
+
+    void theTagOfAUnionIsNotPartOfTheCause()
+    {
+        const RepairCase tagged{
+            .payloads = {"{'type':'room.booked','beds':'2'}"},
+            .error
+            = u"1 validation error for Event\n`room.booked`.beds\n  Input should be a valid integer [type=int_type, input_value='2', input_type=str]"_s};
+        QCOMPARE(tagged.offer().value().fix.cause, u"/beds: expected integer, got string"_s);
     }
 
     void followsASchema()

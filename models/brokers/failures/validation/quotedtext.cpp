@@ -79,7 +79,7 @@ QStringList listItems(QStringView list)
 QStringList pathSegments(QStringView path)
 {
     static const QRegularExpression chained(uR"~(\[(?|"([^"]*+)"|(\d++))\])~"_s);
-    static const QRegularExpression dotted(uR"~((?|\['([^']*+)'\]|\["([^"]*+)"\]|([^.\[\]]++)))~"_s);
+    static const QRegularExpression dotted(uR"~((?|\['([^']*+)'\]|\["([^"]*+)"\]|`([^`]*+)`|([^.\[\]]++)))~"_s);
     if (path.startsWith(u'#') || path == u"$" || path.startsWith(u"$.") || path.startsWith(u"$["))
         path = path.sliced(1);
     if (path == u"/" || path == u"(root)" || path == u"__root__")
