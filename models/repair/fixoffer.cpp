@@ -92,7 +92,7 @@ public:
                 continue;
             FixOffer offer{
                 .source = source, .fix = *fix, .candidates = messagesOfCause(fix->cause), .includesShown = true};
-            if (offer.candidates.empty() || (source == Source::Held && !isSameFault(*fix)))
+            if (offer.candidates.empty() || (source == Source::Held && !isSameFault(*fix)) || swapsDayAndMonth(offer))
                 continue;
             offer.example = exampleOf(fix->change, shownLetter(), m_sources.rules);
             count(offer);
@@ -197,6 +197,24 @@ private:
             return conversion && conversion->to == step::Convert::To::Scale && conversion->fromFormat.isEmpty()
                 && !std::ranges::contains(diagnosis.faults, conversion->place, &PayloadFault::field);
         });
+    }
+
+    //! Whether one of the messages can be read only with day and month in the other order.
+    [[nodiscard]] bool swapsDayAndMonth(const FixOffer &offer) const
+    {
+        static const QRegularExpression order(QStringLiteral(R"(\A(dd?|MM?)(\W)(dd?|MM?)\b)"));
+        ChangeSpecification swapped = offer.fix.change.specification();
+        for (FixStep &each : swapped.steps) {
+            if (auto *conversion = std::get_if<step::Convert>(&each))
+                conversion->fromFormat.replace(order, QStringLiteral(R"(\3\2\1)"));
+        }
+        if (swapped == offer.fix.change.specification())
+            return false;
+        const auto rival = Change::of(swapped);
+        return rival && std::ranges::any_of(sampleOf(offer.candidates, tried), [&](const LetterEntry &entry) {
+                   return !exampleOf(offer.fix.change, entry.letter(), m_sources.rules)
+                       && exampleOf(*rival, entry.letter(), m_sources.rules);
+               });
     }
 
     //! Gives \a offer its change, or else a question.

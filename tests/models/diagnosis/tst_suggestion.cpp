@@ -117,9 +117,16 @@ private Q_SLOTS:
 
     void anotherMessageSettlesDayAndMonth()
     {
-        const RepairCase days{
+        RepairCase days{
             .payloads = {booking().replace("2027-03-10", "03/10/2027"), booking(9).replace("2027-03-19", "03/19/2027")},
             .expected = bookings()};
+        QCOMPARE(days.outcome(), QByteArray(booking() + ' ' + booking(9)));
+
+        SavedFix dayFirst = days.offer().value().fix;
+        dayFirst.change
+            = Change::of({.steps = {step::Convert{u"/day"_s, step::Convert::To::Date, u"d/M/yyyy"_s, u"yyyy-MM-dd"_s}}})
+                  .value();
+        days.held = {dayFirst};
         QCOMPARE(days.outcome(), QByteArray(booking() + ' ' + booking(9)));
     }
 
