@@ -22,6 +22,19 @@ QByteArray withPlainEscapes(QByteArrayView json)
     return json.startsWith('"') ? exactstring::quoted(exactstring::unescape(json)) : json.toByteArray();
 }
 
+bool valuesHardlyRepeat(const FieldProfile &field)
+{
+    int distinct = 0;
+    int all = 0;
+    for (const auto &[value, times] : field.values.asKeyValueRange()) {
+        if (!valueform::isPlaceholder(value)) {
+            ++distinct;
+            all += times;
+        }
+    }
+    return all >= FieldProfile::many && distinct * 10 >= all * 9;
+}
+
 } // namespace
 
 int FieldProfile::countOf(Violation::Type type) const
@@ -93,7 +106,7 @@ void PayloadProfile::add(const JsonIndex &document, bool wasQuoted)
         if (json.contains(maskmarker::bytes))
             continue;
         ++field.types[valueform::typeOf(json)];
-        if (document.isContainer(part.value) || document.isNull(part.value) || !isOfHealthy())
+        if (document.isContainer(part.value) || document.isNull(part.value) )
             continue;
         ++field.formats[valueform::formatOf(json)];
         if (json.size() <= longestValue)
@@ -134,14 +147,13 @@ bool PayloadProfile::isForeign(const QString &field) const
 
 bool isIndividualValue(const QString &field, QByteArrayView value, const PayloadProfile *profile)
 {
-    const FieldProfile *known = profile && profile->isOfHealthy() ? profile->at(field) : nullptr;
+    const FieldProfile *known = profile ? profile->at(field) : nullptr;
     if (known && !valueform::isPlaceholder(value)) {
         const int times = known->values.value(withPlainEscapes(value));
         // One customer may have sent all of the samples.
-        if (times >= FieldProfile::fewest && times * 5 >= known->count && !fieldrole::isIdentifier(field))
+        if (profile->isOfHealthy() && times >= FieldProfile::fewest && times * 5 >= known->count && !fieldrole::isIdentifier(field))
             return false;
-        if (!known->isClosed && known->nonNull() >= FieldProfile::many
-            && known->values.size() * 10 >= qsizetype(known->nonNull()) * 9)
+        if (!known->isClosed && valuesHardlyRepeat(*known))
             return true;
     }
     return fieldrole::isIndividual(field, value);

@@ -257,7 +257,7 @@ private:
             const bool allAreWhole = !resultsForValues({Convert{.to = To::Integer}}, m_values).contains(QByteArray());
             return allAreWhole && !isMoney ? adviseType({.to = To::Integer}) : std::nullopt;
         }
-        if ((m_type == Type::Integer || (isMoney && m_healthy.usualType(majority) == Type::Integer))
+        if ((m_type == Type::Integer || (isMoney && !m_healthy.types.contains(Type::Number)))
             && anyValueHas(anySign))
             return std::nullopt;
         // "1.250" is ambiguous, unless the other values show what the point means.

@@ -75,9 +75,11 @@ QByteArray attachedSchemaOf(const DeadLetter &letter, const MessageDecoder &deco
 
 Expectations expectationsOfDeadLetters(const SampleLoader::Messages &letters, const MessageDecoder &decoder)
 {
-    const auto isSilent
-        = [](const DeadLetter &letter) { return readError(letter.error).kind == ErrorReading::Kind::Silent; };
-    if (std::ranges::none_of(letters, isSilent))
+    const auto mayNeedThem = [](const DeadLetter &letter) {
+        const ErrorReading::Kind kind = readError(letter.error).kind;
+        return kind == ErrorReading::Kind::Silent || kind == ErrorReading::Kind::Validation;
+    };
+    if (std::ranges::none_of(letters, mayNeedThem))
         return {};
     QByteArrayList texts;
     for (const DeadLetter &letter : letters) {

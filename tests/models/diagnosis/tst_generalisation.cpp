@@ -162,6 +162,9 @@ private Q_SLOTS:
         QCOMPARE(filling.offer().value().individualFields, QStringList{u"/seat"_s});
         filling.edited = "{'a':1,'b':1,'city':'Oslo'}";
         QCOMPARE(filling.outcome(), "{'a':2,'b':1,'city':'Oslo'}");
+        filling.expected = Expectations::of(Expectations::Source::DeadLetters, healthy);
+        filling.edited = "{'a':1,'b':1,'seat':'z'}";
+        QCOMPARE(filling.outcome(), "individual");
     }
 
     void onlyValuesMakeAFixDecrypted()

@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(unknown.outcome(), "none");
     }
 
-    void anErrorAloneDoesNotGiveTheFormOfText()
+    void anErrorAloneDoesNotGiveTheFormOfAValue()
     {
         const auto outcome = [](const QString &name, const QString &value) {
             return RepairCase{.payloads = {u"{'%1':%2}"_s.arg(name, value).toUtf8()},
@@ -196,6 +196,7 @@ private Q_SLOTS:
         QCOMPARE(outcome(u"orderId"_s, u"2980"_s), "{'orderId':'2980'}");
         QCOMPARE(outcome(u"zip"_s, u"2980"_s), "none");
         QCOMPARE(outcome(u"arrival"_s, u"20270406"_s), "none");
+        QCOMPARE((RepairCase{.payloads = {"{'total':'700.00'}"}, .error = u"data/total must be number"_s}.outcome()), "none");
     }
 
     void leavesOutAnOptionalNull()
