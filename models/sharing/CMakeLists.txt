@@ -6,4 +6,5 @@ dlo_add_library(NAME sharing ROOT ${PROJECT_SOURCE_DIR}/models
         incidentwriter.cpp incidentwriter.h
         fixprivacy.cpp
         fixprivacy.h
+        filefixes.h
     LINK dlo_session dlo_exchange dlo_masking Qt6::Concurrent)

@@ -8,4 +8,4 @@ dlo_add_library(NAME views_fixes ROOT ${PROJECT_SOURCE_DIR}
         fixcontroller.h
         savedfixesdialog.cpp
         savedfixesdialog.h
-    LINK dlo_views_letter dlo_views_redrive)
+    LINK dlo_sharing dlo_views_letter dlo_views_redrive)

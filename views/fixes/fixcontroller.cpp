@@ -9,6 +9,7 @@
 #include "session/healthysamples.h"
 #include "session/heldfixes.h"
 #include "session/workspace.h"
+#include "sharing/filefixes.h"
 #include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
 #include "views/fixes/fixcard.h"
@@ -225,8 +226,9 @@ FixSources FixController::sources() const
         if (sources.shown && isDecrypted(shown->protection))
             sources.opened = shown;
     }
-    std::ranges::copy_if(m_saved.fixes(), std::back_inserter(sources.saved),
-                         [this](const SavedFix &fix) { return !m_dismissedNames.contains(fix.name); });
+    sources.saved = m_saved.fixes();
+    std::ranges::copy(fixesIn(FileBroker::of(m_session)), std::back_inserter(sources.saved));
+    std::erase_if(sources.saved, [this](const SavedFix &fix) { return m_dismissedNames.contains(fix.name); });
     std::ranges::copy_if(m_session->heldFixes().fixes(), std::back_inserter(sources.held),
                          [this](const SavedFix &fix) { return !isDismissed(fix); });
     return sources;

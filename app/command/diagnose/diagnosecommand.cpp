@@ -14,6 +14,7 @@
 #include "core/typedvalue.h"
 #include "session/heldfixes.h"
 #include "sharing/filebroker.h"
+#include "sharing/filefixes.h"
 #include "views/text/changesentences.h"
 
 #include <QCoroFuture>
@@ -66,12 +67,7 @@ QCoro::Task<FixSources> knownFixes(CommandContext *context, Broker *broker)
         sources.saved = *saved;
     else
         context->out().warn(saved.error().code, changesentences::ofSavedFixesError(saved.error()));
-    if (const auto *file = qobject_cast<const FileBroker *>(broker)) {
-        for (const IncidentCause &cause : file->summary().incident.causes) {
-            for (const IncidentFix &fix : cause.fixes)
-                sources.saved.push_back({fix.name, cause.queue, cause.cause, fix.change});
-        }
-    }
+    std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
     const auto [journal, key] = context->historyOf(*broker);
     sources.held = co_await readHeldFixes(journal, key);
     co_return sources;

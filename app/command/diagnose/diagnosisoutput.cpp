@@ -178,7 +178,10 @@ QStringList diagnosisParagraph(const DiagnosisReport &report, const DiagnosisRep
             add(u"    %1"_s, each);
         add(u"  Example: %1"_s, words.example);
     } else if (words.answers.empty()) {
-        add(u"  %1"_s, words.noFix.isEmpty() ? u"No fix found."_s : words.noFix);
+        const QString advice = diagnosis.error.kind == ErrorReading::Kind::Unrelated
+            ? u"The error does not concern the payload."_s
+            : u"Give healthy messages with --healthy, or one edit with --before and --after."_s;
+        add(u"  %1"_s, words.noFix.isEmpty() ? u"No fix found. "_s + advice : words.noFix);
     }
     add(u"  Which is right for message %1?"_s, words.askedAbout);
     for (int number = 1; const auto &[steps, example] : words.answers) {

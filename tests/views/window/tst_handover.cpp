@@ -239,6 +239,8 @@ private Q_SLOTS:
             QTRY_VERIFY(theirs.profiles.profiles().empty());
         }
         openFile(*m_ours, reply, 6);
+        m_ours->table()->selectRow(0);
+        QTRY_VERIFY(m_ours->find<QLabel>("fixTitle")->text().contains(u"/version from 7 to 3"_s));
         m_ours->find<QToolButton>("bandIncident")->click();
         QTRY_VERIFY(m_ours->find<QPlainTextEdit>("incidentCauses")->toPlainText().contains(u"/version from 7 to 3"_s));
         QVERIFY(m_ours->window->findChild<FixController *>()->saved().fixes().empty());
