@@ -50,9 +50,12 @@ std::vector<JsonIndex::Token> values(const JsonIndex &document, const QString &p
 QString of(const JsonIndex &document, const QString &pointer)
 {
     auto segments = pointerpath::parse(pointer.toUtf8()).value_or(pointerpath::Segments());
+    // In Celery's [args, kwargs, options], each position has its own meaning.
+    const bool isTuple = document.isArray(0) && document.isArray(1) && document.last(1) + 2 < document.count()
+        && document.isObject(document.last(1) + 2);
     std::optional<JsonIndex::Token> at = 0;
     for (auto segment = segments.begin(); at && segment != segments.end(); ++segment) {
-        const bool isIndex = document.isArray(*at);
+        const bool isIndex = document.isArray(*at) && !(*at == 0 && isTuple);
         at = pointerpath::find(document, std::span(segment, 1), *at);
         if (isIndex)
             *segment = "*";

@@ -76,6 +76,13 @@ private:
         Type type = expected.usualType(m_profile.isOfHealthy() ? usual : 51);
         if (!m_profile.isOfHealthy() && type == Type::Integer)
             type = Type::Number;
+        // Most dead letters may have the fault, and quotes are added by mistake more often than they are lost.
+        if (!m_profile.isOfHealthy() && expected.types.size() > 1 && (type == Type::String || type == Type::Any)
+            && !fieldrole::mayHaveLeadingZeros(part.field)) {
+            for (const Type other : {Type::Boolean, Type::Number, Type::Array, Type::Object})
+                type = expected.types.contains(Type::String) && expected.countOf(other) >= FieldProfile::fewest ? other
+                                                                                                                : type;
+        }
         if (valueform::hasType(m_document.token(part.value), type))
             return true;
         if (!m_document.isNull(part.value)
@@ -137,6 +144,8 @@ private:
             add(part, {.rule = Rule::WhiteSpace}, core.contains(u' ') ? Basis::Hint : Basis::Comparison);
         else if (format != Violation::Format::Any && valueform::formatOf(json) != format)
             add(part, {.rule = Rule::Format, .format = format});
+        else if (const auto broken = expected.brokenLimit(json))
+            add(part, *broken);
         else if (expected.values.contains(json.toByteArray()))
             return;
         else if (!m_isSchema && isLarge && text.size() > 1 && text.front() == u'0' && valueform::isPlaceholder(json)

@@ -29,21 +29,11 @@ bool endsWithOneOf(const QString &field, QLatin1StringView list)
     return !words.isEmpty() && isListed(words.constLast(), list);
 }
 
-//! Capitals, as in a booking reference, unless the field or the word is that of an enumeration.
+//! Capitals, as in a booking reference.
 bool isReferenceCode(const QString &field, const QString &text)
 {
     static const QRegularExpression capitals(uR"(\A(?=.*[A-Z])[A-Z\d][A-Z\d-]{3,}\z)"_s);
-    const auto isCategory = [](const QString &word) {
-        return isListed(
-            word,
-            " status state type kind category class level priority severity mode method channel source origin system "
-            "region country locale language env environment"
-            " tier plan role reason format encoding charset algorithm unit stage phase carrier provider platform direction result visibility policy "_L1);
-    };
-    return !field.isEmpty() && text.contains(capitals)
-        && std::ranges::none_of(wordsOf(pointerpattern::nameOf(field)), isCategory)
-        && !isListed(text.toLower(),
-                     " standard normal other unspecified pending active open manual auto basic main "_L1);
+    return !field.isEmpty() && text.contains(capitals) && !isCategory(field, text);
 }
 
 bool isIndividualScalar(const QString &field, QByteArrayView value)
@@ -97,6 +87,26 @@ bool isMoney(const QString &field)
             word,
             " amount amt price total subtotal sum cost fee tax vat balance cent minor currency ccy discount charge salary premium net gross value tip fare rate eur usd gbp "_L1);
     });
+}
+
+bool isCategory(const QString &field, const QString &text)
+{
+    static const QRegularExpression shortCode(
+        uR"(\A(?:[a-z]{1,3}|[A-Z]{1,3}|[a-z]{2}[-_][A-Z]{2}|[vV]?\d(?:\.\d+)*)\z)"_s);
+    const auto namesCategory = [](const QString &word) {
+        return isListed(
+            word,
+            " status state type kind category class level priority severity mode method channel source origin system "
+            "service app producer"
+            " region market country currency locale language lang env environment tier plan role reason format "
+            "encoding charset protocol algorithm unit stage phase"
+            " carrier provider platform direction result visibility policy template team department scope namespace domain topic queue tag "_L1);
+    };
+    return text.contains(shortCode) || isVersion(field) || isEventType(field) || isTimeZone(field)
+        || std::ranges::any_of(wordsOf(pointerpattern::nameOf(field)), namesCategory)
+        || isListed(
+               text.toLower(),
+               " standard normal general other unspecified pending active open manual auto basic main medium legacy system true false "_L1);
 }
 
 bool mayHaveLeadingZeros(const QString &field)

@@ -11,6 +11,8 @@ namespace dlo::fieldrole {
 /*! Whether \a value (JSON) at \a field belongs to one message, such as an ID, an address or a time, so that it must not
     be written into others. False for a plain default: null, false, 0, "", [], a version or an enumeration's word. */
 [[nodiscard]] bool isIndividual(const QString &field, QByteArrayView value);
+//! The name of \a field, or \a text, is that of an enumeration.
+[[nodiscard]] bool isCategory(const QString &field, const QString &text);
 [[nodiscard]] bool isIdentifier(const QString &field);
 [[nodiscard]] bool isMoney(const QString &field); //!< an amount or its currency
 [[nodiscard]] bool mayHaveLeadingZeros(const QString &field); //!< a postcode, for example

@@ -4,6 +4,7 @@
 #include "diagnosis/fieldwalk.h"
 
 #include "content/plainwords.h"
+#include "content/pointerpattern.h"
 #include "json/jsonpointer.h"
 
 namespace dlo {
@@ -19,10 +20,15 @@ std::vector<FieldValue> fieldValues(const JsonIndex &document)
         if (!document.isContainer(values[at].value) || field.size() > longestField)
             continue;
         const size_t first = values.size();
+        const bool isTuple
+            = at == 0 && document.isArray(0) && pointerpattern::of(document, QStringLiteral("/0")) != u"/*";
         const QString elements = field + QLatin1StringView("/*");
         document.forEach(values[at].value, [&](JsonIndex::Token nameToken, JsonIndex::Token value) {
             if (nameToken == value) {
-                values.push_back({.field = elements, .value = value, .parent = at});
+                values.push_back(
+                    {.field = isTuple ? jsonpointer::step(QString::number(values.size() - first)) : elements,
+                     .value = value,
+                     .parent = at});
                 return values.size() - first < mostElements;
             }
             const QString name = textOfValue(document.token(nameToken));

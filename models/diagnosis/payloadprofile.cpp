@@ -4,6 +4,7 @@
 #include "diagnosis/payloadprofile.h"
 
 #include "content/exactstring.h"
+#include "content/jsondecimal.h"
 #include "content/maskmarker.h"
 #include "content/plainwords.h"
 #include "content/pointerpattern.h"
@@ -79,6 +80,23 @@ std::optional<QByteArray> FieldProfile::constant() const
     return values.size() == 1 && values.first() == count ? std::optional(values.firstKey()) : std::nullopt;
 }
 
+std::optional<Violation> FieldProfile::brokenLimit(QByteArrayView json) const
+{
+    const auto isBelow = [](QByteArrayView a, QByteArrayView b) {
+        return valueform::isNumeric(valueform::typeOf(a)) && valueform::isNumeric(valueform::typeOf(b))
+            && std::is_lt(jsondecimal::compare(a, b));
+    };
+    if (isBelow(json, minimum))
+        return Violation{.rule = Violation::Rule::TooSmall, .limit = QString::fromLatin1(minimum)};
+    if (isBelow(maximum, json))
+        return Violation{.rule = Violation::Rule::TooLarge, .limit = QString::fromLatin1(maximum)};
+    if (json.startsWith('"') && !pattern.pattern().isEmpty() && pattern.isValid()) {
+        if (const auto match = pattern.match(textOfValue(json)); match.isValid() && !match.hasMatch())
+            return Violation{.rule = Violation::Rule::Pattern, .limit = pattern.pattern()};
+    }
+    return std::nullopt;
+}
+
 PayloadProfile::PayloadProfile(Expectations::Source source, Fields fields)
     : m_source(source)
     , m_fields(std::move(fields))
@@ -106,7 +124,7 @@ void PayloadProfile::add(const JsonIndex &document, bool wasQuoted)
         if (json.contains(maskmarker::bytes))
             continue;
         ++field.types[valueform::typeOf(json)];
-        if (document.isContainer(part.value) || document.isNull(part.value) )
+        if (document.isContainer(part.value) || document.isNull(part.value))
             continue;
         ++field.formats[valueform::formatOf(json)];
         if (json.size() <= longestValue)
@@ -151,7 +169,8 @@ bool isIndividualValue(const QString &field, QByteArrayView value, const Payload
     if (known && !valueform::isPlaceholder(value)) {
         const int times = known->values.value(withPlainEscapes(value));
         // One customer may have sent all of the samples.
-        if (profile->isOfHealthy() && times >= FieldProfile::fewest && times * 5 >= known->count && !fieldrole::isIdentifier(field))
+        if (profile->isOfHealthy() && times >= FieldProfile::fewest && times * 5 >= known->count
+            && !fieldrole::isIdentifier(field))
             return false;
         if (!known->isClosed && valuesHardlyRepeat(*known))
             return true;

@@ -8,6 +8,7 @@
 
 #include <QHash>
 #include <QMap>
+#include <QRegularExpression>
 
 namespace dlo {
 
@@ -26,6 +27,10 @@ struct FieldProfile
     qsizetype longest = 0; //!< string, in code points
     QStringList members = {}; //!< of its objects
     bool isClosed = false; //!< a schema allows no other values or members
+    // Of a schema; empty if it has none:
+    QByteArray minimum = {};
+    QByteArray maximum = {};
+    QRegularExpression pattern = {};
 
     [[nodiscard]] int nonNull() const { return count - types.value(Violation::Type::Null); }
     [[nodiscard]] int countOf(Violation::Type type) const; //!< an integer is also a number
@@ -34,6 +39,7 @@ struct FieldProfile
     [[nodiscard]] Violation::Format usualFormat(int percent) const;
     [[nodiscard]] QStringList enumeration() const; //!< its strings, if they repeat
     [[nodiscard]] std::optional<QByteArray> constant() const;
+    [[nodiscard]] std::optional<Violation> brokenLimit(QByteArrayView json) const; //!< minimum, maximum or pattern
 };
 
 //! The fields of one event type, from samples or from a schema. Fields are JSON Pointers with "*" for array indexes.
@@ -61,7 +67,7 @@ private:
     int m_quoted = 0;
 };
 
-//! fieldrole::isIndividual(), unless healthy messages show that the value is common or that each has its own.
+//! fieldrole::isIndividual(), unless other messages show that the value is common or that each has its own.
 //! \a profile may be null.
 [[nodiscard]] bool isIndividualValue(const QString &field, QByteArrayView value, const PayloadProfile *profile);
 

@@ -97,6 +97,12 @@ private:
             profile.types[valueform::typeOf(m_schema.token(value))] = 1;
             profile.values[m_schema.value(value).toByteArray()] = 1;
         }
+        if (const auto minimum = member(node, "minimum"))
+            profile.minimum = m_schema.token(*minimum).toByteArray();
+        if (const auto maximum = member(node, "maximum"))
+            profile.maximum = m_schema.token(*maximum).toByteArray();
+        if (member(node, "pattern"))
+            profile.pattern.setPattern(text(node, "pattern"));
         profile.longest = std::max<qsizetype>(profile.longest, text(node, "maxLength").toInt());
         profile.isClosed |= !values.empty()
             || (text(node, "additionalProperties") == u"false" && !member(node, "patternProperties"));

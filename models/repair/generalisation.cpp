@@ -128,6 +128,13 @@ private:
             = first.kind == Kind::Changed ? rulesBetween(first.before, first.after, violationAt(field)) : ValueRules();
         if (first.after == '"' + first.before + '"' && fieldrole::mayHaveLeadingZeros(field))
             rules.readings.push_back(asPaddedCode(first.before.size()));
+        if (const FieldProfile *known = m_profile && m_profile->isOfHealthy() ? m_profile->at(field) : nullptr) {
+            const FixSteps respelling{step::Convert{.to = step::Convert::To::Allowed, .values = known->enumeration()}};
+            if (resultsForValues(respelling, {first.before}).contains(first.after)) {
+                rules.readings.push_back(respelling);
+                rules.areEvident = true;
+            }
+        }
         Readings general;
         for (const FixSteps &steps : rules.readings)
             std::ranges::copy(widened(steps, field, group), std::back_inserter(general));
@@ -213,6 +220,13 @@ private:
             || format == Violation::Format::Email;
         if (violationAt(field).allowed.contains(textOfValue(difference.after)))
             return false;
+        // Text that fills a gap may be anyone's name, unless something shows that messages share it.
+        const FieldProfile *known = m_profile ? m_profile->at(field) : nullptr;
+        if (difference.after.startsWith('"') && valueform::isPlaceholder(difference.before)
+            && !valueform::isPlaceholder(difference.after)
+            && !fieldrole::isCategory(field, textOfValue(difference.after))
+            && (!known || known->enumeration().isEmpty()))
+            return true;
         return (isId || valueform::isPlaceholder(difference.before) || difference.after.startsWith('{'))
             && isIndividualValue(field, difference.after, m_profile);
     }

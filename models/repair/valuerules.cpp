@@ -70,11 +70,11 @@ private:
             if (offer(Convert{.to = to}))
                 return;
         }
-        const bool isWrapped = offer(Convert{.to = To::Array});
-        for (const QString &separator : {u","_s, u";"_s, u"|"_s, u" "_s}) {
-            if (offer(Convert{.to = To::Split, .values = {separator}}) || isWrapped)
-                return;
-        }
+        offer(Convert{.to = To::Array});
+        for (const QString &separator : {u","_s, u";"_s, u"|"_s})
+            offer(Convert{.to = To::Split, .values = {separator}});
+        if (m_evident.empty())
+            offer(Convert{.to = To::Split, .values = {u" "_s}});
     }
 
     //! The zones in which \a local is the edited time.
@@ -203,7 +203,7 @@ FixSteps preparationsFor(const QByteArray &before, const QByteArray &after)
 {
     using enum step::Convert::To;
     FixSteps steps;
-    for (const auto to : {Trim, Upper, Lower, Number, Text, Element})
+    for (const auto to : {Trim, Upper, Lower, Number, Integer, Text, Element})
         steps.emplace_back(step::Convert{.to = to});
     // Exactly this unit or currency, so that another one is refused.
     static const QRegularExpression unit(uR"(\A\p{L}{1,8}[-_](?=\d)|\A[^\d-]{1,5}(?=-?\d)|(?<=\d)\D{1,8}\z)"_s);

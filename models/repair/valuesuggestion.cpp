@@ -100,7 +100,8 @@ private:
     [[nodiscard]] Advice advise(const Convert &conversion, Kind kind, int agreeing) const
     {
         const QByteArray result = first(conversion);
-        if (result.isNull() || result == m_values.constFirst() || !valueform::hasType(result, m_type))
+        if (result.isNull() || result == m_values.constFirst() || !valueform::hasType(result, m_type)
+            || m_healthy.brokenLimit(result))
             return std::nullopt;
         return Suggestion{{placedAt({conversion}, m_field)}, evidence(kind, agreeing)};
     }
@@ -257,8 +258,7 @@ private:
             const bool allAreWhole = !resultsForValues({Convert{.to = To::Integer}}, m_values).contains(QByteArray());
             return allAreWhole && !isMoney ? adviseType({.to = To::Integer}) : std::nullopt;
         }
-        if ((m_type == Type::Integer || (isMoney && !m_healthy.types.contains(Type::Number)))
-            && anyValueHas(anySign))
+        if ((m_type == Type::Integer || (isMoney && !m_healthy.types.contains(Type::Number))) && anyValueHas(anySign))
             return std::nullopt;
         // "1.250" is ambiguous, unless the other values show what the point means.
         const bool needsSign = resultsForValues({Convert{.to = To::Number}}, m_values).contains(QByteArray());
@@ -276,7 +276,8 @@ private:
             return std::nullopt;
         // Such text has a form that only healthy messages can show.
         if (healthy.isEmpty()
-            && (fieldrole::isVersion(m_field) || fieldrole::isMoney(m_field) || fieldrole::mayHaveLeadingZeros(m_field)
+            && (m_violation.actual == Type::Number || fieldrole::isVersion(m_field) || fieldrole::isMoney(m_field)
+                || fieldrole::mayHaveLeadingZeros(m_field)
                 || (!fieldrole::isIdentifier(m_field) && !timetext::formatsOf(m_text).isEmpty())))
             return std::nullopt;
         // A number has lost the leading zeros of a code.
@@ -294,7 +295,6 @@ private:
     [[nodiscard]] Advice array() const
     {
         static const QRegularExpression list(uR"([,;|]|\A\s*(\z|\[))"_s);
-        static const QRegularExpression otherList(uR"([;|\[])"_s);
         const FieldProfile *elements = m_profile ? m_profile->at(m_field + "/*"_L1) : nullptr;
         // PHP writes an array with gaps as an object.
         static const QRegularExpression indexed(uR"(\A\{\s*("\d+"|\}))"_s);
@@ -306,10 +306,12 @@ private:
             = anyValueHas(space) && !(elements && elements->values.keys().join().contains(' '));
         if (!anyValueHas(list))
             return spacesMaySeparate ? std::nullopt : adviseType({.to = To::Array});
-        const bool commasSeparate = elements && elements->values.size() >= FieldProfile::fewest
-            && !elements->values.keys().join().contains(',');
-        return commasSeparate && !anyValueHas(otherList) ? adviseType({.to = To::Split, .values = {u","_s}})
-                                                         : std::nullopt;
+        QString signs = u",;|["_s;
+        signs.removeIf([all = m_values.join()](QChar sign) { return !all.contains(sign.toLatin1()); });
+        const bool separates = signs.size() == 1 && signs != u"[" && elements
+            && elements->values.size() >= FieldProfile::fewest
+            && !elements->values.keys().join().contains(signs.toLatin1());
+        return separates ? adviseType({.to = To::Split, .values = {signs}}) : std::nullopt;
     }
 
     [[nodiscard]] Advice spelling() const

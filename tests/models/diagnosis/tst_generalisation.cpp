@@ -38,6 +38,11 @@ private Q_SLOTS:
         value("{'SKU-971':'1'}", "{'SKU-971':1}", "{'SKU-100':'2','SKU-200':'3'}", "{'SKU-100':2,'SKU-200':3}");
         row("{'zip':12980}", "{'zip':'12980'}", "{'zip':2980}", "question");
         row("{'status':null}", "{'status':'SHIPPED'}", "{'status':null}", "{'status':'SHIPPED'}");
+        value("null", "'Alice Meyer'", "null", "individual");
+        value("null", "'standard'", "null", "'standard'");
+        value("'a'", "['a']", "'b; c'", "question");
+        value("90633.0", "'90633'", "12.0", "'12'");
+        row("[[],{'a':1},{}]", "[[],{'a':1,'v':2},{}]", "[[],{'a':2},{}]", "[[],{'a':2,'v':2},{}]");
         value("null", "0", "null", "0");
         value("'12'", "12", "'9007199254740993123'", "9007199254740993123");
         value("'4,50'", "4.50", "'1.234,10'", "1234.10");

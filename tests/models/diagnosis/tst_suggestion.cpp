@@ -196,7 +196,8 @@ private Q_SLOTS:
         QCOMPARE(outcome(u"orderId"_s, u"2980"_s), "{'orderId':'2980'}");
         QCOMPARE(outcome(u"zip"_s, u"2980"_s), "none");
         QCOMPARE(outcome(u"arrival"_s, u"20270406"_s), "none");
-        QCOMPARE((RepairCase{.payloads = {"{'total':'700.00'}"}, .error = u"data/total must be number"_s}.outcome()), "none");
+        QCOMPARE((RepairCase{.payloads = {"{'total':'700.00'}"}, .error = u"data/total must be number"_s}.outcome()),
+                 "none");
     }
 
     void leavesOutAnOptionalNull()
@@ -214,6 +215,35 @@ private Q_SLOTS:
             .error
             = u"1 validation error for Event\n`room.booked`.beds\n  Input should be a valid integer [type=int_type, input_value='2', input_type=str]"_s};
         QCOMPARE(tagged.offer().value().fix.cause, u"/beds: expected integer, got string"_s);
+    }
+
+    void anEditIsComparedWithHealthySpellings()
+    {
+        const RepairCase states{.payloads
+                                = {booking(1).replace("OPEN", "Open"), booking().replace("ON_HOLD", "On hold")},
+                                .expected = bookings(),
+                                .edited = booking(1)};
+        QCOMPARE(states.offer().value().question.value().answers.back().example.after, u"\"ON_HOLD\""_s);
+    }
+
+    void comparesTheKeywordArgumentsOfATask()
+    {
+        const QByteArray task = "[[],{'tripId':1,'seats':2},{'chain':null}]";
+        const RepairCase renamed{
+            .payloads = {QByteArray(task).replace("tripId", "trip_id")},
+            .expected = Expectations::of(Expectations::Source::File, QByteArrayList(10, test::requoted(task)))};
+        QCOMPARE(renamed.outcome(), task);
+    }
+
+    void keepsToTheLimitsOfASchema()
+    {
+        const QByteArray schema = test::requoted(
+            "{'properties':{'at':{'type':'integer','maximum':4102444800},'lab':{'pattern':'^L[0-9]$'}}}");
+        RepairCase bounded{.payloads = {"{'at':1798498300000,'lab':' L1'}"},
+                           .expected = Expectations::of(Expectations::Source::Schema, {}, schema)};
+        QCOMPARE(bounded.outcome(), "{'at':1798498300,'lab':'L1'}");
+        bounded.payloads = {"{'at':'1798498300000'}"};
+        QCOMPARE(bounded.outcome(), "none");
     }
 
     void followsASchema()
