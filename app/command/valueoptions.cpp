@@ -123,6 +123,8 @@ std::expected<Change, ExitCode> withConversions(CommandContext &context, const C
         if (option->step.to == step::Convert::To::Date) {
             option->step.fromFormat = arguments.value(u"from-format"_s);
             option->step.toFormat = arguments.value(u"to-format"_s);
+            if (option->setting.isEmpty() && option->step.toFormat == u"iso") // released scripts expect UTC
+                option->step.toFormat = u"iso-utc"_s;
             if (option->setting.isEmpty())
                 option->setting = u"UTC"_s;
         }

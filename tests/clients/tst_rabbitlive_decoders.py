@@ -609,6 +609,18 @@ class Values(DecoderCase):
                 "[9007199254740993, 1.10]",
                 '["007"]',
             ),
+            (
+                "v:date --from-format iso --to-format iso",
+                '"2026-11-13 15:46:23+02:00"',
+                '"2026-11-13T13:46:23Z"',
+                '"soon"',
+            ),
+            (
+                "v:date=UTC --from-format iso --to-format iso",
+                '"2026-11-13 15:46:23+02:00"',
+                '"2026-11-13T15:46:23+02:00"',
+                '"soon"',
+            ),
             ("v:text", "1.10", '"1.10"', "{}"),
             ("v:upper", '"zoë"', '"ZOË"', "null"),
             ("v:lower", '"EUR"', '"eur"', "[]"),
