@@ -251,9 +251,9 @@ private:
         static const QRegularExpression anySign(u"[.,]"_s);
         static const QRegularExpression comma(u","_s);
         static const QRegularExpression decimalPoint(uR"(\A-?(?:0\.|\d{4,}\.|\d+\.(?!\d{3}\b)))"_s);
-        if (mayHaveOtherUnit())
-            return std::nullopt;
         const bool isMoney = fieldrole::isMoney(m_field);
+        if ((isMoney || m_violation.actual == Type::Number) && mayHaveOtherUnit())
+            return std::nullopt;
         if (m_violation.actual == Type::Number) { // 12.0 may be 1200 cents
             const bool allAreWhole = !resultsForValues({Convert{.to = To::Integer}}, m_values).contains(QByteArray());
             return allAreWhole && !isMoney ? adviseType({.to = To::Integer}) : std::nullopt;

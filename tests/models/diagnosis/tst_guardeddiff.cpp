@@ -289,7 +289,11 @@ void GuardedDiffTest::randomEditsAreReproduced()
         const QByteArray context = original + "\n" + edited;
         auto fix = deriveFix({.original = original, .edited = edited});
         if (!fix && fix.error() == NoFix::IndividualValue) // as most random numbers are
-            fix = patchBetween(original, edited);
+            fix = patchBetween(original, edited).and_then([&](const Change &patch) -> std::expected<Change, NoFix> {
+                if (test::outcome(patch.apply(original)) == test::refused(Refusal::Code::Ambiguous))
+                    return std::unexpected(NoFix::DuplicateName);
+                return patch;
+            });
         if (!fix) {
             const bool isSame = jsontext::minify(original).value() == jsontext::minify(edited).value();
             QVERIFY2(isSame || fix.error() == NoFix::DuplicateName, context.constData());

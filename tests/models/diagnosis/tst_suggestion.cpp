@@ -92,8 +92,9 @@ private Q_SLOTS:
     void withoutErrorText()
     {
         QFETCH(const QByteArray, payload);
-        QTEST(diagnose({}, {}, test::requoted(payload), bookings()).pointers().join(u' '), "places");
-        QTEST((RepairCase{.payloads = {payload}, .expected = bookings()}.outcome()), "outcome");
+        static const Expectations expected = bookings();
+        QTEST(diagnose({}, {}, test::requoted(payload), expected).pointers().join(u' '), "places");
+        QTEST((RepairCase{.payloads = {payload}, .expected = expected}.outcome()), "outcome");
     }
 
     void removesAnEnvelope()
