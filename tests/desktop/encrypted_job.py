@@ -136,8 +136,8 @@ class EncryptedJob(MainJob):
         app.click("Redrive…", "push button", app.find("Queue summary", "frame"))
         title = f"Republish {len(orders)} messages"
         review = app.dialog(title)
-        app.key("alt+l", "v")
-        app.find("Values from a CSV file", "combo box", review)
+        app.click("Add step", "button menu", review)
+        app.key("v", "Return")  # Values from a CSV file
         self.enter(re.compile("^Match"), "ref", review)
         self.enter(re.compile("^Set"), "customer.id", review)
         self.enter("CSV file", str(file), review)
