@@ -289,6 +289,7 @@ private Q_SLOTS:
         QVERIFY(!part<QCheckBox>("exportDecrypted")->isVisible());
         QVERIFY(part<PlainLabel>("exportOfFormat")->fullText().contains(u"apostrophe"_s));
         type(path(u"out.csv"_s));
+        QTRY_VERIFY(part<QPushButton>("exportStart")->isEnabled());
         run();
         const auto table = contentOf(path(u"out.csv"_s));
         QCOMPARE(table.count("\r\n"), 3);
