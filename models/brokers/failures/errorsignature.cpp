@@ -365,6 +365,10 @@ ErrorSignatures errorSignatures(QStringView error)
         signatures.rename(foldedError(exception));
     if (reading.violations.empty() || !std::ranges::all_of(reading.violations, namesItsField))
         return signatures;
+    // It names the key and no value, and the dictionary need not be the payload.
+    signatures.isFinal = signatures.current.startsWith(u"KeyError: ");
+    if (signatures.isFinal)
+        return signatures;
     QStringList rules;
     for (const Violation &violation : reading.violations)
         rules.append(ruletext::of(ruletext::fieldOf(*violation.path), violation));

@@ -50,7 +50,7 @@ private Q_SLOTS:
             QTest::newRow(name) << QString::fromUtf8(trace) << QString::fromUtf8(signature);
         };
         row("Python", "Traceback (most recent call last):\n  File \"a.py\", line 4, in f\n    g()\nKeyError: 'id'\n",
-            "/id: missing");
+            "KeyError: 'id'");
         row("Python, chained",
             "Traceback (most recent call last):\n  File \"a.py\", line 4, in f\nOSError: x\n\nThe above exception was "
             "the "

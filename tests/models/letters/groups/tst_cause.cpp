@@ -62,7 +62,7 @@ private Q_SLOTS:
             "No such record: '<customer>'");
         row("escaped", "no tariff for São Paulo", "{`city`:`S\\u00e3o Paulo`}", "no tariff for <city>");
         row("lookup", "KeyError: 'cus_A1b'", "{`customer`:`cus_A1b`}", "KeyError: '<customer>'");
-        row("absent member", "KeyError: 'email'", "{`via`:`email`}", "/email: missing");
+        row("absent member", "KeyError: 'email'", "{`via`:`email`}", "KeyError: 'email'");
         row("plain word", "payment failed twice", "{`status`:`failed`}", "payment failed twice");
         row("part of a word", "no tariff for Parish", "{`city`:`Paris`}", "no tariff for Parish");
         row("member", "cannot use 'email'", "{`via`:`email`,`email`:1}", "cannot use 'email'");
