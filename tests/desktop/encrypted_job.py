@@ -136,8 +136,10 @@ class EncryptedJob(MainJob):
         app.click("Redrive…", "push button", app.find("Queue summary", "frame"))
         title = f"Republish {len(orders)} messages"
         review = app.dialog(title)
+        # The result of the dry run moves the button.
+        app.find(re.compile(f"^Dry run( passed)?: {len(orders)} ready"), within=review)
         app.click("Add step", "button menu", review)
-        app.key("v", "Return")  # Values from a CSV file
+        app.key(*["Down"] * 7, "Return")  # Values from a CSV file
         self.enter(re.compile("^Match"), "ref", review)
         self.enter(re.compile("^Set"), "customer.id", review)
         self.enter("CSV file", str(file), review)
