@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
             fuzz::require(!jsonmend::mend(text, JsonDefect(defect)));
         return 0;
     }
-    const auto mendAll = [text](auto defects) {
+    const auto mendAll = [text](const auto &defects) {
         QByteArray mended = text.toByteArray();
         for (const JsonDefect defect : defects)
             mended = jsonmend::mend(mended, defect).value_or(QByteArray());
