@@ -13,6 +13,7 @@ import os
 import socket
 import sys
 import time
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -50,6 +51,34 @@ CONTROL = """
         end)()
     end)"""
 
+# Queues report their statistics, and channels check the consumer timeout, on these ticks. The management API is as
+# fresh as the shortest sample interval, so {10, 1} is added to the default retention. It caches a slow listing for a
+# multiple of the time that it took.
+FAST_STATISTICS = """,
+ {rabbit, [{collect_statistics_interval, 500}, {quorum_tick_interval, 500}, {stream_tick_interval, 500},
+    {channel_tick_interval, 500}]},
+ {rabbitmq_management, [{management_db_cache_multiplier, 0}]},
+ {rabbitmq_management_agent, [{sample_retention_policies, [
+    {global, [{10, 1}, {605, 5}, {3660, 60}, {29400, 600}, {86400, 1800}]},
+    {basic, [{10, 1}, {605, 5}, {3600, 60}]},
+    {detailed, [{10, 1}, {605, 5}]}]}]}"""
+
+
+@dataclass
+class Statistics:
+    """RabbitMQ's own settings, apart from the given ones."""
+
+    interval_seconds: int | None = None
+    metrics_collector: bool = True
+
+    def configuration(self) -> str:
+        lines = ""
+        if self.interval_seconds:
+            lines += f"collect_statistics_interval = {self.interval_seconds * 1000}\n"
+        if not self.metrics_collector:
+            lines += "management_agent.disable_metrics_collector = true\n"
+        return lines
+
 
 def install() -> None:
     unpack_packages(PACKAGES, INSTALLED)
@@ -67,23 +96,30 @@ class Server(LocalServer):
 
     @classmethod
     def create(
-        cls, folder: Path, owner: int | None = None, fsync: bool = False
+        cls,
+        folder: Path,
+        owner: int | None = None,
+        fsync: bool = False,
+        statistics: Statistics | None = None,
     ) -> "Server":
-        """Starts an empty server, which exits by itself when the process `owner` has gone."""
+        """Starts an empty server, which exits by itself when the process `owner` has gone.
+
+        Without `statistics`, it reports every half second, which keeps tests short.
+        """
         cls._installation()
         ports = "amqpPort amqpsPort httpPort httpsPort distributionPort epmdPort"
         server = cls._prepare(
             folder, ports.split(), script=str(Path(__file__).resolve()), owner=owner
         )
         make_certificates(server.folder, f"DNS:localhost,IP:{HOST}")
-        server._configure(fsync)
+        server._configure(fsync, statistics)
         server.resume()
         server.api(
             "PUT", f"users/{CERTIFICATE_USER}", {"password_hash": "", "tags": ""}
         )
         return server
 
-    def _configure(self, fsync: bool) -> None:
+    def _configure(self, fsync: bool, statistics: Statistics | None) -> None:
         s, folder = self.settings, self.folder
         (folder / "enabled_plugins").write_text(f"[{self.PLUGINS}].\n")
         (folder / "rabbitmq.conf").write_text(f"""\
@@ -107,26 +143,16 @@ management.ssl.keyfile = {folder}/server.key
 distribution.listener.interface = {HOST}
 default_user = {s["user"]}
 default_pass = {s["password"]}
-collect_statistics_interval = 500
+{statistics.configuration() if statistics else ""}
 log.console = true
 log.console.level = warning
 log.file = false
 """)
-        # Queues report their statistics, and channels check the consumer timeout, on these ticks. The management
-        # API is as fresh as the shortest sample interval, so {10, 1} is added to the default retention. It caches
-        # a slow listing for a multiple of the time that it took.
         # Without fsync, a busy disk does not stall quorum queues. Their log still survives a killed server.
         sync = "datasync" if fsync else "none"
+        tuning = "" if statistics else FAST_STATISTICS
         (folder / "advanced.config").write_text(
-            """\
-[{rabbit, [{quorum_tick_interval, 500}, {stream_tick_interval, 500}, {channel_tick_interval, 500}]},
- {ra, [{wal_sync_method, SYNC}]},
- {rabbitmq_management, [{management_db_cache_multiplier, 0}]},
- {rabbitmq_management_agent, [{sample_retention_policies, [
-    {global, [{10, 1}, {605, 5}, {3660, 60}, {29400, 600}, {86400, 1800}]},
-    {basic, [{10, 1}, {605, 5}, {3600, 60}]},
-    {detailed, [{10, 1}, {605, 5}]}]}]}].
-""".replace("SYNC", sync)
+            f"[{{ra, [{{wal_sync_method, {sync}}}]}}{tuning}].\n"
         )
 
     def _environment(self) -> dict[str, str]:
@@ -281,10 +307,27 @@ log.file = false
 
 def main() -> None:
     parser, verbs = command_line(__doc__)
-    verbs.choices["start"].add_argument(
+    start = verbs.choices["start"]
+    start.add_argument(
         "--fsync",
         action="store_true",
         help="sync the log of quorum queues, as in production",
+    )
+    start.add_argument(
+        "--default-statistics",
+        action="store_true",
+        help="report at RabbitMQ's own intervals instead of every half second",
+    )
+    start.add_argument(
+        "--statistics-interval",
+        type=int,
+        metavar="SECONDS",
+        help="the default statistics with this collect_statistics_interval",
+    )
+    start.add_argument(
+        "--no-metrics-collector",
+        action="store_true",
+        help="the default statistics without the metrics collector",
     )
     alarm = verbs.add_parser("alarm", help="raise or clear the memory alarm")
     alarm.add_argument("folder", type=Path)
@@ -294,7 +337,16 @@ def main() -> None:
     if arguments.verb == "install":
         install()
     elif arguments.verb == "start":
-        Server.create(arguments.folder, arguments.owner, arguments.fsync)
+        statistics = Statistics(
+            arguments.statistics_interval, not arguments.no_metrics_collector
+        )
+        is_chosen = arguments.default_statistics or statistics != Statistics()
+        Server.create(
+            arguments.folder,
+            arguments.owner,
+            arguments.fsync,
+            statistics if is_chosen else None,
+        )
     elif arguments.verb == "alarm":
         Server(arguments.folder).set_alarm(arguments.state == "on")
     else:
