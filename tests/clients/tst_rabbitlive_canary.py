@@ -57,6 +57,13 @@ class Canary(RabbitEvidenceCase):
             "in-retry-queue",
         )
 
+    def test_canary_passes_another_message_in_a_shared_delay_queue(self):
+        delay = {"x-message-ttl": 600000, "x-dead-letter-exchange": ""}
+        self.rabbit.declare_queue("hold", arguments=delay)
+        self.rabbit.publish("hold", [message("other")])
+        self.canary(lambda _: None, '"done":3')
+        self.assertEqual(self.rabbit.total("hold"), 1)
+
     def test_canary_with_its_own_ttl_in_a_delay_queue(self):
         self.rabbit.declare_queue("hold", arguments={"x-dead-letter-exchange": ""})
         self.canary(

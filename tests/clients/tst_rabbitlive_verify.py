@@ -2,10 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A redrive has held only with evidence, on RabbitMQ."""
 
+import os
+import tempfile
 import unittest
+from pathlib import Path
+from unittest import mock
 
-from rabbit_case import numbered, records
+from rabbit_case import RabbitCase, numbered, records
 from rabbit_evidence_case import RabbitEvidenceCase
+from rabbit_server import Server, Statistics
 from rabbit_vhost import message, wait_for
 
 
@@ -76,6 +81,50 @@ class Verify(RabbitEvidenceCase):
         self.rabbit.await_statistics(self.dlq)
         self.dlo("list", self.dlq, codes=(6,))
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
+
+
+class OwnServerCase(RabbitCase):
+    statistics: Statistics
+
+    def setUp(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()), "rabbit")
+        server = Server.create(folder, os.getpid(), statistics=self.statistics)
+        self.addCleanup(server.stop)
+        settings = str(folder / "server.json")
+        self.enterContext(mock.patch.dict(os.environ, DLO_TEST_RABBITMQ=settings))
+        super().setUp()
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.rabbit.dead_letter("orders", "orders.dlq", numbered(3))
+
+
+class SlowStatistics(OwnServerCase):
+    statistics = Statistics(interval_seconds=60)
+
+    def reason(self, wait, code):
+        result = self.program.run(
+            "verify", "--json", "--wait", wait, exit_codes=(code,)
+        )
+        return records(result.stdout)[-1]["verification"]["reason"]
+
+    def test_copies_that_are_held_and_then_purged_were_not_consumed(self):
+        self.redrive()
+        self.rabbit.start_consumer("orders", 3)
+        self.assertEqual(self.reason("1", 12), "in-flight")
+        self.rabbit.stop_consumers()
+        self.rabbit.channel.queue_purge("orders")
+        self.assertEqual(self.reason("120", 13), "not-consumed")
+
+
+class NoMetricsCollector(OwnServerCase):
+    statistics = Statistics(metrics_collector=False)
+
+    def test_preview_names_the_missing_statistics(self):
+        self.rabbit.publish("orders", numbered(30))
+        self.rabbit.start_consumer("orders")
+        self.program.run("plan", "orders.dlq", "p", "--action", "republish")
+        preview = self.program.run("redrive", "p", "--dry-run", "--canary", "1").stderr
+        self.assertIn("may pause after its canary", preview)
+        self.assertIn("metrics collector", preview)
 
 
 if __name__ == "__main__":

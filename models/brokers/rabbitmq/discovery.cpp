@@ -257,7 +257,6 @@ Queue queueOf(const QueueFacts &facts)
     Queue queue{.name = facts.name};
     queue.inFlight = facts.unacknowledged;
     queue.delayed = facts.delayed;
-    queue.acknowledged = facts.acknowledged;
     queue.isTemporary = facts.exclusive || (facts.autoDelete && facts.name.startsWith("amq.gen-"_L1));
     queue.isFull = losesOverflow(facts);
     queue.hasSingleActiveConsumer = facts.singleActiveConsumer;

@@ -19,6 +19,7 @@ struct Overview
     QString version = {};
     QString clusterName = {};
     QStringList nodes = {}; //!< those that are running; only with the monitoring tag and statistics
+    bool countsMessages = true; //!< queues have MessageCounters once they are used
 };
 
 struct UserFacts
@@ -53,6 +54,19 @@ enum class Overflow : std::uint8_t
     RejectPublishDlx,
 };
 
+//! Totals of a queue's AMQP 0-9-1 clients. They outlast a channel, and start from 0 when a node restarts.
+struct MessageCounters
+{
+    qint64 published = 0; //!< without those that were dead-lettered into the queue
+    qint64 delivered = 0; //!< with redeliveries and basic.get
+    qint64 redelivered = 0;
+    qint64 acknowledged = 0;
+    qint64 autoAcknowledged = 0;
+
+    [[nodiscard]] qint64 consumed() const { return acknowledged + autoAcknowledged; }
+    bool operator==(const MessageCounters &) const = default;
+};
+
 /*! Statistics are unknown on a new queue, and lag by up to two of the server's intervals (5 s each by default).
     ready and unacknowledged are one sample. The other counts and the policy are a second, older or newer one. */
 struct QueueFacts
@@ -67,7 +81,9 @@ struct QueueFacts
     std::optional<qint64> ready = std::nullopt;
     std::optional<qint64> unacknowledged = std::nullopt;
     qint64 delayed = 0; //!< waiting for a delayed retry (quorum queues from 4.3); neither ready nor unacknowledged
-    std::optional<qint64> acknowledged = std::nullopt; //!< so far, with those that need no acknowledgement
+    std::optional<MessageCounters> counters = std::nullopt;
+    bool isPolled = false; //!< a client has just used basic.get, which does not make it a consumer
+    bool hasPriorities = false; //!< so later messages can overtake
     std::optional<qint64> readyBytes = std::nullopt;
     std::optional<qint64> unacknowledgedBytes = std::nullopt;
     //! How many messages readyBytes covers. Known only if all messages are persistent.

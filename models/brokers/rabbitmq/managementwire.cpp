@@ -8,6 +8,7 @@
 #include "core/httpstatus.h"
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -146,15 +147,23 @@ void applySettings(QueueFacts &queue, const QueueSettings &settings)
     queue.deadLetterRoutingKey = settings.text("dead-letter-routing-key");
 }
 
-std::optional<qint64> acknowledgedOf(const JsonMembers &queue)
+std::optional<MessageCounters> countersOf(const JsonMembers &statistics)
 {
-    const JsonMembers statistics(loose(queue, "message_stats"));
-    std::optional<qint64> sum;
-    for (const char *name : {"ack", "deliver_no_ack", "get_no_ack"}) {
-        if (const auto count = looseCount(statistics, name))
-            sum = sum.value_or(0) + std::min<qint64>(*count, std::numeric_limits<qint64>::max() / 4);
-    }
-    return sum;
+    if (!looseCount(statistics, "publish") && !looseCount(statistics, "ack"))
+        return std::nullopt;
+    const auto count = [&statistics](QByteArrayView name) { return looseCount(statistics, name).value_or(0); };
+    return MessageCounters{.published = count("publish"),
+                           .delivered = count("deliver_get"),
+                           .redelivered = count("redeliver"),
+                           .acknowledged = count("ack"),
+                           .autoAcknowledged = count("deliver_no_ack") + count("get_no_ack")};
+}
+
+bool hasRecentGets(const JsonMembers &statistics)
+{
+    return std::ranges::any_of(
+        std::array{"get_details", "get_no_ack_details", "get_empty_details"},
+        [&](const char *name) { return loose(JsonMembers(loose(statistics, name)), "rate").raw().toDouble() > 0; });
 }
 
 QueueFacts readQueue(JsonMembers &queue)
@@ -165,6 +174,7 @@ QueueFacts readQueue(JsonMembers &queue)
     const QueueSettings settings{JsonMembers(loose(queue, "arguments")), JsonMembers(policy)};
     const QString typeName = queue.text("type").value_or(QString());
     const QueueType type = types.value(typeName, QueueType::Unknown);
+    const JsonMembers statistics(loose(queue, "message_stats"));
     QueueFacts facts{.name = queue.text("name").value_or(QString()),
                      .type = type,
                      .typeName = typeName,
@@ -173,7 +183,10 @@ QueueFacts readQueue(JsonMembers &queue)
                      .ready = looseCount(queue, "messages_ready"),
                      .unacknowledged = looseCount(queue, "messages_unacknowledged"),
                      .delayed = looseCount(queue, "messages_delayed").value_or(0),
-                     .acknowledged = acknowledgedOf(queue),
+                     .counters = countersOf(statistics),
+                     .isPolled = hasRecentGets(statistics),
+                     .hasPriorities = looseCount(settings.arguments, "x-max-priority") > 0
+                         || looseCount(queue, "messages_ready_high") > 0,
                      .readyBytes = looseCount(queue, "message_bytes_ready"),
                      .unacknowledgedBytes = looseCount(queue, "message_bytes_unacknowledged"),
                      .readyMeasured = readyMeasuredOf(queue),
@@ -235,6 +248,8 @@ Result<Overview> parseOverview(const QByteArray &body)
         Overview overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
         for (const JsonValue &listener : loose(m, "listeners").elements())
             overview.nodes += jsonread::textIn(JsonMembers(listener), "node");
+        overview.countsMessages
+            = !loose(m, "disable_stats").toBool().value_or(false) && loose(m, "rates_mode").toText() != "none"_L1;
         return overview;
     });
 }

@@ -18,7 +18,9 @@ inline constexpr QByteArrayView queueColumns
     = "name,type,exclusive,arguments,policy,effective_policy_definition,messages_ready,messages_unacknowledged,"
       "message_bytes_ready,message_bytes_unacknowledged,message_bytes_persistent,messages_persistent,"
       "messages_ready_returned,messages_delayed,consumers,delivery_limit,auto_delete,message_stats.ack,"
-      "message_stats.deliver_no_ack,message_stats.get_no_ack";
+      "message_stats.deliver_no_ack,message_stats.get_no_ack,message_stats.publish,message_stats.deliver_get,"
+      "message_stats.redeliver,message_stats.get_details,message_stats.get_no_ack_details,"
+      "message_stats.get_empty_details,messages_ready_high";
 
 struct QueuePage
 {

@@ -7,7 +7,6 @@
 #include "brokers/rabbitmq/discovery.h"
 
 #include <QCoroFuture>
-#include <QDateTime>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -148,21 +147,6 @@ QCoro::Task<Result<std::vector<DepthReading>>> RabbitCatalogue::depth()
             readings.push_back({.queue = queue.name, .depth = queue.deadLetters});
     }
     co_return readings;
-}
-
-QCoro::Task<std::optional<EpochMs>> RabbitCatalogue::startedAt()
-{
-    const auto api = m_management;
-    if (!api)
-        co_return std::nullopt;
-    // Asking without the tag would put a refusal into the server's log.
-    const QStringList tags = (co_await api->whoami()).value_or(UserFacts()).tags;
-    if (!tags.contains(u"monitoring") && !tags.contains(u"administrator"))
-        co_return std::nullopt;
-    const auto uptime = (co_await api->uptime()).value_or(std::nullopt);
-    // The uptime is as old as the statistics, so this is the latest time at which the node can have started. An earlier
-    // one would hide a restart that closely follows a redrive.
-    co_return uptime.transform([](qint64 ms) { return QDateTime::currentMSecsSinceEpoch() - ms; });
 }
 
 QCoro::Task<Result<std::vector<PastDepth>>> RabbitCatalogue::pastDepth(QString queue)

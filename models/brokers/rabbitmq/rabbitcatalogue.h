@@ -44,9 +44,10 @@ public:
     QCoro::Task<std::optional<Queue>> cachedQueue(QString name);
     //! Of the DLQs. Bindings are read again only when the queues' settings change, or after five minutes.
     QCoro::Task<Result<std::vector<DepthReading>>> depth();
-    QCoro::Task<std::optional<EpochMs>> startedAt(); //!< needs the monitoring tag
     QCoro::Task<Result<std::vector<PastDepth>>> pastDepth(QString queue) override;
     [[nodiscard]] bool isStream(const QString &queue) const { return m_streams.contains(queue); } //!< as last read
+    [[nodiscard]] const std::vector<Queue> &lastQueues() const { return m_cached; }
+    [[nodiscard]] const Topology &lastTopology() const { return m_topology; }
 
 private:
     enum class Refresh : std::uint8_t

@@ -9,8 +9,10 @@
 #include "brokers/rabbitmq/rabbitaddress.h"
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 #include "brokers/rabbitmq/rabbiterrortext.h"
+#include "brokers/rabbitmq/rabbitfailurefinder.h"
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbitprobe.h"
+#include "brokers/rabbitmq/rabbitprogressreader.h"
 #include "brokers/rabbitmq/rabbitsender.h"
 #include "brokers/rabbitmq/rabbitpreview.h"
 #include "brokers/sourceresolver.h"
@@ -177,9 +179,14 @@ QCoro::Task<Result<bool>> RabbitClient::mayDropFailures(QString queue)
     return m_rabbit->catalogue()->mayDropFailures(std::move(queue));
 }
 
-QCoro::Task<std::optional<EpochMs>> RabbitClient::startedAt()
+std::shared_ptr<ProgressReader> RabbitClient::progressReader()
 {
-    return m_rabbit->catalogue()->startedAt();
+    return std::make_shared<RabbitProgressReader>(this, m_rabbit);
+}
+
+std::shared_ptr<FailureFinder> RabbitClient::failureFinder()
+{
+    return std::make_shared<RabbitFailureFinder>(*this, m_rabbit->hasManagement() ? m_rabbit->management : nullptr);
 }
 
 //! In AMQP an empty name means the channel's last queue.

@@ -31,7 +31,8 @@ public:
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     QCoro::Task<Result<bool>> mayDropFailures(QString queue) override;
-    QCoro::Task<std::optional<EpochMs>> startedAt() override;
+    [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
+    [[nodiscard]] std::shared_ptr<FailureFinder> failureFinder() override;
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;

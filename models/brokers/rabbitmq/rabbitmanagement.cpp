@@ -274,7 +274,8 @@ QCoro::Task<Result<Overview>> RabbitManagement::overview()
 {
     return State::fetch(m_state,
                         {.path = {u"overview"_s},
-                         .query = "columns=product_name,rabbitmq_version,lavinmq_version,cluster_name,listeners",
+                         .query = "columns=product_name,rabbitmq_version,lavinmq_version,cluster_name,listeners,"
+                                  "disable_stats,rates_mode",
                          .missing = managementcode::notManagementApi},
                         management::parseOverview);
 }
@@ -424,6 +425,28 @@ QCoro::Task<Result<QueueFacts>> RabbitManagement::queue(QString name)
         co_return found;
     const std::vector one{*found};
     co_return (co_await State::withPolicies(state, one)).front();
+}
+
+QCoro::Task<Result<QueueFacts>> RabbitManagement::currentDepth(QString name)
+{
+    const auto state = m_state;
+    const QByteArray query
+        = "disable_stats=true&enable_queue_totals=true&columns=vhost,name,type,messages_ready,messages_unacknowledged";
+    const ManagementCall one{
+        .path = {u"queues"_s, state->settings.vhost, name}, .query = query, .missing = managementcode::noSuchQueue};
+    const auto found = co_await State::fetch(state, one, management::parseQueue);
+    if (found || found.error().code != managementcode::slashDecoded)
+        co_return found;
+    const QString pattern = u'^' + QRegularExpression::escape(name) + u'$';
+    const ManagementCall matching{.path = {u"queues"_s, state->settings.vhost},
+                                  .query = query
+                                      + "&page=1&page_size=500&use_regex=true&name=" + QUrl::toPercentEncoding(pattern),
+                                  .allVhosts = u"queues"_s};
+    const auto page = co_await State::fetch(state, matching, management::parseQueuePage);
+    if (!page || page->queues.empty())
+        co_return fail(
+            page.error_or(Error{.kind = ErrorKind::NotFound, .code = managementcode::noSuchQueue, .serverText = name}));
+    co_return page->queues.front();
 }
 
 QCoro::Task<Result<Topology>> RabbitManagement::topology()

@@ -76,6 +76,9 @@ public:
     QCoro::Task<Result<std::vector<QueueFacts>>> queues(); //!< sorted by name; one request per 500 queues
     //! Never cached here, but the policy and the delivery limit are part of the server's statistics and lag with them.
     QCoro::Task<Result<QueueFacts>> queue(QString name);
+    /*! Only the type and the ready and unacknowledged messages, whatever the statistics interval: as they are now in a
+        classic queue, and as of the last tick (5 s) in a quorum queue. */
+    QCoro::Task<Result<QueueFacts>> currentDepth(QString name);
     QCoro::Task<Result<Topology>> topology(); //!< queue names, exchanges and bindings as they are now
     //! Of each connection to the vhost. Without the monitoring tag, a user sees only their own.
     QCoro::Task<Result<QStringList>> clientProtocols();

@@ -29,7 +29,6 @@ Capabilities capabilitiesWith(bool amqp, bool management)
                      .deadLetterQueues = true,
                      .removesByReceipt = true,
                      .depthLagSeconds = 15, // up to 13 s with the default statistics intervals
-                     .statisticsSeconds = 6,
                      .purgeSkipsUnacknowledged = true,
                      .marksDecrypted = true};
     can.listsInQueueOrder = true;

@@ -126,8 +126,8 @@ void RabbitManagementTest::readsTheProgressOfConsumers()
         R"({"name":"q","messages_delayed":3,"message_stats":{"ack":40,"deliver_no_ack":2,"publish":99}})");
     QVERIFY(facts);
     QCOMPARE(facts->delayed, 3);
-    QCOMPARE(facts->acknowledged, std::optional<qint64>(42));
-    QVERIFY(!management::parseQueue(recorded("queue-new")).value().acknowledged);
+    QCOMPARE(facts->counters.value().consumed(), 42);
+    QVERIFY(!management::parseQueue(recorded("queue-new")).value().counters);
 }
 
 void RabbitManagementTest::reportsTheLatestRestart()

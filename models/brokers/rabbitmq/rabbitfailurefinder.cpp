@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/rabbitmq/rabbitfailurefinder.h"
+
+#include <QDateTime>
+
+namespace dlo::rabbitmq {
+
+RabbitFailureFinder::RabbitFailureFinder(Broker &broker, std::shared_ptr<RabbitManagement> api)
+    : FailureFinder(broker)
+    , m_api(std::move(api))
+{ }
+
+QCoro::Task<FailureFinder::Restart> RabbitFailureFinder::restartSince(const DestinationCopies *copies)
+{
+    if (!copies->hasTransient)
+        co_return Restart::NothingLost;
+    if (!m_api)
+        co_return Restart::Unknown;
+    // Asking without the tag would put a refusal into the server's log.
+    const QStringList tags = (co_await m_api->whoami()).value_or(UserFacts()).tags;
+    if (!tags.contains(u"monitoring") && !tags.contains(u"administrator"))
+        co_return Restart::Unknown;
+    const auto uptime = (co_await m_api->uptime()).value_or(std::nullopt);
+    if (!uptime)
+        co_return Restart::Unknown;
+    // The uptime is as old as the statistics, so this is the latest time at which the node can have started. An earlier
+    // one would hide a restart that closely follows a redrive.
+    const EpochMs startedAt = QDateTime::currentMSecsSinceEpoch() - *uptime;
+    co_return startedAt > copies->firstSentAt ? Restart::MayHaveLostCopies : Restart::NothingLost;
+}
+
+} // namespace dlo::rabbitmq
