@@ -116,6 +116,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         ezgh/ezghpreview.h
         ezgh/ezghmover.cpp
         ezgh/ezghmover.h
+        ezgh/ezghprogress.cpp
+        ezgh/ezghprogress.h
         ezgh/ezghpeeker.cpp
         ezgh/ezghpeeker.h
         ezgh/ezghsender.cpp
@@ -124,7 +126,27 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         markhandled.h
         probedinfo.h
         processedsampler.h
+        progress/consumerprogress.h
+        progress/countestimate.cpp
+        progress/countestimate.h
+        progress/countreader.cpp
+        progress/countreader.h
+        progress/destinationcopies.cpp
+        progress/destinationcopies.h
+        progress/failurefinder.cpp
+        progress/failurefinder.h
+        progress/failurequeues.cpp
+        progress/failurequeues.h
+        progress/progressreader.h
+        progress/requiredgroups.cpp
+        progress/requiredgroups.h
         queen/queencounts.h
+        queen/queencursors.cpp
+        queen/queencursors.h
+        queen/queengroupprogress.cpp
+        queen/queengroupprogress.h
+        queen/queenprogressreader.cpp
+        queen/queenprogressreader.h
         queen/queendescriptor.cpp
         queen/queenprefetcher.cpp
         queen/queenprefetcher.h
@@ -137,6 +159,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqslease.h
         sqs/sqsmover.cpp
         sqs/sqsmover.h
+        sqs/sqsprogress.cpp
+        sqs/sqsprogress.h
         sqs/sqsreader.cpp
         sqs/sqsreader.h
         sqs/sqssearch.h
@@ -213,6 +237,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/amqppublisher.h
         rabbitmq/amqpsettings.h
         rescuelog.h
+        retrytime.cpp
+        retrytime.h
         actionpreview.h
         failures/deathhistory.cpp
         failures/deathhistory.h
@@ -234,6 +260,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/amqptls.h
         rabbitmq/amqpworker.cpp
         rabbitmq/amqpworker.h
+        rabbitmq/delayqueues.cpp
+        rabbitmq/delayqueues.h
         rabbitmq/discovery.cpp
         rabbitmq/discovery.h
         rabbitmq/managementmessages.cpp
@@ -250,6 +278,13 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/passrules.h
         rabbitmq/passservices.cpp
         rabbitmq/passservices.h
+        rabbitmq/progressforecast.cpp
+        rabbitmq/progressforecast.h
+        rabbitmq/progressrule.cpp
+        rabbitmq/progressrule.h
+        rabbitmq/progresssample.h
+        rabbitmq/progressstate.cpp
+        rabbitmq/progressstate.h
         rabbitmq/publishrules.cpp
         rabbitmq/publishrules.h
         rabbitmq/queueaccess.cpp
@@ -270,6 +305,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/rabbitdescriptor.h
         rabbitmq/rabbiterrortext.cpp
         rabbitmq/rabbiterrortext.h
+        rabbitmq/rabbitfailurefinder.cpp
+        rabbitmq/rabbitfailurefinder.h
         rabbitmq/rabbitheaders.cpp
         rabbitmq/rabbitheaders.h
         rabbitmq/rabbitlease.cpp
@@ -284,6 +321,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/rabbitpreview.h
         rabbitmq/rabbitprobe.cpp
         rabbitmq/rabbitprobe.h
+        rabbitmq/rabbitprogressreader.cpp
+        rabbitmq/rabbitprogressreader.h
         rabbitmq/rabbitreader.cpp
         rabbitmq/rabbitreader.h
         rabbitmq/rabbitsender.cpp
@@ -378,6 +417,13 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/topicroles.cpp
         kafka/topicroles.h
         kafka/transporterrors.h
+        kafka/commithistory.cpp kafka/commithistory.h
+        kafka/commitprogress.cpp kafka/commitprogress.h
+        kafka/destinationlog.cpp kafka/destinationlog.h
+        kafka/kafkafailurefinder.cpp kafka/kafkafailurefinder.h
+        kafka/failedgroups.cpp kafka/failedgroups.h
+        kafka/kafkaprogress.cpp kafka/kafkaprogress.h
+        kafka/transactionwait.cpp kafka/transactionwait.h
         schemaregistry.cpp
         schemaregistry.h
         kafka/kafkacatalogue.cpp

@@ -6,10 +6,12 @@
 #include "brokers/adaptererrors.h"
 #include "brokers/kafka/kafkacatalogue.h"
 #include "brokers/kafka/kafkaerrortext.h"
+#include "brokers/kafka/kafkafailurefinder.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/kafkalease.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkaoptions.h"
+#include "brokers/kafka/kafkaprogress.h"
 #include "brokers/kafka/kafkareader.h"
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/kafka/transporterrors.h"
@@ -110,6 +112,16 @@ QMap<QString, Error> KafkaClient::lookupErrors() const
 QCoro::Task<Result<std::vector<ConsumerGroup>>> KafkaClient::groups()
 {
     return listGroups(m_kafka);
+}
+
+std::shared_ptr<ProgressReader> KafkaClient::progressReader()
+{
+    return std::make_shared<KafkaProgress>(*this, m_kafka);
+}
+
+std::shared_ptr<FailureFinder> KafkaClient::failureFinder()
+{
+    return std::make_shared<KafkaFailureFinder>(*this, m_kafka);
 }
 
 QCoro::Task<Result<QueueRole>> KafkaClient::role(QString queue)

@@ -30,6 +30,8 @@ public:
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
     [[nodiscard]] QMap<QString, Error> lookupErrors() const override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
+    [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
+    [[nodiscard]] std::shared_ptr<FailureFinder> failureFinder() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;

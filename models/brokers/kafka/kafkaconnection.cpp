@@ -94,6 +94,22 @@ QCoro::Task<Result<TopicConfig>> KafkaConnection::config(QString name, Freshness
                   [this](const QString &topic) { return transport->config(topic); });
 }
 
+QCoro::Task<Result<std::vector<GroupInfo>>> KafkaConnection::groups()
+{
+    const auto self = shared_from_this();
+    auto listed = co_await transport->groups();
+    if (listed) {
+        m_groups = *listed;
+        m_groupsValid = QDeadlineTimer(std::chrono::minutes(1));
+    }
+    co_return listed;
+}
+
+std::optional<std::vector<GroupInfo>> KafkaConnection::recentGroups() const
+{
+    return m_groupsValid.hasExpired() ? std::nullopt : std::optional(m_groups);
+}
+
 void KafkaConnection::forget(const QString &name)
 {
     m_topics.remove(name);

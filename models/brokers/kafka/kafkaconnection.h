@@ -8,7 +8,9 @@
 #include "brokers/probedinfo.h"
 #include "brokers/kafka/kafkapartitioner.h"
 #include "brokers/kafka/produceorder.h"
+#include "brokers/kafka/transactionwait.h"
 
+#include <QDeadlineTimer>
 #include <QHash>
 
 namespace dlo::kafka {
@@ -40,6 +42,7 @@ public:
     Partitioner partitioner = Partitioner::Murmur2;
     QHash<QString, TopicCensus> census; //!< by topic name; reads and depth polls feed it
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll
+    TransactionWait transactions{transport};
 
     //! Empty until the client's probe has succeeded.
     [[nodiscard]] const QString &clusterId() const { return info.get().identity.id; }
@@ -50,6 +53,10 @@ public:
     //! calls share a request.
     QCoro::Task<Result<TopicInfo>> topic(QString name, Freshness freshness = Freshness::Cached);
     QCoro::Task<Result<TopicConfig>> config(QString name, Freshness freshness = Freshness::Cached);
+    //! Always makes a request.
+    QCoro::Task<Result<std::vector<GroupInfo>>> groups();
+    //! The last result of groups(), unless it is more than a minute old.
+    [[nodiscard]] std::optional<std::vector<GroupInfo>> recentGroups() const;
     //! Drops what is cached about a topic.
     void forget(const QString &name);
 
@@ -67,6 +74,8 @@ private:
     QPointer<Broker> m_client;
     Cache<TopicInfo> m_topics;
     Cache<TopicConfig> m_configs;
+    std::vector<GroupInfo> m_groups;
+    QDeadlineTimer m_groupsValid;
     bool m_closed = false;
 };
 

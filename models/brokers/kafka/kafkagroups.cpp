@@ -57,18 +57,35 @@ QMap<int, qint64> committedOffsets(const GroupInfo &group, const QString &topic)
     return committed;
 }
 
+bool isStopped(const GroupInfo &group)
+{
+    return group.members ? group.members == 0 : groupStateOf(group.state) == GroupState::Dead;
+}
+
+bool readsTopic(const GroupInfo &group, const QString &topic)
+{
+    return std::ranges::contains(group.offsets, topic, &GroupOffset::topic);
+}
+
+QCoro::Task<Result<std::vector<GroupInfo>>> visibleGroups(std::shared_ptr<KafkaConnection> kafka)
+{
+    auto groups = co_await kafka->groups();
+    if (groups)
+        co_return groups;
+    const ErrorKind kind = groups.error().kind;
+    if (kind != ErrorKind::RouteMissing && kind != ErrorKind::Forbidden)
+        co_return groups;
+    kafka->info.correct(Ability::ListGroups,
+                        kind == ErrorKind::Forbidden ? Reason::CredentialMayNot : Reason::NotInThisVersion);
+    co_return {};
+}
+
 QCoro::Task<Result<std::vector<ConsumerGroup>>> listGroups(std::shared_ptr<KafkaConnection> kafka)
 {
     std::vector<ConsumerGroup> rows;
-    const auto groups = co_await kafka->transport->groups();
-    if (!groups) {
-        const ErrorKind kind = groups.error().kind;
-        if (kind != ErrorKind::RouteMissing && kind != ErrorKind::Forbidden)
-            co_return fail(groups.error());
-        kafka->info.correct(Ability::ListGroups,
-                            kind == ErrorKind::Forbidden ? Reason::CredentialMayNot : Reason::NotInThisVersion);
-        co_return rows;
-    }
+    const auto groups = co_await visibleGroups(kafka);
+    if (!groups)
+        co_return fail(groups.error());
     QStringList topics;
     for (const GroupInfo &group : *groups)
         topics += topicsOfGroup(group);

@@ -223,7 +223,7 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
     std::erase_if(m_sends, [](const auto &each) { return each.second.records == 0; });
     std::optional<QCoro::Task<Result<std::vector<GroupInfo>>>> listing;
     if (!m_sends.empty())
-        listing = m_kafka->transport->groups();
+        listing = m_kafka->groups();
     std::vector<QCoro::Task<>> reads;
     if (!m_origins.isEmpty())
         reads.push_back(findRedrivenOrigins());

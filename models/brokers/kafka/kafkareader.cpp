@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkareader.h"
 
+#include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/partitioncursor.h"
@@ -163,6 +164,12 @@ private:
         std::vector<std::pair<size_t, OffsetRanges>> partitions;
         qint64 unstable = 0;
         auto logs = co_await openLogs(m_connection, *names);
+        if (m_query.range.states != StateFilter::Handled) {
+            const auto limit
+                = m_query.onlyRow.isEmpty() ? m_connection->transactions.listLimit : std::chrono::milliseconds(0);
+            logs = co_await inBatches<Result<TopicLog>>(std::move(logs),
+                                                        std::bind_front(&awaitTransactions, m_connection, limit));
+        }
         for (auto &log : logs) {
             if (!log && !m_query.queue && log.error().kind == ErrorKind::NotFound)
                 continue; // deleted since it was listed
@@ -172,12 +179,7 @@ private:
             if (!ranges)
                 co_return fail(ranges.error());
             narrowToRow(*ranges, m_query.onlyRow, log->topic);
-            Result<qint64> behind = 0;
-            if (m_query.range.states != StateFilter::Handled)
-                behind = co_await countUnstable(m_connection, *log);
-            if (!behind)
-                co_return fail(behind.error());
-            unstable += *behind;
+            unstable += log->unstable;
             // Without an ID, the census could be that of a deleted topic.
             const TopicCensus census
                 = log->topic.id.isEmpty() ? TopicCensus() : m_connection->census.value(log->topic.name);

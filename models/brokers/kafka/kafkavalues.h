@@ -84,6 +84,7 @@ struct GroupOffset
     QString topic = {};
     int partition = 0;
     std::optional<qint64> committed = std::nullopt; //!< empty: assigned, but nothing committed yet
+    bool hasLeaderEpoch = false; //!< most consumers commit one, but an offset reset does not
 };
 
 struct GroupInfo

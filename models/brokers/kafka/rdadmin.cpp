@@ -525,7 +525,8 @@ Result<void> RdAdmin::addOffsets(std::span<GroupInfo> groups)
                 groups[i].error = rdError(error);
             for (const auto &element : rdElements(rd_kafka_group_result_partitions(result))) {
                 if (element.err == RD_KAFKA_RESP_ERR_NO_ERROR && element.offset >= 0)
-                    groups[i].offsets.push_back({QString::fromUtf8(element.topic), element.partition, element.offset});
+                    groups[i].offsets.push_back({QString::fromUtf8(element.topic), element.partition, element.offset,
+                                                 rd_kafka_topic_partition_get_leader_epoch(&element) >= 0});
             }
         }
     }

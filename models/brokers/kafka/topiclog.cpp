@@ -22,22 +22,26 @@ QCoro::Task<Result<TopicLog>> describeLog(std::shared_ptr<KafkaConnection> conne
         [&config](const TopicInfo &found) { return TopicLog{found.topic, config.value_or(TopicConfig())}; });
 }
 
+QCoro::Task<Result<TopicLog>> withOffsets(std::shared_ptr<KafkaConnection> connection, TopicLog log,
+                                          std::vector<OffsetRange> partitions)
+{
+    connection->census[log.topic.name].follow(log.topic.id, partitions);
+    auto marks = co_await connection->ledger->marks(log.topic, partitions);
+    if (!marks)
+        co_return fail(marks.error());
+    log.partitions = std::move(partitions);
+    log.marks = *std::move(marks);
+    co_return log;
+}
+
 QCoro::Task<Result<TopicLog>> addOffsets(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> described)
 {
     if (!described)
         co_return described;
-    TopicLog log = *std::move(described);
-    const QString name = log.topic.name;
-    auto partitions = co_await connection->transport->offsets(name);
+    auto partitions = co_await connection->transport->offsets(described->topic.name);
     if (!partitions)
         co_return fail(partitions.error());
-    connection->census[name].follow(log.topic.id, *partitions);
-    auto marks = co_await connection->ledger->marks(log.topic, *partitions);
-    if (!marks)
-        co_return fail(marks.error());
-    log.partitions = *std::move(partitions);
-    log.marks = *std::move(marks);
-    co_return log;
+    co_return co_await withOffsets(connection, *std::move(described), *std::move(partitions));
 }
 
 } // namespace
@@ -54,19 +58,30 @@ QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> conne
     const auto written = co_await connection->transport->highWatermarks(log.topic.name);
     if (!written)
         co_return fail(written.error());
-    const auto behind = [&written](const std::vector<OffsetRange> &stable) {
-        qint64 count = 0;
-        for (size_t at = 0; at < std::min(stable.size(), written->size()); ++at)
-            count += std::max<qint64>((*written)[at] - stable[at].end, 0);
-        return count;
-    };
-    if (behind(log.partitions) == 0)
+    if (offsetsBehind(log.partitions, *written) == 0)
         co_return 0;
     // They may simply have arrived between the two requests.
     const auto stable = co_await connection->transport->offsets(log.topic.name);
     if (!stable)
         co_return fail(stable.error());
-    co_return behind(*stable);
+    co_return offsetsBehind(*stable, *written);
+}
+
+QCoro::Task<Result<TopicLog>> awaitTransactions(std::shared_ptr<KafkaConnection> connection,
+                                                std::chrono::milliseconds limit, Result<TopicLog> log)
+{
+    if (!log)
+        co_return log;
+    const auto written = co_await connection->transport->highWatermarks(log->topic.name);
+    if (!written)
+        co_return fail(written.error());
+    if (offsetsBehind(log->partitions, *written) == 0)
+        co_return log;
+    const auto stable = co_await connection->transactions.until(log->topic.name, *written, limit);
+    if (!stable)
+        co_return fail(stable.error());
+    log->unstable = offsetsBehind(*stable, *written);
+    co_return co_await withOffsets(connection, *std::move(log), *stable);
 }
 
 QCoro::Task<Result<void>> confirmTopic(std::shared_ptr<KafkaConnection> connection, TopicRef topic)

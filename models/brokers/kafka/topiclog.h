@@ -8,6 +8,7 @@
 
 #include <QCoroTask>
 
+#include <chrono>
 #include <memory>
 
 namespace dlo::kafka {
@@ -26,12 +27,16 @@ struct TopicLog
     TopicConfig config = {}; //!< empty if it may not be read
     std::vector<OffsetRange> partitions = {};
     TopicMarks marks = {};
+    qint64 unstable = 0; //!< the offsets that awaitTransactions() gave up on
 };
 
 //! One for each name, in order. Also brings each topic's census up to date with its ID and offsets.
 QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names);
 //! The offsets that were written but cannot be read until a transaction ends.
 QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log);
+//! Extends \a log to what has been written by now, and waits up to \a limit for that to become readable.
+QCoro::Task<Result<TopicLog>> awaitTransactions(std::shared_ptr<KafkaConnection> connection,
+                                                std::chrono::milliseconds limit, Result<TopicLog> log);
 
 //! Call it after a fetch, whose offsets mean nothing if the topic was recreated meanwhile.
 QCoro::Task<Result<void>> confirmTopic(std::shared_ptr<KafkaConnection> connection, TopicRef topic);

@@ -230,6 +230,7 @@ private Q_SLOTS:
     {
         fill(1000);
         m_cluster->topic(m_dlt).partitions[0].lastStable = 990;
+        m_connection->transactions.listLimit = {};
         const auto pass = reader();
         QCOMPARE(await(pass->next()).value_or(LetterPage()).letters.size(), 400);
         m_cluster->expireBefore(m_dlt, 0, 100);
@@ -238,6 +239,24 @@ private Q_SLOTS:
         QCOMPARE(rest.last.report.expired, 100);
         QCOMPARE(rest.last.unseen, 10);
         QCOMPARE(rest.last.report.unseenReason, UnseenReason::OpenTransaction);
+    }
+
+    void waitsForTheTransactionsThatWereOpenAtItsStart()
+    {
+        fill(10);
+        m_connection->transactions.listLimit = std::chrono::hours(1);
+        auto &stable = m_cluster->topic(m_dlt).partitions[0].lastStable;
+        stable = 7;
+        m_cluster->intercept = [&](Call call, const QString &) {
+            if (call == Call::Offsets) { // a transaction is always open
+                add(0, 11);
+                ++*stable;
+            }
+            return std::optional<Error>();
+        };
+        const auto all = readRest(reader());
+        QCOMPARE_GE(all.letters.size(), 10);
+        QVERIFY(all.last.tellsAll());
     }
 
     void retriesAFailedPageWithoutLoss()

@@ -632,6 +632,9 @@ private:
                                       .options = options,
                                       .marks = handledMarks(*m_journal, m_origin.broker)};
         m_client = std::make_unique<KafkaClient>(endpoint, m_kafka);
+        m_client->setRetryTimes({{u"*"_s, 0s}});
+        m_client->connection()->transactions.listLimit = 0ms;
+        m_client->connection()->transactions.verificationLimit = 0ms;
         QVERIFY(await(m_client->probe()));
         m_redriver->setBroker(m_client.get());
     }
