@@ -140,8 +140,8 @@ Reply consumerGroup(Context &context)
             const bool leased = cursor.lease.isActive(context.us);
             ObjectWriter out = context.object();
             out.text("partition", partition->name).textOrNull("workerId", leased ? cursor.lease.id : QByteArray());
-            out.textOrNull("lastConsumedAt",
-                           cursor.lastConsumedUs > 0 ? context.time(cursor.lastConsumedUs) : QByteArray());
+            const bool hasTime = !context.rust() && cursor.lastConsumedUs > 0;
+            out.textOrNull("lastConsumedAt", hasTime ? context.time(cursor.lastConsumedUs) : QByteArray());
             out.number("totalConsumed", cursor.totalConsumed).number("offsetLag", lag.messages);
             partitions.add(out.number("timeLagSeconds", lag.seconds).flag("leaseActive", leased));
         }

@@ -179,9 +179,11 @@ void State::applyRetention(qint64 us)
 {
     for (const auto &queue : m_queues) {
         const QueueOptions &options = queue->options;
-        if (!options.retentionEnabled || options.retentionSeconds <= 0)
+        const auto cutoff = [us](qint64 seconds) { return seconds > 0 ? us - seconds * 1'000'000 : 0; };
+        const qint64 oldest = std::max(cutoff(options.retentionEnabled ? options.retentionSeconds : 0),
+                                       cutoff(options.maxWaitTimeSeconds));
+        if (oldest <= 0)
             continue;
-        const qint64 oldest = us - qint64(options.retentionSeconds) * 1'000'000;
         for (const auto &partition : queue->partitions) {
             for (Message &message : partition->log) {
                 if (message.createdUs >= oldest)

@@ -261,6 +261,8 @@ void State::fail(Acked &result, Partition &partition, Cursor &cursor, const Ack 
         bury(partition, offset, ack.group, ack.error, cursor.budgetUsed, us);
     const bool hadLease = !cursor.lease.id.isEmpty();
     consume(cursor, offset, partition, us);
+    if (!rust)
+        --cursor.totalConsumed; // it counts only completed messages
     result.dead = !result.dropped;
     // C++ keeps the lease while there is more of the batch, and its counter is not reset by a dead letter (observed,
     // sections D and AA).

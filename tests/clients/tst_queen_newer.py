@@ -130,6 +130,46 @@ class NewerQueenTest(unittest.TestCase):
     def dry_run(self, *arguments, **options):
         return self.redrive(*arguments, mode="--dry-run", **options)
 
+    def verified(self, code):
+        result = self.dlo("verify", "--json", "--wait", "60", code=code)
+        return json.loads(result.stdout.splitlines()[-1])["verification"]
+
+    def test_each_generation_tells_consumed_from_skipped_copies(self):
+        seek = "/api/v1/consumer-groups/billing/queues/orders/seek"
+        for profile in ("cpp-0.15", "pg-1.6", "raft-2.7"):
+            with self.subTest(profile):
+                self.start(profile)
+                self.dead_letter(1)
+                self.redrive("republish")
+                self.settle("completed")
+                self.assertEqual(self.verified(0)["evidence"], "observed")
+                self.dead_letter(2)
+                self.redrive("republish")
+                self.call("POST", seek, {"toEnd": True})
+                self.assertEqual(self.verified(13)["reason"], "not-consumed")
+
+    def test_replay_of_one_row_does_not_wait_for_the_other_group(self):
+        self.start()
+        self.dead_letter(1)
+        self.settle("dlq", group="audit")
+        self.redrive("replay", "--group", "billing")
+        self.settle("completed")
+        self.assertEqual(self.verified(0)["evidence"], "observed")
+
+    def test_verification_with_forbidden_routes(self):
+        def forbid(*routes):
+            refusal = 403, {"error": "Insufficient permissions"}
+            self.answer = lambda request: refusal if request.route in routes else None
+
+        self.start("pg-1.6")
+        self.dead_letter(1)
+        forbid("consumer-groups/billing")
+        self.redrive("replay")
+        self.settle("completed")
+        self.assertIn("403", self.dlo("verify", "--wait", "0", code=13).stderr)
+        forbid("resources/queues/orders")
+        self.assertEqual(self.verified(0)["evidence"], "estimated")
+
     def test_replay_is_recommended_where_it_keeps_numbers(self):
         for profile, rounds in (
             ("pg-1.6", True),

@@ -18,6 +18,7 @@ import os
 import random
 import re
 import tempfile
+import time
 import unittest
 from pathlib import Path
 from urllib.parse import quote, urlsplit
@@ -39,7 +40,7 @@ TYPE_ONLY = (
     # The server's name and the layout of its storage.
     r".*\.(cell_slug|retainedBytes|segments\.segments)",
     # Elapsed time.
-    r".*\.maxTimeLag",
+    r".*\.(maxTimeLag|timeLagSeconds)",
 )
 
 PAYLOADS = (
@@ -210,8 +211,9 @@ class DifferentialTest(unittest.TestCase):
     def setUpClass(cls):
         # Maintenance mode and unfiltered lists need a broker that no other test uses.
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        environment = {"QUEEN_TENANCY_HEADER": "false", "RETENTION_INTERVAL": "500"}
         cls.server = queen_server.Server.create(
-            folder / "queen", os.getpid(), environment={"QUEEN_TENANCY_HEADER": "false"}
+            folder / "queen", os.getpid(), environment=environment
         )
         cls.addClassCleanup(cls.server.remove)
 
@@ -327,6 +329,43 @@ class DifferentialTest(unittest.TestCase):
             s.send("POST", "stats/refresh")
             for route in ("resources/queues", "status/queues", "consumer-groups"):
                 s.call("GET", route)
+
+    @compared
+    def test_progress_of_a_group(self, s):
+        def stored(queue):
+            return [
+                (p["id"], p["name"], p["stats"]["total"]) for p in queue["partitions"]
+            ]
+
+        def sample():
+            s.call("GET", "consumer-groups/g")
+            s.call("GET", "resources/queues/cursors", select=lambda q: str(stored(q)))
+
+        s.configure("cursors")
+        s.call("GET", "consumer-groups/g")
+        expiring = s.dead_letter("cursors", "dead").removesuffix("dead") + "expired"
+        s.push("cursors", "retried")
+        sample()
+        for status in ("failed", "completed"):
+            message = s.pop("cursors")
+            sample()
+            s.ack(message, status)
+            sample()
+        s.push("cursors", "skipped")
+        s.send("POST", "consumer-groups/g/queues/cursors/seek", {"toEnd": True})
+        sample()
+        s.push("cursors", "expired")
+        s.configure("cursors", maxWaitTimeSeconds=1)
+        deadline = time.monotonic() + 120
+        while s.send("GET", expiring)[0] == 200:
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.1)
+        s.call("GET", expiring)
+        sample()
+        s.configure("cursors")
+        s.push("cursors", "later")
+        s.ack(s.pop("cursors"), "completed")
+        sample()
 
     @compared
     def test_traces(self, s):

@@ -9,6 +9,7 @@
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenlists.h"
 #include "brokers/queen/queenprobe.h"
+#include "brokers/queen/queenprogressreader.h"
 #include "brokers/queen/queenpush.h"
 #include "brokers/queen/queenreader.h"
 #include "brokers/queen/queenstored.h"
@@ -104,9 +105,20 @@ QCoro::Task<Result<std::vector<PartitionLag>>> QueenClient::partitionLags(QStrin
     const auto url = m_link.paths().group(group);
     if (!url)
         co_return fail({.kind = ErrorKind::RouteMissing});
-    co_return co_await m_link.get(
-        std::nullopt, {.url = *url, .timeout = std::chrono::seconds(30)},
-        [queue](const QByteArray &body, Generation) { return readPartitionLags(body, queue); });
+    co_return co_await m_link.get(std::nullopt, {.url = *url, .timeout = std::chrono::seconds(30)},
+                                  [queue](const QByteArray &body, Generation generation) {
+                                      return readCursors(body, queue, generation).transform([](const Cursors &cursors) {
+                                          std::vector<PartitionLag> lags;
+                                          for (const auto &[partition, cursor] : cursors.asKeyValueRange())
+                                              lags.push_back({partition, cursor.lag});
+                                          return lags;
+                                      });
+                                  });
+}
+
+std::shared_ptr<ProgressReader> QueenClient::progressReader()
+{
+    return std::make_shared<QueenProgressReader>(&m_link);
 }
 
 QCoro::Task<Result<std::vector<DepthReading>>> QueenClient::depth()

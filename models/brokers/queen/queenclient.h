@@ -32,6 +32,7 @@ public:
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<std::vector<PartitionLag>>> partitionLags(QString queue, QString group) override;
+    [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
     //! The one page at \a cursor.
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor);

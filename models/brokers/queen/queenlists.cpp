@@ -214,24 +214,6 @@ Result<std::vector<ConsumerGroup>> readGroups(const QByteArray &body, Generation
     return readEach<ConsumerGroup>(answer->root().elements(), readGroup);
 }
 
-Result<std::vector<PartitionLag>> readPartitionLags(const QByteArray &body, const QString &queue)
-{
-    const auto readLag = [](const JsonValue &value) -> std::optional<PartitionLag> {
-        JsonMembers members(value);
-        const auto name = members.text("partition");
-        const auto lag = members.count("offsetLag");
-        const auto toMs = [](double seconds) { return qint64(seconds * 1000); };
-        if (!name || !lag)
-            return std::nullopt;
-        return PartitionLag{*name, *lag, numberOf(members, "timeLagSeconds").transform(toMs),
-                            members.count("totalConsumed")};
-    };
-    return JsonAnswer::read(body).transform([&](const JsonAnswer &answer) {
-        const auto partitions = JsonMembers(answer.root()).object(queue.toUtf8()).value("partitions").elements();
-        return readEach<PartitionLag>(partitions, readLag);
-    });
-}
-
 std::optional<std::chrono::seconds> readDedupWindow(const QByteArray &body, const QString &queue)
 {
     const auto answer = JsonAnswer::read(body);

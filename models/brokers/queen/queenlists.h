@@ -34,8 +34,6 @@ struct QueueRows
 //! Reads GET /api/v1/consumer-groups (6.3). Without a group the C++ broker answers with an empty body (observed, A).
 //! Rows without a name are left out; otherwise as readQueues().
 [[nodiscard]] Result<std::vector<ConsumerGroup>> readGroups(const QByteArray &body, Generation generation);
-//! Reads the partitions of \a queue from GET /api/v1/consumer-groups/{group} (6.3).
-[[nodiscard]] Result<std::vector<PartitionLag>> readPartitionLags(const QByteArray &body, const QString &queue);
 
 /*! Reads "options.dedupWindowSeconds" of GET /api/v1/resources/queues/:queue (queen-http.md 6.1: since 1.6 with all
    option keys; 7.1: default 3600, 0 is off). Empty when it is not told, not a count, or of another queue. */
