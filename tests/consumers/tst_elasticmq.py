@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """FIFO queues and move tasks on ElasticMQ, an SQS server, with boto3 as the consumer."""
 
+import contextlib
 import json
 import os
+import sqlite3
 import tempfile
 import unittest
 from unittest import mock
@@ -72,6 +74,16 @@ class SqsCase(ProgramCase):
         queue.reload()
         names = ("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible")
         return sum(int(queue.attributes[name]) for name in names)
+
+    def backdate_copies(self, seconds=100):
+        """The journal dates later copies back, which saves the wait for late counts. A canary allows 120 seconds."""
+        self.command("resolve", "--all")  # creates the journal
+        [file] = self.program.home.rglob("journal.sqlite")
+        with contextlib.closing(sqlite3.connect(file)) as journal, journal:
+            journal.execute(
+                "CREATE TRIGGER IF NOT EXISTS backdate AFTER UPDATE OF changed_at ON entries BEGIN "
+                f"UPDATE entries SET changed_at=changed_at-{seconds * 1000} WHERE id=NEW.id; END"
+            )
 
     def attempts(self):
         return self.received
@@ -183,11 +195,27 @@ class Evidence(EvidenceChecks, SqsCase):
     def fail_again(self):
         self.await_dead(1)
 
-    def test_delayed_canary_is_not_consumed(self):
+    def test_no_read_clears_a_run_that_failed_again(self):
+        self.backdate_copies(200)
+        super().test_no_read_clears_a_run_that_failed_again()
+
+    def test_first_zero_is_no_evidence(self):
+        self.republish()
+        self.await_idle(accepted=BROKEN)
+        self.dlo("verify", "--wait", "0", codes=(12,))
+
+    def test_delayed_canary_is_awaited(self):
         self.queue.send_message(MessageBody=json.dumps(order(1)))
         self.await_dead(2)
         self.queue.set_attributes(Attributes={"DelaySeconds": "900"})
-        self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
+        self.backdate_copies()
+        self.plan("--canary", "1", "--canary-wait", "1")
+        preview = self.dlo("redrive", "plan.jsonl", "--dry-run", "--verbose")
+        self.assertIn("18 min", preview.stdout + preview.stderr)
+        run = self.program.start("redrive", "plan.jsonl", "--run", *self.connection)
+        self.assertTrue(any("min left" in line for line in run.stdout))
+        run.terminate()
+        run.communicate()
         self.assertEqual(self.depth(self.dead), 1)
 
     def test_queue_named_for_failures_is_no_all_clear(self):
@@ -208,6 +236,7 @@ class Evidence(EvidenceChecks, SqsCase):
         self.assertIn(f"dlq-{self.source}", self.dlo(*check, codes=(3,)).stdout)
 
     def test_parked_copy_prevents_a_check(self):
+        self.backdate_copies(200)
         self.republish()
         self.park_copy()
         self.dlo("list", self.dlq)
@@ -220,6 +249,7 @@ class Evidence(EvidenceChecks, SqsCase):
         self.assertIsNotNone(run["diedAgainCheckedAtMs"], run["verification"])
 
     def test_parked_canary_pauses_the_run(self):
+        self.backdate_copies()
         parked = self.create(f"{self.source}-parked")
         parked.send_message(MessageBody="{}")
         [leaving] = parked.receive_messages(VisibilityTimeout=600)
@@ -235,6 +265,7 @@ class Evidence(EvidenceChecks, SqsCase):
         self.assertEqual(self.depth(self.dead), 1)
 
     def test_policy_that_was_missing_during_the_run_is_no_evidence(self):
+        self.backdate_copies(200)
         other = self.create(f"{self.source}-next")
         self.selection = ("--to-queue", f"{self.source}-next")
         self.assertIn("no-dead-letter-queue", self.republish().stderr)
@@ -243,6 +274,7 @@ class Evidence(EvidenceChecks, SqsCase):
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
     def test_former_dlq_is_no_evidence(self):
+        self.backdate_copies(200)
         self.republish()
         self.dead = self.create(f"{self.source}-new")
         self.queue.set_attributes(

@@ -9,7 +9,7 @@ import unittest
 from busy_case import BusyCase, BusyChecks
 from tst_elasticmq import SqsCase, setUpModule
 
-__all__ = ["Busy", "setUpModule"]
+__all__ = ["setUpModule"]
 
 
 class Busy(BusyChecks, BusyCase, SqsCase):
@@ -20,6 +20,7 @@ class Busy(BusyChecks, BusyCase, SqsCase):
     def setUp(self):
         super().setUp()
         self.queue.set_attributes(Attributes={"VisibilityTimeout": "2"})
+        self.backdate_copies()
         self.start_traffic()
 
     def send(self, orders):

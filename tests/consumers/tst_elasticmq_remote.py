@@ -87,6 +87,7 @@ class Fifo(FarSqs):
         self.assertEqual((self.take(), self.depth(self.dead)), ([], 15))
 
     def test_long_group_does_not_prevent_verifying_another(self):
+        self.backdate_copies(200)
         self.fill(2, "B")
         self.redrive()
         self.assertEqual(len(self.take()), 2)

@@ -9,6 +9,7 @@
 #include "brokers/ezgh/ezghmessages.h"
 #include "brokers/ezgh/ezghmover.h"
 #include "brokers/ezgh/ezghpreview.h"
+#include "brokers/ezgh/ezghprogress.h"
 #include "brokers/ezgh/ezghsender.h"
 #include "brokers/failures/failurereader.h"
 #include "brokers/sourceresolver.h"
@@ -76,6 +77,11 @@ QCoro::Task<Result<LetterPage>> EzghClient::letters(LetterQuery query, LetterCur
 std::shared_ptr<ActionPreview> EzghClient::preview()
 {
     return std::make_shared<EzghPreview>(m_ezgh);
+}
+
+std::shared_ptr<ProgressReader> EzghClient::progressReader()
+{
+    return std::make_shared<EzghProgress>(*this, m_peeker);
 }
 
 QCoro::Task<Result<PushReceipt>> EzghClient::push(PushItem item)

@@ -32,6 +32,7 @@ public:
     [[nodiscard]] const BrokerInfo &info() const override { return m_ezgh->info.get(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
+    [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
     //! Without ListQueues this peeks; a queue in which no dead-lettered message is seen is Unknown.
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     //! Rejected "queue-url-other-server".

@@ -171,8 +171,7 @@ std::vector<Queue> SqsCatalogue::describe(QStringList names) const
         return facts.visibilitySeconds.transform([&facts](qint64 timeout) {
             constexpr qint64 longest = 43'200;
             const qint64 round = std::clamp<qint64>(timeout, 1, longest);
-            return (std::min(facts.delaySeconds.value_or(0), longest) + round * facts.maxReceiveCount.value_or(3) + 5)
-                * 1000;
+            return round * facts.maxReceiveCount.value_or(3) * 1000;
         });
     };
     static const QRegularExpression failureSuffix(

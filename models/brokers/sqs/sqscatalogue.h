@@ -41,6 +41,8 @@ public:
     //! By a mark, by ListDeadLetterSourceQueues or, where that is not available, by the policies of the listed queues.
     [[nodiscard]] QCoro::Task<Result<QueueRole>> role(QString name);
 
+    //! See canonicalQueueName(). An invalid name is returned unchanged.
+    [[nodiscard]] QString canonical(const QString &name) const;
     //! Sorted by name.
     [[nodiscard]] std::vector<Queue> queues() const;
     //! Reads the attributes and sources of \a names. Those that do not exist are left out.
@@ -82,7 +84,6 @@ private:
     [[nodiscard]] QCoro::Task<Result<QStringList>> pages(QByteArray operation, QString queueUrl);
     [[nodiscard]] QCoro::Task<Result<QString>> urlOf(QString name);
     [[nodiscard]] QString derivedUrl(const QString &name) const;
-    [[nodiscard]] QString canonical(const QString &name) const;
     [[nodiscard]] QStringList otherQueues() const;
     [[nodiscard]] QStringList nextToReread();
     [[nodiscard]] QStringList withHiddenSources(QStringList names) const;

@@ -8,6 +8,7 @@
 #include "brokers/sqs/sqslease.h"
 #include "brokers/sqs/sqslimits.h"
 #include "brokers/sqs/sqsmover.h"
+#include "brokers/sqs/sqsprogress.h"
 #include "brokers/sqs/sqsreader.h"
 #include "brokers/sqs/sqssender.h"
 #include "brokers/sourceresolver.h"
@@ -71,6 +72,11 @@ std::shared_ptr<Lease> SqsClient::lease()
 {
     m_sqs->acceptsReadRisks = acceptsReadRisks();
     return std::make_shared<SqsLease>(m_sqs);
+}
+
+std::shared_ptr<ProgressReader> SqsClient::progressReader()
+{
+    return std::make_shared<SqsProgress>(catalogue(), *this);
 }
 
 QCoro::Task<Result<PushReceipt>> SqsClient::push(PushItem item)

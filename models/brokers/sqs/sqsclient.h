@@ -38,6 +38,7 @@ public:
     [[nodiscard]] qint64 requestsPerDiscovery() const override { return catalogue()->requestsPerDiscovery(); }
     [[nodiscard]] QMap<QString, Error> lookupErrors() const override { return m_sqs->catalogue->errors(); }
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
+    [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     //! See canonicalQueueName().
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;

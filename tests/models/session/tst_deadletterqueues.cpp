@@ -35,6 +35,8 @@ class DeadLetterQueuesTest : public QObject, protected sessions::SessionFixture
         [&] { QTRY_VERIFY(run->state() == State::Finished || run->state() == State::Paused); }();
         return run;
     }
+    //! The test servers count exactly, so a canary need not wait for their counts. tst_countestimate covers that wait.
+    void trustCounts() { const_cast<BrokerInfo &>(m_session->client()->info()).capabilities.depthLagSeconds = 0; }
     static RunOptions withCanary() { return {.canary = Canary{.letters = 1, .wait = 1ms}}; }
 
 private Q_SLOTS:
@@ -106,6 +108,7 @@ private Q_SLOTS:
                 live.clear(); // the canary
         };
         connectTo(std::move(sqs.client));
+        trustCounts();
         const auto *run = republish(letters, withCanary());
         QCOMPARE(codeName(run->haltReason()), halt);
         QCOMPARE(run->counts().of(RowState::Done), halt.isEmpty() ? 30 : 1);
@@ -124,6 +127,7 @@ private Q_SLOTS:
         });
         QVERIFY(letters.size() > 10); // more than one receive gives
         connectTo(std::move(ezgh.client));
+        trustCounts();
         auto *run = republish(letters, withCanary());
         QCOMPARE(run->haltError().value_or(Error()).code, u"not-consumed"_s);
         run->resume(); // it checks once, and then leaves the decision to the user
