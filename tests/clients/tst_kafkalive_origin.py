@@ -16,6 +16,8 @@ from java_case import JavaClientCase, decoded
 from power_cut import run_until_power_cut
 from program import Program
 
+NO_GRACE = ("--retry-time", "0")
+
 
 def b64(data):
     return base64.b64encode(data).decode()
@@ -117,7 +119,7 @@ class OriginTest(JavaClientCase):
             *self.broker,
         )
         result = self.program.run(
-            "redrive", "p", mode, "--json", *self.broker, exit_codes=(code,)
+            "redrive", "p", mode, "--json", *NO_GRACE, *self.broker, exit_codes=(code,)
         )
         return result.stdout + result.stderr
 
@@ -470,7 +472,9 @@ class OriginTest(JavaClientCase):
         self.assertIn("not-consumed", without_groups)
         self.return_copy(self.dlq)
         self.call("commit", self.prefix + "billing", self.source, 1, 9)
-        resume = partial(self.program.run, "resume", "1", "--json", *self.broker)
+        resume = partial(
+            self.program.run, "resume", "1", "--json", *NO_GRACE, *self.broker
+        )
         self.assertIn("canary-died", resume(exit_codes=(6,)).stdout)
         self.assertEqual(self.values(), [b"0", b"1"])
         self.assertIn("canary-skipped", resume().stderr)
@@ -481,7 +485,9 @@ class OriginTest(JavaClientCase):
         group = self.prefix + "billing"
         self.call("commit", group, self.source, 1, 0)
         self.execute("--canary", "1", "--canary-wait", "5", mode="--dry-run")
-        run = self.program.start("redrive", "p", "--run", "--json", *self.broker)
+        run = self.program.start(
+            "redrive", "p", "--run", "--json", *NO_GRACE, *self.broker
+        )
         self.call("awaitRecords", self.source, 1)
         self.return_copy(topic)
         self.call("commit", group, self.source, 1, 1)

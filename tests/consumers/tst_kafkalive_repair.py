@@ -66,7 +66,9 @@ class Jackson(KafkaCase):
             self.redrive("--filter", cause, "--change", "fix.json")
             self.assert_accepted(accepted)
 
-        self.assertIn("Held (observed)", self.command("verify").stdout)
+        self.assertIn(
+            "Held (estimated)", self.command("verify", "--retry-time", "0").stdout
+        )
         self.assertEqual(len(self.call("records", self.dlq)), 10)
         self.assertEqual(len(self.letters()), 2)
 

@@ -50,6 +50,15 @@ class KafkaTest(EncryptedJob, HandOverJob):
         self.seed()
         self.perform(RARE_POLLS)
 
+    def check_for_repeat_failures(self):
+        """Spring commits only after processing, so no grace period is needed."""
+        self.app.choose("Redrive", "Queue", "Retry time…")
+        dialog = self.app.dialog("Retry time")
+        self.enter(re.compile("^Retry time"), "0", dialog)
+        self.app.click("Save", "push button", dialog)
+        self.app.wait_until_closed(dialog)
+        super().check_for_repeat_failures()
+
     def test_records_that_a_group_passed_can_be_marked(self):
         self.seed()
         self.call("commit", f"{self.prefix}repair", self.dlq, 0, RECORDS // 3)
