@@ -3,6 +3,8 @@
 
 #include "brokers/broker.h"
 
+#include "brokers/progress/failurefinder.h"
+
 namespace dlo {
 
 Error missingAbilityError()
@@ -15,9 +17,9 @@ QCoro::Task<Result<std::vector<PartitionLag>>> Broker::partitionLags(QString /*q
     co_return fail({.kind = ErrorKind::RouteMissing});
 }
 
-QCoro::Task<std::optional<EpochMs>> Broker::startedAt()
+std::shared_ptr<FailureFinder> Broker::failureFinder()
 {
-    co_return std::nullopt;
+    return std::make_shared<FailureFinder>(*this);
 }
 
 QCoro::Task<Result<bool>> Broker::mayDropFailures([[maybe_unused]] QString queue)

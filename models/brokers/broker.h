@@ -24,7 +24,9 @@
 namespace dlo {
 
 class ActionPreview;
+class FailureFinder;
 class ProcessedSampler;
+class ProgressReader;
 class QueueDecoders;
 class QueueExpectations;
 class QueuePoller;
@@ -64,6 +66,9 @@ public:
     //! liveQueuesOption. Set by makeBroker(); may change later.
     [[nodiscard]] const QStringList &liveQueues() const { return m_liveQueues; }
     void setLiveQueues(QStringList queues) { m_liveQueues = std::move(queues); }
+    //! retryTimesOption. Set by makeBroker(); may change later.
+    [[nodiscard]] const RetryTimes &retryTimes() const { return m_retryTimes; }
+    void setRetryTimes(RetryTimes times) { m_retryTimes = std::move(times); }
     //! May be null, and may be set after probe(). Set by makeBroker() from the endpoint.
     [[nodiscard]] const std::shared_ptr<RescueLog> &rescueLog() const { return m_rescueLog; }
     void setRescueLog(std::shared_ptr<RescueLog> log) { m_rescueLog = std::move(log); }
@@ -92,8 +97,10 @@ public:
     virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() = 0;
     //! Of the partitions of \a queue that \a group has read so far. RouteMissing unless partitions have names.
     virtual QCoro::Task<Result<std::vector<PartitionLag>>> partitionLags(QString queue, QString group);
-    //! When a server of the broker was last started, by this computer's clock. Empty: unknown.
-    virtual QCoro::Task<std::optional<EpochMs>> startedAt();
+    //! For one check of a redrive. Makes no request. Null: the broker shows nothing of its consumers.
+    [[nodiscard]] virtual std::shared_ptr<ProgressReader> progressReader() { return nullptr; }
+    //! For one check of a redrive. Makes no request.
+    [[nodiscard]] virtual std::shared_ptr<FailureFinder> failureFinder();
     //! Whether \a queue holds dead letters. Always DeadLetter without Capabilities::deadLetterQueues.
     virtual QCoro::Task<Result<QueueRole>> role(QString queue);
     //! The name under which this connection lists \a queue, which may be given by name, id, URL or ARN. Makes no
@@ -203,6 +210,7 @@ private:
     DeadLetterMarks m_deadLetterMarks;
     QStringList m_addedQueues;
     QStringList m_liveQueues;
+    RetryTimes m_retryTimes;
     bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
     std::shared_ptr<QueueDecoders> m_decoders;

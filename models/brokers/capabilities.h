@@ -162,8 +162,6 @@ struct Capabilities
     int purgeSeconds = 0;
     //! For so long after a change, Broker::depth() may still report the earlier value.
     int depthLagSeconds = 0;
-    //! Unacknowledged messages and Queue::acknowledged are sampled, and are at most so old.
-    int statisticsSeconds = 0;
     //! A purge skips messages that a consumer has received and not acknowledged.
     bool purgeSkipsUnacknowledged = false;
     //! What the broker decrypted it marks so. False: a payload that looks plain may have been encrypted at rest.

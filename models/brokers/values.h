@@ -75,8 +75,6 @@ struct Queue
     bool isRoleUncertain = false;
     qint64 notPending = 0; //!< messages in flight or delayed, where \c pending leaves them out
     qint64 delayed = 0; //!< messages that no consumer gets yet, where the broker counts them
-    //! How many messages its consumers have completed so far. It may start again from 0.
-    std::optional<qint64> acknowledged = std::nullopt;
     //! How long a message that fails every delivery takes to reach the DLQ, by the queue's settings.
     std::optional<qint64> timeToDlqMs = std::nullopt;
     bool isTemporary = false; //!< it belongs to one client, and goes with it
@@ -125,8 +123,6 @@ struct PartitionLag
 {
     QString partition = {};
     qint64 lag = 0; //!< messages
-    std::optional<qint64> lagMs = std::nullopt; //!< the age of the oldest of them
-    std::optional<qint64> consumed = std::nullopt; //!< so far
 };
 
 //! Where partitions have names, that of a message whose producer names none. It implies no order.
@@ -442,6 +438,7 @@ struct DepthReading
     //! When the oldest of them failed, where the broker tells it. Queen does not: what it calls oldest is of the live
     //! messages (queen-http.md 6.1), and its list of dead letters begins with the newest.
     std::optional<EpochMs> oldest = std::nullopt;
+    bool isCurrent = false; //!< counted for this poll, so Capabilities::depthLagSeconds does not apply
 };
 
 } // namespace dlo

@@ -4,6 +4,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         arrivalsplit.h
         fidelity.cpp
         fidelity.h
+        planneddestinations.cpp
+        planneddestinations.h
         plannedletters.cpp
         plannedletters.h
         preflight/presencecheck.cpp
@@ -71,6 +73,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         queueactions.h
         preflight/recentfailures.cpp
         preflight/recentfailures.h
+        preflight/recentredrives.cpp
+        preflight/recentredrives.h
         recovery.cpp
         recovery.h
         runscheduler.cpp

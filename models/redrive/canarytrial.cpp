@@ -3,10 +3,9 @@
 
 #include "redrive/canarytrial.h"
 
+#include "redrive/planneddestinations.h"
 #include "redrive/runtally.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 #include <QDateTime>
 
 namespace dlo {
@@ -21,19 +20,14 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
 {
     if (m_phase != Phase::Sending || !m_sent.empty() || !broker || std::ssize(plan->letters) <= m_canary.letters)
         co_return;
-    m_statisticsAge = std::chrono::seconds(broker->info().capabilities.statisticsSeconds);
-    auto listing = QtConcurrent::run([plan, rules = RepublishRules::of(broker, plan->ids)] {
-        QSet<CanaryWatch::Route> routes;
-        CanaryWatch::FailedGroups groups;
-        for (const DeadLetter &letter : plan->letters) {
-            const QString fallback = plan->to ? QString() : rules.defaultDestination(letter);
-            const QString destination = fallback.isEmpty() ? plan->destinationOf(letter).queue : fallback;
-            routes.insert({letter.address.queue, destination});
-            groups[destination].insert(letter.failedGroup());
-        }
-        return std::pair(routes, groups);
-    });
-    const auto [routes, groups] = co_await qCoro(listing).takeResult();
+    m_isVolatile = broker->failureFinder()->isVolatile();
+    const auto destinations = co_await plannedDestinations(broker, plan);
+    QSet<CanaryWatch::Route> routes;
+    CanaryWatch::FailedGroups groups;
+    for (const DestinationCopies &copies : destinations) {
+        routes.unite(copies.routes());
+        groups.insert(copies.queue, copies.groups);
+    }
     m_watch.setFailedGroups(groups);
     m_watch.setRun(run, plan->madeAt);
     // A broker without DLQs of their own records the failures itself, under the IDs that were sent.
@@ -71,9 +65,9 @@ void CanaryTrial::keepWaiting(Time now)
 {
     using namespace std::chrono_literals;
     m_phase = Phase::Waiting;
-    const Time waitEnd = m_sentAt + std::max<Time>(m_canary.wait, m_statisticsAge);
-    // A broker that samples its counts is polled often, so that a restart is noticed.
-    const Time usual = m_statisticsAge > 0s ? Time(2s) : std::clamp<Time>((now - m_sentAt) / 10, 1s, 30s);
+    const Time waitEnd = m_sentAt + m_canary.wait;
+    // A broker that loses messages in a restart is polled often, so that one is noticed.
+    const Time usual = m_isVolatile ? Time(2s) : std::clamp<Time>((now - m_sentAt) / 10, 1s, 30s);
     const Time next = now + std::max(usual, now - m_checkedAt);
     if (m_canary.look)
         m_due = waitEnd;
@@ -84,7 +78,19 @@ void CanaryTrial::keepWaiting(Time now)
 CanaryTrial::Time CanaryTrial::limit() const
 {
     constexpr int waits = 10;
-    return std::max({m_sentAt + m_canary.wait * waits, m_sentAt + m_statisticsAge * 5, m_estimatedEnd});
+    return std::max<Time>(m_sentAt + m_canary.wait * waits, m_estimatedEnd);
+}
+
+void CanaryTrial::extendLimit(const Verification &status, Time now)
+{
+    using namespace std::chrono_literals;
+    if (!status.until)
+        return;
+    const Time end = now + std::chrono::milliseconds(*status.until - QDateTime::currentMSecsSinceEpoch());
+    // A retry time is awaited whole, as the preview has said. The end of a backlog is only a projection.
+    const Time decidingTime = status.reason == Verification::Reason::Backlog ? end : now;
+    if (decidingTime - m_sentAt <= 15min)
+        m_estimatedEnd = std::max<Time>(m_estimatedEnd, end + 15s + (end - m_sentAt) / 10);
 }
 
 QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> broker, Time now)
@@ -104,19 +110,20 @@ QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> brok
 //! Searches the DLQs at the end of the wait, when the consumers have passed the canary, and at the limit.
 QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> broker, Time now)
 {
-    using namespace std::chrono_literals;
     using State = Verification::State;
     m_checkedAt = now;
-    const bool hasWaited = now >= m_sentAt + std::max<Time>(m_canary.wait, m_statisticsAge);
+    const bool hasWaited = now >= m_sentAt + m_canary.wait;
     bool searches = hasWaited && (!m_hasSearched || now >= limit());
     Result<Verification> status;
     if (!searches) {
         status = co_await m_watch.progress(broker, m_sent);
         searches = hasWaited && status && status->state() != State::Waiting;
     }
-    if (!searches && m_statisticsAge > 0s && broker) { // a restart loses transient dead letters
+    if (!searches && m_isVolatile && broker) { // a restart loses transient dead letters
         Result<void> reached = status.transform([](const auto &) { });
-        if (status && status->reason == Verification::Reason::None)
+        if (const auto error = status ? status->error : std::nullopt)
+            reached = fail(*error);
+        else if (status && status->reason == Verification::Reason::None)
             reached = (co_await broker->depth()).transform([](const auto &) { });
         if (!reached && reached.error().kind == ErrorKind::Network)
             m_outage = reached.error();
@@ -125,11 +132,8 @@ QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> bro
         status = co_await m_watch.check(broker, m_sent);
     m_hasSearched = m_hasSearched || searches;
     m_status = status ? std::optional(*status) : std::nullopt;
-    if (const auto until = status ? status->until : std::nullopt) {
-        const Time end = now + std::chrono::milliseconds(*until - QDateTime::currentMSecsSinceEpoch());
-        if (end - m_sentAt <= 15min)
-            m_estimatedEnd = std::max(m_estimatedEnd, end + 15s);
-    }
+    if (status)
+        extendLimit(*status, now);
     if (!searches)
         co_return std::nullopt;
     if (!status)

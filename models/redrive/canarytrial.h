@@ -55,6 +55,7 @@ public:
 private:
     QCoro::Task<Result<std::optional<int>>> verify(QPointer<Broker> broker, Time now);
     [[nodiscard]] Time limit() const;
+    void extendLimit(const Verification &status, Time now);
 
     Canary m_canary;
     Phase m_phase;
@@ -66,9 +67,9 @@ private:
     Time m_sentAt{0};
     Time m_checkedAt{0}; //!< when the latest check began
     Time m_estimatedEnd{0};
-    std::chrono::seconds m_statisticsAge{0};
     std::optional<Verification> m_status;
     std::optional<Error> m_outage; //!< during the wait
+    bool m_isVolatile = false; //!< FailureFinder::isVolatile()
     bool m_hasSearched = false;
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>(); //!< an interrupted check may still be running
 };

@@ -76,8 +76,6 @@ QCoro::Task<Result<Verification>> CanaryWatch::progress(QPointer<Broker> broker,
 
 QCoro::Task<Result<Verification>> CanaryWatch::check(QPointer<Broker> broker, std::vector<Sent> sent)
 {
-    if (!std::exchange(m_hasChecked, true)) // approximate counts are better after the wait
-        m_verifier.discardEstimates();
     const auto consumed = co_await progress(broker, std::move(sent));
     if (!m_failedBeforeLoading)
         co_return consumed;

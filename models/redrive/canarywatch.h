@@ -49,7 +49,6 @@ private:
     EpochMs m_plannedAt = 0;
     FailedGroups m_failedGroups;
     std::optional<qsizetype> m_failedBeforeLoading; //!< found by a window; empty: not loaded yet
-    bool m_hasChecked = false;
 };
 
 } // namespace dlo

@@ -17,6 +17,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/removalguard.h"
 #include "journal/outcometable.h"
+#include "verification/progressbaselines.h"
 
 #include <algorithm>
 #include <utility>
@@ -86,6 +87,18 @@ QCoro::Task<> skipIfRemoved(Action *action)
         verdict.earlier = *earlier;
         action->conclude(Outcome::Gone, VerdictCode::GoneByUs);
     }
+}
+
+//! For a single action. A run records its own.
+QCoro::Task<> recordBaseline(const Action *action)
+{
+    if (action->isOver() || action->request.action == RedriveAction::Remove)
+        co_return;
+    DestinationCopies planned{.queue = repeatmatch::destinationOf(action->entry)};
+    planned.addPlanned(action->request.letter, action->entry.to.partition);
+    const std::vector destinations{planned};
+    co_await progressbaselines::record(action->context->broker(), action->context->journal, action->verdict.letter,
+                                       destinations);
 }
 
 } // namespace
@@ -267,6 +280,7 @@ QCoro::Task<Verdict> Redriver::execute(RedriveRequest request)
     ForeignCopies copies(&m_journal, m_origin.broker, 1);
     co_await prepare(batch);
     co_await copies.refuseRedriven(batch);
+    co_await recordBaseline(batch.front().get());
     co_return co_await BatchSender::send(batch.front());
 }
 

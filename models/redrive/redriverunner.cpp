@@ -8,6 +8,7 @@
 #include "redrive/canarytrial.h"
 #include "redrive/foreigncopies.h"
 #include "redrive/haltpolicy.h"
+#include "redrive/planneddestinations.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/payloadrecovery.h"
 #include "redrive/preconditions.h"
@@ -18,6 +19,7 @@
 #include "redrive/serverredrivecheck.h"
 #include "redrive/ordertracker.h"
 #include "redrive/outcomes.h"
+#include "verification/progressbaselines.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -199,8 +201,13 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
     const QPointer<RedriveRunner> self(this);
     const auto trial = m_canary;
     const QPointer<Broker> broker = m_redriver.broker();
+    const bool hasCanaryHeld = trial->phase() == CanaryTrial::Phase::Over && trial->status()
+        && trial->status()->state() == Verification::State::Held;
+    const bool needsBaselines = broker && m_run != 0 && m_plan->action != RedriveAction::Remove
+        && (counts().of(RowState::Done) == 0 || hasCanaryHeld) && progressbaselines::areNeeded(*broker);
     if (m_state != State::Running || !broker
-        || (!broker->info().capabilities.deadLetterQueues && (!m_plan->pace.canary || m_plan->pace.canary->look))
+        || (!needsBaselines && !broker->info().capabilities.deadLetterQueues
+            && (!m_plan->pace.canary || m_plan->pace.canary->look))
         || std::exchange(m_isChecking, true))
         co_return pump();
     pump();
@@ -217,6 +224,12 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
         halt(kind == ErrorKind::Network ? HaltReason::Network : HaltReason::Unavailable, isMoving.reason());
     else
         co_await trial->prepare(broker, m_plan, m_run);
+    if (self && broker && needsBaselines && m_state == State::Running) {
+        const QPointer<Journal> journal(&m_journal);
+        const auto run = hasCanaryHeld ? progressbaselines::AfterCanary{m_run} : progressbaselines::Owner(m_run);
+        auto destinations = co_await plannedDestinations(broker, m_plan);
+        co_await progressbaselines::record(broker, journal, run, std::move(destinations));
+    }
     if (!self)
         co_return;
     m_isChecking = false;

@@ -83,17 +83,6 @@ void CopyIndex::remove(qint64 id)
     m_sent.erase(found);
 }
 
-void CopyIndex::removeBefore(EpochMs at)
-{
-    m_earliest.clear();
-    for (const qint64 id : m_sent.keys()) {
-        if (const Copy &sent = *m_sent.constFind(id); sent.at < at)
-            remove(id);
-        else
-            noteEarliest(sent);
-    }
-}
-
 std::optional<EpochMs> CopyIndex::earliest(const QString &queue) const
 {
     const auto found = m_earliest.constFind(queue);

@@ -46,7 +46,6 @@ public:
 
     void add(const Copy &sent); //!< ignores a known ID
     void remove(qint64 id);
-    void removeBefore(EpochMs at); //!< those sent earlier
     [[nodiscard]] qsizetype size() const { return m_sent.size(); }
     [[nodiscard]] bool isEmpty() const { return m_sent.isEmpty(); }
     [[nodiscard]] Copy sent(qint64 id) const { return m_sent.value(id); }

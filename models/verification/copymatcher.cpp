@@ -55,19 +55,6 @@ void CopyMatcher::remove(qint64 id)
     m_sent.remove(id);
 }
 
-void CopyMatcher::removeBefore(EpochMs at)
-{
-    for (const QSet<qint64> &ids : m_byContent.values()) {
-        for (const qint64 id : ids) {
-            if (const auto old = m_sent.sent(id); old.at < at) {
-                m_originals.remove(old.from);
-                remove(id);
-            }
-        }
-    }
-    m_sent.removeBefore(at);
-}
-
 std::optional<EpochMs> CopyMatcher::latestSendTime(const DeadLetter &letter) const
 {
     // The writer of a record chooses its timestamp, and may keep that of the original.

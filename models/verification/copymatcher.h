@@ -64,7 +64,6 @@ public:
     //! With the dead letter that was sent, its record key and task ID are compared too.
     void add(const CopyIndex::Copy &sent, const std::optional<DeadLetter> &original = std::nullopt);
     void remove(qint64 id);
-    void removeBefore(EpochMs at);
     [[nodiscard]] const CopyIndex &sent() const { return m_sent; }
 
     [[nodiscard]] Match match(const DeadLetter &letter, Arrival arrival = Arrival::ByItsTime);

@@ -73,7 +73,8 @@ bool DlqSearch::takeMatch(CopyMatcher &matcher, const CopyMatcher::Match &match,
 {
     if (match.isCopy.value() != Observed::Yes)
         return false;
-    m_failures.push_back({m_redriveOf.value(match.of.id), match.of.id, letter.key(), match.of.by, letter.error});
+    m_failures.push_back({m_redriveOf.value(match.of.id), match.of.id, letter.key(), match.of.by, letter.error,
+                          matcher.sent().sent(match.of.id).queue});
     matcher.remove(match.of.id);
     return true;
 }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/progress/failurefinder.h"
 #include "verification/copycontents.h"
 #include "verification/verification.h"
 
@@ -15,14 +16,7 @@ namespace dlo {
 class DlqSearch
 {
 public:
-    //! What is known about the queue that a message is in.
-    enum class Place : std::uint8_t
-    {
-        OwnDlq, //!< a copy can fail into it, so a message of unknown origin may be one
-        OtherDlq, //!< or a topic that is named like one, and that no group consumes
-        Candidate, //!< it only has the name of an error queue
-        Destination,
-    };
+    using Place = FailureFinder::Place;
     struct Failure
     {
         RedriveId redrive = {};
@@ -30,6 +24,7 @@ public:
         LetterKey letter = {};
         MatchedBy by = MatchedBy::TransactionId;
         QString error = {};
+        QString destination = {}; //!< of the copy
     };
 
     void setRules(const CopyMatcher::Rules &rules);

@@ -22,6 +22,8 @@ constexpr std::array verificationReasonNames{""_L1,
                                              "in-retry-queue"_L1,
                                              "backlog"_L1,
                                              "no-consumer"_L1,
+                                             "not-consumed"_L1,
+                                             "no-consumption-counts"_L1,
                                              "dlq-not-read"_L1,
                                              "offline"_L1,
                                              "expired"_L1,
@@ -40,7 +42,44 @@ constexpr std::array verificationReasonNames{""_L1,
                                              "no-dead-letter-queue"_L1};
 static_assert(verificationReasonNames.size() == size_t(Verification::Reason::NoDlq) + 1);
 
+Verification::Reason reasonOfProgress(ConsumerProgress::Status status)
+{
+    using enum ConsumerProgress::Status;
+    switch (status) {
+    case Passed:
+        return Verification::Reason::None;
+    case InFlight:
+        return Verification::Reason::InFlight;
+    case InRetryQueue:
+        return Verification::Reason::InRetryQueue;
+    case Backlog:
+        return Verification::Reason::Backlog;
+    case NoConsumer:
+        return Verification::Reason::NoConsumer;
+    case NotConsumed:
+        return Verification::Reason::NotConsumed;
+    case NoConsumptionCounts:
+        return Verification::Reason::NoConsumptionCounts;
+    case NoCounts:
+        return Verification::Reason::NoCounts;
+    case NoGroup:
+        break;
+    }
+    return Verification::Reason::NoGroup;
+}
+
 } // namespace
+
+Verification Verification::of(const ConsumerProgress &progress)
+{
+    if (progress.status == ConsumerProgress::Status::Passed)
+        return {.reason = Reason::None, .isEstimated = progress.isEstimated};
+    return {.reason = reasonOfProgress(progress.status),
+            .queue = progress.queue,
+            .group = progress.group,
+            .ahead = progress.ahead,
+            .until = progress.until};
+}
 
 Verification::State Verification::state() const
 {
@@ -48,7 +87,7 @@ Verification::State Verification::state() const
         return State::FailedAgain;
     if (reason == Reason::None)
         return State::Held;
-    return reason < Reason::DlqNotRead ? State::Waiting : State::CannotTell;
+    return reason < Reason::NotConsumed ? State::Waiting : State::CannotTell;
 }
 
 void Verification::combine(const Verification &other)
@@ -82,6 +121,8 @@ QString Verification::reasonText() const
     const QString name = groupDisplayName(group);
     const qint64 seconds = (until.value_or(0) - QDateTime::currentMSecsSinceEpoch()) / 1000;
     const auto withTimeLeft = [seconds](const QString &what) {
+        if (seconds > 120)
+            return tr("%1 (%2 min left)").arg(what, QString::number((seconds + 59) / 60));
         return seconds > 0 ? tr("%1 (%2 s left)").arg(what, QString::number(seconds)) : what;
     };
     switch (reason) {
@@ -104,8 +145,14 @@ QString Verification::reasonText() const
         return group.isEmpty()
             ? tr("“%1” has no consumer, and %Ln message(s) to go", nullptr, count).arg(queue)
             : tr("group “%1” has no members, and %Ln message(s) to go in “%2”", nullptr, count).arg(name, queue);
+    case Reason::NotConsumed:
+        return group.isEmpty()
+            ? tr("the copies have left “%1”, but not all were counted as consumed").arg(queue)
+            : tr("group “%1” has moved past the copies in “%2”, but may not have received them all").arg(name, queue);
+    case Reason::NoConsumptionCounts:
+        return tr("the broker does not report how many messages were consumed from “%1”").arg(queue);
     case Reason::DlqNotRead:
-        return tr("the copies were consumed, but “%1” has not been read since").arg(queue);
+        return tr("the copies have left their queue, but “%1” has not been read since").arg(queue);
     case Reason::Offline:
         return tr("the broker is not connected");
     case Reason::Expired:
@@ -149,7 +196,11 @@ QString Verification::advice() const
                                : tr("Start the consumer, or delete the group if it is unused.");
     case Reason::InRetryQueue:
         return until ? QString()
-                     : tr("Its delay is unknown, so it must be seen empty. If it holds no retries, mark it as live.");
+                     : tr("Its delay is long or unknown. Set the destination's retry time, or mark it as live if it "
+                          "holds no retries.");
+    case Reason::NotConsumed:
+        return tr(
+            "They may have expired, or been purged or skipped. Check the consumer's log; the trash has the originals.");
     case Reason::DlqNotRead:
         return tr("Reading it has side effects. Choose Check now, or use the verify command.");
     case Reason::Offline:
@@ -163,11 +214,15 @@ QString Verification::advice() const
     case Reason::NotAttributed:
         return tr("Have the consumer keep the headers of a message that it dead-letters.");
     case Reason::DlqHidden:
-        return tr("Check again when no other client holds them. A FIFO queue shows only ten messages of each group.");
+        if (queue.endsWith(".fifo"_L1))
+            return tr(
+                "Check again when no other client holds them. A FIFO queue shows only ten messages of each group.");
+        return tr("Check again when no other client or open transaction holds them.");
     case Reason::ReadFailed:
         return tr("Check the connection and this user's permissions.");
     case Reason::UnknownOutcome:
         return tr("Resolve the unfinished actions.");
+    case Reason::NoConsumptionCounts:
     case Reason::Republished:
     case Reason::NoIds:
     case Reason::Restarted:

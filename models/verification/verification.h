@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "brokers/progress/consumerprogress.h"
 #include "core/error.h"
 
 #include <QCoreApplication>
@@ -50,6 +50,8 @@ public:
         Backlog,
         NoConsumer,
         // State::CannotTell
+        NotConsumed,
+        NoConsumptionCounts,
         DlqNotRead,
         Offline,
         Expired,
@@ -69,15 +71,16 @@ public:
     };
 
     Reason reason = Reason::NotChecked;
-    QString queue = {}; //!< that the reason is about
+    QString queue = {}; //!< the queue that the reason names
     QString group = {};
     std::optional<qint64> ahead = std::nullopt; //!< messages to consume, up to and including the last copy
     std::optional<EpochMs> until = std::nullopt; //!< when this reason is expected to end
-    bool isEstimated = false; //!< that the consumers have passed the copies
+    bool isEstimated = false; //!< the consumers' progress is an estimate
     EpochMs at = 0; //!< of the check; 0: there was none
     qint64 failedAgain = 0;
     std::optional<Error> error = std::nullopt; //!< with Reason::ReadFailed; not stored
 
+    [[nodiscard]] static Verification of(const ConsumerProgress &progress);
     [[nodiscard]] State state() const;
     //! Takes the reason of \a other if it is worse.
     void combine(const Verification &other);

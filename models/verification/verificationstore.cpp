@@ -3,6 +3,7 @@
 
 #include "verification/verificationstore.h"
 
+#include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 
 #include <QJsonDocument>
@@ -15,57 +16,45 @@ namespace dlo::verificationstore {
 
 namespace {
 
-using consumerprogress::History;
-
 constexpr qint64 doubtfulCheck = -1; // in repeat_checks.at
 
-constexpr std::array historyNumbers{
-    std::pair{"measuredAt"_L1, &History::measuredAt}, std::pair{"backlog"_L1, &History::backlog},
-    std::pair{"inFlight"_L1, &History::inFlight},     std::pair{"ahead"_L1, &History::ahead},
-    std::pair{"reachedAt"_L1, &History::reachedAt},   std::pair{"sampledAt"_L1, &History::sampledAt},
-    std::pair{"depth"_L1, &History::depth},           std::pair{"inFlightMs"_L1, &History::inFlightMs},
-    std::pair{"emptySince"_L1, &History::emptySince}};
-constexpr std::array historyOptionals{std::pair{"passedAt"_L1, &History::passedAt},
-                                      std::pair{"acknowledged"_L1, &History::acknowledged}};
-constexpr std::array historyFlags{
-    std::pair{"estimated"_L1, &History::isEstimated}, std::pair{"consumed"_L1, &History::hasConsumed},
-    std::pair{"noneInFlight"_L1, &History::hadNoneInFlight}, std::pair{"longRetries"_L1, &History::hadLongRetries}};
-
-QString progressJson(const std::map<QString, History> &progress)
+QString progressJson(const std::map<QString, TrackedProgress> &progress)
 {
     QJsonObject all;
-    for (const auto &[queue, history] : progress) {
-        QJsonObject object;
-        for (const auto &[name, member] : historyNumbers)
-            object[name] = history.*member;
-        for (const auto &[name, member] : historyFlags)
-            object[name] = history.*member;
-        for (const auto &[name, member] : historyOptionals) {
-            if (const auto value = history.*member)
-                object[name] = *value;
-        }
-        all[queue] = object;
-    }
+    for (const auto &[queue, tracked] : progress)
+        all[queue] = tracked.toJson();
     return QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact));
 }
 
-std::map<QString, History> parseProgress(const QString &json)
+std::map<QString, TrackedProgress> parseProgress(const QString &json)
 {
-    std::map<QString, History> progress;
+    std::map<QString, TrackedProgress> progress;
     const QJsonObject all = QJsonDocument::fromJson(json.toUtf8()).object();
-    for (const QString &queue : all.keys()) {
-        const QJsonObject object = all[queue].toObject();
-        History &history = progress[queue];
-        for (const auto &[name, member] : historyNumbers)
-            history.*member = object[name].toInteger();
-        for (const auto &[name, member] : historyFlags)
-            history.*member = object[name].toBool();
-        for (const auto &[name, member] : historyOptionals) {
-            if (object.contains(name))
-                history.*member = object[name].toInteger();
-        }
-    }
+    for (const QString &queue : all.keys())
+        progress[queue] = TrackedProgress::fromJson(all[queue].toObject());
     return progress;
+}
+
+//! Other groups' dead letters of a message leave with the one that is sent, or find that their copy exists already.
+Result<QStringList> otherGroupsOf(JournalFile &file, const Original &original)
+{
+    const LetterKey key = original.letter.key();
+    if (key.group.isEmpty() || key.transactionId.isEmpty())
+        return {};
+    static const QString sql
+        = u"SELECT letter_key FROM entries INDEXED BY by_message "
+          "WHERE broker=(SELECT broker FROM entries WHERE id=?) AND %1 BETWEEN ? AND ? AND id<>? "
+          "AND run=(SELECT run FROM entries WHERE id=?) AND (run<>0 OR id>?) "
+          "AND (step='duplicate' OR note IN ('taken-along','sent-with-other'))"_s.arg(journalrow::messageKey);
+    const QString address = journalrow::messageKeyOf(key.toString()).section(u'/', 0, 2);
+    const qint64 id = original.entry;
+    auto rows = file.query(sql, {id, QString(address + u'/'), QString(address + u'0'), id, id, id}); // '0' follows '/'
+    QStringList groups;
+    while (rows.next()) {
+        if (const auto other = readLetterKey(rows.value(0).toString()))
+            groups += other->group;
+    }
+    return rows.result(std::move(groups));
 }
 
 std::optional<qint64> optionalNumber(const QVariant &value)
@@ -125,7 +114,8 @@ Result<void> write(JournalFile &file, const Record &record)
                      {run, entry, result.at, record.covers, codeName(result.reason), result.queue, result.group,
                       orNull(result.ahead), orNull(result.until), result.isEstimated, progressJson(record.progress),
                       run, entry, record.covers,
-                      result.reason != Verification::Reason::None && result.reason <= Verification::Reason::DlqNotRead})
+                      !record.withdrawsEstimate && result.reason != Verification::Reason::None
+                          && result.reason <= Verification::Reason::DlqNotRead})
               .changedRows();
     if (!isNew || !*isNew)
         return isNew.transform([](bool) { });
@@ -152,21 +142,30 @@ Result<std::vector<Original>> originals(JournalFile &file, const QList<qint64> &
     QStringList ids;
     for (const qint64 entry : entries)
         ids += QString::number(entry);
-    return file
-        .query(u"SELECT id, letter, to_partition, iif(?, payload, NULL), iif(?, sent_payload, NULL) FROM entries "
-               "WHERE id IN (SELECT value FROM json_each(?))"_s,
-               {withPayloads, withPayloads, u"[%1]"_s.arg(ids.join(u','))})
-        .list([](const QSqlQuery &row) {
-            Original original{row.value(0).toLongLong(),
-                              readLetterRecord(row.value(1).toByteArray()).value_or(DeadLetter()),
-                              row.value(2).toString(), row.value(4).toByteArray()};
-            if (const QByteArray payload = row.value(3).toByteArray(); !payload.isEmpty()) {
-                original.letter.payload = Slice::of(payload);
-                if (original.sentPayload.isEmpty())
-                    original.sentPayload = payload;
-            }
-            return original;
-        });
+    auto found
+        = file.query(u"SELECT id, letter, to_partition, iif(?, payload, NULL), iif(?, sent_payload, NULL) FROM entries "
+                     "WHERE id IN (SELECT value FROM json_each(?))"_s,
+                     {withPayloads, withPayloads, u"[%1]"_s.arg(ids.join(u','))})
+              .list([](const QSqlQuery &row) {
+                  Original original{row.value(0).toLongLong(),
+                                    readLetterRecord(row.value(1).toByteArray()).value_or(DeadLetter()),
+                                    row.value(2).toString(), row.value(4).toByteArray()};
+                  if (const QByteArray payload = row.value(3).toByteArray(); !payload.isEmpty()) {
+                      original.letter.payload = Slice::of(payload);
+                      if (original.sentPayload.isEmpty())
+                          original.sentPayload = payload;
+                  }
+                  return original;
+              });
+    if (!found)
+        return found;
+    for (Original &original : *found) {
+        const auto groups = otherGroupsOf(file, original);
+        if (!groups)
+            return fail(groups.error());
+        original.otherGroups = *groups;
+    }
+    return found;
 }
 
 } // namespace dlo::verificationstore

@@ -4,7 +4,8 @@
 #pragma once
 
 #include "journal/journalfile.h"
-#include "verification/consumerprogress.h"
+#include "verification/trackedprogress.h"
+#include "verification/verification.h"
 
 #include <map>
 
@@ -18,7 +19,8 @@ struct Record
     EpochMs covers = 0; //!< the result says nothing about a copy that was sent later
     //! A repeat failure may have gone unseen, so no later check can replace the result.
     bool isInDoubt = false;
-    std::map<QString, consumerprogress::History> progress = {}; //!< by destination
+    std::map<QString, TrackedProgress> progress = {}; //!< by destination
+    bool withdrawsEstimate = false; //!< so it may replace a stored Held. Not stored.
 };
 
 //! Reason::NotChecked if there is none.
@@ -36,6 +38,7 @@ struct Original
     DeadLetter letter = {};
     QString toPartition = {};
     QByteArray sentPayload = {};
+    QStringList otherGroups = {}; //!< whose dead letters of this message the copy stands for too
 };
 //! Payloads are read only \a withPayloads, and only where the journal has kept them.
 [[nodiscard]] Result<std::vector<Original>> originals(JournalFile &file, const QList<qint64> &entries,

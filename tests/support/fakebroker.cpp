@@ -3,6 +3,8 @@
 
 #include "support/fakebroker.h"
 
+#include "support/fakeprogress.h"
+
 #include <QPointer>
 
 #include <algorithm>
@@ -145,6 +147,16 @@ std::shared_ptr<LetterReader> FakeBroker::read(LetterQuery query, [[maybe_unused
     return makeCursorReader(this, [this, query = std::move(query), counted = m_readers](LetterCursor cursor) {
         return letters(query, std::move(cursor));
     });
+}
+
+std::shared_ptr<ProgressReader> FakeBroker::progressReader()
+{
+    return std::make_shared<FakeProgressReader>(*this);
+}
+
+std::shared_ptr<FailureFinder> FakeBroker::failureFinder()
+{
+    return isVolatile ? std::make_shared<VolatileFailureFinder>(*this) : Broker::failureFinder();
 }
 
 std::shared_ptr<Lease> FakeBroker::lease()

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "brokers/progress/progressreader.h"
 #include "support/script.h"
 
 #include <QHash>
@@ -63,6 +64,11 @@ public:
     //! For dedupWindow(), which answers at once; an hour where there is none.
     QHash<QString, std::chrono::seconds> dedupWindows;
     std::function<std::shared_ptr<ActionPreview>()> previewAnswer;
+    //! Empty: the copies have passed once their groups have no lag or, with DLQs of their own, their queue is empty.
+    std::function<Result<ConsumerProgress>(const DestinationCopies &, ProgressHistory &, EpochMs)> progressAnswer;
+    ProgressForecast forecastAnswer;
+    QJsonObject baselineAnswer; //!< empty: none is needed
+    bool isVolatile = false;
 
     //! Every ability given, Queen 1.6 by name. setInfo() emits infoChanged().
     void setInfo(BrokerInfo info);
@@ -102,6 +108,8 @@ public:
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     std::shared_ptr<Lease> lease() override;
+    std::shared_ptr<ProgressReader> progressReader() override;
+    std::shared_ptr<FailureFinder> failureFinder() override;
     QString replayTransactionId(const LetterKey &letter) const override;
     Replayer *replayer() override { return this; }
     Purger *purger() override { return this; }

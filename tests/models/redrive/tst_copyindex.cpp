@@ -175,11 +175,6 @@ void CopyIndexTest::letGo()
     }
     QCOMPARE(sendings.earliest(u"orders"_s), std::optional(sentAt + 1000));
     QVERIFY(!sendings.earliest(u"none"_s));
-    sendings.removeBefore(sentAt + 3000);
-    QCOMPARE(sendings.size(), 2);
-    QCOMPARE(sendings.earliest(u"orders"_s), std::optional(sentAt + 3000));
-    QVERIFY(!sendings.find(dead(u"new-2"_s)));
-    QVERIFY(sendings.find(dead(u"new-3"_s)));
 }
 
 void CopyIndexTest::byContent_data()

@@ -157,12 +157,10 @@ private Q_SLOTS:
     {
         auto *broker = open();
         ready();
-        BrokerInfo info = broker->info();
-        info.capabilities.statisticsSeconds = 3;
-        broker->setInfo(info);
+        broker->isVolatile = true;
         broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
         auto wanted = plan(RedriveAction::Republish);
-        wanted.pace.canary = Canary{.letters = 1, .wait = 20ms};
+        wanted.pace.canary = Canary{.letters = 1, .wait = 3s};
         auto *run = m_session->runs().make(wanted);
         run->start();
         QTRY_COMPARE(run->state(), State::Watching);

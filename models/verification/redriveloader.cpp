@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "verification/redriveloader.h"
+
+#include "brokers/failures/retrystate.h"
+#include "journal/journalworker.h"
+#include "journal/repeatfailures.h"
+#include "verification/progressbaselines.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+#include <ranges>
+
+namespace dlo {
+
+namespace {
+
+void applyScope(TrackedRedrive &redrive, const RedriveLoader::Scope &scope, EpochMs now)
+{
+    verificationstore::Record &record = redrive.record;
+    bool isInScope = scope.origin.isEmpty();
+    for (const DestinationCopies &copies : redrive.destinations | std::views::values) {
+        isInScope = isInScope || copies.origins.contains(scope.origin) || copies.queue == scope.origin;
+        if (copies.lastSentAt > record.covers)
+            record = {record.redrive, record.isInDoubt ? record.result : Verification(), copies.lastSentAt,
+                      record.isInDoubt};
+    }
+    redrive.wasHeld = record.result.reason == Verification::Reason::None;
+    redrive.latest = record.result;
+    redrive.updateNeedsProgress(now);
+    const bool mayBeWithdrawn = redrive.needsProgress || (!scope.origin.isEmpty() && redrive.hasJustLeft(now));
+    redrive.isChecked = isInScope && (scope.rechecksHeld || (redrive.wasHeld ? mayBeWithdrawn : !record.isInDoubt));
+}
+
+} // namespace
+
+RedriveLoader::RedriveLoader(QPointer<Journal> journal, QString brokerKey, std::shared_ptr<DlqSearch> search)
+    : m_journal(std::move(journal))
+    , m_brokerKey(std::move(brokerKey))
+    , m_search(std::move(search))
+{ }
+
+QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker, Scope scope, EntryFilter isNew,
+                                                         EpochMs now)
+{
+    auto entries = co_await repeatfailures::allFollowed(m_journal, m_brokerKey, scope.since);
+    if (!entries || !broker || !m_journal)
+        co_return fail(entries.error_or(closedError()));
+    if (entries->empty())
+        co_return {};
+    m_search->setRules(CopyMatcher::Rules::of(broker, m_journal->idKey()));
+    auto adding = QtConcurrent::run([&, identity = broker->info().identity] {
+        for (const JournalEntry &entry : std::exchange(*entries, {})) {
+            if ((!scope.includes || scope.includes(entry)) && !identity.contradicts(entry.account))
+                addEntry(entry, isNew && isNew(entry));
+        }
+    });
+    co_await qCoro(adding).waitForFinished();
+    auto read = co_await callJournal(m_journal, [&](JournalFile &file) { return readRecords(file, scope, now); });
+    for (TrackedRedrive &redrive : m_redrives | std::views::values) {
+        if (read && redrive.isChecked && (!redrive.wasHeld || redrive.asksAboutAny()))
+            read = co_await loadOriginals(&redrive);
+    }
+    co_return read.transform([this] { return std::move(m_redrives); });
+}
+
+void RedriveLoader::addEntry(const JournalEntry &entry, bool isNew)
+{
+    const RedriveId id{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
+    const auto copy = CopyIndex::Copy::of(entry);
+    m_search->addCopy(id, copy, isNew);
+    TrackedRedrive &redrive = m_redrives[id];
+    redrive.entries += entry.id;
+    DestinationCopies &copies = redrive.destinations[copy.queue];
+    copies.queue = copy.queue;
+    copies.add({copy.from, copy.at, entry.changedAt, copy.transactionId, copy.messageId});
+}
+
+Result<void> RedriveLoader::readRecords(JournalFile &file, const Scope &scope, EpochMs now)
+{
+    using progressbaselines::Owner;
+    for (auto &[id, redrive] : m_redrives) {
+        auto record = verificationstore::read(file, id);
+        if (!record)
+            return fail(record.error());
+        redrive.record = *std::move(record);
+        applyScope(redrive, scope, now);
+        const Owner owner = id.run == 0 ? Owner(m_search->copyOf(id.entry).from) : Owner(id.run);
+        for (const auto &[queue, copies] : redrive.destinations) {
+            if (!redrive.isChecked || !redrive.asksAbout(queue))
+                continue;
+            const auto baseline = progressbaselines::read(file, owner, copies);
+            if (!baseline)
+                return fail(baseline.error());
+            redrive.record.progress[queue].history.baseline = *baseline;
+        }
+    }
+    return {};
+}
+
+QCoro::Task<Result<void>> RedriveLoader::loadOriginals(TrackedRedrive *redrive)
+{
+    constexpr qsizetype pageSize = CopyContents::mostPayloads;
+    for (qsizetype first = 0; first < redrive->entries.size(); first += pageSize) {
+        auto page = co_await callJournal(m_journal, verificationstore::originals, redrive->entries.mid(first, pageSize),
+                                         first == 0);
+        if (!page)
+            co_return fail(page.error());
+        auto adding = QtConcurrent::run([&] {
+            for (verificationstore::Original &original : *page)
+                addOriginal(*redrive, std::move(original));
+        });
+        co_await qCoro(adding).waitForFinished();
+    }
+    co_return {};
+}
+
+void RedriveLoader::addOriginal(TrackedRedrive &redrive, verificationstore::Original original)
+{
+    DeadLetter &letter = original.letter;
+    const CopyIndex::Copy copy = m_search->copyOf(original.entry);
+    const Failure failure = m_search->failureRules().read(letter.headers, letter.payload.view());
+    letter.statedGroup = failure.position.value_or(OriginPosition()).group;
+    m_search->addOriginal(copy, letter, failure, original.sentPayload);
+    DestinationCopies &copies = redrive.destinations[copy.queue];
+    copies.dropsSecondFailure = copies.dropsSecondFailure || failures::dropsSecondFailure(original.sentPayload);
+    copies.lastCopy = {copies.addOriginal(letter, original.toPartition, original.otherGroups), copy.transactionId};
+    if (copies.firstCopy.partition.isEmpty())
+        copies.firstCopy = copies.lastCopy;
+}
+
+} // namespace dlo
