@@ -62,6 +62,8 @@ class Canary(RabbitEvidenceCase):
         self.rabbit.declare_queue("hold", arguments=delay)
         self.rabbit.publish("hold", [message("other")])
         self.canary(lambda _: None, '"done":3')
+        self.rabbit.take("orders")
+        self.assertIn("Held (observed)", self.dlo("verify", "--wait", "60").stdout)
         self.assertEqual(self.rabbit.total("hold"), 1)
 
     def test_canary_with_its_own_ttl_in_a_delay_queue(self):

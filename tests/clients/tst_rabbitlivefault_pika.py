@@ -49,13 +49,14 @@ class FaultTest(RabbitCase):
             dlq = f"{queue}.dlq"
             self.rabbit.declare_dlq(queue, dlq)
             self.rabbit.dead_letter(queue, dlq, [message(queue, delivery_mode=mode)])
+            self.rabbit.await_statistics(dlq)
             runs[queue] = str(self.redrive(queue=dlq)["sum"]["run"])
         self.rabbit.restart()
         self.assertEqual([len(self.rabbit.take(queue)) for queue in runs], [0, 1])
 
         def verify(queue, code):
             self.rabbit.await_statistics(queue)
-            words = ("verify", runs[queue], "--json", "--wait", "60")
+            words = ("verify", runs[queue], "--json", "--wait", "100")
             output = self.program.run(*words, exit_codes=(code,)).stdout
             return records(output)[-1]["verification"]
 

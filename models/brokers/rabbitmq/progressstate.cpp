@@ -126,7 +126,11 @@ ProgressBaseline ProgressBaseline::of(const ProgressSample &sample)
 
 ProgressBaseline ProgressBaseline::fromJson(const QJsonObject &json)
 {
-    return fromStored<ProgressBaseline>(json);
+    auto baseline = fromStored<ProgressBaseline>(json);
+    // What entered a delay queue during a canary that has held is not a copy.
+    if (const auto later = fromStored<ProgressBaseline>(json[u"afterCanary"]); later.isKnown)
+        baseline.delayQueues = later.delayQueues;
+    return baseline;
 }
 
 QJsonObject ProgressBaseline::toJson() const

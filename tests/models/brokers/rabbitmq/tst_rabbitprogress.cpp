@@ -507,6 +507,19 @@ private Q_SLOTS:
         QCOMPARE(delayqueues::leadingTo(u"orders"_s, levels, topology).size(), 0);
     }
 
+    void aHeldCanaryRenewsOnlyTheBaselineOfTheDelayQueues()
+    {
+        const auto at = [](qint64 count) {
+            return ProgressBaseline::of(
+                       {.counters = MessageCounters{.acknowledged = count}, .delayQueues = {{u"delay"_s, count}}})
+                .toJson();
+        };
+        QJsonObject json = at(1);
+        json.insert(u"afterCanary", at(2));
+        QCOMPARE(ProgressBaseline::fromJson(json).counters.acknowledged, 1);
+        QCOMPARE(ProgressBaseline::fromJson(json).delayQueues.value(u"delay"_s).depth, 2);
+    }
+
     void aCopyIsFollowedDownAChainOfDelayQueues()
     {
         DelayQueueStates states;
