@@ -4,6 +4,7 @@
 #include "session/deadlettercounts.h"
 
 #include "brokers/queueroles.h"
+#include "redrive/redriverunner.h"
 #include "session/session.h"
 
 #include <algorithm>
@@ -93,14 +94,15 @@ void DeadLetterCounts::noteAction(const Verdict &verdict)
     const bool isUncertain = verdict.outcome == Outcome::Unknown || verdict.outcome == Outcome::SentNotRemoved;
     if (verdict.action == RedriveAction::Purge && (isUncertain || verdict.outcome == Outcome::Done))
         invalidate(letter.queue, letter.group);
-    if (isOfAll(verdict.action) || verdict.action == RedriveAction::Push)
+    // One that was taken along has been counted with the removal that took it.
+    if (isOfAll(verdict.action) || verdict.action == RedriveAction::Push || verdict.code == VerdictCode::TakenAlong)
         return;
     QStringList groups{letter.group};
     if (verdict.takesOthers && (verdict.removed || isUncertain))
         groups += verdict.otherGroups;
-    if (verdict.letterGone && !verdict.earlier)
+    if (verdict.removed)
         change(letter.queue, groups, &DepthEstimate::remove);
-    else if (isUncertain)
+    else if (isUncertain || (verdict.letterGone && !verdict.earlier)) // the depth may show that already
         change(letter.queue, groups, &DepthEstimate::mayHaveRemoved);
 }
 
@@ -132,14 +134,25 @@ void DeadLetterCounts::change(const QString &queue, const QStringList &groups,
         m_announcement.start();
 }
 
+qint64 DeadLetterCounts::actionsInFlight() const
+{
+    qint64 actions = m_session.redriver().busyCount();
+    m_session.runs().forEach([&actions](RedriveRunner &run) { actions += run.redriver().busyCount(); });
+    return actions;
+}
+
 void DeadLetterCounts::takeSample()
 {
     const DepthSampler &sampler = m_session.depth();
     const EpochMs lag = EpochMs(1000) * m_session.info().capabilities.depthLagSeconds;
     for (const auto &[key, estimate] : m_estimates.asKeyValueRange()) {
         const DepthSeries *series = sampler.series(key.first, key.second);
-        if (!sampler.isCarriedOver(key.first))
-            estimate.addSample({sampler.asked(), sampler.askedAt() - lag}, series ? series->last() : std::nullopt);
+        if (sampler.isCarriedOver(key.first))
+            continue;
+        const auto reading = std::ranges::find(sampler.readings(), key.first, &DepthReading::queue);
+        const bool isCurrent = series && reading != sampler.readings().end() && reading->isCurrent;
+        estimate.addSample({sampler.asked(), sampler.askedAt() - (isCurrent ? 0 : lag)},
+                           series ? series->last() : std::nullopt, actionsInFlight());
     }
     m_estimates.removeIf([](QHash<DepthKey, DepthEstimate>::iterator each) { return each->isSettled(); });
 }

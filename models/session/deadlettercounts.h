@@ -35,6 +35,8 @@ public:
     [[nodiscard]] std::optional<qint64> growth(const QString &queue, const QString &group = {}) const;
     //! The broker's own samples if it has any, otherwise the recorded counts. Null: neither.
     [[nodiscard]] const DepthSeries *history(const QString &queue, const QString &group) const;
+    //! Actions that a depth may show already, although their results are not here yet.
+    [[nodiscard]] qint64 actionsInFlight() const;
 
     void setBroker(Broker *broker); //!< null: none; forgets the history
     //! Counts the groups of \a queue (empty: of all queues) whose depth is unknown, at most once for each depth of

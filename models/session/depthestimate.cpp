@@ -43,8 +43,9 @@ void DepthEstimate::setCounted(Moment now, qint64 count)
     m_sinceZero = m_sinceZero.transform([](int) { return 0; });
 }
 
-void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth)
+void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth, qint64 inFlight)
 {
+    m_expectsRemovals = inFlight > 0 && !m_changes.empty();
     std::erase_if(m_changes, [asOf](const Change &change) {
         return change.moment.poll < asOf.poll && change.moment.at <= asOf.at;
     });
@@ -61,7 +62,7 @@ void DepthEstimate::addSample(Moment asOf, std::optional<qint64> depth)
     qint64 least = *depth;
     for (const Change &change : m_changes)
         least = change.isUnbounded ? 0 : least - change.removed;
-    m_count = std::min(std::max(m_count == 0 ? arrived : *m_count, least), *depth);
+    m_count = std::min(std::max(m_count == 0 ? arrived : *m_count, least), *depth + inFlight);
 }
 
 } // namespace dlo

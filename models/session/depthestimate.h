@@ -28,14 +28,15 @@ public:
 
     [[nodiscard]] std::optional<qint64> count() const { return m_count; } //!< empty: unknown
     //! The last sample reflects every change, so the estimate is no longer needed.
-    [[nodiscard]] bool isSettled() const { return m_changes.empty(); }
+    [[nodiscard]] bool isSettled() const { return m_changes.empty() && !m_expectsRemovals; }
 
     void remove(Moment now); //!< one message was removed
     void mayHaveRemoved(Moment now); //!< one removal has an unknown outcome
     void invalidate(Moment now); //!< an unknown number of messages changed, as in a purge
     void setCounted(Moment now, qint64 count); //!< the result of a complete read
     //! \a asOf: the poll, and the earliest time that its value can date from. \a depth is empty if it has no value.
-    void addSample(Moment asOf, std::optional<qint64> depth);
+    //! It may already show up to \a inFlight removals that will be reported later.
+    void addSample(Moment asOf, std::optional<qint64> depth, qint64 inFlight = 0);
 
 private:
     struct Change
@@ -49,6 +50,7 @@ private:
     std::optional<qint64> m_count;
     std::optional<int> m_sinceZero; //!< samples since one was 0, after the last change
     qint64 m_beforeInvalidation = 0;
+    bool m_expectsRemovals = false;
     std::vector<Change> m_changes; //!< that samples may not reflect yet; one entry for each poll interval
 };
 

@@ -85,7 +85,8 @@ QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
     int recounted = 0;
     bool hasFailed = false;
     for (DepthReading &reading : *readings) {
-        if (current && reading.depth && depthIn(*current, reading.queue) == reading.depth)
+        reading.isCurrent = current && reading.depth && depthIn(*current, reading.queue) == reading.depth;
+        if (reading.isCurrent)
             continue;
         if (hasFailed || recounted >= mostRecounted) {
             if (hasFailed || (current && current->complete))
@@ -100,6 +101,7 @@ QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
         if (isCancelled(depth))
             co_return fail(depth.error());
         hasFailed = !depth && depth.error().kind != ErrorKind::NotFound;
+        reading.isCurrent = depth.has_value();
         if (depth)
             reading.depth = *depth;
         else if (hasFailed)

@@ -248,6 +248,45 @@ private Q_SLOTS:
         QVERIFY(estimate.isSettled());
     }
 
+    void aSampleDuringARunIsNotSubtractedTwice()
+    {
+        DepthEstimate estimate(101);
+        estimate.remove({.poll = 1, .at = 100});
+        estimate.addSample({.poll = 2, .at = 200}, 85, 15);
+        QVERIFY(!estimate.isSettled());
+        for (int i = 0; i < 15; ++i)
+            estimate.remove({.poll = 2, .at = 300});
+        QCOMPARE(estimate.count(), 85);
+    }
+
+    void whatWasTakenAlongIsNotSubtractedTwice()
+    {
+        openLagging();
+        poll(115);
+        for (int i = 0; i < 15; ++i) {
+            m_session->counts().noteAction({.outcome = Outcome::Done,
+                                            .letter = sampleLetter(i).key(),
+                                            .letterGone = true,
+                                            .removed = true,
+                                            .takesOthers = true,
+                                            .otherGroups = {u"audit"_s}});
+            m_session->counts().noteAction({.outcome = Outcome::Gone,
+                                            .letter = sampleLetter(i, u"orders"_s, u"audit"_s).key(),
+                                            .letterGone = true,
+                                            .code = VerdictCode::TakenAlong});
+        }
+        QCOMPARE(count(), 85);
+    }
+
+    void aCurrentCountReplacesTheEstimate()
+    {
+        openLagging();
+        replay(1);
+        m_broker->depths.alwaysAnswer(std::vector<DepthReading>{{.queue = u"orders"_s, .depth = 2, .isCurrent = true}});
+        poll(2);
+        QCOMPARE(count(), 2);
+    }
+
     void moreRemovalsThanCountedIsUnknown()
     {
         DepthEstimate estimate(1);
