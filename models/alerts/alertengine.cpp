@@ -4,6 +4,7 @@
 #include "alerts/alertengine.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <utility>
 
@@ -34,6 +35,12 @@ std::optional<qint64> valueOf(AlertKind kind, const AlertEngine::Reading &readin
         break;
     }
     return std::nullopt;
+}
+
+//! Whether the depth of \a reading may date from before \a time. After the clock was set back, only for as long.
+bool mayPredate(const AlertEngine::Reading &reading, EpochMs now, EpochMs time)
+{
+    return std::abs(now - time) < reading.depthAge;
 }
 
 } // namespace
@@ -165,11 +172,16 @@ void AlertEngine::lookAtLimit(const AlertRule &rule, const Key &key, const Seen 
 {
     const auto value = valueOf(rule.kind, seen.reading, seen.now);
     auto *state = find(key);
-    const bool atLeast = rule.kind == AlertKind::Oldest && seen.reading.mayBeOlder && seen.reading.depth != 0;
+    const bool atLeast = (rule.kind == AlertKind::Oldest && seen.reading.mayBeOlder && seen.reading.depth != 0)
+        || (rule.kind == AlertKind::Arrivals && seen.reading.mayBeMoreArrivals);
     if (!value || ((!state || atLeast) && *value <= rule.limit))
         return;
     if (!state)
         state = &m_states[key];
+    // A late count must not undo what a newer one has decided.
+    const auto changedAt = state->alert ? state->alert->at : state->quietSince;
+    if (rule.kind != AlertKind::Arrivals && changedAt && mayPredate(seen.reading, seen.now, *changedAt))
+        return;
     if (state->alert) {
         if (*value <= alertrules::clearLevel(rule)) {
             end(key, *state, seen.now, outcome);
@@ -201,7 +213,7 @@ void AlertEngine::lookAtEvents(const AlertRule &rule, const Key &key, const Seen
         state->quietSince = seen.now;
         const auto events = std::exchange(state->events, 0);
         raise(rule, key, seen, events, std::exchange(state->lastEvent, {}), outcome);
-    } else if (state->alert && seen.reading.depth == 0) {
+    } else if (state->alert && seen.reading.depth == 0 && !mayPredate(seen.reading, seen.now, state->alert->at)) {
         end(key, *state, seen.now, outcome);
         outcome.recovered.push_back(outcome.ended.back());
     }

@@ -45,7 +45,9 @@ public:
     {
         DepthKey key = {};
         std::optional<qint64> depth = std::nullopt;
+        EpochMs depthAge = 0; //!< at most. An empty queue ends only the events that are older
         std::optional<qint64> arrivalsPerMinute = std::nullopt;
+        bool mayBeMoreArrivals = false; //!< the rate can raise an alert, but end none
         std::optional<EpochMs> oldest = std::nullopt; //!< failed at
         bool mayBeOlder = false; //!< \c oldest is of a part of the list: it can raise an alert, but end none
         std::optional<std::vector<SeenError>> errors = std::nullopt;

@@ -11,6 +11,7 @@
 #include <QStringList>
 #include <QUrl>
 
+#include <array>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -101,6 +102,10 @@ inline constexpr qsizetype mostRules = 500;
 inline constexpr qint64 largestLimit = 1'000'000'000'000;
 inline constexpr std::chrono::seconds longestHold{86'400};
 inline constexpr std::chrono::seconds longestQuiet{30 * 86'400};
+
+//! What a rule can ask for.
+inline constexpr std::array conditions{AlertKind::Depth, AlertKind::Arrivals, AlertKind::NewSignature,
+                                       AlertKind::Oldest, AlertKind::DiedAgain};
 
 //! Has it a limit, hysteresis and a time to hold? A new error and what died again are events.
 [[nodiscard]] bool hasLimit(AlertKind kind);

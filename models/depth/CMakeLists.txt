@@ -24,6 +24,8 @@ dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
         depthseries.h
         depthtotal.cpp
         depthtotal.h
+        arrivalcounter.cpp
+        arrivalcounter.h
         depthtally.cpp
         depthtally.h
         depthtrouble.h

@@ -23,7 +23,7 @@ struct DepthSample
     //! Letters that came and that went since the reading before, at least: what came and went in between is not seen.
     qint64 arrived = 0;
     qint64 departed = 0; //!< with those that this program removed
-    qint64 redriven = 0; //!< of those: sent back by this program
+    qint64 redriven = 0; //!< sent back by this program; a late count shows their departure later
     std::optional<EpochMs> oldest = std::nullopt; //!< failed at, of the oldest letter, where that is known
 };
 

@@ -164,6 +164,7 @@ QCoro::Task<void> DepthSampler::sample(quint64 generation)
     } else {
         takeError(readings.error());
     }
+    m_duration = std::max<EpochMs>(0, m_sampledAt - m_askedAt);
     m_timer.start(nextDelay());
     Q_EMIT sampled();
 }

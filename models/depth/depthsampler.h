@@ -75,6 +75,7 @@ public:
     //! How many samplings were begun so far; that of the last one when sampled() is told.
     [[nodiscard]] quint64 asked() const { return m_asked; }
     [[nodiscard]] EpochMs askedAt() const { return m_askedAt; } //!< by the clock, when the last sampling began
+    [[nodiscard]] EpochMs duration() const { return m_duration; } //!< of the last sampling that has ended
     [[nodiscard]] const DepthSeries *series(const QString &queue, const QString &group = {}) const; //!< null: none yet
     [[nodiscard]] QList<SeriesKey> keys() const; //!< sorted
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; } //!< of the last try
@@ -106,6 +107,7 @@ private:
     quint64 m_generation = 0;
     quint64 m_asked = 0;
     EpochMs m_askedAt = 0;
+    EpochMs m_duration = 0;
     int m_failures = 0; //!< in a row
     bool m_sampling = false;
 };

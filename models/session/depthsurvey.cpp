@@ -68,9 +68,8 @@ QCoro::Task<Result<std::optional<CountsByGroup>>> countByGroup(Broker *broker, L
 QCoro::Task<SurveyedDepth> depthOfGroup(Broker *broker, SurveyedDepth whole, bool isListed)
 {
     if (whole.depth != 0) {
-        const LetterQuery query{.queue = whole.queue, .group = whole.group};
-        const auto counted = co_await countByGroup(broker, query);
-        whole.depth = counted && *counted ? std::optional((*counted)->value(whole.group)) : std::nullopt;
+        const auto counted = co_await countGroup(broker, whole.queue, whole.group);
+        whole.depth = counted.value_or(std::nullopt);
         if (!counted)
             whole.error = counted.error();
     }
@@ -181,6 +180,15 @@ QCoro::Task<> countMissingGroups(Broker *broker, QString queue, std::optional<qi
 }
 
 } // namespace
+
+QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group)
+{
+    const LetterQuery query{.queue = queue, .group = group};
+    const auto counted = co_await countByGroup(broker, query);
+    if (!counted)
+        co_return fail(counted.error());
+    co_return counted->transform([&group](const CountsByGroup &counts) { return counts.value(group); });
+}
 
 QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, QueueSelection selection, QString group)
 {

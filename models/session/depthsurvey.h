@@ -33,6 +33,9 @@ struct SurveyedDepth
     bool isFull = false; //!< Queue::isFull: the depth is only a lower bound of what has failed
 };
 
+//! Lists the dead letters of one group to count them. Empty: reading would have an effect, or the list is incomplete.
+QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group);
+
 //! The DLQs of \a selection, and a gap for each term that names none. With \a group, only that group's dead letters.
 QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, QueueSelection selection, QString group);
 

@@ -17,15 +17,17 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         lettersummary.h
         oldestletters.cpp
         oldestletters.h
-        tallyremoval.cpp
-        tallyremoval.h
+        arrivalinputs.cpp
+        arrivalinputs.h
+        groupdepthcounter.cpp
+        groupdepthcounter.h
         watchstart.cpp
         watchstart.h
         webhooksender.cpp
         webhooksender.h
         backoff.h
-        rulequeue.cpp
-        rulequeue.h
+        ruleobstacle.cpp
+        ruleobstacle.h
         webhooknotifier.cpp
         webhooknotifier.h
         webhooksecrets.cpp

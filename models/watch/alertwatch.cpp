@@ -151,12 +151,19 @@ void AlertWatch::follow(Session *session)
     m_readers[session] = std::move(reader);
 }
 
+const AlertReader *AlertWatch::reader(Session *session) const
+{
+    const auto found = m_readers.find(session);
+    return found == m_readers.end() ? nullptr : found->second.get();
+}
+
 void AlertWatch::leave(Session *session)
 {
     const bool wasElsewhere = isMonitoredElsewhere();
     m_readers.erase(session);
     std::erase_if(m_locks, [this](const auto &lock) {
-        return std::ranges::none_of(m_readers, [&](const auto &each) { return each.first->broker() == lock.first; });
+        return std::ranges::none_of(m_readers,
+                                    [&](const auto &each) { return each.first->addressKey() == lock.first; });
     });
     if (wasElsewhere)
         Q_EMIT changed();
@@ -165,7 +172,7 @@ void AlertWatch::leave(Session *session)
 bool AlertWatch::isMonitoredElsewhere() const
 {
     return std::ranges::any_of(m_readers, [this](const auto &each) {
-        const auto lock = m_locks.find(each.first->broker());
+        const auto lock = m_locks.find(each.first->addressKey());
         const auto applies
             = [&each](const AlertRule &rule) { return alertrules::monitors(rule, each.first->profile().id); };
         return lock != m_locks.end() && !lock->second && std::ranges::any_of(m_rules.rules(), applies);

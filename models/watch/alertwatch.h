@@ -40,6 +40,7 @@ public:
     [[nodiscard]] Workspace &workspace() { return m_workspace; }
     [[nodiscard]] WatchStart &connections() { return m_connections; }
     [[nodiscard]] WebhookSecrets &webhookSecrets() { return m_webhookSecrets; }
+    [[nodiscard]] const AlertReader *reader(Session *session) const; //!< null: it is not monitored
     //! Newest first; an alert whose id is negative is not in the journal yet, see idChanged().
     [[nodiscard]] std::vector<AlertRecord> alerts() const { return m_log.alerts(); }
     [[nodiscard]] int unacknowledged() const; //!< that last

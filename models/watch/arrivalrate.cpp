@@ -3,7 +3,7 @@
 
 #include "watch/arrivalrate.h"
 
-#include <algorithm>
+#include <ranges>
 
 namespace dlo {
 
@@ -11,23 +11,23 @@ namespace {
 constexpr EpochMs minute = 60'000;
 }
 
-std::optional<qint64> ArrivalRate::add(EpochMs at, std::optional<qint64> count, EpochMs gapLimit)
+std::optional<qint64> ArrivalRate::add(EpochMs at, const ArrivalCounter::Arrivals &arrivals, EpochMs gapLimit)
 {
-    if (!count) {
+    if (!m_samples.empty() && (at < m_samples.back().at || at - m_samples.back().at > gapLimit))
         m_samples.clear();
-        return std::nullopt;
-    }
-    if (!m_samples.empty() && (at <= m_samples.back().at || at - m_samples.back().at > gapLimit))
-        m_samples.clear();
-    m_samples.push_back({at, *count});
+    m_samples.push_back({at, arrivals});
     while (m_samples.size() > 2 && at - m_samples[1].at >= minute)
         m_samples.pop_front();
     const auto span = at - m_samples.front().at;
     if (span < minute)
         return std::nullopt;
     qint64 arrived = 0;
-    for (std::size_t i = 1; i < m_samples.size(); ++i)
-        arrived += std::max<qint64>(0, m_samples[i].count - m_samples[i - 1].count);
+    const EpochMs from = m_samples.front().at;
+    for (const auto &[until, each] : m_samples | std::views::drop(1)) {
+        arrived += each.count;
+        if (each.lateSince < from)
+            arrived -= each.late * (from - each.lateSince) / (until - each.lateSince);
+    }
     return (arrived * minute + span - 1) / span;
 }
 

@@ -3,26 +3,27 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "depth/arrivalcounter.h"
 
 #include <deque>
 #include <optional>
 
 namespace dlo {
 
-/*! Dead letters that arrived in a minute, from readings of a count: by how much it rose. Plain C++. */
+//! Arrivals per minute. Those that are confirmed late are spread over the time in which they came. Pure.
 class ArrivalRate
 {
 public:
     //! The figure for the minute (or the one reading, where they are further apart) before \a at. Nothing when it was
-    //! not watched that long, over a gap or longer than \a gapLimit (ms), and when the clock was set back.
-    std::optional<qint64> add(EpochMs at, std::optional<qint64> count, EpochMs gapLimit);
+    //! not watched that long, after a gap of more than \a gapLimit (ms), and when the clock was set back.
+    std::optional<qint64> add(EpochMs at, const ArrivalCounter::Arrivals &arrivals, EpochMs gapLimit);
+    void interrupt() { m_samples.clear(); }
 
 private:
     struct Sample
     {
         EpochMs at;
-        qint64 count;
+        ArrivalCounter::Arrivals arrivals;
     };
     std::deque<Sample> m_samples;
 };

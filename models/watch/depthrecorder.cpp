@@ -7,8 +7,8 @@
 #include "depth/depthkeeper.h"
 #include "depth/depthtally.h"
 #include "session/workspace.h"
+#include "watch/arrivalinputs.h"
 #include "watch/oldestletters.h"
-#include "watch/tallyremoval.h"
 
 #include <QFuture>
 #include <QPointer>
@@ -28,8 +28,10 @@ public:
         , m_keeper(keeper)
     {
         connect(&session.depth(), &DepthSampler::sampled, this, &Follower::onSampled);
-        connect(&session, &Session::acted, this,
-                [this](const Verdict &verdict) { tallyRemoval(m_tally, verdict, m_session.depth().now()); });
+        connect(&session, &Session::acted, this, [this](const Verdict &verdict) {
+            for (const OwnRemoval &each : removalsOf(verdict))
+                m_tally.removed(m_session.depth().now(), each.key, each.letters, each.redriven);
+        });
         connect(&session.loader(), &LetterLoader::changed, this, &Follower::onList);
         onList();
     }
@@ -60,7 +62,7 @@ void DepthRecorder::Follower::onSampled()
     if (sampler.error())
         m_backfilled.clear(); // the broker may have samples of the outage
     const EpochMs at = sampler.sampledAt();
-    auto samples = sampler.error() ? m_tally.takeNothing() : m_tally.take(at, sampler.readings(), sampler.gapLimit());
+    auto samples = m_tally.take(latestPoll(m_session, at), sampler.readings());
     if (samples.empty())
         return;
     for (DepthSample &sample : samples) {

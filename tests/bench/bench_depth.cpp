@@ -76,7 +76,7 @@ int measureSampler(const QString &file)
         DepthKeeper keeper(file);
         int left = samplings;
         QObject::connect(&sampler, &DepthSampler::sampled, &loop, [&] {
-            keeper.keep(u"bench"_s, now, tally.take(now, sampler.readings(), sampler.gapLimit()));
+            keeper.keep(u"bench"_s, now, tally.take({.at = now, .gapLimit = sampler.gapLimit()}, sampler.readings()));
             now += pace;
             if (--left == 0 || sampler.error())
                 loop.quit();

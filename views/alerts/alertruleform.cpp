@@ -15,6 +15,7 @@
 #include "views/common/widgetstate.h"
 #include "views/common/dialogparts.h"
 #include "core/typedvalue.h"
+#include "watch/alertwatch.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -88,22 +89,12 @@ void offer(QComboBox *box, const QStringList &names)
     box->setEditText(typed);
 }
 
-//! It needs letters, of an open connection whose letters are not read unasked.
-bool waitsForAReader(const AlertRule &rule, Workspace &workspace)
-{
-    if (rule.kind == AlertKind::Depth || rule.kind == AlertKind::Arrivals)
-        return false;
-    return std::ranges::any_of(workspace.sessions(), [&](const Session *session) {
-        return (rule.connection.isEmpty() || rule.connection == session->profile().id)
-            && !session->policy().mayReadUnasked();
-    });
-}
-
 } // namespace
 
-AlertRuleForm::AlertRuleForm(Workspace &workspace, QWidget *parent)
+AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
     : QWidget(parent)
-    , m_workspace(workspace)
+    , m_watch(watch)
+    , m_workspace(watch.workspace())
     , m_sentence(wrappedLabel("alertSentence", this))
     , m_name(new QLineEdit(this))
     , m_connection(new QComboBox(this))
@@ -160,11 +151,13 @@ void AlertRuleForm::buildWhat()
     m_kind->setObjectName("alertKind"_L1);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_kind->setMinimumContentsLength(leastShown);
-    m_kind->addItem(tr("DLQ depth exceeds threshold"), int(AlertKind::Depth));
-    m_kind->addItem(tr("Arrivals per minute exceed threshold"), int(AlertKind::Arrivals));
-    m_kind->addItem(tr("New failure cause appears"), int(AlertKind::NewSignature));
-    m_kind->addItem(tr("Age of oldest message exceeds threshold"), int(AlertKind::Oldest));
-    m_kind->addItem(tr("Message redriven from here fails again"), int(AlertKind::DiedAgain));
+    const QMap<AlertKind, QString> names{{AlertKind::Depth, tr("DLQ depth exceeds threshold")},
+                                         {AlertKind::Arrivals, tr("Arrivals per minute exceed threshold")},
+                                         {AlertKind::NewSignature, tr("New failure cause appears")},
+                                         {AlertKind::Oldest, tr("Age of oldest message exceeds threshold")},
+                                         {AlertKind::DiedAgain, tr("Message redriven from here fails again")}};
+    for (const AlertKind kind : alertrules::conditions)
+        m_kind->addItem(names.value(kind), int(kind));
     m_form->addRow(tr("Con&dition"), m_kind);
     m_form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
     qobject_cast<QLabel *>(m_form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
@@ -393,9 +386,6 @@ void AlertRuleForm::reflect()
     if (rule.kind == AlertKind::Oldest)
         sentence += u' '
             + tr("Age is measured from the failure time, or from the send time if the message has no failure time.");
-    if (waitsForAReader(rule, m_workspace))
-        sentence += u' '
-            + tr("If reading is audited or counts as a delivery, this is detected only when you load the messages.");
     m_sentence->setText(sentence);
     const bool limited = alertrules::hasLimit(rule.kind);
     const bool ofAge = rule.kind == AlertKind::Oldest;
@@ -418,9 +408,12 @@ void AlertRuleForm::reflect()
     m_to->setEnabled(m_hasHours->isChecked());
     m_form->setRowVisible(m_program, rule.command.enabled);
     m_form->setRowVisible(m_arguments, rule.command.enabled);
-    const auto cannotFire = alerttexts::cannotFire(rule, m_workspace);
-    m_cannotFire->setText(u"⚠ "_s + cannotFire);
-    m_form->setRowVisible(m_cannotFire, !cannotFire.isEmpty());
+    const auto obstacle = obstacleOf(rule, m_watch);
+    if (obstacle) {
+        const bool isNormal = obstacle->kind == RuleObstacle::Kind::OnlyWhenLoaded;
+        m_cannotFire->setText((isNormal ? QString() : u"⚠ "_s) + alerttexts::obstacle(rule, *obstacle));
+    }
+    m_form->setRowVisible(m_cannotFire, obstacle.has_value());
     const auto faults = alertrules::faults(rule);
     for (auto each = m_problems.cbegin(); each != m_problems.cend(); ++each) {
         const auto fault = Fault(each.key());

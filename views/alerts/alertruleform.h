@@ -18,6 +18,7 @@ class QTimeEdit;
 
 namespace dlo {
 
+class AlertWatch;
 class DurationField;
 class PlainLabel;
 class WebhookFields;
@@ -29,7 +30,7 @@ class AlertRuleForm final : public QWidget
 {
     Q_OBJECT
 public:
-    explicit AlertRuleForm(Workspace &workspace, QWidget *parent = nullptr);
+    explicit AlertRuleForm(AlertWatch &watch, QWidget *parent = nullptr);
 
     void setRule(const AlertRule &rule);
     [[nodiscard]] AlertRule rule() const;
@@ -50,6 +51,7 @@ private:
     void offerNames();
     [[nodiscard]] QString connectionName() const;
 
+    AlertWatch &m_watch;
     Workspace &m_workspace;
     AlertRule m_rule; //!< with what has no field
     PlainLabel *m_sentence;

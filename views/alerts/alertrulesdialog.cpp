@@ -43,7 +43,7 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     , m_remove(plainButton("alertRemove", tr("Remo&ve"), this))
     , m_suggest(plainButton("alertSuggest", tr("Add &suggested rules"), this))
     , m_area(new QScrollArea(this))
-    , m_form(new AlertRuleForm(watch.workspace(), this))
+    , m_form(new AlertRuleForm(watch, this))
     , m_empty(wrappedLabel("alertRulesEmpty", this))
     , m_try(plainButton("alertTry", tr("&Test rule"), this))
 {
@@ -141,9 +141,11 @@ QString AlertRulesDialog::nameOf(const AlertRule &rule) const
     const auto name = rule.name.trimmed().isEmpty() ? tr("(unnamed)") : visible(rule.name);
     if (!alertrules::faults(rule).empty())
         return u"⚠ "_s + name;
-    return alerttexts::cannotFire(rule, m_watch.workspace()).isEmpty()
-        ? name
-        : tr("(cannot fire) %1", "name of a rule").arg(name);
+    const auto obstacle = obstacleOf(rule, m_watch);
+    if (!obstacle)
+        return name;
+    return obstacle->isPartial ? tr("(limited) %1", "name of a rule").arg(name)
+                               : tr("(cannot fire) %1", "name of a rule").arg(name);
 }
 
 void AlertRulesDialog::fillList(int select)
@@ -246,6 +248,10 @@ void AlertRulesDialog::tryOut(const AlertRule &rule)
     m_banner->show(Banner::Kind::Info,
                    silent ? sentences::Message{tr("This rule has no actions. Its alerts are only listed."), {}}
                           : sentences::Message{tr("Test alert triggered."), {}});
+    if (const auto obstacle = obstacleOf(rule, m_watch); obstacle && !obstacle->isPartial) {
+        m_testFailed = true;
+        m_banner->show(Banner::Kind::Warning, {alerttexts::obstacle(rule, *obstacle), tr("Test alert triggered.")});
+    }
     m_watch.tryOut(rule);
 }
 

@@ -5,12 +5,11 @@
 
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
-#include "content/maskmarker.h"
 #include "views/text/visibletext.h"
 #include "alerts/alertcommand.h"
 #include "alerts/alertwebhook.h"
 #include "views/text/alertsentences.h"
-#include "watch/rulequeue.h"
+#include "watch/ruleobstacle.h"
 #include "core/errorcode.h"
 
 #include <QDateTime>
@@ -152,7 +151,7 @@ QString duration(qint64 seconds)
 QString shownDetail(const AlertRecord &alert)
 {
     const bool isMasked = alert.kind == AlertKind::NewSignature && !DisplayMask::activeFor(alert.connection).isEmpty();
-    return isMasked ? QString(maskmarker::text) : alert.detail;
+    return isMasked ? DisplayMask::instance().maskedCause(alert.connection, alert.queue, alert.detail) : alert.detail;
 }
 
 QString what(const AlertRecord &alert)
@@ -274,18 +273,35 @@ QString fault(const AlertRule &rule, alertrules::Fault fault)
     return ofWebhook(alertwebhook::fault(rule.webhook));
 }
 
-QString cannotFire(const AlertRule &rule, Workspace &workspace)
+QString obstacle(const AlertRule &rule, const RuleObstacle &obstacle)
 {
-    const auto queue = visible(rule.queue);
-    switch (ruleQueueState(rule, workspace)) {
-    case RuleQueue::Missing:
+    using enum RuleObstacle::Kind;
+    const auto queue = visible(obstacle.queue);
+    const auto where = obstacle.queue.isEmpty() ? Tr::tr("Any queue") : place(obstacle.queue, rule.group);
+    switch (obstacle.kind) {
+    case NoConnection:
+        return Tr::tr("This rule cannot fire: its connection was removed or is a file. Choose another connection.");
+    case NoQueue:
         return Tr::tr("This rule cannot fire: there is no queue “%1”. Check the name.").arg(queue);
-    case RuleQueue::NotDeadLetter:
+    case NotDeadLetter:
         return Tr::tr("This rule cannot fire: “%1” is not a DLQ. Name its DLQ, or select the queue and choose Redrive "
                       "→ Mark as DLQ.")
             .arg(queue);
-    case RuleQueue::Usable:
-        break;
+    case NoGroups:
+        return Tr::tr("This rule cannot fire: this broker’s dead letters have no consumer group. Clear the group.");
+    case NoGroup:
+        return Tr::tr("This rule cannot fire: there is no consumer group “%1”. Check the name.")
+            .arg(visible(rule.group));
+    case OnlyWhenLoaded:
+        return Tr::tr(
+            "If reading is audited or counts as a delivery, this is detected only when you load the messages.");
+    case NoDepth:
+        return Tr::tr("%1: not evaluated, because the depth is unknown. Open the queue to see why.").arg(where);
+    case Unreadable:
+        return Tr::tr("%1: not evaluated, because the messages cannot be read. Open the queue to see why.").arg(where);
+    case NoAge:
+        return Tr::tr("%1: not evaluated, because a message has no failure time or send time. Use a depth rule.")
+            .arg(where);
     }
     return {};
 }

@@ -13,7 +13,7 @@
 
 namespace dlo {
 
-class Workspace;
+struct RuleObstacle;
 
 /*! Alerts and their rules as words for a person, translated. Plain text with what comes from outside as visible() shows
    it; never to be shown as rich text. GUI thread. */
@@ -36,8 +36,8 @@ namespace alerttexts {
 [[nodiscard]] QString usualName(const AlertRule &rule);
 //! What is wrong with a rule, for the field it concerns.
 [[nodiscard]] QString fault(const AlertRule &rule, alertrules::Fault fault);
-//! Why the queue that the rule names cannot raise an alert; empty if it can, or if that is unknown.
-[[nodiscard]] QString cannotFire(const AlertRule &rule, Workspace &workspace);
+//! Why the rule cannot fire, or not everywhere.
+[[nodiscard]] QString obstacle(const AlertRule &rule, const RuleObstacle &obstacle);
 //! How a command or webhook has failed; see AlertWatch::told().
 [[nodiscard]] sentences::Message failure(const AlertRecord &alert, const QString &code, const QString &detail);
 //! Why rules could not be read or saved, or alerts not be kept.

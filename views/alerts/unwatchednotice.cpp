@@ -6,7 +6,6 @@
 #include "brokers/finding.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
-#include "views/alerts/alerttexts.h"
 #include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "watch/alertwatch.h"
@@ -62,11 +61,13 @@ void UnwatchedNotice::refresh()
                          .arg(names.join(", "_L1));
     QStringList unusable;
     for (const AlertRule &rule : m_watch.rules().rules()) {
-        if (rule.enabled && !alerttexts::cannotFire(rule, m_watch.workspace()).isEmpty())
+        const auto obstacle = rule.enabled ? obstacleOf(rule, m_watch) : std::nullopt;
+        // A rule for the practice broker has no connection until that is started again.
+        if (obstacle && !obstacle->isPartial && obstacle->kind != RuleObstacle::Kind::NoConnection)
             unusable += rule.name;
     }
     if (!unusable.isEmpty())
-        sentences += tr("These alert rules cannot fire, because their queue is missing or not a DLQ: %1.")
+        sentences += tr("These alert rules cannot fire: %1. Open the alert rules to see why.")
                          .arg(visible(namelist::quoted(unusable)));
     const QString text = sentences.join(u' ');
     if (std::exchange(m_text, text) == text)

@@ -27,7 +27,9 @@ private Q_SLOTS:
 private:
     using Moves = std::tuple<qint64, qint64, qint64>;
     static constexpr EpochMs gapLimit = 120'000;
+    static constexpr EpochMs lag = 15'000;
 
+    static DepthPoll at(EpochMs time) { return {.at = time, .gapLimit = gapLimit, .lag = lag}; }
     static std::vector<DepthReading> orders(std::optional<qint64> depth)
     {
         return {{.queue = u"orders"_s, .depth = depth}};
@@ -57,7 +59,7 @@ void DepthTallyTest::comesAndGoes_data()
     QTest::newRow("we sent two back") << Q(5) << Q(3) << Q(2) << Q(2) << Q(0) << Q(2) << Q(2);
     QTest::newRow("of three one sent back") << Q(5) << Q(2) << Q(3) << Q(1) << Q(0) << Q(3) << Q(1);
     QTest::newRow("we two, somebody one") << Q(5) << Q(2) << Q(2) << Q(2) << Q(0) << Q(3) << Q(2);
-    // After settleTime what was removed and does not show was made up for.
+    // After the lag, what was removed and does not show was made up for.
     QTest::newRow("we two, as many came") << Q(5) << Q(5) << Q(2) << Q(2) << Q(2) << Q(2) << Q(2);
     QTest::newRow("we two, five came") << Q(5) << Q(8) << Q(2) << Q(1) << Q(5) << Q(2) << Q(1);
     QTest::newRow("we two, one came") << Q(5) << Q(4) << Q(2) << Q(2) << Q(1) << Q(2) << Q(2);
@@ -70,57 +72,57 @@ void DepthTallyTest::comesAndGoes()
     QFETCH(const qint64, removed);
     QFETCH(const qint64, redriven);
     DepthTally tally;
-    QCOMPARE(movesOf(tally.take(1000, orders(before), gapLimit)), Moves(0, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(1000), orders(before))), Moves(0, 0, 0));
     tally.removed(2000, key, removed, redriven);
-    const auto samples = tally.take(2000 + DepthTally::settleTime, orders(after), gapLimit);
+    const auto samples = tally.take(at(2001 + lag), orders(after));
     QTEST(samples.front().arrived, "arrived");
     QTEST(samples.front().departed, "departed");
     QTEST(samples.front().redriven, "sentBack");
     QCOMPARE(samples.front().depth, after);
-    QCOMPARE(movesOf(tally.take(100'000, orders(after), gapLimit)), Moves(0, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(100'000), orders(after))), Moves(0, 0, 0));
 }
 
 //! No arrivals are made up because a depth has not fallen yet.
 void DepthTallyTest::aBrokerThatCountsBehindTime()
 {
     DepthTally tally;
-    std::ignore = tally.take(0, orders(10), gapLimit);
+    std::ignore = tally.take(at(0), orders(10));
     tally.removed(1000, key, 4, 4);
     tally.removed(2000, key, 2, 0);
-    QCOMPARE(movesOf(tally.take(5000, orders(10), gapLimit)), Moves(0, 0, 0));
-    QCOMPARE(movesOf(tally.take(10'000, orders(7), gapLimit)), Moves(0, 3, 3));
-    QCOMPARE(movesOf(tally.take(12'000, orders(4), gapLimit)), Moves(0, 3, 1));
-    QCOMPARE(movesOf(tally.take(60'000, orders(4), gapLimit)), Moves(0, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(5000), orders(10))), Moves(0, 0, 4));
+    QCOMPARE(movesOf(tally.take(at(10'000), orders(7))), Moves(0, 3, 0));
+    QCOMPARE(movesOf(tally.take(at(12'000), orders(4))), Moves(0, 3, 0));
+    QCOMPARE(movesOf(tally.take(at(60'000), orders(4))), Moves(0, 0, 0));
     // One that is never seen: as many came. Also when the clock was set back meanwhile.
     tally.removed(61'000, key, 1, 1);
-    QCOMPARE(movesOf(tally.take(62'000, orders(4), gapLimit)), Moves(0, 0, 0));
-    QCOMPARE(movesOf(tally.take(80'000, orders(4), gapLimit)), Moves(1, 1, 1));
+    QCOMPARE(movesOf(tally.take(at(62'000), orders(4))), Moves(0, 0, 1));
+    QCOMPARE(movesOf(tally.take(at(80'000), orders(4))), Moves(1, 1, 0));
 }
 
 void DepthTallyTest::nothingOverAGap()
 {
     DepthTally tally;
-    std::ignore = tally.take(0, orders(10), gapLimit);
+    std::ignore = tally.take(at(0), orders(10));
     tally.removed(1000, key, 4, 4);
-    QCOMPARE(movesOf(tally.take(gapLimit + 1, orders(500), gapLimit)), Moves(0, 0, 0));
-    QCOMPARE(movesOf(tally.take(gapLimit + 2, orders(std::nullopt), gapLimit)), Moves(0, 0, 0));
-    QCOMPARE(movesOf(tally.take(gapLimit + 3, orders(7), gapLimit)), Moves(0, 0, 0));
-    QCOMPARE(movesOf(tally.take(gapLimit + 60'000, orders(9), gapLimit)), Moves(2, 0, 0));
-    QCOMPARE(movesOf(tally.take(gapLimit, orders(3), gapLimit)), Moves(0, 0, 0)); // the clock was set back
+    QCOMPARE(movesOf(tally.take(at(gapLimit + 1), orders(500))), Moves(0, 0, 4));
+    QCOMPARE(movesOf(tally.take(at(gapLimit + 2), orders(std::nullopt))), Moves(0, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(gapLimit + 3), orders(7))), Moves(0, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(gapLimit + 60'000), orders(9))), Moves(2, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(gapLimit), orders(3))), Moves(0, 0, 0)); // the clock was set back
 }
 
 void DepthTallyTest::vanishedIsUnknownOnce()
 {
     DepthTally tally;
-    std::ignore = tally.take(0, {{.queue = u"a"_s, .depth = 1}, {.queue = u"b"_s, .depth = 2}}, gapLimit);
-    auto samples = tally.take(1000, {{.queue = u"b"_s, .depth = 2, .oldest = 7}}, gapLimit);
+    std::ignore = tally.take(at(0), {{.queue = u"a"_s, .depth = 1}, {.queue = u"b"_s, .depth = 2}});
+    auto samples = tally.take(at(1000), {{.queue = u"b"_s, .depth = 2, .oldest = 7}});
     QCOMPARE(samples.size(), 2);
     QCOMPARE(samples[0].key, DepthKey(u"a"_s, {}));
     QVERIFY(!samples[0].depth);
     QCOMPARE(samples[1].oldest, 7);
-    samples = tally.take(2000, {{.queue = u"b"_s, .depth = 2}}, gapLimit);
+    samples = tally.take(at(2000), {{.queue = u"b"_s, .depth = 2}});
     QCOMPARE(samples.size(), 1);
-    samples = tally.take(3000, {{.queue = u"b"_s, .depth = 2}, {.queue = u"a"_s, .depth = 9}}, gapLimit);
+    samples = tally.take(at(3000), {{.queue = u"b"_s, .depth = 2}, {.queue = u"a"_s, .depth = 9}});
     QCOMPARE(samples.size(), 2);
     QCOMPARE(samples[0].depth, 9);
     QCOMPARE(samples[0].arrived, 0);
@@ -129,13 +131,13 @@ void DepthTallyTest::vanishedIsUnknownOnce()
 void DepthTallyTest::nothingCouldBeRead()
 {
     DepthTally tally;
-    QVERIFY(tally.takeNothing().empty());
-    std::ignore = tally.take(0, orders(10), gapLimit);
-    const auto samples = tally.takeNothing();
+    QVERIFY(tally.take(at(500), {}).empty());
+    std::ignore = tally.take(at(0), orders(10));
+    const auto samples = tally.take(at(500), {});
     QCOMPARE(samples.size(), 1);
     QVERIFY(!samples[0].depth);
-    QVERIFY(tally.takeNothing().empty());
-    QCOMPARE(movesOf(tally.take(1000, orders(12), gapLimit)), Moves(0, 0, 0));
+    QVERIFY(tally.take(at(500), {}).empty());
+    QCOMPARE(movesOf(tally.take(at(1000), orders(12))), Moves(0, 0, 0));
 }
 
 void DepthTallyTest::keepsGroupsApart()
@@ -146,10 +148,10 @@ void DepthTallyTest::keepsGroupsApart()
                                          {.queue = u"orders"_s, .group = u"billing"_s, .depth = billing},
                                          {.queue = u"orders"_s, .group = u"audit"_s, .depth = audit}};
     };
-    std::ignore = tally.take(0, readings(10, 6, 4), gapLimit);
+    std::ignore = tally.take(at(0), readings(10, 6, 4));
     tally.removed(500, key, 2, 2);
     tally.removed(500, {u"orders"_s, u"billing"_s}, 2, 2);
-    const auto samples = tally.take(1000, readings(9, 4, 5), gapLimit);
+    const auto samples = tally.take(at(1000), readings(9, 4, 5));
     QCOMPARE(samples[0].departed, 1); // one of the queue is open still
     QCOMPARE(samples[1].key.second, u"audit"_s);
     QCOMPARE(samples[1].arrived, 1);
@@ -159,9 +161,9 @@ void DepthTallyTest::keepsGroupsApart()
 void DepthTallyTest::startsAnew()
 {
     DepthTally tally;
-    std::ignore = tally.take(0, orders(10), gapLimit);
+    std::ignore = tally.take(at(0), orders(10));
     tally.clear();
-    QCOMPARE(movesOf(tally.take(1000, orders(12), gapLimit)), Moves(0, 0, 0));
+    QCOMPARE(movesOf(tally.take(at(1000), orders(12))), Moves(0, 0, 0));
 }
 
 QTEST_GUILESS_MAIN(DepthTallyTest)

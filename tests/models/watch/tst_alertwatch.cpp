@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journal/journal.h"
+#include "masking/displaymask.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
@@ -9,6 +10,7 @@
 #include "support/fakebroker.h"
 #include "watch/alertwatch.h"
 
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -136,6 +138,30 @@ class TestAlertWatch : public QObject
             letters.back().error = error;
         }
         return letters;
+    }
+
+    //! Opens with another queue's list shown, and then adds \a rule.
+    void addLater(const AlertRule &rule, const std::vector<DeadLetter> &there, int lagSeconds = 0)
+    {
+        m_world->watch();
+        m_world->open(there);
+        auto info = m_world->broker->info();
+        info.capabilities.depthLagSeconds = lagSeconds;
+        m_world->broker->setInfo(info);
+        m_world->session->loader().load({.queue = u"mail"_s});
+        QTRY_COMPARE(m_world->session->loader().state(), LetterLoader::State::Complete);
+        sampleAndRead(1);
+        QVERIFY(m_world->rules.put(rule));
+        sampleAndRead(1);
+    }
+    void sampleAndRead(int seconds)
+    {
+        m_world->sample(seconds);
+        QTRY_VERIFY(m_world->alerts->reader(m_world->session)->isIdle());
+    }
+    std::optional<RuleObstacle::Kind> obstacle(const AlertRule &rule)
+    {
+        return obstacleOf(rule, *m_world->alerts).transform([](const RuleObstacle &each) { return each.kind; });
     }
 
 private Q_SLOTS:
@@ -301,6 +327,36 @@ private Q_SLOTS:
         QTRY_COMPARE(raised.size(), 1);
     }
 
+    void aNewCauseLosesOnlyItsMaskedValues_data()
+    {
+        QTest::addColumn<QString>("error");
+        QTest::addColumn<QString>("shown");
+        QTest::newRow("nothing private") << u"second error"_s << u"second error"_s;
+        QTest::newRow("placeholder") << u"no user ann@example.org"_s << u"no user <email>"_s;
+        QTest::newRow("masked value") << u"no account for QUENBY"_s << u"no account for ***MASKED***"_s;
+    }
+    void aNewCauseLosesOnlyItsMaskedValues()
+    {
+        QFETCH(const QString, error);
+        auto &world = *m_world;
+        QVERIFY(world.rules.put(ruleOf(AlertKind::NewSignature, 0)));
+        world.watch();
+        world.open(letters(3));
+        QTRY_VERIFY(world.errorsRead.contains(u"orders"_s));
+        auto &mask = DisplayMask::instance();
+        const auto unmask = qScopeGuard([&mask] { mask.setRules({}); });
+        mask.setRules({{world.session->profile().id, MaskRules({u"$..email"_s, u"/name"_s}, {})}});
+        auto more = letters(4, error);
+        more[1].payload = Slice::of("{\"name\":\"Quenby\",\"email\":\"ann@example.org\"}"_ba);
+        world.broker->setLetters(more);
+        world.session->refresh();
+        QTRY_COMPARE(std::ssize(world.alerts->alerts()), 1);
+        const AlertRecord alert = world.alerts->alerts().at(0);
+        QTEST(mask.maskedCause(alert.connection, alert.queue, alert.detail), "shown");
+        mask.setRules({{alert.connection, MaskRules({u"/other"_s}, {})}});
+        QCOMPARE(mask.maskedCause(alert.connection, alert.queue, alert.detail), u"***MASKED***"_s);
+    }
+
     void oldest()
     {
         auto &world = *m_world;
@@ -416,6 +472,66 @@ private Q_SLOTS:
         QVERIFY(world.alerts->alerts().at(0).id < 0);
         world.alerts->acknowledge(world.alerts->alerts().at(0).id, u"seen"_s);
         QCOMPARE(world.alerts->unacknowledged(), 0);
+    }
+
+    void aNewRuleReportsTheFirstNewCause()
+    {
+        addLater(ruleOf(AlertKind::NewSignature, 0), letters(3));
+        m_world->broker->setLetters(letters(4, u"second error"_s));
+        sampleAndRead(10);
+        QCOMPARE(m_world->alerts->unacknowledged(), 1);
+    }
+
+    void aRedrivenMessageStopsAgeingAtTheSameDepth()
+    {
+        const DeadLetter old = test::sampleLetter(1);
+        m_world->now = *old.failedAt;
+        addLater(ruleOf(AlertKind::Oldest, 100), {old});
+        QVERIFY(test::await(m_world->session->redriver().execute(RedriveRequest::replay(old, std::nullopt))).removed);
+        DeadLetter young = test::sampleLetter(2);
+        young.failedAt = *old.failedAt + 50'000;
+        m_world->broker->setLetters({young});
+        sampleAndRead(110);
+        QVERIFY(m_world->alerts->alerts().empty());
+        sampleAndRead(50);
+        QCOMPARE(m_world->alerts->unacknowledged(), 1);
+    }
+
+    void aLateZeroEndsNoEvent()
+    {
+        addLater(ruleOf(AlertKind::DiedAgain, 0), {}, 90);
+        m_world->empty();
+        m_world->alerts->takeDiedAgain(m_world->session, test::sampleLetter(1).key());
+        sampleAndRead(60);
+        QCOMPARE(m_world->alerts->unacknowledged(), 1);
+        sampleAndRead(60);
+        QCOMPARE(m_world->alerts->unacknowledged(), 0);
+    }
+
+    void rulesThatCannotBeEvaluatedAreMarked()
+    {
+        using enum RuleObstacle::Kind;
+        DeadLetter timeless{.address = test::sampleLetter(1).address};
+        timeless.rowId = u"1"_s;
+        const AlertRule age = ruleOf(AlertKind::Oldest, 1);
+        addLater(age, {timeless});
+        QCOMPARE(obstacle(age), NoAge);
+
+        AlertRule depth = ruleOf(AlertKind::Depth, 5);
+        depth.id = u"r2"_s;
+        depth.group = u"biling"_s;
+        QCOMPARE(obstacle(depth), NoGroup);
+        depth.group = u"billing"_s;
+        QCOMPARE(obstacle(depth), std::nullopt);
+        QVERIFY(m_world->rules.put(depth));
+        m_world->broker->depths.alwaysAnswer(std::vector<DepthReading>{{.queue = u"orders"_s, .depth = 9}});
+        m_world->broker->pages.alwaysAnswer(fail({.kind = ErrorKind::Unavailable}));
+        for (int i = 0; i < 4; ++i)
+            sampleAndRead(10);
+        QCOMPARE(obstacle(depth), NoDepth);
+        QCOMPARE(obstacle(age), Unreadable);
+        depth.connection = u"removed"_s;
+        QCOMPARE(obstacle(depth), NoConnection);
     }
 
     void whatWeRemoveHidesNoArrivals()

@@ -4,6 +4,7 @@
 #include "alertsfixture.h"
 #include "support/rawserver.h"
 #include "views/alerts/alertrulesdialog.h"
+#include "views/common/banner.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -365,6 +366,18 @@ private Q_SLOTS:
         m_fixture->broker->setQueues({{.name = u"orders"_s, .marked = true}});
         m_fixture->session->refresh();
         QTRY_VERIFY(!warning->isVisible());
+
+        info.capabilities.reading = ReadEffect::Received;
+        m_fixture->broker->setInfo(info);
+        auto *kind = find<QComboBox>("alertKind");
+        kind->setCurrentIndex(kind->findData(int(AlertKind::NewSignature)));
+        QVERIFY(warning->isVisible() && warning->text().contains(u"only when you load"_s));
+        QVERIFY(find<QListWidget>("alertRules")->item(0)->text().contains(u"limited"_s));
+
+        m_dialog->addRuleFor(u"p1"_s, u"orders"_s, u"billing"_s);
+        press("alertTry");
+        QVERIFY(warning->text().contains(u"no consumer group"_s));
+        QCOMPARE(m_dialog->findChild<Banner *>()->kind(), Banner::Kind::Warning);
     }
 
     void ruleForAPlace()
