@@ -69,6 +69,16 @@ if(WIN32)
     return() # the remaining tests drive the program with POSIX signals, terminals and desktops
 endif()
 
+dlo_add_suite(monitoring SOURCES services.cpp
+    LINK dlo_watch dlo_practice dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant)
+if(NOT DLO_SCALE_TESTS)
+    foreach(row queen rabbitmq kafka)
+        string(REPLACE mq "" name tst_${row}livealerts)
+        add_test(NAME ${name} COMMAND test_monitoring tst_alertmatrix alerts:${row})
+        dlo_set_up_test(${name})
+    endforeach()
+endif()
+
 dlo_add_suite(views/common LINK dlo_views_common dlo_alerts)
 dlo_add_suite(views/depth LINK dlo_views_overview dlo_fakebroker)
 dlo_add_suite(views/editor LINK dlo_views_letter)

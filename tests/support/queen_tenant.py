@@ -150,6 +150,11 @@ class Tenant:
                 )
                 waiting.discard(message["id"])
 
+    def drain(self, queue: str, partition: str, group: str, error: str) -> None:
+        """The group completes all that waits for it, or with `error` fails on it."""
+        while messages := self.pop(queue, partition, group, 1):
+            self.acknowledge(messages, group, error or None)
+
     def partitions(self, queue: str) -> list[str]:
         return self._query("SELECT p.name FROM {partitions} ORDER BY 1", queue)
 

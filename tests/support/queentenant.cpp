@@ -54,6 +54,11 @@ void QueenTenant::addDeadLetter(const QString &queue, const QString &partition, 
     call({u"dead_letter"_s, queue, partition, messages, QJsonArray::fromStringList(groups), error});
 }
 
+void QueenTenant::drain(const QString &queue, const QString &partition, const QString &group, const QString &error)
+{
+    call({u"drain"_s, queue, partition, group, error});
+}
+
 QByteArrayList QueenTenant::listedPayloads(const QString &queue)
 {
     QByteArrayList payloads;

@@ -29,6 +29,8 @@ public:
     //! Produces one message, on which each of \a groups fails.
     void addDeadLetter(const QString &queue, const QString &partition, const QString &transactionId,
                        const QByteArray &payload, const QStringList &groups, const QString &error);
+    //! \a group completes all that waits for it, or with \a error fails on it.
+    void drain(const QString &queue, const QString &partition, const QString &group, const QString &error = {});
     [[nodiscard]] QByteArrayList listedPayloads(const QString &queue);
     //! What others have sent to \a queue, oldest first in each partition.
     [[nodiscard]] std::vector<Message> arrived(const QString &queue);
