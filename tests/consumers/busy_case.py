@@ -14,9 +14,9 @@ from consumer_case import ProgramCase, records
 
 TICK, LIVE_PER_TICK, TICKS_PER_FAILURE = 0.1, 5, 20
 BATCH, CANARY = 5, 2
-PATIENCE = (
-    400  # seconds: RabbitMQ allows a consumer that is never idle two minutes to fail
-)
+PATIENCE = 400  # seconds
+# Keeps the tests short. ./dev bench busy uses the defaults.
+RETRY_TIME = ("--retry-time", "8")
 
 
 class BusyCase(ProgramCase):
@@ -93,7 +93,7 @@ class BusyCase(ProgramCase):
     def canary(self, is_fixed):
         """Whether it did what it should, by the consumer's counts, and what the program said."""
         batch = self.plan_batch(is_fixed)
-        canary = ("--canary", str(CANARY), "--canary-wait", "8")
+        canary = ("--canary", str(CANARY), "--canary-wait", "8", *RETRY_TIME)
         run = self.command(
             "redrive",
             "p",
@@ -113,7 +113,9 @@ class BusyCase(ProgramCase):
 
     def verify(self, code):
         result = self.command(
-            "verify", "--json", "--wait", "300", exit_codes=(code,), timeout=PATIENCE
+            *("verify", "--json", "--wait", "300", *RETRY_TIME),
+            exit_codes=(code,),
+            timeout=PATIENCE,
         )
         *failures, last = records(result.stdout)
         [run, *_] = records(self.program.run("runs", "--json").stdout)

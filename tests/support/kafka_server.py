@@ -39,6 +39,7 @@ class Server(LocalServer):
         owner: int | None = None,
         full_speed: bool = False,
         cluster: list["Server"] | None = None,
+        sasl_tls: bool = True,
     ) -> "Server":
         """Starts an empty broker, which exits by itself when the process `owner` has gone.
 
@@ -61,11 +62,11 @@ class Server(LocalServer):
             owner=owner,
             fullSpeed=full_speed,
         )
-        server._configure(cluster or [])
+        server._configure(cluster or [], sasl_tls)
         server.resume()
         return server
 
-    def _configure(self, others: list["Server"]) -> None:
+    def _configure(self, others: list["Server"], sasl_tls: bool) -> None:
         s, folder = self.settings, self.folder
         make_certificates(
             folder, f"IP:{HOST}"
@@ -93,7 +94,7 @@ process.roles={"broker" if others else "broker,controller"}
 log.dirs=data
 listeners={working},MISADVERTISED://{HOST}:{s["misadvertisedPort"]}{"" if others else ",CONTROLLER://" + controller}
 advertised.listeners={working},MISADVERTISED://{HOST}:{s["closedPort"]}
-listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL:SASL_SSL,MTLS:SSL,MISADVERTISED:PLAINTEXT,CONTROLLER:PLAINTEXT
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL:{"SASL_SSL" if sasl_tls else "SASL_PLAINTEXT"},MTLS:SSL,MISADVERTISED:PLAINTEXT,CONTROLLER:PLAINTEXT
 inter.broker.listener.name=PLAINTEXT
 controller.listener.names=CONTROLLER
 controller.quorum.voters=1@{controller}
@@ -198,12 +199,22 @@ def main() -> None:
         action="store_true",
         help="use the optimising JIT and a larger heap, for benchmarks",
     )
+    verbs.choices["start"].add_argument(
+        "--sasl-without-tls",
+        action="store_true",
+        help="saves CPU time where many short processes log in",
+    )
     arguments = parser.parse_args()
 
     if arguments.verb == "install":
         KAFKA.install()
     elif arguments.verb == "start":
-        Server.create(arguments.folder, arguments.owner, arguments.full_speed)
+        Server.create(
+            arguments.folder,
+            arguments.owner,
+            arguments.full_speed,
+            sasl_tls=not arguments.sasl_without_tls,
+        )
     else:
         Server(arguments.folder).perform(arguments)
 
