@@ -56,11 +56,15 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         resolvejob.cpp
         resolvejob.h
         resumecommand.cpp
+        retrytimeoptions.cpp
+        retrytimeoptions.h
         runcommand.cpp
         runcommand.h
         standardoutput.h
         runscommand.cpp
         verifycommand.cpp
+        filterargument.cpp filterargument.h
+        shelldamage.cpp shelldamage.h
         skipoption.cpp skipoption.h
         samemessage.cpp
         samemessage.h

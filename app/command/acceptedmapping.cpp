@@ -8,7 +8,7 @@
 #include "core/userfile.h"
 #include "session/brokerkey.h"
 #include "storage/lockedfile.h"
-#include "platform/processes.h"
+#include "platform/shell.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -37,7 +37,7 @@ Result<void> write(const QString &journalFile, const ConnectionProfile &profile,
 {
     const QString file = mappingFileOf(journalFile, profile);
     QDir().mkpath(QFileInfo(file).path());
-    return LockedFile(file, "mapping"_L1).write(mapping.toUtf8(), QFile::ReadOwner | QFile::WriteOwner);
+    return LockedFile(file, "mapping"_L1).write(mapping.toUtf8(), FileAccess::Owner);
 }
 
 void printHint(CommandContext &context, const MappingProposal &proposal, const QString &queue)

@@ -7,6 +7,7 @@
 #include "command/acceptedmapping.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "brokers/retrytime.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
 #include "command/meantqueue.h"
@@ -18,7 +19,7 @@
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
-#include "platform/processes.h"
+#include "platform/shell.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
@@ -500,6 +501,8 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
         endpoint.marks = m_leavesFilesAlone ? readOnlyMarks(journalFile(), key) : handledMarks(journal(), key);
     if (const QString note = connectionchoice::addressNote(m_arguments, profile); !note.isEmpty())
         m_out.warn(u"url-note"_s, note);
+    if (const auto time = retrytime::parse(m_arguments.value(u"retry-time"_s)))
+        setRetryTimes(endpoint.options, {{retrytime::otherQueues, *time}});
     auto made = makeBroker(endpoint);
     if (!made)
         co_return std::unexpected(m_out.fail(made.error()));

@@ -4,7 +4,9 @@
 #include "command/commandpage.h"
 
 #include "brokers/descriptor.h"
+#include "command/shelldamage.h"
 #include "core/nearestname.h"
+#include "platform/processes.h"
 
 #include <algorithm>
 #include <array>
@@ -111,6 +113,8 @@ std::expected<void, QString> CommandPage::readOption(const QString &word, QStrin
     QString value;
     if (!option->value.isEmpty())
         value = attached ? word.section(u'=', 1) : rest.takeFirst();
+    if (option->mayStartWithSlash && shelldamage::hasRewrittenSlash(value))
+        return std::unexpected(shelldamage::rewrittenSlashText(wanted, value));
     if (const QString expected = option->validate ? option->validate(value) : QString(); !expected.isEmpty())
         return std::unexpected(u"--%1 must be %2."_s.arg(wanted, expected));
     result.options[wanted] << value;
@@ -119,6 +123,8 @@ std::expected<void, QString> CommandPage::readOption(const QString &word, QStrin
 
 std::expected<CommandArguments, QString> CommandPage::read(const QStringList &words) const
 {
+    if (platform::unsplitCommandLine().transform(shelldamage::losesFilterQuotes).value_or(false))
+        return std::unexpected(shelldamage::lostQuotesText());
     CommandArguments result;
     QStringList rest = words;
     bool onlyWords = false;

@@ -20,6 +20,7 @@ struct CommandOption
     QString meaning = {};
     bool repeats = false; //!< may be given more than once
     QString (*validate)(const QString &value) = nullptr; //!< what the value must be; empty: it is valid
+    bool mayStartWithSlash = false; //!< without being a file, as a JSON Pointer does
 };
 
 /*! What a command takes, and its page of help. English, as everything the command line says: scripts and logs read

@@ -12,7 +12,10 @@ std::vector<CommandOption> options()
     return {
         {u"to-exchange"_s, u"NAME"_s,
          u"Publish through this exchange, with the original routing key. With amq.default, the destination queue gets the copy whatever the key."_s},
-        {u"routing-key"_s, u"KEY"_s, u"Publish with this routing key, through --to-exchange or else amq.default."_s},
+        {.name = u"routing-key"_s,
+         .value = u"KEY"_s,
+         .meaning = u"Publish with this routing key, through --to-exchange or else amq.default."_s,
+         .mayStartWithSlash = true},
         {u"keep-retry-state"_s, {}, u"Do not reset a framework's retry count in the payload."_s},
         {u"plain-text"_s, {}, u"Send what your keys or codec decrypt without encrypting it again."_s}};
 }

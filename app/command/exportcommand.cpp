@@ -130,7 +130,8 @@ CommandPage exportPage()
               "\"File formats\" in the manual.\n\n"
               "--format csv writes a table for spreadsheets instead, without payloads. Control characters are escaped "
               "on a terminal and unchanged in a file.\n\n"
-              "The file appears only when it is complete, and only its owner can read it. An existing file is "
+              "The file appears only when it is complete. In a team folder, colleagues can read it, except "
+              "with --decrypted. An existing file is "
               "replaced only with --overwrite. Decrypted payloads are omitted unless you pass --decrypted.\n\n"
               "Exit code 6 means that some messages are missing from the file. With --json, a summary is written to "
               "standard error."_s,
@@ -174,7 +175,7 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
         const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink);
         co_return written == ExitCode::Done ? tellWritten(context, file, sink, stream) : written;
     }
-    SaveFile device(file); // without commit() nothing of it stays
+    SaveFile device(file, exportAccess(decrypted)); // without commit() nothing of it stays
     if (!device.open(QIODevice::WriteOnly))
         co_return exportFailed(context, file, device.errorString());
     LetterSink sink(device, as, decrypted, columns);

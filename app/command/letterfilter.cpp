@@ -5,6 +5,7 @@
 
 #include "content/chain/queuedecoders.h"
 #include "command/counted.h"
+#include "command/filterargument.h"
 #include "command/jsonrecord.h"
 #include "core/typedvalue.h"
 #include "letters/search/searchmemory.h"
@@ -19,11 +20,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-QString filterArgument(QString line)
-{
-    return u"--filter '%1'"_s.arg(line.replace(u'\'', u"'\\''"_s));
-}
-
 LetterFilter::LetterFilter(CommandContext &context)
     : m_context(context)
     , m_progress(context.out())
@@ -32,9 +28,12 @@ LetterFilter::LetterFilter(CommandContext &context)
 std::vector<CommandOption> LetterFilter::options()
 {
     const std::vector<CommandOption> own{
-        {u"filter"_s, u"LINE"_s,
-         u"Only messages that match LINE, as in the window's filter line: error:timeout /amount > 100. Times are "
-         "in UTC. See \"Searching\" in the manual."_s},
+        {.name = u"filter"_s,
+         .value = u"LINE"_s,
+         .meaning
+         = u"Only messages that match LINE, as in the window's filter line: error:timeout /amount > 100. Times are "
+           "in UTC. See \"Searching\" in the manual."_s,
+         .mayStartWithSlash = true},
         {u"saved-filter"_s, u"NAME"_s,
          u"Only messages that match the filter saved under NAME in the window. Its times are in the window's time zone."_s}};
     return own + CommandSamples::options();

@@ -63,7 +63,4 @@ private:
     qint64 m_undated = 0;
 };
 
-//! "--filter 'LINE'", quoted for a POSIX shell.
-[[nodiscard]] QString filterArgument(QString line);
-
 } // namespace dlo

@@ -4,7 +4,7 @@
 #include "command/repeatedoptions.h"
 
 #include "command/commandcontext.h"
-#include "platform/processes.h"
+#include "platform/shell.h"
 
 using namespace Qt::StringLiterals;
 

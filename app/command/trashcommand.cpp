@@ -179,8 +179,11 @@ CommandPage trashPage()
           "{\"plan\":{file, letters, bytes, payloadsLeftOut}}."_s,
         .options
         = std::vector<
-              CommandOption>{{u"search"_s, u"WORDS"_s,
-                              u"List only entries that contain all these words. Payloads are searched as stored, not decoded or decrypted."_s},
+              CommandOption>{{.name = u"search"_s,
+                              .value = u"WORDS"_s,
+                              .meaning
+                              = u"List only entries that contain all these words. Payloads are searched as stored, not decoded or decrypted."_s,
+                              .mayStartWithSlash = true},
                              {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s},
                              {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s}}
             + pushPlanOptions() + connectionOptions()};

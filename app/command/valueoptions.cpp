@@ -47,10 +47,16 @@ struct ConvertOption
 std::vector<CommandOption> lookupFieldOptions()
 {
     return {
-        {u"match"_s, u"FIELD"_s,
-         u"What identifies a message in the CSV file: a payload field (orderId, /order/id), key or header:NAME. Add =HEADING if its column has another name."_s},
-        {u"set"_s, u"FIELD"_s, u"A payload field to set from its column: FIELD[:text|:number|:boolean][=HEADING]."_s,
-         true}};
+        {.name = u"match"_s,
+         .value = u"FIELD"_s,
+         .meaning
+         = u"What identifies a message in the CSV file: a payload field (orderId, /order/id), key or header:NAME. Add =HEADING if its column has another name."_s,
+         .mayStartWithSlash = true},
+        {.name = u"set"_s,
+         .value = u"FIELD"_s,
+         .meaning = u"A payload field to set from its column: FIELD[:text|:number|:boolean][=HEADING]."_s,
+         .repeats = true,
+         .mayStartWithSlash = true}};
 }
 
 std::vector<CommandOption> valueOptions()

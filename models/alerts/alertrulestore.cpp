@@ -24,7 +24,6 @@ namespace dlo {
 namespace {
 
 constexpr int formatVersion = 2;
-constexpr auto ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 constexpr auto rulesName = "alert-rules"_L1;
 constexpr auto leftOutCode = "alert-rules-left-out"_L1;
 
@@ -203,7 +202,7 @@ Result<void> AlertRuleStore::save() const
     QJsonObject object{{"version"_L1, usesKeychain ? formatVersion : 1}, {"rules"_L1, rules}};
     if (!m_unusedSecrets.isEmpty())
         object["unusedSecrets"_L1] = QJsonArray::fromStringList(m_unusedSecrets);
-    return LockedFile(m_file, rulesName).write(QJsonDocument(object).toJson(), ownerOnly);
+    return LockedFile(m_file, rulesName).write(QJsonDocument(object).toJson(), FileAccess::Owner);
 }
 
 //! By text, because a backup need not be valid JSON. URLs of rules that exist only there stay.
@@ -220,7 +219,7 @@ void AlertRuleStore::eraseFromBackups(const QUrl &url) const
         for (const auto &form : {url.toEncoded(), url.toString().toUtf8()})
             erased.replace(QByteArray('"' + form + '"'), QByteArray("\"\""));
         if (erased != **bytes)
-            std::ignore = backup.write(erased, ownerOnly); // the rules are saved either way
+            std::ignore = backup.write(erased, FileAccess::Owner); // the rules are saved either way
     }
 }
 

@@ -29,23 +29,52 @@ QString saveErrorText(const SaveFile &file)
 
 } // namespace
 
+SaveFile::SaveFile(const QString &path, FileAccess access)
+    : QSaveFile(platform::stagingPath(path))
+    , m_path(path)
+    , m_access(access)
+{ }
+
 bool SaveFile::open(OpenMode mode)
 {
     if (!QSaveFile::open(mode)) {
         setErrorString(saveErrorText(*this));
         return false;
     }
-    platform::restrictReplacement(*this);
+    switch (m_access) {
+    case FileAccess::OwnerIfNew:
+        platform::restrictReplacement(*this);
+        break;
+    case FileAccess::Owner:
+        platform::restrictToOwner(*this);
+        break;
+    case FileAccess::Folder:
+        platform::shareWithFolder(*this);
+        break;
+    }
     return true;
 }
 
 bool SaveFile::commit()
 {
-    platform::waitUntilReplaceable(fileName());
-    if (QSaveFile::commit())
+    if (QSaveFile::commit() && leaveStaging())
         return true;
     setErrorString(saveErrorText(*this));
     return false;
+}
+
+//! QSaveFile discards the content when its own rename fails, so that one cannot be retried.
+bool SaveFile::leaveStaging()
+{
+    const QString staged = QSaveFile::fileName();
+    if (staged == m_path)
+        return true;
+    const auto replaced = platform::replaceFile(staged, m_path);
+    if (!replaced) {
+        QFile::remove(staged);
+        setErrorString(replaced.error());
+    }
+    return replaced.has_value();
 }
 
 } // namespace dlo

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 namespace dlo::depthcsv {
 
 File::File(const QString &name)
-    : m_file(name)
+    : m_file(name, FileAccess::Folder)
 { }
 
 Error File::error() const

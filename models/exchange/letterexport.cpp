@@ -127,7 +127,7 @@ ExportSurvey surveyLetters(const LetterList &letters)
 
 ExportOutcome exportLetters(const LettersExport &what, const std::stop_token &stop, std::atomic<qint64> *done)
 {
-    SaveFile file(what.file); // without commit() nothing of it stays
+    SaveFile file(what.file, exportAccess(what.decrypted)); // without commit() nothing of it stays
     if (const auto opened = openForExport(file, what.replace); !opened)
         return {.error = opened.error()};
     ExportOutcome outcome;

@@ -74,7 +74,7 @@ struct ExportOutcome
 
 /*! Writes \a what; blocks, so on a worker. Counts the letters done in \a done. A stop is looked for before each letter
    and before the file takes its place: then the outcome's error is Cancelled, and no file is left. The file is written
-   beside its place and renamed (QSaveFile), readable by its owner only when it is new. Errors: Conflict "file-exists";
+   beside its place and renamed (SaveFile), with exportAccess(). Errors: Conflict "file-exists";
    Unavailable "file-is-folder", "file-not-written" with the operating system's words; TooLarge "head-too-large". Then
    ExportOutcome::written tells how far it came. */
 [[nodiscard]] ExportOutcome exportLetters(const LettersExport &what, const std::stop_token &stop = {},

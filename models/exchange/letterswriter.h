@@ -52,7 +52,7 @@ private:
 
 //! Unavailable "file-is-folder", or Conflict "file-exists" unless \a replace.
 [[nodiscard]] std::optional<Error> whyNotWritable(const QString &file, bool replace);
-//! Fails as whyNotWritable() and notWritten() do. Only its owner may read a new file.
+//! Fails as whyNotWritable() and notWritten() do.
 [[nodiscard]] Result<void> openForExport(SaveFile &file, bool replace);
 //! Unavailable "file-not-written", with the operating system's \a words.
 [[nodiscard]] Error notWritten(const QString &words);

@@ -18,7 +18,7 @@ JournalExportFile::JournalExportFile(JournalExport what)
 
 Result<void> JournalExportFile::begin()
 {
-    m_file = std::make_unique<SaveFile>(m_what.file);
+    m_file = std::make_unique<SaveFile>(m_what.file, FileAccess::Folder);
     if (auto opened = openForExport(*m_file, m_what.replace); !opened)
         return opened;
     return put(m_what.format == JournalFormat::Csv ? journalline::csvHeader()

@@ -46,7 +46,7 @@ LookupTemplate LookupTemplate::of(const std::vector<LookupField> &fields, const 
 
 Result<void> LookupTemplate::write(const QString &file) const
 {
-    return LockedFile(file, "template"_L1).write(csv, QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    return LockedFile(file, "template"_L1).write(csv, exportAccess(hasDecryptedKeys));
 }
 
 } // namespace dlo

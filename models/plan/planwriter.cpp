@@ -130,10 +130,9 @@ PlanWritten writePlan(const PlanWriting &what, const std::stop_token &stop, std:
         && there.canonicalFilePath() == QFileInfo(what.plan.file).canonicalFilePath())
         return {.error
                 = Error{.kind = ErrorKind::Conflict, .code = ErrorCode::PlanFileInUse, .component = Component::File}};
-    SaveFile file(what.file); // without commit() nothing of it stays
+    SaveFile file(what.file, exportAccess(what.decrypted)); // without commit() nothing of it stays
     if (const auto opened = openForExport(file, what.replace); !opened)
         return {.error = opened.error()};
-    file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner); // also if it replaces a file
     PlanWritten written = streamPlan(file, what, stop, done);
     if (written.error)
         return written;

@@ -37,7 +37,7 @@ struct PlanWritten
 /*! Writes a plan file (FORMAT.md); blocks, so on a worker. Blocks of letters are encoded on other workers. Counts the
    letters written in
    \a done; a stop is looked for before each and before the file takes its place (Cancelled "stopped"). The file is
-   written beside its place and renamed, and only its owner may read it.
+   written beside its place and renamed, with exportAccess().
 
     Errors: Conflict "file-exists", "plan-file-in-use" (the plan's letters are read from that file: another name is
    needed); Rejected "change-decrypted" (the change contains decrypted values, and these were not asked for);

@@ -30,8 +30,10 @@ void syncFolder(const QString &folder);
 [[nodiscard]] bool openForReading(QFile &file);
 //! Whether \a file could not be opened for lack of permission.
 [[nodiscard]] bool wasAccessDenied(const QFile &file);
-//! Windows cannot replace an open file, so this waits briefly for its readers, except on the GUI thread.
-void waitUntilReplaceable(const QString &path);
+//! Where to save the next content of \a path: there, or on Windows, where replacing it may be blocked, beside it.
+[[nodiscard]] QString stagingPath(const QString &path);
+//! Renames \a staged over \a path atomically; on Windows with retryWhileBlocked(). The error is the system's text.
+[[nodiscard]] std::expected<void, QString> replaceFile(const QString &staged, const QString &path);
 //! Whether \a path cannot be replaced because it is open. Never on Linux.
 [[nodiscard]] bool isInUse(const QString &path);
 //! The printable characters that no file name can contain, apart from the separator.

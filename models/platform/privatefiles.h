@@ -24,5 +24,8 @@ void restrictToOwner(const QString &path);
 bool restrictToOwner(QFileDevice &file);
 //! The same for an open \a file, unless it takes the permissions of the file that it replaces, as it does on Linux.
 void restrictReplacement(QSaveFile &file);
+/*! Lets those who share the folder of an open \a file read it. On Linux, only a folder with the set-group-ID bit or a
+    default ACL counts as shared, and a file that is replaced passes on its own permissions. */
+void shareWithFolder(QSaveFile &file);
 
 } // namespace dlo::platform

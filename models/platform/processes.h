@@ -28,8 +28,8 @@ void killDetached(QProcess &process);
 
 //! The words of \a command by the system's rules. Nothing where that is left to a POSIX shell.
 [[nodiscard]] std::optional<QStringList> splitNativeCommand(const QString &command);
-//! \a value as one word of a command that the user can paste into a POSIX shell, or on Windows into PowerShell.
-[[nodiscard]] QString shellWord(const QString &value);
+//! This process's command line with its quotes. Only Windows has one.
+[[nodiscard]] std::optional<QString> unsplitCommandLine();
 
 //! Frees the message that a failed plug-in load left in this thread. It would leak if the thread is still ending at
 //! exit.

@@ -183,7 +183,7 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::update(Edit edit) const
     const QByteArray bytes = fixesText(*fixes);
     if (bytes.size() > largest)
         return fixesError(ErrorKind::TooLarge, codeName(ErrorCode::FixesTooLarge));
-    if (const auto saved = file.write(bytes, QFileDevice::ReadOwner | QFileDevice::WriteOwner); !saved)
+    if (const auto saved = file.write(bytes, FileAccess::Owner); !saved)
         return fail(saved.error());
     return fixes;
 }

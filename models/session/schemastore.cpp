@@ -54,7 +54,7 @@ Result<void> SchemaStore::attach(const QString &connection, const QString &queue
     if (!QDir().exists(m_folder) && QDir().mkpath(m_folder))
         platform::restrictToOwner(m_folder);
     const LockedFile file(fileOf(connection, queue), "schema"_L1);
-    if (auto written = file.write(text, QFile::ReadOwner | QFile::WriteOwner); !written)
+    if (auto written = file.write(text, FileAccess::Owner); !written)
         return written;
     Q_EMIT changed(connection, queue);
     return {};

@@ -3,8 +3,6 @@
 
 #include "storage/lockedfile.h"
 
-#include "core/savefile.h"
-
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -81,15 +79,11 @@ Result<std::optional<SettingsObject>> LockedFile::readObject(qint64 largest) con
     return *std::move(object);
 }
 
-Result<void> LockedFile::write(const QByteArray &bytes, QFileDevice::Permissions permissions) const
+Result<void> LockedFile::write(const QByteArray &bytes, FileAccess access) const
 {
-    SaveFile file(m_path);
-    if (file.open(QIODevice::WriteOnly)) {
-        if (permissions)
-            file.setPermissions(permissions);
-        if (file.write(bytes) == bytes.size() && file.commit())
-            return {};
-    }
+    SaveFile file(m_path, access);
+    if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit())
+        return {};
     return failure("-not-saved"_L1, file.errorString());
 }
 
@@ -99,7 +93,7 @@ std::optional<QString> LockedFile::backUp(const QByteArray &text) const
         QString name = m_path + ".unreadable-"_L1 + QString::number(n);
         const LockedFile copy(name, m_name);
         if (!mayExist(name))
-            return copy.write(text, QFile::ReadOwner | QFile::WriteOwner) ? std::optional(name) : std::nullopt;
+            return copy.write(text, FileAccess::Owner) ? std::optional(name) : std::nullopt;
         if (copy.read(text.size()).value_or(std::nullopt) == text)
             return name;
     }

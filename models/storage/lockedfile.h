@@ -4,9 +4,9 @@
 #pragma once
 
 #include "core/result.h"
+#include "core/savefile.h"
 #include "storage/settingsobject.h"
 
-#include <QFileDevice>
 #include <QLockFile>
 
 #include <chrono>
@@ -37,8 +37,8 @@ public:
     //! The file as valid JSON, in any encoding that userfile reads. Empty if there is no file.
     [[nodiscard]] std::expected<std::optional<JsonIndex>, FileFault> readJson(qint64 largest = largestSettings) const;
     [[nodiscard]] Result<std::optional<SettingsObject>> readObject(qint64 largest = largestSettings) const;
-    //! Replaces the file atomically. Without \a permissions it keeps its own.
-    [[nodiscard]] Result<void> write(const QByteArray &bytes, QFileDevice::Permissions permissions = {}) const;
+    //! Replaces the file atomically.
+    [[nodiscard]] Result<void> write(const QByteArray &bytes, FileAccess access = FileAccess::OwnerIfNew) const;
 
     //! Keeps \a text as "<path>.unreadable-N", unless one of these has it already. Returns that name; empty on failure.
     [[nodiscard]] std::optional<QString> backUp(const QByteArray &text) const;

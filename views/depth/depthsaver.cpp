@@ -27,7 +27,7 @@ constexpr qreal pictureScale = 2; //!< sharp also on screens with more pixels
 //! Empty: written.
 QString written(const QString &file, const QByteArray &bytes)
 {
-    SaveFile out(file);
+    SaveFile out(file, FileAccess::Folder);
     if (out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit())
         return {};
     return out.errorString().isEmpty() ? u"?"_s : out.errorString();

@@ -55,7 +55,7 @@ Result<void> save(QWidget &widget, const QString &file)
 {
     const bool isSvg = file.endsWith(".svg"_L1, Qt::CaseInsensitive);
     const QByteArray picture = isSvg ? svg(widget) : png(widget);
-    SaveFile out(file);
+    SaveFile out(file, FileAccess::Folder);
     if (!picture.isEmpty() && out.open(QIODevice::WriteOnly) && out.write(picture) == picture.size() && out.commit())
         return {};
     return fail({.kind = ErrorKind::Unavailable,

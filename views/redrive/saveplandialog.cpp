@@ -81,7 +81,7 @@ void SavePlanDialog::build(const QString &folder)
         label->setBuddy(m_file);
     auto *note = new PlainLabel(PlainLabel::Fit::Wrap, this);
     note->setText(
-        tr("The file contains the messages, their payloads and the action. On this computer, only you can read it."));
+        tr("The file contains the messages, their payloads and the action. In a team folder, others can read it."));
     auto *ofDecrypted = new PlainLabel(PlainLabel::Fit::Wrap, this);
     const auto tell = [this, ofDecrypted](qint64 count) {
         const bool inChange = m_plan.head.change.specification().decrypted;

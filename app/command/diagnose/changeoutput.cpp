@@ -5,10 +5,11 @@
 
 #include "command/diagnose/diagnosisoutput.h"
 #include "command/jsonrecord.h"
+#include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "exchange/letterswriter.h"
-#include "platform/processes.h"
+#include "platform/shell.h"
 #include "storage/lockedfile.h"
 
 using namespace Qt::StringLiterals;
@@ -31,7 +32,7 @@ QStringList planArguments(const CommandArguments &given, const DiagnosisReport::
                       u"--change"_s,
                       given.value(changeFileOption),
                       u"--filter"_s,
-                      filterOfCause(cause, filter)};
+                      filterForShell(filterOfCause(cause, filter))};
     if (namesGroup && !given.has(u"group"_s) && !cause.shown.failedGroup().isEmpty())
         words << u"--group"_s << cause.shown.failedGroup();
     if (cause.offer->fix.change.specification().decrypted)
@@ -93,7 +94,7 @@ ExitCode write(CommandContext &context, const DiagnosisReport &report, const QSt
                         {.code = ErrorCode::ChangeDecrypted});
     const QString file = context.arguments().value(changeFileOption);
     const auto written
-        = LockedFile(file, "change"_L1).write(change.toJson() + '\n', QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+        = LockedFile(file, "change"_L1).write(change.toJson() + '\n', exportAccess(change.specification().decrypted));
     if (!written)
         return out.fail(ExitCode::Output, u"Cannot write to \"%1\": %2"_s.arg(file, written.error().serverText),
                         notWritten(written.error().serverText));

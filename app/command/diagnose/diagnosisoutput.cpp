@@ -5,6 +5,7 @@
 
 #include "command/counted.h"
 #include "command/jsonrecord.h"
+#include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/stoponinterrupt.h"
 #include "json/utf8.h"

@@ -125,7 +125,7 @@ Result<void> QueueDecoders::save(const QString &queue, const ChainSettings &sett
     Result<void> saved;
     if (!settings.steps.empty()) {
         QDir().mkpath(m_folder);
-        saved = LockedFile(fileOf(queue), "decoders"_L1).write(settings.toJson(), QFile::ReadOwner | QFile::WriteOwner);
+        saved = LockedFile(fileOf(queue), "decoders"_L1).write(settings.toJson(), FileAccess::Owner);
     } else if (QFile file(fileOf(queue)); file.exists() && !file.remove()) {
         saved = fail({.kind = ErrorKind::Unavailable,
                       .code = u"decoders-not-saved"_s,

@@ -23,6 +23,9 @@ QStringView closingMarks(QChar c)
     return {};
 }
 
+//! In single quotes, for shells that cannot pass a double quote. A regular expression reads it the same way.
+constexpr QStringView escapedDoubleQuote = u"\\x{22}";
+
 struct SignSpelling
 {
     QStringView text;
@@ -143,6 +146,11 @@ bool SearchLexer::readQuoted(Piece &piece)
             ++m_at;
             return true;
         }
+        if (isSingle && m_line.sliced(m_at).startsWith(escapedDoubleQuote)) {
+            piece.text.append(u'"');
+            m_at += escapedDoubleQuote.size() - 1;
+            continue;
+        }
         if (m_line[m_at] == u'\\' && (closing.contains(next) || next == u'\\'))
             ++m_at;
         piece.text.append(m_line[m_at]);
@@ -255,6 +263,17 @@ QString SearchLexer::inQuotes(const QString &text)
         result += text[i];
     }
     return result + u'"';
+}
+
+QString SearchLexer::inSingleQuotes(const QString &text)
+{
+    QString result(u'\'');
+    for (const QChar c : text) {
+        if (c == u'\\' || closingMarks(u'\'').contains(c))
+            result += u'\\';
+        result += c == u'"' ? escapedDoubleQuote : QStringView(&c, 1);
+    }
+    return result + u'\'';
 }
 
 QString SearchLexer::unfinished(QStringView piece)

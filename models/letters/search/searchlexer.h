@@ -69,6 +69,7 @@ public:
 
     //! In the quotes and with the escapes that value() reads.
     [[nodiscard]] static QString inQuotes(const QString &text);
+    [[nodiscard]] static QString inSingleQuotes(const QString &text); //!< the result has no double quote
     //! The text of a value that is still being typed, so that its quote may be open.
     [[nodiscard]] static QString unfinished(QStringView piece);
     [[nodiscard]] static QStringView spelling(SearchSign sign);

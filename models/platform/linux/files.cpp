@@ -7,6 +7,7 @@
 #include <QTemporaryFile>
 
 #include <cerrno>
+#include <cstdio>
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -86,7 +87,17 @@ bool wasAccessDenied(const QFile &file)
     return file.errorString() == qt_error_string(EACCES);
 }
 
-void waitUntilReplaceable(const QString &) { }
+QString stagingPath(const QString &path)
+{
+    return path;
+}
+
+std::expected<void, QString> replaceFile(const QString &staged, const QString &path)
+{
+    if (std::rename(QFile::encodeName(staged).constData(), QFile::encodeName(path).constData()) != 0)
+        return std::unexpected(qt_error_string(errno));
+    return {};
+}
 
 bool isInUse(const QString &)
 {

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include <sys/stat.h>
+#include <sys/xattr.h>
 
 namespace dlo::platform {
 
@@ -57,6 +58,21 @@ void restrictReplacement(QSaveFile &file)
 {
     if (!QFileInfo::exists(file.fileName()))
         restrictToOwner(file);
+}
+
+void shareWithFolder(QSaveFile &file)
+{
+    const QFileInfo target(file.fileName());
+    const QByteArray folder = QFile::encodeName(target.absolutePath());
+    struct stat status = {};
+    const bool isShared = ::stat(folder.constData(), &status) == 0 && (status.st_mode & S_IRGRP) != 0
+        && ((status.st_mode & S_ISGID) != 0
+            || ::getxattr(folder.constData(), "system.posix_acl_default", nullptr, 0) > 0);
+    // With an ACL, the group's bits are the mask for the entries that the file has inherited.
+    if (isShared && !target.exists() && !target.isSymLink())
+        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ReadGroup);
+    else
+        restrictReplacement(file);
 }
 
 } // namespace dlo::platform

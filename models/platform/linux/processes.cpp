@@ -4,7 +4,6 @@
 #include "platform/processes.h"
 
 #include <QProcess>
-#include <QRegularExpression>
 
 #include <csignal>
 #include <cstdlib>
@@ -66,10 +65,9 @@ std::optional<QStringList> splitNativeCommand(const QString &)
     return std::nullopt;
 }
 
-QString shellWord(const QString &value)
+std::optional<QString> unsplitCommandLine()
 {
-    static const QRegularExpression plain(uR"(^[\w@%+=:,./-]*\z)"_s);
-    return value.contains(plain) ? value : u'\'' + QString(value).replace(u'\'', uR"('\'')"_s) + u'\'';
+    return std::nullopt;
 }
 
 void clearLoaderError()

@@ -3,15 +3,16 @@
 
 #include "platform/files.h"
 
+#include "platform/fileretry.h"
 #include "platform/privatefiles.h"
 #include "platform/windows/win32.h"
 
-#include <QCoreApplication>
-#include <QDeadlineTimer>
 #include <QDir>
 #include <QStorageInfo>
-#include <QThread>
 #include <QUuid>
+
+#include <cstring>
+#include <vector>
 
 #include <fcntl.h>
 #include <io.h>
@@ -28,16 +29,25 @@ bool tryLockFile(HANDLE file, DWORD flags)
     return LockFileEx(file, flags | LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &start) != FALSE;
 }
 
-//! Windows has no way to wait for the end of a sharing violation.
-template <typename Attempt>
-void retryWhileInUse(const Attempt &isRefused)
+QString withoutLink(const QString &path)
 {
-    const QCoreApplication *application = QCoreApplication::instance();
-    const bool isGuiThread
-        = QThread::isMainThread() && application != nullptr && application->inherits("QGuiApplication");
-    const QDeadlineTimer deadline(std::chrono::milliseconds(isGuiThread ? 0 : 500));
-    while (isRefused() && !deadline.hasExpired())
-        Sleep(10);
+    const QFileInfo file(path);
+    return file.isSymbolicLink() ? file.symLinkTarget() : path;
+}
+
+//! Unlike MoveFileEx(), this replaces a file that is open with FILE_SHARE_DELETE. Not every file system has it.
+bool renameOverOpenFile(const QString &staged, const QString &extendedTarget)
+{
+    constexpr auto renameInfoEx = FILE_INFO_BY_HANDLE_CLASS(22); // MinGW's default NTDDI_VERSION hides its name
+    constexpr DWORD flags = 0x1 | 0x2; // FILE_RENAME_FLAG_REPLACE_IF_EXISTS and FILE_RENAME_FLAG_POSIX_SEMANTICS
+    const auto nameBytes = std::size_t(extendedTarget.size()) * sizeof(wchar_t);
+    std::vector<std::byte> request(sizeof(FILE_RENAME_INFO) + nameBytes);
+    auto *info = reinterpret_cast<FILE_RENAME_INFO *>(request.data());
+    info->Flags = flags;
+    info->FileNameLength = DWORD(nameBytes);
+    std::memcpy(request.data() + offsetof(FILE_RENAME_INFO, FileName), wide(extendedTarget), nameBytes);
+    const auto file = openShared(staged, DELETE);
+    return file && SetFileInformationByHandle(file.get(), renameInfoEx, info, DWORD(request.size()));
 }
 
 } // namespace
@@ -95,7 +105,7 @@ QByteArray fileSystemType(const QString &path)
 
 bool openForReading(QFile &file)
 {
-    retryWhileInUse([&file] {
+    retryWhileBlocked(std::chrono::milliseconds(500), [&file] {
         return !file.open(QIODevice::ReadOnly) && file.errorString() == qt_error_string(ERROR_SHARING_VIOLATION);
     });
     return file.isOpen();
@@ -106,9 +116,26 @@ bool wasAccessDenied(const QFile &file)
     return file.errorString() == qt_error_string(ERROR_ACCESS_DENIED);
 }
 
-void waitUntilReplaceable(const QString &path)
+QString stagingPath(const QString &path)
 {
-    retryWhileInUse([&path] { return isInUse(path); });
+    return withoutLink(path) + u'.' + QUuid::createUuid().toString(QUuid::Id128).first(8) + u".tmp"_s;
+}
+
+std::expected<void, QString> replaceFile(const QString &staged, const QString &path)
+{
+    const QString from = extendedPath(staged);
+    const QString to = extendedPath(withoutLink(path));
+    DWORD error = ERROR_SUCCESS;
+    retryWhileBlocked(std::chrono::seconds(3), [&] {
+        const bool isMoved = MoveFileExW(wide(from), wide(to), MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH);
+        error = isMoved ? DWORD(ERROR_SUCCESS) : GetLastError();
+        if (error == ERROR_ACCESS_DENIED && renameOverOpenFile(staged, to))
+            error = ERROR_SUCCESS;
+        return error == ERROR_ACCESS_DENIED || error == ERROR_SHARING_VIOLATION || error == ERROR_LOCK_VIOLATION;
+    });
+    if (error != ERROR_SUCCESS)
+        return std::unexpected(qt_error_string(int(error)));
+    return {};
 }
 
 bool isInUse(const QString &path)

@@ -85,4 +85,7 @@ void restrictReplacement(QSaveFile &file)
     restrictToOwner(file);
 }
 
+//! It has inherited the folder's access list.
+void shareWithFolder(QSaveFile &) { }
+
 } // namespace dlo::platform

@@ -8,7 +8,6 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QProcess>
-#include <QRegularExpression>
 #include <QStandardPaths>
 
 #include <cstdio>
@@ -114,17 +113,9 @@ std::optional<QStringList> splitNativeCommand(const QString &command)
     return argumentsOf(wide(u"program "_s + command)); // the first word has other rules
 }
 
-//! The first two forms also work in cmd.exe.
-QString shellWord(const QString &value)
+std::optional<QString> unsplitCommandLine()
 {
-    static const QRegularExpression plain(uR"(^[\w+=:./\\-]*\z)"_s);
-    static const QRegularExpression activeInQuotes(uR"(["“”„$`%!\r\n]|\\\z)"_s);
-    static const QRegularExpression apostrophe(u"(['‘’‚‛])"_s);
-    if (value.contains(plain))
-        return value;
-    if (!value.contains(activeInQuotes))
-        return u'"' + value + u'"';
-    return u'\'' + QString(value).replace(apostrophe, uR"(\1\1)"_s) + u'\'';
+    return QString::fromWCharArray(GetCommandLineW());
 }
 
 void clearLoaderError() { }

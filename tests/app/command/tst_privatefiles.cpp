@@ -75,6 +75,25 @@ private Q_SLOTS:
         QCOMPARE(notPrivate(), QStringList());
     }
 
+    void onlyATeamFolderSharesSavedFiles()
+    {
+        bury(2);
+        const QString folder = m_program->path(u"team"_s);
+        const QString file = folder + u"/saved"_s;
+        QVERIFY(QDir().mkdir(folder));
+        for (const QStringList &words : {QStringList{u"export"_s, u"refunds"_s, file},
+                                         QStringList{u"plan"_s, u"refunds"_s, file, u"--action=replay"_s}}) {
+            for (const auto &[ofFolder, ofFile] : {std::pair(0775U, 0600U), std::pair(02770U, 0640U)}) {
+                QFile::remove(file);
+                QCOMPARE(::chmod(QFile::encodeName(folder).constData(), ofFolder), 0);
+                QCOMPARE(run(words).code, 0);
+                QCOMPARE(modeOf(file), ofFile);
+            }
+            QCOMPARE(run(words + QStringList{u"--decrypted"_s, u"--overwrite"_s}).code, 0);
+            QCOMPARE(modeOf(file), 0600U);
+        }
+    }
+
     void window()
     {
         m_program->set(u"QT_QPA_PLATFORM"_s, u"offscreen"_s);

@@ -166,7 +166,7 @@ private Q_SLOTS:
     void othersCannotReadIt()
     {
         QVERIFY(!run(exportOf(mixed())).error);
-        QVERIFY(test::isPrivate(path()));
+        QVERIFY(test::inheritsPrivacy(path()));
     }
 
     void aFullDisk_data()

@@ -103,7 +103,7 @@ void JournalExportTest::everyEntryWithAllItsFacts()
     QCOMPARE(lines()[3],
              "{\"end\":{\"entries\":2,\"alerts\":0,\"sha256\":\""
                  + QCryptographicHash::hash(before, QCryptographicHash::Sha256).toHex() + "\"}}");
-    QVERIFY(test::isPrivate(target()));
+    QVERIFY(test::inheritsPrivacy(target()));
 }
 
 void JournalExportTest::bytesThatAreNoText()

@@ -134,13 +134,13 @@ private Q_SLOTS:
         QCOMPARE(opened->letters[1].payload.view(), "{\"secret\":1}");
     }
 
-    void onlyItsOwnerMayReadIt()
+    void onlyItsOwnerMayReadADecryptedPlan()
     {
         const auto only = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
         QVERIFY(!test::planOf(path(), {}, some(1)).isEmpty());
-        QVERIFY(test::isPrivate(path()));
         QVERIFY(QFile::setPermissions(path(), only | QFileDevice::ReadGroup | QFileDevice::ReadOther));
-        QVERIFY(!test::planOf(path(), {}, some(1)).isEmpty());
+        const SavedPlan plan{.head = test::fullHead(), .letters = some(1)};
+        QVERIFY(!writePlan({.file = path(), .replace = true, .decrypted = true, .plan = plan}).error);
         QVERIFY(test::isPrivate(path()));
     }
 

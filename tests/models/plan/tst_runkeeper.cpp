@@ -133,7 +133,7 @@ void RunKeeperTest::theFileIsForTheOwnerOnly()
 {
     QVERIFY(await(keep().begin(saved())));
     const QFileInfo file(QDir(folder()).filePath(files().value(0)));
-    QVERIFY(test::isPrivate(file.filePath()));
+    QVERIFY(test::inheritsPrivacy(file.filePath()));
     QVERIFY(test::isPrivate(folder()));
 }
 

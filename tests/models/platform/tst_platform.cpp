@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "core/savefile.h"
+#include "platform/fileretry.h"
 #include "platform/files.h"
 #include "platform/privatefiles.h"
 #include "platform/processes.h"
@@ -91,6 +92,25 @@ private Q_SLOTS:
             QVERIFY(test::isPrivate(path));
             QCOMPARE_NE(platform::fileIdentity(path), before);
         }
+    }
+
+    void aBlockedRenameIsRepeated()
+    {
+        const QString path = m_dir.filePath(u"blocked"_s);
+        QFile staged(m_dir.filePath(u"staged"_s));
+        QVERIFY(QFile(path).open(QIODevice::WriteOnly));
+        int attempts = 0;
+        platform::retryWhileBlocked(1h, [&] {
+            if (++attempts == 3 && staged.open(QIODevice::WriteOnly) && staged.write("new") == 3)
+                staged.close();
+            return !platform::replaceFile(staged.fileName(), path);
+        });
+        QCOMPARE(attempts, 3);
+        QCOMPARE(QFileInfo(path).size(), 3);
+        QVERIFY(!staged.exists());
+
+        platform::retryWhileBlocked(0ms, [&] { return ++attempts > 0; });
+        QCOMPARE(attempts, 4);
     }
 
     void viewsOfAGrowingFileOutliveIt()

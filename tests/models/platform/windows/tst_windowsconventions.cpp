@@ -115,13 +115,10 @@ private Q_SLOTS:
         QCOMPARE(platform::programInPath(u"C:\\a.bat."_s), u"C:\\a.bat..exe"_s);
     }
 
-    void commandsKeepBackslashesAndQuoteText()
+    void commandsKeepBackslashes()
     {
         QCOMPARE(platform::splitNativeCommand(u"C:\\bin\\a.cmd \"b c\\d\" it's"_s),
                  QStringList({u"C:\\bin\\a.cmd"_s, u"b c\\d"_s, u"it's"_s}));
-        QCOMPARE(platform::shellWord(u"C:\\ca.pem"_s), u"C:\\ca.pem"_s);
-        QCOMPARE(platform::shellWord(u"a,b & c"_s), u"\"a,b & c\""_s);
-        QCOMPARE(platform::shellWord(u"$a'b’"_s), u"'$a''b’’'"_s);
     }
 };
 
