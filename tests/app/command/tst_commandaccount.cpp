@@ -50,10 +50,12 @@ private Q_SLOTS:
             QVERIFY2(ended.code == 0, ended.error.constData());
             const QStringList operations = account.stub.operations();
             const qsizetype before = operations.indexOf(u"ReceiveMessage"_s);
-            QVERIFY2(before > 0 && before <= 10, qPrintable(line + u": "_s + operations.join(u' ')));
+            const bool takesBaseline = line.startsWith(u"redrive"); // of the destination and its retry queues
+            QVERIFY2(before > 0 && before <= (takesBaseline ? 12 : 10),
+                     qPrintable(line + u": "_s + operations.join(u' ')));
             if (line.startsWith(u"list"))
                 QCOMPARE(before, 4);
-            QCOMPARE(operations.count(u"ListQueues"_s), 1);
+            QCOMPARE(operations.count(u"ListQueues"_s), takesBaseline ? 2 : 1);
             QVERIFY(test::touchedQueues(account.stub).filter(u"q-"_s).isEmpty());
         }
         QCOMPARE(account.stub.queue(u"orders"_s).messages.size(), 2U);

@@ -114,7 +114,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->counts().of(u"orders-dlq"_s), 0);
         QTRY_COMPARE(m_session->queues().front().pending, 1);
         QCOMPARE(touchedQueues(sqs.stub), (QStringList{u"orders"_s, u"orders-dlq"_s}));
-        QCOMPARE(sqs.stub.count(u"ListQueues"_s), 0);
+        QCOMPARE_LE(sqs.stub.count(u"ListQueues"_s), 1); // the baseline looks for retry queues
     }
 
     void aNewQueueIsMonitoredWithoutARefresh()
