@@ -261,6 +261,11 @@ private Q_SLOTS:
 
     void noPayloadMeetsQJson()
     {
+        // These store the consumers' counters in the journal, and see no payload.
+        const QStringList ofCounters{
+            u"models/brokers/progress/progressreader.h"_s, u"models/brokers/queen/queengroupprogress.h"_s,
+            u"models/brokers/kafka/commithistory.cpp"_s, u"models/brokers/kafka/commitprogress.h"_s,
+            u"models/brokers/rabbitmq/progressstate.h"_s};
         for (const auto &include : includes()) {
             const bool exact = include.file.startsWith(u"models/brokers/"_s)
                 || include.file.startsWith(u"models/payload/"_s) || include.file.startsWith(u"models/change/"_s)
@@ -268,7 +273,7 @@ private Q_SLOTS:
                 || include.file.startsWith(u"models/exchange/"_s) || include.file.startsWith(u"models/plan/"_s)
                 || include.file.startsWith(u"models/letters/"_s) || include.file.startsWith(u"models/redrive/"_s)
                 || include.file.startsWith(u"views/"_s);
-            if (exact)
+            if (exact && !ofCounters.contains(include.file))
                 QVERIFY2(!include.what.startsWith(u"QJson"_s),
                          qPrintable(include.file + u" includes "_s + include.what));
         }
