@@ -105,7 +105,9 @@ QByteArray noteJson(const Finding &finding)
 
 void show(CommandOutput &out, const Finding &finding)
 {
-    if (finding.isNote())
+    if (&finding.type() == &finding::canaryDuration && !out.isJson())
+        out.note(finding.text());
+    else if (finding.isNote())
         out.remark(finding.code(), finding.text());
     else
         out.warn(finding.code(), textOf(finding));
@@ -139,11 +141,14 @@ void print(CommandOutput &out, const PreflightReport &report)
     if (const Finding *reset = report.findings.find(finding::resetsRetryState);
         reset && report.republished.resetsPayloads)
         out.line(reset->text() + u" To leave the retry count in the payload as it is, use --keep-retry-state."_s);
+    qsizetype notes = 0; // that are not shown
     for (const Finding &finding : report.findings) {
-        if (finding.isNote() && out.isVerbose())
+        if (finding.isNote() && (out.isVerbose() || &finding.type() == &finding::canaryDuration))
             out.line(finding.text());
+        else if (finding.isNote())
+            ++notes;
     }
-    if (const qsizetype notes = report.findings.size() - report.findings.warnings(); notes > 0 && !out.isVerbose())
+    if (notes > 0)
         out.line(u"%1 on routine effects and on what was not checked: see --verbose."_s.arg(
             counted(notes, u"note", u"notes")));
 }

@@ -55,7 +55,7 @@ AdvancedForm::AdvancedForm(RedriveAction action, const ActionPolicy &policy, boo
     for (auto *edit : {m_queue, m_partition})
         connect(edit, &QLineEdit::textChanged, this, &AdvancedForm::effectsChanged);
     connect(m_route, &RouteForm::changed, this, &AdvancedForm::effectsChanged);
-    connect(m_pace, &PaceForm::orderChanged, this, &AdvancedForm::effectsChanged);
+    connect(m_pace, &PaceForm::effectsChanged, this, &AdvancedForm::effectsChanged);
     connect(m_pace, &PaceForm::changed, this, &AdvancedForm::changed);
     connect(m_start, &StartForm::changed, this, &AdvancedForm::changed);
     connect(this, &AdvancedForm::effectsChanged, this, &AdvancedForm::changed);

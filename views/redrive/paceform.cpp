@@ -81,8 +81,10 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
             QObject::connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
         }
     };
-    for (const auto *box : {m_order, m_stopPartition})
-        connect(box, &QCheckBox::toggled, this, &PaceForm::orderChanged);
+    for (const auto *box : {m_order, m_stopPartition, m_first})
+        connect(box, &QCheckBox::toggled, this, &PaceForm::effectsChanged);
+    for (const auto *box : {m_firstLetters, m_firstSeconds})
+        connect(box, &QSpinBox::valueChanged, this, &PaceForm::effectsChanged);
     for (const auto *box : findChildren<QCheckBox *>())
         connect(box, &QCheckBox::toggled, this, &PaceForm::changed);
     for (const auto *box : findChildren<QSpinBox *>())

@@ -29,7 +29,7 @@ public:
 
 Q_SIGNALS:
     void changed();
-    void orderChanged();
+    void effectsChanged();
 
 private:
     [[nodiscard]] RunOptions shown() const;

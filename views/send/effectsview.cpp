@@ -113,8 +113,11 @@ void EffectsView::showReport(const PreflightReport &report)
         });
         grid->addWidget(skip, grid->rowCount() - 1, 2, Qt::AlignTop);
     }
+    const Finding *duration = m_findings.find(finding::canaryDuration); // the user must know it before the run
+    if (duration)
+        addLine(grid, sentences::ofFinding(*duration), false, false, nullptr);
     QToolButton *fold = nullptr;
-    if (const auto notes = int(m_findings.size() - warnings); notes > 0) {
+    if (const auto notes = int(m_findings.size() - warnings) - (duration ? 1 : 0); notes > 0) {
         fold = addButton("routineEffects"_L1);
         fold->setAutoRaise(true);
         fold->setCheckable(true);
@@ -128,6 +131,8 @@ void EffectsView::showReport(const PreflightReport &report)
         grid->addWidget(fold, grid->rowCount(), 0, 1, 2, Qt::AlignLeading);
     }
     for (qsizetype at = warnings; at < lines.size(); ++at) {
+        if (duration && duration == &m_findings.begin()[at])
+            continue;
         addLine(grid, lines.at(at), false, at < m_findings.size() && proposesMapping(m_findings.begin()[at]), fold);
         if (at < m_findings.size())
             offerMapping(grid, m_findings.begin()[at], fold);

@@ -4,15 +4,17 @@
 #pragma once
 
 #include "redrive/preflight/preflightcheck.h"
-#include "verification/destinationcopies.h"
+#include "brokers/progress/destinationcopies.h"
+#include "verification/verification.h"
 
 #include <map>
 
 namespace dlo {
 
-//! Whether the plan's canary could be verified.
+//! Whether the plan's canary could be verified, and how long that would take.
 class CanaryCheck final : public PreflightCheck
 {
+    Q_DECLARE_TR_FUNCTIONS(CanaryCheck)
 public:
     using PreflightCheck::PreflightCheck;
 
@@ -20,6 +22,10 @@ public:
     QCoro::Task<> finish() override;
 
 private:
+    QCoro::Task<Result<void>> checkDestinations(std::chrono::milliseconds wait);
+    void addObstacle(const Verification &obstacle);
+    void addForecast(const ProgressForecast &forecast, std::chrono::milliseconds wait);
+
     std::map<QString, DestinationCopies> m_destinations;
     qsizetype m_sent = 0;
     bool m_isPolled = false;

@@ -386,6 +386,18 @@ private Q_SLOTS:
         QVERIFY(!review()->plan().redrivePlan().pace.stopPartition);
     }
 
+    void theDurationOfACanaryIsNotFoldedAway()
+    {
+        begin(3);
+        m_broker->forecastAnswer = {.durationMs = 1'800'000};
+        m_flow->ask(RedriveAction::Replay, entries());
+        find<QCheckBox>("paceFirst")->click();
+        find<QSpinBox>("paceFirstLetters")->setValue(1);
+        const auto statesIt
+            = [](const QLabel *label) { return label->isVisible() && label->text().contains(u"30 min"_s); };
+        QTRY_VERIFY(std::ranges::any_of(find<EffectsView>("planEffects")->findChildren<QLabel *>(), statesIt));
+    }
+
     void aChangeIsTried()
     {
         begin(6);
