@@ -158,7 +158,6 @@ QStringList pages()
         u"docs/reference/redrive.md"_s,
         u"docs/reference/findings.md"_s,
         u"docs/reference/verification.md"_s,
-        u"docs/reference/canary.md"_s,
         u"docs/reference/recovery.md"_s,
         u"docs/reference/brokers/queen.md"_s,
         u"docs/reference/brokers/kafka.md"_s,
