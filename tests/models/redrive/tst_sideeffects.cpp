@@ -495,11 +495,13 @@ private Q_SLOTS:
         world.setDeduplication(false);
         const DeadLetter letter = world.letters().front();
         Operator who;
-        // After the reading of the list, which comes first.
-        const auto armed = connect(
-            world.client.get(), &Broker::exchanged, this,
-            [&] { world.server.arm(arrives ? Fault::CommitThenDrop : Fault::DropBefore); }, Qt::SingleShotConnection);
-        QVERIFY(armed);
+        const QByteArray fault = arrives ? "commit-then-drop" : "drop-before";
+        HttpClient http;
+        const auto armed = await(http.send({.verb = "POST",
+                                            .url = world.server.url().resolved(QUrl(u"/_practice/fault"_s)),
+                                            .headers = {{"Content-Type", "application/json"}},
+                                            .body = "{\"path\":\"/api/v1/push\",\"fault\":\"" + fault + "\"}"}));
+        QCOMPARE(armed.value().status, 200);
         QCOMPARE(execute(who, *world.client, RedriveRequest::republish(letter, "{}", letter.home(), true)).outcome,
                  Outcome::Unknown);
         QCOMPARE(resolveFirst(who, *world.client).outcome, arrives ? Outcome::Done : Outcome::Unknown);
