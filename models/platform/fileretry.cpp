@@ -14,8 +14,8 @@ void retryWhileBlocked(std::chrono::milliseconds patience, const std::function<b
     const QCoreApplication *application = QCoreApplication::instance();
     const bool isGuiThread
         = QThread::isMainThread() && application != nullptr && application->inherits("QGuiApplication");
-    const QDeadlineTimer deadline(patience);
-    while (isBlocked() && !isGuiThread && !deadline.hasExpired())
+    const QDeadlineTimer deadline(isGuiThread ? std::min(patience, std::chrono::milliseconds(250)) : patience);
+    while (isBlocked() && !deadline.hasExpired())
         QThread::sleep(std::chrono::milliseconds(10));
 }
 
