@@ -202,7 +202,8 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
     const auto trial = m_canary;
     const QPointer<Broker> broker = m_redriver.broker();
     const bool hasCanaryHeld = trial->phase() == CanaryTrial::Phase::Over && trial->status()
-        && trial->status()->state() == Verification::State::Held;
+        && trial->status()->state() == Verification::State::Held
+        && counts().of(RowState::Done) <= m_plan->pace.canary.value_or(Canary()).letters;
     const bool needsBaselines = broker && m_run != 0 && m_plan->action != RedriveAction::Remove
         && (counts().of(RowState::Done) == 0 || hasCanaryHeld) && progressbaselines::areNeeded(*broker);
     if (m_state != State::Running || !broker
