@@ -18,6 +18,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QStackedLayout>
 #include <QToolButton>
 #include <QTreeView>
@@ -83,6 +84,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     m_find->installEventFilter(this);
     connect(m_find, &QLineEdit::textChanged, this, &ConnectionTreePane::filter);
     buildTree();
+    followSelectedPlace();
 
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(style::gap, 0, style::smallGap, 0);
@@ -167,6 +169,19 @@ void ConnectionTreePane::keepCurrentInView()
     if (m_tree->viewport()->rect().intersects(m_tree->visualRect(m_tree->currentIndex().siblingAtColumn(0))))
         QMetaObject::invokeMethod(
             this, [this] { m_tree->scrollTo(m_tree->currentIndex().siblingAtColumn(0)); }, Qt::QueuedConnection);
+}
+
+//! After a start, rows arrive and other panes take space while the reopened queue is already selected.
+void ConnectionTreePane::followSelectedPlace()
+{
+    const auto scrollBack = [this] {
+        const QModelIndex current = m_tree->currentIndex().siblingAtColumn(0);
+        if (m_followsPlace && m_tree->visualRect(current).isValid()) // scrollTo() would expand a collapsed parent
+            m_tree->scrollTo(current);
+    };
+    connect(m_tree->verticalScrollBar(), &QScrollBar::rangeChanged, this, scrollBack, Qt::QueuedConnection);
+    connect(m_tree->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_followsPlace = false; });
+    m_tree->viewport()->installEventFilter(this);
 }
 
 // By the figures that stand there, not by the titles of the columns, which are not shown: names give way, counts never.
@@ -390,6 +405,7 @@ bool ConnectionTreePane::selectPlace(const QString &profileId, const QString &qu
     if (!m_proxy.mapFromSource(source).isValid())
         m_find->clear(); // it was filtered out
     select(m_proxy.mapFromSource(source));
+    m_followsPlace = true;
     m_tree->scrollTo(m_tree->currentIndex());
     showCurrent();
     return true;
@@ -508,6 +524,8 @@ void ConnectionTreePane::rememberExpanded(const QModelIndex &parent, QList<QPers
 
 bool ConnectionTreePane::eventFilter(QObject *watched, QEvent *event)
 {
+    if (event->type() == QEvent::MouseButtonPress)
+        m_followsPlace = false;
     if (watched == m_find && event->type() == QEvent::KeyPress) {
         const auto *key = static_cast<QKeyEvent *>(event);
         if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {

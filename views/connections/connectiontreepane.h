@@ -81,6 +81,7 @@ private:
     };
     void selectAwaited();
     void keepCurrentInView();
+    void followSelectedPlace();
     void buildTree();
     void sizeColumns();
     QWidget *buildEmptyState();
@@ -108,6 +109,7 @@ private:
     QWidget *m_unlisted; //!< shown for a connection that cannot list its queues
     QTimer m_sizing;
     std::optional<Awaited> m_awaited;
+    bool m_followsPlace = false; //!< from selectPlace() until the user scrolls or clicks
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
     QSet<QString> m_deepestOpened; //!< profile ids whose queue with the most dead letters was
     std::optional<QList<QPersistentModelIndex>> m_expandedBeforeFind; //!< of m_model; set while the tree is filtered

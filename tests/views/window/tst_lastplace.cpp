@@ -9,6 +9,8 @@
 
 #include <QAction>
 #include <QDockWidget>
+#include <QScrollBar>
+#include <QTreeView>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -81,6 +83,29 @@ private Q_SLOTS:
         QTRY_COMPARE(tree()->currentGroup(), u"billing"_s);
         QCOMPARE(session()->loader().query().queue, u"orders"_s);
         QVERIFY(session()->writeLock().isLocked());
+    }
+
+    void theReopenedQueueStaysInViewUntilTheUserScrolls()
+    {
+        connectTo();
+        for (int number = 10; number < 50; ++number)
+            m_broker->addDeadLetter(u"q%1"_s.arg(number), u"p"_s, u"g"_s, u"t"_s, "{}", u"boom"_s);
+        quit();
+        m_fixture->settings.setValue("start/place", QStringList{m_id, u"q45"_s});
+        start();
+        QTRY_COMPARE(tree()->currentQueue(), u"q45"_s);
+        auto *view = m_fixture->find<QTreeView>("connectionTree");
+        const auto isInView
+            = [view] { return view->viewport()->rect().contains(view->visualRect(view->currentIndex()).center()); };
+        QTRY_VERIFY(isInView());
+        view->setFixedHeight(view->height() / 2); // as when the causes take their space
+        QTRY_VERIFY(isInView());
+        view->expandAll();
+        QTRY_VERIFY(isInView());
+        view->verticalScrollBar()->triggerAction(QAbstractSlider::SliderToMinimum);
+        view->setFixedHeight(view->height() / 2);
+        QCoreApplication::processEvents();
+        QVERIFY(!isInView());
     }
 
     void signingOutIsNoCrash()
