@@ -50,8 +50,10 @@ QString optionProblem(const BrokerDescriptor &broker, const QString &key, const 
         return FailureRules::mappingProblem(value);
     if (key == addressMapOption)
         return AddressMap::problem(value);
-    QStringList keys{deadLetterQueuesOption, liveQueuesOption, failureMappingOption, keepFailureDataOption,
-                     addressMapOption};
+    if (key == retryTimesOption && retryTimes({{key, value}}).size() != value.split(u'\n', Qt::SkipEmptyParts).size())
+        return u"It needs one line for each queue: the name, a tab and a duration of up to 14 days."_s;
+    QStringList keys{deadLetterQueuesOption, liveQueuesOption,      retryTimesOption,
+                     failureMappingOption,   keepFailureDataOption, addressMapOption};
     for (const BrokerOption &option : broker.options()) {
         if (option.type == BrokerOption::Type::Settings && option.validate
             && option.validate(key + u'=' + value).isEmpty())

@@ -5,6 +5,7 @@
 
 #include "brokers/queuemarking.h"
 #include "command/jsonrecord.h"
+#include "command/retrytimeoptions.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -133,25 +134,30 @@ CommandPage markPage()
         {u"to-queue"_s, u"QUEUE"_s, u"The default destination, for messages that name no source queue."_s},
         {u"live"_s, {}, u"Mark it as a live queue instead, whatever its name suggests."_s},
         {u"remove"_s, {}, u"Remove the mark."_s}};
+    options = options + retrytimeoptions::forMark();
     // A mark needs a saved connection, so the options that describe an unsaved one are left out.
     for (const CommandOption &option : connectionOptions()) {
         if (option.name == "connection"_L1 || option.name == "proxy"_L1)
             options.push_back(option);
     }
-    return {.name = u"mark"_s,
-            .arguments = u"QUEUE"_s,
-            .least = 1,
-            .most = 1,
-            .summary = u"Mark a queue as a DLQ or as live, or remove the mark."_s,
-            .description
-            = u"Use this for a DLQ that no redrive policy points to, such as one of Lambda, SNS or EventBridge. QUEUE "
-              "is a name, ID, URL or ARN. A marked queue has a DLQ depth and alerts, and the live-queue guard no "
-              "longer applies to it. With --live, `check`, `verify` and the canary no longer take the queue for an "
-              "error or retry queue.\n\n"
-              "The mark is saved with the connection and replaces any earlier mark of the queue. Nothing changes on "
-              "the broker, so this also works on read-only and production connections.\n\n"
-              "JSON: one object with queue, marked (as a DLQ), defaultDestination and live."_s,
-            .options = options + commonOptions()};
+    return {
+        .name = u"mark"_s,
+        .arguments = u"QUEUE"_s,
+        .least = 1,
+        .most = 1,
+        .summary = u"Mark a queue as a DLQ or as live, or set its retry time."_s,
+        .description
+        = u"Use this for a DLQ that no redrive policy points to, such as one of Lambda, SNS or EventBridge. QUEUE "
+          "is a name, ID, URL or ARN. A marked queue has a DLQ depth and alerts, and the live-queue guard no "
+          "longer applies to it. With --live, `check`, `verify` and the canary no longer take the queue for an "
+          "error or retry queue.\n\n"
+          "The mark is saved with the connection and replaces any earlier mark of the queue. Nothing changes on "
+          "the broker, so this also works on read-only and production connections.\n\n"
+          "A retry time belongs to the queue that messages are redriven to, and leaves its mark alone. A DLQ stands "
+          "for its only source, and \"*\" for all queues without a time of their own.\n\n"
+          "JSON: one object with queue, marked (as a DLQ), defaultDestination and live; for a retry time, with "
+          "queue and retryTimeSeconds."_s,
+        .options = options + commonOptions()};
 }
 
 QCoro::Task<ExitCode> runMark(CommandContext *context)
@@ -162,6 +168,10 @@ QCoro::Task<ExitCode> runMark(CommandContext *context)
         co_return context->out().failUsage(u"--remove cannot be combined with --to-queue."_s);
     if (arguments.has(u"live"_s) && (remove || arguments.has(u"to-queue"_s)))
         co_return context->out().failUsage(u"--live cannot be combined with --remove or --to-queue."_s);
+    const bool isRetryTime = arguments.has(u"retry-time"_s) || arguments.has(u"show-retry-time"_s);
+    if (isRetryTime && (remove || arguments.has(u"live"_s) || arguments.has(u"to-queue"_s)))
+        co_return context->out().failUsage(u"A retry time cannot be combined with --live, --to-queue or --remove. To "
+                                           "clear it, use --retry-time default."_s);
     const auto saved = context->profiles();
     if (!saved)
         co_return saved.error();
@@ -172,6 +182,8 @@ QCoro::Task<ExitCode> runMark(CommandContext *context)
     const auto profile = context->chosen();
     if (!profile)
         co_return profile.error();
+    if (isRetryTime)
+        co_return co_await retrytimeoptions::mark(context, *profile);
     if (remove)
         co_return co_await removeMark(context, *profile, arguments.words.value(0));
     co_return co_await addMark(context, *profile, arguments.words.value(0));

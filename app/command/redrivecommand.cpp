@@ -6,6 +6,7 @@
 #include "command/groupcontinuation.h"
 #include "command/paceoptions.h"
 #include "command/planopening.h"
+#include "command/retrytimeoptions.h"
 #include "command/samemessage.h"
 #include "plan/runkeeper.h"
 #include "journal/journal.h"
@@ -111,7 +112,7 @@ CommandPage redrivePage()
                                      samemessage::option(),
                                      readAnywayOption(),
                                      unlockOption()}
-            + copyoptions::options() + paceoptions::options() + connectionOptions()};
+            + copyoptions::options() + paceoptions::options() + retrytimeoptions::forOneCall() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runRedrive(CommandContext *context)

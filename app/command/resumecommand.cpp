@@ -5,6 +5,7 @@
 
 #include "command/paceoptions.h"
 #include "command/planopening.h"
+#include "command/retrytimeoptions.h"
 #include "command/resolvejob.h"
 #include "core/typedvalue.h"
 #include "journal/journal.h"
@@ -132,7 +133,7 @@ CommandPage resumePage()
               "count only the remaining messages."_s,
             .options
             = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s}, readAnywayOption(), unlockOption()}
-                + paceoptions::options() + connectionOptions()};
+                + paceoptions::options() + retrytimeoptions::forOneCall() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runResume(CommandContext *context)

@@ -5,6 +5,7 @@
 
 #include "command/jsonrecord.h"
 #include "command/planopening.h"
+#include "command/retrytimeoptions.h"
 #include "command/progressline.h"
 #include "command/redriverecord.h"
 #include "core/typedtime.h"
@@ -162,7 +163,7 @@ CommandPage verifyPage()
                                           u"The longest time to wait for the consumers (default: 5m); 0 checks once."_s,
                                           false, validate},
                                          readAnywayOption()}
-                + connectionOptions()};
+                + retrytimeoptions::forOneCall() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runVerify(CommandContext *context)

@@ -113,6 +113,7 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
         (*broker)->setDeadLetterMarks(deadLetterMarks(endpoint.options));
         (*broker)->setAddedQueues(enteredQueues(endpoint.options));
         (*broker)->setLiveQueues(liveQueues(endpoint.options));
+        (*broker)->setRetryTimes(retryTimes(endpoint.options));
         (*broker)->setRescueLog(endpoint.rescues);
     }
     return broker;

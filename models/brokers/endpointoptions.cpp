@@ -3,6 +3,7 @@
 
 #include "brokers/endpointoptions.h"
 
+#include "brokers/retrytime.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -44,6 +45,36 @@ void setLiveQueues(QMap<QString, QString> &options, const QStringList &queues)
         options.remove(liveQueuesOption);
     else
         options.insert(liveQueuesOption, queues.join(u'\n'));
+}
+
+RetryTimes retryTimes(const QMap<QString, QString> &options)
+{
+    RetryTimes times;
+    for (const QString &line : options.value(retryTimesOption).split(u'\n')) {
+        const QString queue = line.section(u'\t', 0, -2);
+        if (const auto time = retrytime::parse(line.section(u'\t', -1)); time && line.indexOf(u'\t') > 0)
+            times.insert(queue, *time);
+    }
+    return times;
+}
+
+void setRetryTimes(QMap<QString, QString> &options, const RetryTimes &times)
+{
+    QStringList lines;
+    for (const auto &[queue, time] : times.asKeyValueRange())
+        lines += queue + u'\t' + QString::number(time.count());
+    if (lines.isEmpty())
+        options.remove(retryTimesOption);
+    else
+        options.insert(retryTimesOption, lines.join(u'\n'));
+}
+
+std::optional<qint64> retryTimeMsOf(const RetryTimes &times, const QString &queue)
+{
+    const auto found = times.find(times.contains(queue) ? queue : QString(retrytime::otherQueues));
+    if (found == times.end())
+        return std::nullopt;
+    return std::chrono::milliseconds(*found).count();
 }
 
 void setEnteredQueues(QMap<QString, QString> &options, const QStringList &queues)

@@ -93,7 +93,7 @@ QStringList knownOptions(const QJsonObject &entry)
 {
     QStringList keys{accountOption,    queuesOption,         deadLetterQueuesOption,
                      liveQueuesOption, failureMappingOption, keepFailureDataOption,
-                     linksOption,      addressMapOption};
+                     linksOption,      addressMapOption,     retryTimesOption};
     keys += namedsecrets::tlsOption;
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {

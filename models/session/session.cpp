@@ -114,11 +114,13 @@ void Session::setQueueOptions(const QMap<QString, QString> &options)
     setDeadLetterMarks(m_profile.options, marks);
     setEnteredQueues(m_profile.options, added);
     setLiveQueues(m_profile.options, liveQueues(options));
+    setRetryTimes(m_profile.options, retryTimes(options));
     for (Broker *broker : {m_broker.get(), m_waiting && *m_waiting ? (*m_waiting)->get() : nullptr}) {
         if (broker) {
             broker->setDeadLetterMarks(marks);
             broker->setAddedQueues(added);
             broker->setLiveQueues(liveQueues(options));
+            broker->setRetryTimes(retryTimes(options));
         }
     }
     const QPointer<Session> self(this);

@@ -31,6 +31,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     auto options = profile.options;
     options.remove(deadLetterQueuesOption);
     options.remove(liveQueuesOption);
+    options.remove(retryTimesOption);
     options.remove(queuesOption);
     options.remove(linksOption);
     options.remove(accountOption);
@@ -126,7 +127,7 @@ void Workspace::bind(Session *session)
         Q_EMIT accountNotBound(bound.error());
 }
 
-//! DLQ marks and added queues take effect without reconnecting, so lists, edits and runs stay.
+//! Marks, retry times and added queues take effect without reconnecting, so lists, edits and runs stay.
 void Workspace::applyQueueOptions()
 {
     for (Session *open : sessions()) {
@@ -135,6 +136,7 @@ void Workspace::applyQueueOptions()
         if (stored == nullptr
             || (deadLetterMarks(stored->options) == deadLetterMarks(current)
                 && liveQueues(stored->options) == liveQueues(current)
+                && retryTimes(stored->options) == retryTimes(current)
                 && enteredQueues(stored->options) == enteredQueues(current)))
             continue;
         const auto options = stored->options;

@@ -65,6 +65,8 @@ WindowActions::WindowActions(QObject *parent)
                     tr("Treat the selected queue as a DLQ and set its default destination")))
     , unmarkQueue(add("actionUnmarkQueue", "revert", tr("R&emove mark"), keys("Ctrl+Alt+U"),
                       tr("Remove the selected queue's DLQ mark and default destination")))
+    , retryTime(add("actionRetryTime", "queue", tr("Retr&y time…"), keys("Ctrl+Alt+W"),
+                    tr("Set how long the selected queue's consumers can take to give up on a message")))
     , addQueue(add("actionAddQueue", "new", tr("&Add queue…"), keys("Ctrl+Shift+N"),
                    tr("Add a queue to a connection that cannot list its queues")))
     , removeQueue(add("actionRemoveQueue", "remove", tr("Remo&ve added queue"), keys("Ctrl+Alt+X"),

@@ -41,6 +41,7 @@ public:
     QAction *redrivePolicy;
     QAction *markQueue;
     QAction *unmarkQueue;
+    QAction *retryTime;
     QAction *addQueue;
     QAction *removeQueue;
     QAction *openPlan;

@@ -32,6 +32,8 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         queuedialog.h
         queuemarkcontroller.cpp
         queuemarkcontroller.h
+        retrytimedialog.cpp
+        retrytimedialog.h
         secretfields.cpp
         secretfields.h
         signinform.cpp

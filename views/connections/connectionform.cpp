@@ -248,6 +248,7 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     auto brokerOptions = profile.options;
     brokerOptions.remove(deadLetterQueuesOption); // ProfileStore::put() keeps the current marks
     brokerOptions.remove(liveQueuesOption);
+    brokerOptions.remove(retryTimesOption);
     m_proxy->takeFrom(brokerOptions);
     m_failures->takeFrom(brokerOptions);
     m_links->takeFrom(brokerOptions);

@@ -7,6 +7,7 @@
 #include "session/workspace.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/connections/queuedialog.h"
+#include "views/connections/retrytimedialog.h"
 #include "views/common/windowactions.h"
 
 #include <QAction>
@@ -39,6 +40,10 @@ QueueMarkController::QueueMarkController(Workspace &workspace, const WindowActio
             queuemarking::unmark(options, &broker, queue);
         });
     });
+    connect(actions.retryTime, &QAction::triggered, this, [this] {
+        if (const Session *session = selectedSession())
+            (new RetryTimeDialog(m_tree.currentQueue(), *session, m_workspace.profiles(), m_window))->open();
+    });
     connect(actions.addQueue, &QAction::triggered, this, [this] {
         if (Session *session = selectedSession(); session && !m_dialog)
             open(new AddQueueDialog(*session, m_workspace.profiles(), m_window), *session);
@@ -50,7 +55,8 @@ QueueMarkController::QueueMarkController(Workspace &workspace, const WindowActio
         reflect();
     });
     connect(&workspace, &Workspace::sessionClosing, this, &QueueMarkController::reflect, Qt::QueuedConnection);
-    tree.setQueueActions({actions.markQueue, actions.unmarkQueue, actions.removeQueue}, actions.addQueue);
+    tree.setQueueActions({actions.markQueue, actions.unmarkQueue, actions.retryTime, actions.removeQueue},
+                         actions.addQueue);
     workspace.forEachSession(this, &QueueMarkController::watch);
     reflect();
 }
@@ -78,9 +84,11 @@ void QueueMarkController::reflect()
     m_actions.markQueue->setText(marked ? tr("&Set default destination…") : tr("Mark a&s DLQ…"));
     for (QAction *action : {m_actions.markQueue, m_actions.unmarkQueue, m_actions.addQueue, m_actions.removeQueue})
         action->setVisible(session && session->policy().hasDlqs());
+    const auto unless = [](bool possible, const QString &reason) { return possible ? QString() : reason; };
+    const bool isOfConnection = session && !session->profile().url.isLocalFile();
+    WindowActions::permit(m_actions.retryTime, unless(isOfConnection && !queue.isEmpty(), tr("Select a queue.")));
     if (!m_actions.markQueue->isVisible())
         return;
-    const auto unless = [](bool possible, const QString &reason) { return possible ? QString() : reason; };
     WindowActions::permit(m_actions.markQueue, unless(!queue.isEmpty(), tr("Select a queue.")));
     WindowActions::permit(m_actions.unmarkQueue,
                           unless(marked || liveQueues(session->profile().options).contains(queue),

@@ -18,7 +18,7 @@ class Session;
 class WindowActions;
 class Workspace;
 
-//! Marks, unmarks, adds and removes queues of the connection that is selected in the tree.
+//! Marks, unmarks, adds and removes queues of the connection that is selected in the tree, and sets their retry times.
 class QueueMarkController final : public QObject
 {
     Q_OBJECT

@@ -68,8 +68,9 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     QAction *history
         = sub(Menus::tr("&History"), u"menuHistory"_s,
               {{actions.listRuns, letter.unfinished(), actions.trash}, {actions.showProgress, letter.resolve()}});
-    QAction *queue = sub(Menus::tr("&Queue"), u"menuQueue"_s,
-                         {{actions.redrivePolicy, actions.markQueue, actions.unmarkQueue}, {actions.purge}});
+    QAction *queue
+        = sub(Menus::tr("&Queue"), u"menuQueue"_s,
+              {{actions.redrivePolicy, actions.markQueue, actions.unmarkQueue, actions.retryTime}, {actions.purge}});
     window.menuBar()->addActions({
         sub(Menus::tr("&File"), u"menuFile"_s,
             {{actions.newConnection, connection, actions.decryptionKeys},

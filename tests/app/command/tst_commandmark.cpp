@@ -87,13 +87,32 @@ private Q_SLOTS:
         QTest::newRow("itself") << u"mark failures --to-queue "_s + SqsStub::arn(u"failures"_s) << 5;
         QTest::newRow("not marked") << u"mark failures --remove"_s << 10;
         QTest::newRow("contradiction") << u"mark failures --remove --to-queue orders"_s << 2;
+        QTest::newRow("retry time of no queue") << u"mark nope --retry-time 1"_s << 10;
+        QTest::newRow("no duration") << u"mark orders --retry-time soon"_s << 2;
+        QTest::newRow("too long") << u"verify --retry-time 15d"_s << 2;
+        QTest::newRow("retry time and mark") << u"mark orders --retry-time 1 --remove"_s << 2;
     }
     void badInputSavesNothing()
     {
         QFETCH(const QString, line);
         QFETCH(const int, code);
         QCOMPARE(run(line).code, code);
+        QCOMPARE(stored(retryTimesOption), QString());
         QCOMPARE(stored(deadLetterQueuesOption), QString());
+    }
+
+    void retryTimeBelongsToTheSourceOfADlq()
+    {
+        QCOMPARE(run(u"mark orders-dlq --retry-time 90m"_s).out, "Retry time of orders: 1h 30m\n");
+        QCOMPARE(stored(retryTimesOption), u"orders\t5400"_s);
+        QCOMPARE(stored(deadLetterQueuesOption), QString());
+        QCOMPARE(run(u"mark * --retry-time 0"_s).code, 0);
+        QVERIFY(run(u"mark orders --show-retry-time --json"_s).out.contains("\"retryTimeSeconds\":5400"));
+        QCOMPARE(run(u"mark orders --retry-time default"_s).out, "Retry time of orders: 0s\n");
+
+        QCOMPARE(run(u"mark failures"_s).code, 0);
+        QCOMPARE(run(u"mark failures --retry-time 1m"_s).code, 2); // its source is unknown
+        QCOMPARE(stored(retryTimesOption), u"*\t0"_s);
     }
 
     void worksReadOnlyAndWithoutListing()

@@ -176,6 +176,36 @@ private Q_SLOTS:
         QVERIFY(!session()->error());
     }
 
+    void retryTimeAppliesAtOnceAndSurvivesAnEdit()
+    {
+        open();
+        const Broker *broker = session()->client();
+        select(u"orders-dlq"_s);
+        action("actionRetryTime")->trigger();
+        QCOMPARE(m_fixture->find<QComboBox>("retryTimeQueue")->currentText(), u"orders"_s);
+        const QPointer field(m_fixture->find<QLineEdit>("retryTime"));
+        field->setText(u"soon"_s);
+        QTest::keyClick(field, Qt::Key_Return);
+        QVERIFY(m_fixture->find<PlainLabel>("retryTimeProblem")->isVisible());
+        field->setText(u"600"_s);
+        QTest::keyClick(field, Qt::Key_Return);
+        QTRY_VERIFY(!field);
+        QCOMPARE(session()->client(), broker);
+        QCOMPARE(retryTimeMsOf(broker->retryTimes(), u"orders"_s), 600'000);
+
+        QVERIFY(m_fixture->workspace.close(m_id));
+        open(); // saves the connection without options
+        QCOMPARE(retryTimeMsOf(session()->client()->retryTimes(), u"orders"_s), 600'000);
+        select(u"orders-dlq"_s);
+        action("actionRetryTime")->trigger();
+        auto *again = m_fixture->find<QLineEdit>("retryTime");
+        QCOMPARE(again->text(), u"10m"_s);
+        again->clear();
+        QTest::keyClick(again, Qt::Key_Return);
+        QCOMPARE(stored(retryTimesOption), QString());
+        QVERIFY(session()->client()->retryTimes().isEmpty());
+    }
+
     void unavailableWhereDeadLettersStayWithTheirQueue()
     {
         const QString id = m_fixture->addProfile(u"queen"_s);
