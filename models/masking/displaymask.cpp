@@ -3,6 +3,8 @@
 
 #include "masking/displaymask.h"
 
+#include "content/maskmarker.h"
+
 namespace dlo {
 
 DisplayMask &DisplayMask::instance()
@@ -52,6 +54,28 @@ void DisplayMask::setRevealed(bool revealed)
         return;
     m_revealed = revealed;
     Q_EMIT changed();
+}
+
+void DisplayMask::addCauses(const QString &connection, const QString &queue, const MaskedCauses &causes)
+{
+    constexpr qsizetype mostPerQueue = 5000;
+    if (causes.texts.isEmpty() || causes.rules != rules(connection))
+        return;
+    MaskedCauses &known = m_causes[{connection, queue}];
+    if (known.rules != causes.rules || known.texts.size() > mostPerQueue)
+        known = {.rules = causes.rules};
+    for (const auto &[cause, text] : causes.texts.asKeyValueRange()) {
+        if (text != cause || !known.texts.contains(cause)) // a value stays masked after its message has gone
+            known.texts.insert(cause, text);
+    }
+}
+
+QString DisplayMask::maskedCause(const QString &connection, const QString &queue, const QString &cause) const
+{
+    if (rules(connection).isEmpty())
+        return cause;
+    const MaskedCauses known = m_causes.value({connection, queue});
+    return known.rules == rules(connection) ? known.texts.value(cause, maskmarker::text) : QString(maskmarker::text);
 }
 
 } // namespace dlo

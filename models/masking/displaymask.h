@@ -11,6 +11,13 @@
 
 namespace dlo {
 
+//! The failure causes of one queue, as \c rules let them be shown.
+struct MaskedCauses
+{
+    MaskRules rules = {};
+    QHash<QString, QString> texts = {}; //!< by the real cause
+};
+
 /*! What the screen masks right now. Like DisplayTime, there is one for the process, so that no view can be left out
    of the wiring. Views read it when they render and again on changed(). GUI thread; pass MaskRules to workers. */
 class DisplayMask final : public QObject
@@ -39,6 +46,11 @@ public:
     }
     void setRevealed(bool revealed);
 
+    //! For places that have a cause but not its messages. Causes that were masked with other rules are ignored.
+    void addCauses(const QString &connection, const QString &queue, const MaskedCauses &causes);
+    //! Also masks while revealed. Only the marker if the connection has rules and \a cause was not added under them.
+    [[nodiscard]] QString maskedCause(const QString &connection, const QString &queue, const QString &cause) const;
+
 Q_SIGNALS:
     void changed(); //!< never while no connection has or had rules
 
@@ -47,6 +59,7 @@ private:
 
     QHash<QString, MaskRules> m_rules;
     std::function<MessageDecoder(const QString &)> m_decoders;
+    QHash<std::pair<QString, QString>, MaskedCauses> m_causes; //!< by connection and queue
     QString m_connection;
     bool m_revealed = false;
 };

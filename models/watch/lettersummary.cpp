@@ -4,6 +4,7 @@
 #include "watch/lettersummary.h"
 
 #include "diagnosis/cause.h"
+#include "letters/groups/maskedgroups.h"
 #include "watch/oldestletters.h"
 
 #include <QHash>
@@ -12,7 +13,8 @@
 
 namespace dlo {
 
-std::map<DepthKey, LetterSummary> summarise(const EntryList &letters, const MessageDecoder &decoder)
+std::map<DepthKey, LetterSummary> summarise(const EntryList &letters, const MessageDecoder &decoder,
+                                            const MaskRules &masks)
 {
     QHash<DepthKey, QHash<QString, SeenError>> collected; // then by signature
     const auto take = [&collected](const DepthKey &key, const ErrorSignatures &of, std::optional<EpochMs> failedAt) {
@@ -36,6 +38,9 @@ std::map<DepthKey, LetterSummary> summarise(const EntryList &letters, const Mess
         std::ranges::sort(summary.errors, std::ranges::greater(),
                           [](const SeenError &error) { return std::pair(error.newest, error.signature); });
     }
+    const auto masked = maskCauses(letters, masks, decoder);
+    for (const auto &[queue, causes] : masked.asKeyValueRange())
+        result[{queue, {}}].maskedCauses = causes;
     return result;
 }
 

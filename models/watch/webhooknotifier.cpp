@@ -5,7 +5,6 @@
 
 #include "alerts/alertwebhook.h"
 #include "masking/displaymask.h"
-#include "content/maskmarker.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
 #include "session/workspace.h"
@@ -149,8 +148,8 @@ bool WebhookNotifier::trySend(const Message &message)
         m_sentOutages.insert(hash.result());
     }
     // Also while the screen is revealed: that is for one person, a channel is not.
-    if (alert.kind == AlertKind::NewSignature && !DisplayMask::instance().rules(alert.connection).isEmpty())
-        alert.detail = maskmarker::text;
+    if (alert.kind == AlertKind::NewSignature)
+        alert.detail = DisplayMask::instance().maskedCause(alert.connection, alert.queue, alert.detail);
     if (const auto *profile = m_workspace.profiles().find(alert.connection))
         delivery.proxy = m_workspace.proxyPasswords().proxyOf(*profile);
     delivery.finished = std::bind_front(&WebhookNotifier::finish, this, message);

@@ -5,12 +5,12 @@
 
 #include "content/maskmarker.h"
 #include "views/common/masknotice.h"
+#include "views/payload/highlightedtext.h"
 #include "views/text/masktexts.h"
 #include "views/text/decodersentences.h"
 #include "views/common/visiblelines.h"
 
 #include <QFontDatabase>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTabBar>
 #include <QTabWidget>
@@ -112,11 +112,10 @@ void MaskedTabs::build(Page &page)
     const bool isPayload = &page == &m_payload;
     page.masked = new QWidget(&m_tabs);
     page.notice = new MaskNotice({}, page.masked);
-    page.text = new QPlainTextEdit(page.masked);
+    page.text = new HighlightedText(page.masked);
     page.text->setObjectName(isPayload ? "maskedPayload"_L1 : "maskedHeaders"_L1);
     page.text->setAccessibleName(isPayload ? tr("Masked payload") : tr("Masked headers"));
     page.text->setPlaceholderText(isPayload ? QString() : tr("No headers"));
-    page.text->setReadOnly(true);
     page.text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     page.text->setTabChangesFocus(true);
     page.text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
@@ -151,8 +150,8 @@ void MaskedTabs::setMasked(Page &page, bool masked)
 void MaskedTabs::showTexts(const Texts &texts)
 {
     const auto fill = [](const Page &page, const QString &text) {
-        if (page.text && page.text->toPlainText() != text) // keeps the scroll position on a refresh
-            page.text->setPlainText(text);
+        if (page.text)
+            page.text->showText(text);
     };
     fill(m_payload, texts.payload);
     fill(m_headers, texts.headers);

@@ -11,11 +11,11 @@
 
 #include <QObject>
 
-class QPlainTextEdit;
 class QTabWidget;
 
 namespace dlo {
 
+class HighlightedText;
 class MaskNotice;
 
 /*! While a message is masked, replaces the payload and header pages of its tabs by read-only masked text. The real
@@ -44,7 +44,7 @@ private:
         QWidget *real;
         QWidget *masked = nullptr; //!< created on first use
         MaskNotice *notice = nullptr;
-        QPlainTextEdit *text = nullptr;
+        HighlightedText *text = nullptr;
     };
     struct Texts
     {

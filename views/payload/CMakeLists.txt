@@ -28,6 +28,8 @@ dlo_add_library(NAME views_payload ROOT ${PROJECT_SOURCE_DIR}
         hexview.h
         jsonhighlighter.cpp
         jsonhighlighter.h
+        highlightedtext.cpp
+        highlightedtext.h
         keysdialog.cpp
         keysdialog.h
         payloadbar.cpp

@@ -5,11 +5,51 @@
 
 #include "views/editor/hiddencharacters.h"
 
+#include <KSyntaxHighlighting/Definition>
+#include <KSyntaxHighlighting/Repository>
+#include <KSyntaxHighlighting/Theme>
+
+#include <QCoreApplication>
+#include <QPalette>
+#include <QPointer>
+
+using namespace Qt::StringLiterals;
+
 namespace dlo {
+
+namespace {
+
+//! Shared by all editors, because loading it parses the index of every syntax definition and all themes.
+KSyntaxHighlighting::Repository &syntaxRepository()
+{
+    static QPointer<KSyntaxHighlighting::Repository> repository;
+    if (!repository) {
+        repository = new KSyntaxHighlighting::Repository;
+        repository->setParent(QCoreApplication::instance());
+    }
+    return *repository;
+}
+
+} // namespace
 
 JsonHighlighter::JsonHighlighter()
     : KSyntaxHighlighting::SyntaxHighlighter(static_cast<QObject *>(nullptr))
 { }
+
+void JsonHighlighter::setPalette(const QPalette &palette)
+{
+    // Not the default of the palette: of Breeze some colours are hard to read (2.8 to 1 in the dark).
+    const bool dark = palette.color(QPalette::Base).lightness() < 128;
+    const auto preferred = syntaxRepository().theme(dark ? u"GitHub Dark"_s : u"Tokyo Night Light"_s);
+    setTheme(preferred.isValid() ? preferred : syntaxRepository().themeForPalette(palette));
+    if (document())
+        rehighlight();
+}
+
+void JsonHighlighter::colourAsJson()
+{
+    setDefinition(syntaxRepository().definitionForName(u"JSON"_s));
+}
 
 void JsonHighlighter::highlightBlock(const QString &text)
 {

@@ -5,6 +5,8 @@
 
 #include <KSyntaxHighlighting/SyntaxHighlighter>
 
+class QPalette;
+
 namespace dlo {
 
 class HiddenCharacters;
@@ -17,6 +19,8 @@ class JsonHighlighter : public KSyntaxHighlighting::SyntaxHighlighter
 public:
     JsonHighlighter();
 
+    void setPalette(const QPalette &palette); //!< chooses the theme; call it first
+    void colourAsJson();
     //! Those to make room for; null: none. For lines that are highlighted from now on.
     void setHidden(const HiddenCharacters *hidden) { m_hidden = hidden; }
 

@@ -11,10 +11,6 @@
 #include "views/payload/payloadtext.h"
 #include "views/common/dialogparts.h"
 
-#include <KSyntaxHighlighting/Definition>
-#include <KSyntaxHighlighting/Repository>
-#include <KSyntaxHighlighting/Theme>
-
 #include <QCoreApplication>
 #include <QEvent>
 #include <QKeyEvent>
@@ -34,17 +30,6 @@ namespace {
 //! Characters inserted per turn of the event loop: a few milliseconds.
 constexpr qsizetype editorPiece = qsizetype(8) * 1024;
 constexpr qsizetype atOnce = qsizetype(32) * 1024; // up to here all in one go
-
-//! Shared by all editors, because loading it parses the index of every syntax definition and all themes.
-KSyntaxHighlighting::Repository &syntaxRepository()
-{
-    static QPointer<KSyntaxHighlighting::Repository> repository;
-    if (!repository) {
-        repository = new KSyntaxHighlighting::Repository;
-        repository->setParent(QCoreApplication::instance());
-    }
-    return *repository;
-}
 
 EditableText::Composed composeTyped(const EditableText &base, const QString &typed)
 {
@@ -177,7 +162,7 @@ void PayloadEditor::chooseHighlighting(const QString &text)
     const auto first = text.trimmed().left(1);
     const bool likeJson = m_base.isJson() || first == u"{" || first == u"[" || first == u"\"";
     if (m_highlighted && likeJson) // other text would be all errors
-        m_highlighter->setDefinition(syntaxRepository().definitionForName(u"JSON"_s));
+        m_highlighter->colourAsJson();
     m_highlighter->setHidden(isHiddenShown() ? &hiddenCharacters() : nullptr);
     m_highlighter->setDocument(document());
 }
@@ -320,14 +305,7 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
 
 void PayloadEditor::applyTheme()
 {
-    // Not the default of the palette: of Breeze some colours are hard to read (2.8 to 1 in the dark).
-    const bool dark = palette().color(QPalette::Base).lightness() < 128;
-    auto theme = syntaxRepository().theme(dark ? u"GitHub Dark"_s : u"Tokyo Night Light"_s);
-    if (!theme.isValid())
-        theme = syntaxRepository().themeForPalette(palette());
-    m_highlighter->setTheme(theme);
-    if (m_highlighter->document())
-        m_highlighter->rehighlight();
+    m_highlighter->setPalette(palette());
     showCurrentLine();
 }
 

@@ -4,6 +4,7 @@
 #include "letters/groups/maskedgroups.h"
 
 #include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/searchline.h"
 #include "masking/maskedmessage.h"
@@ -35,6 +36,33 @@ QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const Dead
 QString maskedCause(const QString &cause, const QString &error, const QString &maskedError)
 {
     return repeatsMaskedWord(cause, error, maskedError) ? errorSignature(maskedError) : cause;
+}
+
+QHash<QString, MaskedCauses> maskCauses(const EntryList &letters, const MaskRules &rules, const MessageDecoder &decoder)
+{
+    constexpr int messagesPerCause = 10;
+    constexpr qsizetype mostCauses = 1000;
+    if (rules.isEmpty())
+        return {};
+    QHash<QString, MaskedCauses> byQueue;
+    QHash<std::pair<QString, QString>, int> checked;
+    for (const LetterEntry &letter : letters) {
+        const QString &cause = signaturesOf(letter, decoder).current;
+        MaskedCauses &causes = byQueue[letter.queue()];
+        if ((causes.texts.size() >= mostCauses && !causes.texts.contains(cause))
+            || ++checked[{letter.queue(), cause}] > messagesPerCause)
+            continue;
+        const MaskScan scan(rules, letter.letter(), decoder);
+        const MessageMasker masker(scan);
+        QString text = maskedCause(cause, letter.error(), masker.failure(letter.error()));
+        if (cause != letter.signatures().current) // it has words from the payload or a header
+            text = scan.isHidden() ? masker.failure(text) : scan.values().removedFrom(text);
+        if (const QString earlier = causes.texts.value(cause, cause); earlier != cause && earlier != text)
+            text = text == cause ? earlier : QString(maskmarker::text); // each shows what the other hides
+        causes.rules = rules;
+        causes.texts.insert(cause, text);
+    }
+    return byQueue;
 }
 
 QString maskedCausePattern(const QString &cause)

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/groups/lettergroups.h"
-#include "masking/maskrules.h"
+#include "masking/displaymask.h"
 
 namespace dlo {
 
@@ -14,6 +14,10 @@ namespace dlo {
 //! Sets LetterGroup::maskedText wherever \a rules mask the group's value in its first readable message. For a worker.
 void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,
                 const std::atomic_bool &cancelled);
+
+//! The causes of \a letters by queue, each masked as in its first few messages. Empty without rules. For a worker.
+[[nodiscard]] QHash<QString, MaskedCauses> maskCauses(const EntryList &letters, const MaskRules &rules,
+                                                      const MessageDecoder &decoder);
 
 //! A regular expression for the causes that maskedCause() turns into \a cause. Empty if nothing is masked in it.
 [[nodiscard]] QString maskedCausePattern(const QString &cause);

@@ -23,6 +23,7 @@
 #include <QPushButton>
 #include <QTabWidget>
 #include <QTest>
+#include <QTextBlock>
 #include <QToolButton>
 
 using namespace Qt::StringLiterals;
@@ -185,6 +186,15 @@ private Q_SLOTS:
         QVERIFY(find<QAction>("actionCopyPayload")->isEnabled());
     }
 
+    void aMaskedPayloadIsHighlighted()
+    {
+        selectFirst();
+        setRules(u"$..name"_s);
+        QTRY_VERIFY(plainText("maskedPayload").contains(marker));
+        const QTextDocument *text = find<QPlainTextEdit>("maskedPayload")->document();
+        QTRY_VERIFY(text->findBlockByNumber(1).layout()->formats().size() > 1);
+    }
+
     void noWidgetShowsAMaskedValue()
     {
         m_session->letters().setPayloadPaths({*FieldPath::parse(u"/name"_s), *FieldPath::parse(u"$"_s)});
@@ -344,7 +354,8 @@ private Q_SLOTS:
         const auto entries = test::await(m_fixture->journal.entries());
         QVERIFY(test::await(m_fixture->journal.noteDiedAgain(entries->front().id, {.rowId = u"again"_s}, 1)));
         const QString text = ticket();
-        QVERIFY(text.contains("0 does not confirm success"_L1));
+        QVERIFY2(text.contains("| 0 | Waiting: not checked yet |"_L1), qPrintable(text));
+        QVERIFY2(text.contains("| 1 | Failed again: 1 message so far |"_L1), qPrintable(text));
         QVERIFY2(text.contains(QRegularExpression(u"Republish \\|[^|]*\\| 1 \\| 0 \\| 0 \\| 0 \\|"_s)),
                  qPrintable(text));
         QVERIFY2(text.contains(QRegularExpression(u"Republish \\(run 1\\) \\|[^|]*\\| 2 \\| 0 \\| 0 \\| 1 \\|"_s)),
