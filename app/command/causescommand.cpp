@@ -6,12 +6,12 @@
 #include "diagnosis/cause.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
+#include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "letters/groups/searchline.h"
-#include "session/groupnotesfile.h"
-#include "session/notelookup.h"
+#include "session/connectionnotes.h"
 #include "views/text/causetexts.h"
 #include "views/text/sentences.h"
 #include "platform/interruption.h"
@@ -29,8 +29,10 @@ namespace {
 std::vector<LetterEntry> withOnlyCauses(const std::vector<DeadLetter> &page, const MessageDecoder &decoder)
 {
     std::vector<DeadLetter> reduced(page.size());
-    for (std::size_t row = 0; row < page.size(); ++row)
+    for (std::size_t row = 0; row < page.size(); ++row) {
+        reduced[row].address.queue = page[row].address.queue;
         reduced[row].failedAt = page[row].failureTime();
+    }
     const auto whole = LetterEntry::ofAll(page);
     auto entries = LetterEntry::ofAll(std::move(reduced));
     for (std::size_t row = 0; row < page.size(); ++row)
@@ -47,23 +49,16 @@ LetterGroups causesOf(const EntryList &failures)
 }
 
 //! What the window has stored for the connection. Notes that cannot be read do not fail the command.
-CauseNotes notesOf(CommandContext &context, const ConnectionProfile &profile)
+ConnectionNotes notesOf(CommandContext &context, const ConnectionProfile &profile)
 {
     const auto stored = GroupNotesFile(context.folders().data + u"/group-notes.json"_s).read();
     if (!stored) {
         context.out().warn(u"notes-unreadable"_s, u"Could not load the notes. %1"_s.arg(stored.error().serverText));
         return {};
     }
-    CauseNotes notes;
     if (stored->isEmpty())
-        return notes;
-    for (const QString &connection : context.savedIdsOf(profile)) {
-        for (const auto &[id, note] : stored->asKeyValueRange()) {
-            if (id.connection == connection && id.by == GroupBy().id() && !notes.contains(id.key))
-                notes.insert(id.key, note);
-        }
-    }
-    return notes;
+        return {};
+    return ConnectionNotes::select(*stored, context.savedIdsOf(profile), GroupBy().id());
 }
 
 //! \a given: the filter that the causes were counted under.
@@ -85,6 +80,7 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
                        .textOrNull("owner", note.owner)
                        .textOrNull("ticket", note.ticket)
                        .textOrNull("note", note.text)
+                       .flag("noteUntied", note.isUntied)
                        .take());
         return;
     }
@@ -97,12 +93,12 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
         out.line(QString(10, u' ') + causetexts::line(note));
 }
 
-ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given, const CauseNotes &notes)
+ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given, const ConnectionNotes &notes)
 {
     if (!out.isJson() && !causes.groups.empty())
         out.line(u"MESSAGES  LAST FAILED               CAUSE"_s);
     for (const LetterGroup &cause : causes.groups) {
-        printCause(out, causes, cause, given, notes.value(cause.value.key));
+        printCause(out, causes, cause, given, causetexts::combined(notes.ofCause(cause.value.key, cause.queues)));
         if (!out.drain() || platform::Interruption::signal() != 0)
             return ExitCode::Output;
     }
@@ -128,8 +124,9 @@ CommandPage causesPage()
         = u"A failure cause is a field and the rule that it breaks, or else an error text with placeholders for "
           "its values. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
           "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
-          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note} per cause. "
-          "The last four are entered in the window. cause is null for messages "
+          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note, noteUntied} "
+          "per cause. Notes are entered in the window; an untied one is from an earlier release and may be about "
+          "another queue. cause is null for messages "
           "without an error text or a known fault, and filter is null for a cause that is too long to search for.\n\n"
           "Exit code 6 means that some messages are missing from the counts."_s,
         .options = LetterFilter::options() + stateOptions() + queryOptions() + connectionOptions()};
@@ -163,10 +160,10 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     auto grouping = QtConcurrent::run(causesOf, failures);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
     auto matching = QtConcurrent::run([failures, stored = notesOf(*context, (*opened)->profile)] {
-        const auto legacy = findLegacyCauses(failures, {stored.keyBegin(), stored.keyEnd()}, {}, false);
-        return withLegacyNotes(stored, legacy.value_or(LegacyCauses()));
+        const auto legacy = findLegacyCauses(failures, stored.keys(), {}, false);
+        return stored.withAliases(legacy.value_or(LegacyCauses()));
     });
-    const CauseNotes notes = co_await qCoro(matching).takeResult();
+    const ConnectionNotes notes = co_await qCoro(matching).takeResult();
     const ExitCode printed = printCauses(context->out(), causes, filter.line(), notes);
     filter.report(stream);
     if (QDateTime::currentDateTime(filter.zone()).offsetFromUtc() != 0)

@@ -15,6 +15,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         decryptionkeys.h
         causenote.cpp
         causenote.h
+        connectionnotes.cpp
+        connectionnotes.h
         fileconnection.h
         groupcounts.cpp
         groupcounts.h

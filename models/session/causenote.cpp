@@ -49,7 +49,8 @@ CauseNote CauseNote::fromJson(const QJsonObject &object)
     return {.text = object["note"_L1].toString().left(longestText),
             .status = causeStatusNamed(object["status"_L1].toString()).value_or(CauseStatus::None),
             .owner = object["owner"_L1].toString().left(longestOwner),
-            .ticket = object["ticket"_L1].toString().left(longestTicket)};
+            .ticket = object["ticket"_L1].toString().left(longestTicket),
+            .isUntied = object["untied"_L1].toBool()};
 }
 
 void CauseNote::writeTo(QJsonObject &object) const
@@ -63,6 +64,10 @@ void CauseNote::writeTo(QJsonObject &object) const
     put("note"_L1, text.left(longestText));
     put("owner"_L1, owner.left(longestOwner));
     put("ticket"_L1, ticket.left(longestTicket));
+    if (isUntied)
+        object.insert("untied"_L1, true);
+    else
+        object.remove("untied"_L1);
     if (status != CauseStatus::None)
         object.insert("status"_L1, storedName(status));
     else if (causeStatusNamed(object.value("status"_L1).toString()))

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include <QMap>
 #include <QString>
 #include <QUrl>
 
@@ -43,12 +44,14 @@ struct CauseNote
     CauseStatus status = CauseStatus::None;
     QString owner = {};
     QString ticket = {}; //!< a link, or any other reference, such as "PAY-123"
+    //! From a release that kept notes per connection, so it may have been written about another queue.
+    bool isUntied = false;
 
-    [[nodiscard]] bool isEmpty() const { return *this == CauseNote(); }
+    [[nodiscard]] bool isEmpty() const { return *this == CauseNote{.isUntied = isUntied}; }
     //! The ticket, if it is an http or https address with a host and no user name. Open nothing else.
     [[nodiscard]] std::optional<QUrl> ticketUrl() const;
 
-    //! From the members "note", "status", "owner" and "ticket". One that is missing or invalid reads as empty.
+    //! From the members "note", "status", "owner", "ticket" and "untied". A missing or invalid one reads as empty.
     [[nodiscard]] static CauseNote fromJson(const QJsonObject &object);
     //! Sets those members and removes the empty ones. Other members of \a object stay, and so does a status from a
     //! newer release unless this note has one.
@@ -56,6 +59,15 @@ struct CauseNote
     [[nodiscard]] QJsonObject toJson() const;
 
     bool operator==(const CauseNote &) const = default;
+};
+
+using NotesByQueue = QMap<QString, CauseNote>; //!< of one failure cause
+
+//! What the user changed in the notes of one failure cause.
+struct NoteEdit
+{
+    NotesByQueue notes = {};
+    bool removesUntied = false; //!< from all other queues too
 };
 
 } // namespace dlo

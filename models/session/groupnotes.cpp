@@ -33,20 +33,12 @@ void GroupNotes::load()
     });
 }
 
-QHash<QByteArray, CauseNote> GroupNotes::notes(const QString &connection, const QString &by) const
+ConnectionNotes GroupNotes::notes(const QString &connection, const QString &by) const
 {
-    QHash<QByteArray, CauseNote> result;
-    for (const auto *notes : {&m_notes, &m_unwritten, &m_unkept}) { // the later ones are newer
-        for (const auto &[id, note] : notes->asKeyValueRange()) {
-            if (id.connection != connection || id.by != by)
-                continue;
-            if (note.isEmpty())
-                result.remove(id.key);
-            else
-                result.insert(id.key, note);
-        }
-    }
-    return result;
+    GroupNotesFile::Notes newest = m_notes;
+    newest.insert(m_unwritten);
+    newest.insert(m_unkept);
+    return ConnectionNotes::select(newest, {connection}, by);
 }
 
 void GroupNotes::set(const GroupNoteId &id, const CauseNote &note, bool kept)

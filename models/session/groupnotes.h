@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/groupnotesfile.h"
+#include "session/connectionnotes.h"
 #include "storage/serialworker.h"
 
 #include <QObject>
@@ -25,8 +25,8 @@ public:
 
     //! Reads the file again, and emits changed() if it differs from the cache.
     void load();
-    //! By GroupValue::key. \a connection is a profile's id, and \a by a GroupBy::id().
-    [[nodiscard]] QHash<QByteArray, CauseNote> notes(const QString &connection, const QString &by) const;
+    //! \a connection is a profile's id, and \a by a GroupBy::id().
+    [[nodiscard]] ConnectionNotes notes(const QString &connection, const QString &by) const;
     //! Takes effect at once and is written soon. An empty \a note removes it. \a kept is false for a temporary
     //! connection, whose notes stay in memory.
     void set(const GroupNoteId &id, const CauseNote &note, bool kept);

@@ -19,6 +19,8 @@ namespace {
 
 constexpr int notesVersion = 1;
 constexpr auto notesName = "notes"_L1;
+//! A list of its own: earlier releases would show these notes on every queue, and replace them all at an edit.
+constexpr auto queueNotesName = "queueNotes"_L1;
 constexpr std::chrono::seconds notesLockWait{5}; // whoever has it writes a small file
 
 //! Keys are bytes, a file of JSON has characters.
@@ -31,7 +33,8 @@ GroupNoteId idOf(const QJsonObject &entry)
 {
     return {.connection = entry["connection"_L1].toString(),
             .by = entry["by"_L1].toString(),
-            .key = QByteArray::fromPercentEncoding(entry["key"_L1].toString().toLatin1())};
+            .key = QByteArray::fromPercentEncoding(entry["key"_L1].toString().toLatin1()),
+            .queue = entry["queue"_L1].toString()};
 }
 
 Result<QJsonObject> readNotesDocument(const LockedFile &file)
@@ -43,31 +46,37 @@ Result<QJsonObject> readNotesDocument(const LockedFile &file)
         return QJsonObject();
     if (const auto entries = (*stored)->list(notesName); !entries)
         return file.unreadable(entries.error());
+    if (const auto entries = (*stored)->list(queueNotesName); !entries && (*stored)->object().contains(queueNotesName))
+        return file.unreadable(entries.error());
     return (*stored)->object();
 }
 
 GroupNotesFile::Notes notesOf(const QJsonObject &document)
 {
     GroupNotesFile::Notes notes;
-    for (const auto &value : document[notesName].toArray()) {
-        const QJsonObject entry = value.toObject();
-        const CauseNote note = CauseNote::fromJson(entry);
-        if (!note.isEmpty())
-            notes.insert(idOf(entry), note);
+    for (const auto list : {notesName, queueNotesName}) {
+        for (const auto &value : document[list].toArray()) {
+            const GroupNoteId id = idOf(value.toObject());
+            const CauseNote note = CauseNote::fromJson(value.toObject());
+            if (!note.isEmpty() || !id.queue.isEmpty())
+                notes.insert(id, note);
+        }
     }
     return notes;
 }
 
 //! Other entries, and members of this one that a newer version wrote, stay as they were.
-void change(QJsonArray &entries, const GroupNoteId &id, const CauseNote &note)
+void change(QJsonArray &entries, const GroupNoteId &id, const CauseNote &note, bool hidesUntied)
 {
     QJsonObject entry;
     for (qsizetype i = entries.size() - 1; i >= 0; --i) {
         if (idOf(entries[i].toObject()) == id)
             entry = entries.takeAt(i).toObject();
     }
-    if (note.isEmpty())
+    if (note.isEmpty() && !hidesUntied)
         return;
+    if (!id.queue.isEmpty())
+        entry["queue"_L1] = id.queue;
     entry["connection"_L1] = id.connection;
     entry["by"_L1] = id.by;
     entry["key"_L1] = written(id.key);
@@ -79,7 +88,7 @@ void change(QJsonArray &entries, const GroupNoteId &id, const CauseNote &note)
 
 size_t qHash(const GroupNoteId &id, size_t seed) noexcept
 {
-    return qHashMulti(seed, id.connection, id.by, id.key);
+    return qHashMulti(seed, id.connection, id.by, id.key, id.queue);
 }
 
 GroupNotesFile::GroupNotesFile(QString file)
@@ -100,11 +109,15 @@ Result<GroupNotesFile::Notes> GroupNotesFile::put(const GroupNoteId &id, const C
     if (!document)
         return fail(document.error());
 
-    QJsonArray entries = document->value(notesName).toArray();
-    change(entries, id, note);
+    const bool hasQueue = !id.queue.isEmpty();
+    const auto list = hasQueue ? queueNotesName : notesName;
+    QJsonArray entries = document->value(list).toArray();
+    change(entries, id, note, hasQueue && notesOf(*document).contains({id.connection, id.by, id.key}));
     if (!document->contains("version"_L1))
         document->insert("version"_L1, notesVersion);
-    document->insert(notesName, entries);
+    if (!document->contains(notesName))
+        document->insert(notesName, QJsonArray());
+    document->insert(list, entries);
     return file.write(QJsonDocument(*document).toJson()).transform([&] { return notesOf(*document); });
 }
 

@@ -20,6 +20,7 @@ struct GroupNoteId
     QString connection = {}; //!< id of the profile
     QString by = {}; //!< GroupBy::id()
     QByteArray key = {}; //!< GroupValue::key
+    QString queue = {}; //!< empty in the notes of earlier releases, which appear on every queue
 
     bool operator==(const GroupNoteId &) const = default;
 };
@@ -37,7 +38,8 @@ public:
 
     //! No file is no notes. "notes-unreadable": see LockedFile.
     [[nodiscard]] Result<Notes> read() const;
-    //! An empty \a note removes it. "notes-unreadable" as above, "notes-not-saved" with the system's words.
+    //! An empty \a note removes it, or is stored if it has to hide a note without a queue.
+    //! "notes-unreadable" as above, "notes-not-saved" with the system's words.
     [[nodiscard]] Result<Notes> put(const GroupNoteId &id, const CauseNote &note) const;
 
 private:

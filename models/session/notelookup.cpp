@@ -8,6 +8,8 @@
 
 #include <QRegularExpression>
 
+#include <utility>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -19,6 +21,7 @@ CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
             && (ours.*part).contains(QRegularExpression(maskedCausePattern(theirs.*part))))
             theirs.*part = ours.*part;
     }
+    const CauseNote given = theirs;
     if (ours.text.contains(theirs.text))
         theirs.text = ours.text;
     else if (!theirs.text.contains(ours.text))
@@ -29,6 +32,8 @@ CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
         theirs.owner = ours.owner;
     if (theirs.ticket.isEmpty())
         theirs.ticket = ours.ticket;
+    const bool hasUntiedPart = std::exchange(theirs.isUntied, false) || ours.isUntied;
+    theirs.isUntied = hasUntiedPart && theirs != ours && theirs != given; // unless a tied note says it all
     return theirs;
 }
 

@@ -63,6 +63,8 @@ void appendRun(QByteArray &out, const CauseAction &run)
     appendNumber(out, "notDone", run.notDone);
     appendNumber(out, "unfinished", run.open);
     appendNumber(out, "failedAgain", run.failedAgain);
+    if (!run.verdict.isEmpty())
+        appendText(out, "verdict", run.verdict);
 }
 
 void appendCause(QByteArray &out, const IncidentCause &cause)
@@ -75,6 +77,7 @@ void appendCause(QByteArray &out, const IncidentCause &cause)
     appendText(out, "owner", cause.note.owner);
     appendText(out, "ticket", cause.note.ticket);
     appendText(out, "note", cause.note.text);
+    appendFlag(out, "noteUntied", cause.note.isUntied);
     appendObjects(out, "fixes", cause.fixes, appendFix);
     appendObjects(out, "runs", cause.runs, appendRun);
 }
@@ -127,7 +130,19 @@ CauseAction readRun(JsonObject &object)
             .done = count("done"),
             .notDone = count("notDone"),
             .open = count("unfinished"),
-            .failedAgain = count("failedAgain")};
+            .failedAgain = count("failedAgain"),
+            .verdict = object.optionalText("verdict").value_or(QString())};
+}
+
+CauseNote readCauseNote(JsonObject &object)
+{
+    CauseNote note{.text = object.text("note").left(CauseNote::longestText),
+                   .status = causeStatusNamed(object.text("status")).value_or(CauseStatus::None),
+                   .owner = object.text("owner").left(CauseNote::longestOwner),
+                   .ticket = object.text("ticket").left(CauseNote::longestTicket)};
+    // Releases that lack the flag wrote a note beside every queue with its cause.
+    note.isUntied = object.flag("noteUntied").value_or(true) && !note.isEmpty();
+    return note;
 }
 
 IncidentCause readCause(JsonObject &object)
@@ -136,10 +151,7 @@ IncidentCause readCause(JsonObject &object)
             .cause = object.text("cause"),
             .sourceCause = object.optionalText("sourceCause").value_or(object.text("cause")),
             .messages = object.integer("messages", 0).value_or(0),
-            .note = {.text = object.text("note").left(CauseNote::longestText),
-                     .status = causeStatusNamed(object.text("status")).value_or(CauseStatus::None),
-                     .owner = object.text("owner").left(CauseNote::longestOwner),
-                     .ticket = object.text("ticket").left(CauseNote::longestTicket)},
+            .note = readCauseNote(object),
             .fixes = readObjects(object, "fixes", readFix),
             .runs = readObjects(object, "runs", readRun)};
 }

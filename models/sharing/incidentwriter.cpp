@@ -84,7 +84,7 @@ public:
     //! The owner's own address stays.
     [[nodiscard]] CauseNote note(const CauseNote &note) const
     {
-        return {text(note.text), note.status, m_values.removedFrom(note.owner), text(note.ticket)};
+        return {text(note.text), note.status, m_values.removedFrom(note.owner), text(note.ticket), note.isUntied};
     }
 
     [[nodiscard]] bool isRevealedBy(const Change &fix) const
@@ -121,7 +121,8 @@ public:
             names.sourceCause = m_masking.text(names.sourceCause);
         IncidentCause &cause = m_causes.try_emplace({names.queue, names.cause, names.sourceCause}, names).first->second;
         ++cause.messages;
-        if (const CauseNote note = noteOf(m_sources.notes, own); !note.isEmpty() && note != cause.note)
+        if (const CauseNote note = noteOf(m_sources.notes.ofQueue(names.queue), own);
+            !note.isEmpty() && note != cause.note)
             cause.note = mergeNotes(cause.note, note);
         for (const QString &name : QStringList(own.current) + own.aliases) {
             if (m_described.insert({names.queue, names.cause, name}).second) // masking may join several causes

@@ -5,6 +5,7 @@
 
 #include "exchange/letterexport.h"
 #include "masking/maskrules.h"
+#include "session/connectionnotes.h"
 #include "session/savedfixesfile.h"
 #include "sharing/incident.h"
 
@@ -14,7 +15,7 @@ namespace dlo {
 struct IncidentSources
 {
     Incident base = {}; //!< all but the time; its causes are those of an opened incident file
-    QHash<QByteArray, CauseNote> notes = {}; //!< by causeNoteKey()
+    ConnectionNotes notes = {};
     std::vector<SavedFix> fixes = {}; //!< oldest first
     std::vector<CauseAction> runs = {};
     MaskRules rules = {};

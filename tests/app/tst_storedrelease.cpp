@@ -12,7 +12,7 @@
 #include "plan/lettersimport.h"
 #include "plan/planreader.h"
 #include "plan/runkeeper.h"
-#include "session/groupnotesfile.h"
+#include "session/connectionnotes.h"
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/secretstore.h"
@@ -188,6 +188,21 @@ private Q_SLOTS:
         QCOMPARE(read->size(), 1);
         QCOMPARE(read->value({.connection = shop, .by = u"signature"_s, .key = "tunknown payload version <n>"}),
                  CauseNote{.text = u"fixture-note"_s});
+    }
+
+    void groupNoteStaysOnTheQueuesThatDoNotChangeIt()
+    {
+        const QString copy = data(u"edited-notes.json"_s);
+        QVERIFY(QFile::copy(data(u"group-notes.json"_s), copy));
+        const GroupNotesFile file(copy);
+        const QByteArray key = "tunknown payload version <n>";
+        QVERIFY(file.put({shop, u"signature"_s, key, u"edited"_s}, {.text = u"new"_s}));
+        QVERIFY(file.put({shop, u"signature"_s, key, u"cleared"_s}, {}));
+        const NotesByQueue expected{{u"cleared"_s, {}},
+                                    {u"edited"_s, {.text = u"new"_s}},
+                                    {u"orders"_s, {.text = u"fixture-note"_s, .isUntied = true}}};
+        const auto notes = ConnectionNotes::select(file.read().value(), {shop}, u"signature"_s);
+        QCOMPARE(notes.ofCause(key, {expected.keyBegin(), expected.keyEnd()}), expected);
     }
 
     void schema()

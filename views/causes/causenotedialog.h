@@ -7,6 +7,7 @@
 
 #include <QDialog>
 
+class QCheckBox;
 class QComboBox;
 class QLineEdit;
 
@@ -20,19 +21,29 @@ class CauseNoteDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    //! \a cause is plain text.
-    CauseNoteDialog(const QString &cause, const CauseNote &note, QWidget *parent);
+    //! \a cause is plain text. \a notes has an entry for each queue that the cause occurs in.
+    CauseNoteDialog(const QString &cause, const NotesByQueue &notes, QWidget *parent);
 
-    [[nodiscard]] CauseNote note() const;
+    [[nodiscard]] NoteEdit edit() const; //!< the changed notes, or else the one that is shown
 
 private:
+    [[nodiscard]] CauseNote note() const;
+    void listQueues();
+    void showQueue();
     void explainTicket();
 
+    NotesByQueue m_stored;
+    NotesByQueue m_changed;
+    QString m_shownQueue;
+    CauseNote m_shownNote; //!< before the user typed
+    QComboBox *m_queue;
     QComboBox *m_status;
     QLineEdit *m_owner;
     QLineEdit *m_ticket;
     PlainLabel *m_ticketHint;
     QLineEdit *m_text;
+    PlainLabel *m_untiedHint;
+    QCheckBox *m_removesUntied;
 };
 
 } // namespace dlo

@@ -366,8 +366,8 @@ void CausesPane::editNote()
         return;
     const QByteArray key = m_rows->group(cause.row())->value.key;
     delete m_noteDialog;
-    m_noteDialog = new CauseNoteDialog(cause.data().toString(), m_rows->note(key), this);
-    connect(m_noteDialog, &QDialog::accepted, this, [this, key] { Q_EMIT noteEdited(key, m_noteDialog->note()); });
+    m_noteDialog = new CauseNoteDialog(cause.data().toString(), m_rows->notesOf(*m_rows->group(cause.row())), this);
+    connect(m_noteDialog, &QDialog::accepted, this, [this, key] { Q_EMIT noteEdited(key, m_noteDialog->edit()); });
     m_noteDialog->open();
 }
 

@@ -79,7 +79,7 @@ Q_SIGNALS:
     void groupByChanged(); //!< notes are wanted
     //! The list's filter has \a clause, which stands for the row \a text. May be repeated.
     void causeRecognised(const QString &clause, const QString &text);
-    void noteEdited(const QByteArray &key, const dlo::CauseNote &note);
+    void noteEdited(const QByteArray &key, const dlo::NoteEdit &edit);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -72,9 +72,10 @@ QRect causeContent(const QRect &cell, const QFont &font)
     return cell.adjusted(padding, padding, -padding, -padding);
 }
 
-//! The two lines below the bar. Each is empty if the note has nothing for it.
+//! The lines below the bar. Each is empty if the note has nothing for it.
 struct NoteLines
 {
+    QRect untied = {};
     QRect facts = {}; //!< status, owner and ticket
     QRect text = {};
     int height = 0; //!< with the gaps above them
@@ -92,6 +93,8 @@ NoteLines noteLines(const CauseNote &note, const QRect &content, const QFont &fo
         lines.text = take(QFontMetrics(font).height());
     if (note.status != CauseStatus::None || !note.owner.isEmpty() || !note.ticket.isEmpty())
         lines.facts = take(style::chipSize({}, font).height());
+    if (note.isUntied)
+        lines.untied = take(QFontMetrics(font).height());
     return lines;
 }
 
@@ -204,10 +207,12 @@ void GroupDelegate::paintNote(QPainter &painter, const QStyleOptionViewItem &opt
         const QString status = causetexts::status(note.status);
         QRect chip = room;
         chip.setWidth(std::min(room.width(), style::chipSize(status, caption).width()));
-        style::paintChip(painter, chip, status, statusColours(note.status, option.palette));
+        style::paintChip(painter, chip, status,
+                         statusColours(note.isUntied ? CauseStatus::None : note.status, option.palette));
         room.setLeft(chip.right() + style::gap);
     }
     write(room, visible(note.owner));
+    write(lines.untied, causetexts::untied());
     painter.setPen(unlessSelected(option, colours::muted(option.palette)));
     write(lines.text, visible(note.text.simplified()));
     if (note.ticketUrl()) {

@@ -34,7 +34,7 @@ bool GroupRows::isFilterable(int row) const
     return found && searchline::ofGroup(groups(), found->value);
 }
 
-void GroupRows::setNotes(const QHash<QByteArray, CauseNote> &notes)
+void GroupRows::setNotes(const ConnectionNotes &notes)
 {
     if (std::exchange(m_notes, notes) == notes)
         return;
@@ -43,10 +43,15 @@ void GroupRows::setNotes(const QHash<QByteArray, CauseNote> &notes)
     Q_EMIT notesChanged();
 }
 
+NotesByQueue GroupRows::notesOf(const LetterGroup &group) const
+{
+    return m_notes.ofCause(group.value.key, group.queues);
+}
+
 CauseNote GroupRows::noteAt(int row) const
 {
     const LetterGroup *found = group(row);
-    return found ? note(found->value.key) : CauseNote();
+    return found && !m_notes.isEmpty() ? causetexts::combined(notesOf(*found)) : CauseNote();
 }
 
 QString GroupRows::text(const LetterGroup &group, int column) const
@@ -77,10 +82,11 @@ QString GroupRows::whole(const LetterGroup &group, int column) const
         return at ? sentences::localTime(*at) : tr("Failure time not reported");
     };
     switch (column) {
-    case Value:
-        return note(group.value.key).isEmpty() ? text(group, Value)
-                                               : tr("%1 (note: %2)", "a failure cause and its note")
-                                                     .arg(text(group, Value), causetexts::line(note(group.value.key)));
+    case Value: {
+        const QString note = causetexts::line(causetexts::combined(notesOf(group)));
+        return note.isEmpty() ? text(group, Value)
+                              : tr("%1 (note: %2)", "a failure cause and its note").arg(text(group, Value), note);
+    }
     case Count:
         return tr("%Ln message(s), %1 of payload", nullptr, int(group.count)).arg(sentences::size(group.bytes));
     case FirstSeen:

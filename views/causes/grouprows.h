@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/groups/lettergroupsmodel.h"
-#include "session/causenote.h"
+#include "session/connectionnotes.h"
 
 namespace dlo {
 
@@ -19,10 +19,9 @@ public:
 
     [[nodiscard]] double share(int row) const; //!< of all letters in groups
     [[nodiscard]] bool isFilterable(int row) const; //!< a filter term can express it
-    //! By GroupValue::key, for the current groupBy().
-    void setNotes(const QHash<QByteArray, CauseNote> &notes);
-    [[nodiscard]] CauseNote note(const QByteArray &key) const { return m_notes.value(key); }
-    [[nodiscard]] CauseNote noteAt(int row) const;
+    void setNotes(const ConnectionNotes &notes); //!< for the current groupBy()
+    [[nodiscard]] NotesByQueue notesOf(const LetterGroup &group) const;
+    [[nodiscard]] CauseNote noteAt(int row) const; //!< of all its queues, for display
 
     QVariant data(const QModelIndex &index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
@@ -34,7 +33,7 @@ private:
     [[nodiscard]] QString text(const LetterGroup &group, int column) const;
     [[nodiscard]] QString whole(const LetterGroup &group, int column) const;
 
-    QHash<QByteArray, CauseNote> m_notes;
+    ConnectionNotes m_notes;
 };
 
 } // namespace dlo

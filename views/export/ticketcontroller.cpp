@@ -8,6 +8,7 @@
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
 #include "masking/maskstore.h"
+#include "repeats/redrivesummary.h"
 #include "session/groupnotes.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
@@ -153,9 +154,11 @@ void TicketController::askAboutDecrypted(const Ticket &ticket)
 QCoro::Task<void> TicketController::copy(Ticket ticket)
 {
     const QPointer self(this);
+    const QPointer journal(&m_workspace.journal());
     const auto generation = ++m_generation;
-    const CauseNotes notes = m_notes.notes(m_workspace.current()->profile().id, GroupBy().id());
-    const auto actions = co_await readCauseActions(&m_workspace.journal(), m_workspace.current()->broker(),
+    const CauseNotes notes
+        = m_notes.notes(m_workspace.current()->profile().id, GroupBy().id()).ofQueue(ticket.sample.address.queue);
+    const auto actions = co_await readCauseActions(journal, m_workspace.current()->broker(),
                                                    ticket.sample.address.queue, std::nullopt, ticket.decoder);
     auto finding = QtConcurrent::run([ticket] { return signaturesOf(ticket.sample, ticket.decoder); });
     const ErrorSignatures cause = co_await finding;
@@ -163,6 +166,7 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
     if (actions) {
         ticket.actions = *actions;
         std::erase_if(ticket.actions->actions, [&cause](const CauseAction &action) { return !action.concerns(cause); });
+        ticket.actions = co_await redrivesummary::withVerdicts(journal, *ticket.actions);
     }
     auto writing = QtConcurrent::run(ticketText, ticket);
     const TicketText text = co_await writing;

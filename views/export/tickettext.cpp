@@ -113,15 +113,14 @@ QStringList ticketActions(const std::optional<CauseActions> &found)
         return blocks << TicketTr::tr("The journal could not be read.");
     QList<QStringList> rows{{TicketTr::tr("Started"), TicketTr::tr("Action"), TicketTr::tr("User"),
                              TicketTr::tr("Done"), TicketTr::tr("Not done"), TicketTr::tr("Unfinished"),
-                             TicketTr::tr("Failed again (at least)")}};
+                             TicketTr::tr("Failed again (at least)"), TicketTr::tr("Verification")}};
     for (const CauseAction &row : found->actions)
         rows.append(
             {ticketTime(row.at), causeActionName(row), visible(row.who), QString::number(row.done),
              QString::number(row.notDone), QString::number(row.open),
-             row.action == RedriveAction::Remove || row.isSideEffect ? u"–"_s : QString::number(row.failedAgain)});
+             row.action == RedriveAction::Remove || row.isSideEffect ? u"–"_s : QString::number(row.failedAgain),
+             row.verdict.isEmpty() ? u"–"_s : visible(row.verdict)});
     blocks.append(found->actions.empty() ? TicketTr::tr("None in this computer's journal.") : markdown::table(rows));
-    if (std::ranges::any_of(found->actions, [](const CauseAction &row) { return row.action != RedriveAction::Remove; }))
-        blocks.append(TicketTr::tr("Repeat failures are counted when the DLQ is read, so 0 does not confirm success."));
     if (!found->isComplete)
         blocks.append(TicketTr::tr("Older journal entries were not searched."));
     return blocks;
@@ -171,7 +170,7 @@ TicketText ticketText(const Ticket &ticket)
         blocks.append(u'<' + url->toString(QUrl::FullyEncoded) + u'>');
         note.ticket.clear();
     }
-    if (!note.isEmpty())
+    if (!note.isEmpty() || note.isUntied)
         blocks.append(markdown::escaped(causetexts::line(note)));
     if (!ticket.link.kind.isEmpty())
         blocks.append(

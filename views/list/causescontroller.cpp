@@ -8,7 +8,6 @@
 #include "diagnosis/cause.h"
 #include "letters/groups/searchline.h"
 #include "session/groupnotes.h"
-#include "session/notelookup.h"
 #include "session/workspace.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
@@ -185,18 +184,16 @@ void CausesController::collect(RedriveAction action, const QByteArray &key)
         [this, action](const LetterList &letters) { Q_EMIT redriveRequested(action, letters); });
 }
 
-QHash<QByteArray, CauseNote> CausesController::storedNotes() const
+ConnectionNotes CausesController::storedNotes() const
 {
-    return m_session ? m_notes->notes(m_session->profile().id, m_pane.rows()->groupBy().id())
-                     : QHash<QByteArray, CauseNote>();
+    return m_session ? m_notes->notes(m_session->profile().id, m_pane.rows()->groupBy().id()) : ConnectionNotes();
 }
 
 //! A note that belongs to no row may have been stored under an alias of messages that are in the list.
 void CausesController::findLegacyNotes()
 {
     const LetterGroups &groups = m_pane.rows()->groups();
-    const auto notes = storedNotes();
-    QSet<QByteArray> keys(notes.keyBegin(), notes.keyEnd());
+    QSet<QByteArray> keys = storedNotes().keys();
     for (const LetterGroup &group : groups.groups)
         keys.remove(group.value.key);
     const auto take = [this](LegacyCauses found) {
@@ -215,27 +212,17 @@ void CausesController::findLegacyNotes()
 
 void CausesController::reflectNotes()
 {
-    m_pane.rows()->setNotes(withLegacyNotes(storedNotes(), m_legacy));
+    m_pane.rows()->setNotes(storedNotes().withAliases(m_legacy));
 }
 
-//! An edit replaces the legacy notes that the row showed. Other rows that showed them keep their text.
-void CausesController::keepNote(const QByteArray &key, const CauseNote &note)
+void CausesController::keepNote(const QByteArray &key, const NoteEdit &edit)
 {
     if (!m_session)
         return;
-    QList<std::pair<QByteArray, CauseNote>> changes{{key, note}};
-    const std::set<QByteArray> replaced = m_legacy.value(key);
-    for (const auto &[other, legacyKeys] : std::as_const(m_legacy).asKeyValueRange()) {
-        if (other != key
-            && std::ranges::any_of(legacyKeys, [&](const QByteArray &each) { return replaced.contains(each); }))
-            changes.append({other, m_pane.rows()->note(other)});
-    }
-    for (const QByteArray &legacyKey : replaced)
-        changes.append({legacyKey, {}});
     const ConnectionProfile &profile = m_session->profile();
-    for (const auto &[changed, content] : std::as_const(changes))
-        m_notes->set({.connection = profile.id, .by = m_pane.rows()->groupBy().id(), .key = changed}, content,
-                     !profile.temporary);
+    const auto changes = storedNotes().changesFor({profile.id, m_pane.rows()->groupBy().id(), key}, edit, m_legacy);
+    for (const auto &[id, note] : changes)
+        m_notes->set(id, note, !profile.temporary);
 }
 
 } // namespace dlo

@@ -6,7 +6,7 @@
 #include "core/latestjob.h"
 #include "letters/groups/legacycauses.h"
 #include "letters/letterlist.h"
-#include "session/causenote.h"
+#include "session/connectionnotes.h"
 #include "views/causes/causespane.h"
 #include "views/common/sessioncontroller.h"
 
@@ -42,10 +42,10 @@ private:
     void dropEmptiedCause();
     void updateUi() override;
     void collect(RedriveAction action, const QByteArray &key);
-    [[nodiscard]] QHash<QByteArray, CauseNote> storedNotes() const;
+    [[nodiscard]] ConnectionNotes storedNotes() const;
     void findLegacyNotes();
     void reflectNotes();
-    void keepNote(const QByteArray &key, const CauseNote &note);
+    void keepNote(const QByteArray &key, const NoteEdit &edit);
 
     CausesPane &m_pane;
     LettersPane &m_letters;

@@ -26,23 +26,27 @@ namespace dlo {
 
 namespace {
 
-std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &messages,
-                                                   const QHash<QByteArray, CauseNote> &notes,
+std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &messages, const ConnectionNotes &notes,
                                                    const MessageDecoder &decoder)
 {
-    std::map<std::pair<QString, QStringList>, qsizetype> counts;
+    std::map<std::tuple<QString, QString, QStringList>, qsizetype> counts;
+    QSet<QString> queues;
     for (size_t row = 0; row < messages.size(); ++row) {
         messages.visit(row, [&](const auto &stored) {
             const ErrorSignatures &cause = signaturesOf(stored, decoder);
-            ++counts[{cause.current, cause.aliases}];
+            const QString queue = PlannedLetters::Columns::of(stored).queue;
+            queues.insert(queue);
+            ++counts[{cause.current, queue, cause.aliases}];
         });
     }
     std::vector<CauseNotesView::Cause> causes;
     for (const auto &[names, count] : counts) {
-        if (causes.empty() || causes.back().signature != names.first)
-            causes.push_back({.signature = names.first});
+        const auto &[signature, queue, aliases] = names;
+        const QString shownQueue = queues.size() > 1 ? queue : QString();
+        if (causes.empty() || causes.back().signature != signature || causes.back().queue != shownQueue)
+            causes.push_back({.signature = signature, .queue = shownQueue});
         causes.back().messages += count;
-        causes.back().note = mergeNotes(causes.back().note, noteOf(notes, {names.first, names.second}));
+        causes.back().note = mergeNotes(causes.back().note, noteOf(notes.ofQueue(queue), {signature, aliases}));
     }
     std::erase_if(causes, [](const CauseNotesView::Cause &cause) { return cause.note.isEmpty(); });
     std::ranges::stable_sort(causes, std::greater(), &CauseNotesView::Cause::messages);
@@ -79,7 +83,7 @@ void CauseNotesView::setMessages(const PlannedLetters &messages)
 void CauseNotesView::findCauses()
 {
     const auto search = ++m_search;
-    const auto notes = m_notes ? m_notes->notes(m_connection, GroupBy().id()) : QHash<QByteArray, CauseNote>();
+    const auto notes = m_notes ? m_notes->notes(m_connection, GroupBy().id()) : ConnectionNotes();
     const auto take = [this, search](std::vector<Cause> causes) {
         if (search != m_search)
             return;
@@ -105,8 +109,9 @@ void CauseNotesView::showCauses()
         QString name = DisplayMask::active().isEmpty() ? cause.signature.simplified() : QString();
         if (name.size() > longestCause)
             name = name.left(longestCause) + u'…';
-        addLine(u"%1 (%2): %3"_s.arg(name.isEmpty() ? tr("Failure cause") : visible(name),
-                                     QLocale().toString(cause.messages), causetexts::line(cause.note)));
+        const QString queue = cause.queue.isEmpty() ? QString() : u"%1 › "_s.arg(visible(cause.queue));
+        addLine(u"%1%2 (%3): %4"_s.arg(queue, name.isEmpty() ? tr("Failure cause") : visible(name),
+                                       QLocale().toString(cause.messages), causetexts::line(cause.note)));
     }
     if (count > shown)
         addLine(tr("%Ln more cause(s) with a note", nullptr, int(count - shown)));

@@ -15,8 +15,8 @@ namespace dlo {
 
 class GroupNotes;
 
-/*! The status, owner, ticket and note of the failure causes of some messages: a line for each cause that has any, the
-   most frequent first. Hidden while there is none. Each line has the object name causeNote. */
+/*! The status, owner, ticket and note of the failure causes of some messages: a line for each queue and cause that
+   has any, the most frequent first. Hidden while there is none. Each line has the object name causeNote. */
 class CauseNotesView final : public QWidget
 {
     Q_OBJECT
@@ -24,6 +24,7 @@ public:
     struct Cause
     {
         QString signature = {};
+        QString queue = {}; //!< empty if all the messages are in one queue
         qsizetype messages = 0;
         CauseNote note = {};
     };

@@ -5,6 +5,7 @@
 
 #include "content/maskmarker.h"
 #include "letters/groups/groupby.h"
+#include "repeats/redrivesummary.h"
 #include "session/groupnotes.h"
 #include "session/heldfixes.h"
 #include "session/profilestore.h"
@@ -67,7 +68,7 @@ void IncidentController::updateUi()
     m_indicator->setVisible(file && file->summary().isIncident);
 }
 
-QHash<QByteArray, CauseNote> IncidentController::notesOf(const QString &profileId) const
+ConnectionNotes IncidentController::notesOf(const QString &profileId) const
 {
     return m_parts.notes.notes(profileId, GroupBy().id());
 }
@@ -78,16 +79,23 @@ void IncidentController::showNotesOf(Session *file)
     if (!broker)
         return;
     const QString id = file->profile().id;
-    QHash<QByteArray, CauseNote> notes;
+    GroupNotesFile::Notes notes;
     for (const IncidentCause &cause : broker->summary().incident.causes) {
         if (!cause.note.isEmpty()) {
-            CauseNote &note = notes[causeNoteKey(cause.cause)];
+            CauseNote &note = notes[{id, GroupBy().id(), causeNoteKey(cause.cause), cause.queue}];
             note = mergeNotes(note, cause.note);
         }
     }
-    for (const auto &[key, note] : std::as_const(notes).asKeyValueRange())
-        m_parts.notes.set({.connection = id, .by = GroupBy().id(), .key = key}, note, false);
-    m_work.insert(id, {.savedNotes = notes});
+    for (const auto &[noteId, note] : std::as_const(notes).asKeyValueRange())
+        m_parts.notes.set(noteId, note, false);
+    m_work.insert(id, {.savedNotes = ConnectionNotes::select(notes, {id}, GroupBy().id())});
+}
+
+void IncidentController::addNote(const GroupNoteId &id, const CauseNote &note, bool isStored)
+{
+    const CauseNote ours = notesOf(id.connection).ofQueue(id.queue).value(id.key);
+    if (const CauseNote merged = mergeNotes(ours, note); merged != ours)
+        m_parts.notes.set(id, merged, isStored);
 }
 
 bool IncidentController::hasUnsavedWork() const
@@ -140,7 +148,8 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
             = co_await readCauseActions(&m_workspace.journal(), m_session->broker(), m_session->loader().query().queue,
                                         std::nullopt, m_session->letters().decoder());
         sources.base.hasAllRuns = runs && runs->isComplete;
-        sources.runs = runs ? runs->actions : std::vector<CauseAction>();
+        if (self && runs)
+            sources.runs = (co_await redrivesummary::withVerdicts(&m_workspace.journal(), *runs)).actions;
     }
     const auto edited = co_await editing;
     if (!self || !dialog)
@@ -211,10 +220,8 @@ QCoro::Task<void> IncidentController::continueOn(QString profileId, Incident inc
     const bool isStored = profile && !profile->temporary;
     DeepLink link = incident.link;
     for (const IncidentCause &cause : incident.causes) {
-        const QByteArray key = causeNoteKey(cause.sourceCause);
         if (!cause.note.isEmpty())
-            m_parts.notes.set({.connection = profileId, .by = GroupBy().id(), .key = key},
-                              mergeNotes(notesOf(profileId).value(key), cause.note), isStored);
+            addNote({profileId, GroupBy().id(), causeNoteKey(cause.sourceCause), cause.queue}, cause.note, isStored);
         for (const IncidentFix &fix : cause.fixes) {
             const auto kept = co_await keepFix({fix.name, cause.queue, cause.sourceCause, fix.change});
             if (!self)

@@ -48,7 +48,7 @@ private:
     {
         std::vector<SavedFix> fixes = {};
         bool hasUnsavedFix = false;
-        QHash<QByteArray, CauseNote> savedNotes = {};
+        ConnectionNotes savedNotes = {};
     };
 
     void updateUi() override;
@@ -59,7 +59,8 @@ private:
     void askForSource(const Incident &incident);
     QCoro::Task<void> continueOn(QString profileId, Incident incident);
     QCoro::Task<Result<void>> keepFix(SavedFix fix);
-    [[nodiscard]] QHash<QByteArray, CauseNote> notesOf(const QString &profileId) const;
+    void addNote(const GroupNoteId &id, const CauseNote &note, bool isStored);
+    [[nodiscard]] ConnectionNotes notesOf(const QString &profileId) const;
 
     Workspace &m_workspace;
     Parts m_parts;

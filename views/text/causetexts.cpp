@@ -8,6 +8,8 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include <algorithm>
+
 namespace dlo::causetexts {
 
 namespace {
@@ -38,11 +40,33 @@ QString status(CauseStatus status)
 
 QString line(const CauseNote &note)
 {
-    QStringList parts{note.status == CauseStatus::None ? QString() : status(note.status),
+    QStringList parts{note.isUntied ? untied() : QString(),
+                      note.status == CauseStatus::None ? QString() : status(note.status),
                       note.owner.isEmpty() ? QString() : CauseTexts::tr("Owner: %1").arg(visible(note.owner)),
                       visible(note.ticket), visible(note.text.simplified())};
     parts.removeAll(QString());
     return parts.join(u" · ");
+}
+
+QString untied()
+{
+    return CauseTexts::tr("Not tied to a queue");
+}
+
+CauseNote combined(const NotesByQueue &notes)
+{
+    if (!notes.isEmpty() && std::count(notes.begin(), notes.end(), notes.first()) == notes.size())
+        return notes.first();
+    QStringList tied;
+    QStringList others;
+    for (const auto &[queue, note] : notes.asKeyValueRange()) {
+        if (note.isUntied)
+            others += line(note);
+        else if (!note.isEmpty())
+            tied += visible(queue) + QLatin1StringView(": ") + line(note);
+    }
+    others.removeDuplicates();
+    return {.text = (tied + others).join(u"; ")};
 }
 
 } // namespace dlo::causetexts

@@ -35,6 +35,7 @@ struct Seen
 {
     std::vector<quint32> group = {};
     std::vector<EpochMs> failedAt = {};
+    std::vector<const QString *> queue = {};
 };
 
 void add(LetterGroup &group, const LetterEntry &letter)
@@ -68,6 +69,7 @@ Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &ch
             part.groups.emplace_back();
         add(part.groups[number], letter);
         seen.group[row] = number;
+        seen.queue[row] = &letter.queue();
         seen.failedAt[row] = letter.failureTime().value_or(noTime);
     }
     for (size_t number = 0; number < part.groups.size(); ++number)
@@ -164,6 +166,21 @@ void countOverTime(LetterGroups &result, const std::vector<Part> &parts, const s
     }
 }
 
+void addQueues(LetterGroups &result, const std::vector<Part> &parts, const std::vector<Chunk> &chunks,
+               const std::vector<quint32> &place, const Seen &seen)
+{
+    std::vector<const QString *> last(result.groups.size()); // the messages of a block share their names
+    for (const Chunk &chunk : chunks) {
+        for (size_t row = chunk.from; row < chunk.to; ++row) {
+            if (seen.group[row] == noGroup)
+                continue;
+            const quint32 to = place[parts[chunk.number].numberOf[seen.group[row]]];
+            if (to != noGroup && std::exchange(last[to], seen.queue[row]) != seen.queue[row])
+                result.groups[to].queues.insert(*seen.queue[row]);
+        }
+    }
+}
+
 void addAliases(LetterGroups &result, const std::vector<Part> &parts, const std::vector<quint32> &place)
 {
     constexpr qsizetype fewAliases = 8;
@@ -200,7 +217,9 @@ std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const G
     const size_t count = snapshot.letters->size();
     const auto chunks = chunksOf(count, pool);
     std::vector<Part> parts(chunks.size());
-    Seen seen{.group = std::vector<quint32>(count, noGroup), .failedAt = std::vector<EpochMs>(count, noTime)};
+    Seen seen{.group = std::vector<quint32>(count, noGroup),
+              .failedAt = std::vector<EpochMs>(count, noTime),
+              .queue = std::vector<const QString *>(count)};
     forEachChunk(pool, chunks,
                  [&](const Chunk &chunk) { parts[chunk.number] = readPart(snapshot, by, chunk, seen, cancelled); });
     if (cancelled)
@@ -208,6 +227,7 @@ std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const G
     LetterGroups result{.by = by};
     const auto place = arrange(joined(parts), result);
     addAliases(result, parts, place);
+    addQueues(result, parts, chunks, place, seen);
     countOverTime(result, parts, chunks, place, seen);
     return cancelled ? std::nullopt : std::optional(std::move(result));
 }

@@ -33,6 +33,7 @@ struct LetterGroup
     QString maskedText = {}; //!< if not empty, shown instead of the value; see maskGroups()
     //! Of a failure cause: a few of its aliases, and all that name another group. A filter matches them too.
     QSet<QString> aliases = {};
+    QSet<QString> queues = {}; //!< that its messages are in
 };
 
 //! Letters in groups. A value.

@@ -129,7 +129,14 @@ private Q_SLOTS:
         QCOMPARE(cause["status"_L1].toString(), u"fix-ready"_s);
         QCOMPARE(cause["owner"_L1].toString(), u"Ana"_s);
         QCOMPARE(cause["note"_L1].toString(), u"deploy"_s);
-        QVERIFY(run({u"causes"_s, u"refunds"_s}).out.contains("Fix ready · Owner: Ana · deploy"));
+        QVERIFY(run({u"causes"_s, u"refunds"_s}).out.contains("Not tied to a queue · Fix ready · Owner: Ana · deploy"));
+        QVERIFY(cause["noteUntied"_L1].toBool());
+
+        for (const QString &queue : {u"refunds"_s, u"orders"_s})
+            QVERIFY(notes.put({u"id"_s, u"signature"_s, "tunknown version <n>", queue}, {.text = queue}));
+        const QJsonObject tied = object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).lines().value(0));
+        QCOMPARE(tied["note"_L1].toString(), u"refunds"_s);
+        QCOMPARE(tied["noteUntied"_L1], QJsonValue(false));
     }
 
     void aCausesFilterSelectsItsMessages()

@@ -95,18 +95,18 @@ private Q_SLOTS:
         GroupNotes one(file());
         GroupNotes other(file());
         one.set(id("a"), {.text = u"of one"_s}, true);
-        QCOMPARE(one.notes(u"c"_s, u"signature"_s).value("a").text, u"of one"_s); // at once
+        QCOMPARE(one.notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).value("a").text, u"of one"_s); // at once
         other.set(id("b"), {.text = u"of other"_s}, true);
         QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 2);
         one.load();
         other.load();
         for (const GroupNotes *notes : {&one, &other}) {
-            QTRY_COMPARE(notes->notes(u"c"_s, u"signature"_s).size(), 2);
+            QTRY_COMPARE(notes->notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).size(), 2);
             QVERIFY(notes->notes(u"c"_s, u"queue"_s).isEmpty());
             QVERIFY(notes->notes(u"d"_s, u"signature"_s).isEmpty());
         }
         other.set(id("a"), {}, true);
-        QVERIFY(!other.notes(u"c"_s, u"signature"_s).contains("a"));
+        QVERIFY(!other.notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).contains("a"));
         QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 1);
     }
 
@@ -125,7 +125,7 @@ private Q_SLOTS:
         {
             GroupNotes notes(file());
             notes.set(id("a"), {.text = u"x"_s}, false);
-            QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a").text, u"x"_s);
+            QCOMPARE(notes.notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).value("a").text, u"x"_s);
         }
         QVERIFY(!QFile::exists(file()));
     }
@@ -137,6 +137,7 @@ private Q_SLOTS:
         QTest::newRow("something else") << "[1,2]"_ba;
         QTest::newRow("empty") << ""_ba;
         QTest::newRow("notes are none") << R"({"notes":7})"_ba;
+        QTest::newRow("queue notes are none") << R"({"notes":[],"queueNotes":7})"_ba;
     }
     void leavesADamagedFileAlone()
     {
@@ -150,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(error.code, u"notes-unreadable"_s);
         QVERIFY(error.serverText.contains(bytes.isEmpty() ? file() : u"line 1, column"_s));
         QCOMPARE(contents(), bytes);
-        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a").text, u"x"_s);
+        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).value("a").text, u"x"_s);
     }
 
     void leavesWhatANewerVersionWrote()
@@ -180,7 +181,7 @@ private Q_SLOTS:
         notes.set(id("a"), {.text = u"x"_s}, true);
         QTRY_COMPARE(failed.size(), 1);
         QCOMPARE(failed.first().first().value<Error>().code, u"notes-not-saved"_s);
-        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).value("a").text, u"x"_s);
+        QCOMPARE(notes.notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).value("a").text, u"x"_s);
         QVERIFY(inTheWay.remove());
         notes.set(id("b"), {.text = u"y"_s}, true);
         QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 2);
@@ -197,6 +198,21 @@ private Q_SLOTS:
         const GroupNotesFile::Notes expected{{id("tversion <n>"), {.text = u"old"_s}}, {id("b"), withoutText}};
         QCOMPARE(of(notes.read()), expected);
         QCOMPARE(QJsonDocument::fromJson(contents())["version"_L1].toInt(), 1); // that release can still read it
+    }
+
+    void removingAnUntiedNoteKeepsTheTiedOnes()
+    {
+        GroupNotes notes(file());
+        const auto shown = [&notes] { return notes.notes(u"c"_s, u"signature"_s); };
+        notes.set(id("a"), {.text = u"old"_s}, false);
+        notes.set({u"c"_s, u"signature"_s, "a", u"imported"_s}, {.text = u"old"_s, .isUntied = true}, false);
+        notes.set({u"c"_s, u"signature"_s, "a", u"tied"_s}, {.text = u"old"_s}, false);
+        const NoteEdit edit{.notes = {{u"edited"_s, {.text = u"new"_s}}}, .removesUntied = true};
+        for (const auto &[changed, note] : shown().changesFor(id("a"), edit, {}))
+            notes.set(changed, note, false);
+        const NotesByQueue expected{
+            {u"edited"_s, {.text = u"new"_s}}, {u"imported"_s, {}}, {u"other"_s, {}}, {u"tied"_s, {.text = u"old"_s}}};
+        QCOMPARE(shown().ofCause("a", {expected.keyBegin(), expected.keyEnd()}), expected);
     }
 
     void storedNamesNeverChange()

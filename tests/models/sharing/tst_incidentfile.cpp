@@ -7,6 +7,7 @@
 #include "sharing/incidentwriter.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
+#include "support/queuenotes.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -69,7 +70,8 @@ class TestIncidentFile : public QObject
     [[nodiscard]] IncidentSources sources(const MaskRules &rules = {}) const
     {
         return {.base = {.link = {.kind = u"queen"_s, .address = u"http://q:1"_s, .queue = u"orders"_s}},
-                .notes = {{causeNoteKey(m_cause), m_note}, {causeNoteKey(u"other"_s), {u"unrelated"_s}}},
+                .notes = test::notesOn(u"orders"_s,
+                                       {{causeNoteKey(m_cause), m_note}, {causeNoteKey(u"other"_s), {u"unrelated"_s}}}),
                 .fixes = {fix(u"total"_s, step::Set{u"/total"_s, "2.20", "1.10"}),
                           fix(u"email"_s, step::Set{u"/email"_s, "\"x\"", "\"ana1@example.org\""})},
                 .runs
@@ -209,6 +211,8 @@ private Q_SLOTS:
         const CauseNote merged = mergeNotes(m_note, {u"Fixed"_s, CauseStatus::FixReady});
         QCOMPARE(merged, CauseNote(u"Ask the shop · Fixed"_s, CauseStatus::FixReady, m_note.owner, m_note.ticket));
         QCOMPARE(mergeNotes(merged, {u"Fixed"_s}), merged);
+        QCOMPARE(mergeNotes(merged, {.text = u"Fixed"_s, .isUntied = true}), merged);
+        QVERIFY(mergeNotes(merged, {.text = u"Safe to delete"_s, .isUntied = true}).isUntied);
     }
 };
 

@@ -10,6 +10,7 @@
 #include "sharing/filebroker.h"
 #include "sharing/incidentwriter.h"
 #include "support/await.h"
+#include "support/queuenotes.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -72,7 +73,10 @@ private Q_SLOTS:
     void aCauseKeepsTheNoteOfItsEarlierSignature()
     {
         const DeadLetter letter = message("{'customer':'cus_A1b'}", "No such customer: 'cus_A1b'");
-        QVERIFY(!written({letter}, {.notes = {{causeNoteKey(letter.error), {.text = u"Deleted"_s}}}}).isEmpty());
+        QVERIFY(
+            !written({letter},
+                     {.notes = test::notesOn(u"orders.dlq"_s, {{causeNoteKey(letter.error), {.text = u"Deleted"_s}}})})
+                 .isEmpty());
         const IncidentCause cause = FileSummary::read(path(), false).value().incident.causes.at(0);
         QCOMPARE(cause.cause, u"No such customer: '<customer>'"_s);
         QCOMPARE(cause.note.text, u"Deleted"_s);
@@ -171,7 +175,7 @@ private Q_SLOTS:
         };
         const QByteArray file = written(
             {message("{}", "same as Zoltan Quill"), message("{'name':'Zoltan Quill','login':'Zoltan Quill'}")},
-            {.notes = {{causeNoteKey(u"boom"_s), {u"Call Zoltan Quill"_s}}},
+            {.notes = test::notesOn(u"orders.dlq"_s, {{causeNoteKey(u"boom"_s), {u"Call Zoltan Quill"_s}}}),
              .fixes = {fix(u"login"_s, step::Set{u"/login"_s, json("'x'"), json("'Zoltan Quill'")}),
                        fix(u"new"_s, step::Patch{json("[{'op':'add','path':'/to','value':{'name':'Zoltan Other'}}]")}),
                        fix(u"For Zoltan Quill"_s, step::Add{u"/items"_s, "[]"})},
@@ -291,13 +295,26 @@ private Q_SLOTS:
         QCOMPARE(importLetters({.file = path(), .acceptsMasked = true})->plan.letters.size(), 5);
     }
 
+    void aNoteIsHandedOverOnlyWithItsQueue()
+    {
+        const CauseNotes notes{{causeNoteKey(u"boom"_s), {u"Safe to delete"_s}}};
+        QVERIFY(!written({message("{}")}, {.notes = test::notesOn(u"other.dlq"_s, notes)}).contains("Safe"));
+        QCOMPARE(FileSummary::read(path(), false)->incident.causes.at(0).note, CauseNote());
+        QVERIFY(QFile::remove(path()));
+        QVERIFY(written({message("{}")}, {.notes = test::notesOn({}, notes)}).contains("Safe"));
+        QVERIFY(FileSummary::read(path(), false)->incident.causes.at(0).note.isUntied);
+    }
+
     void aNoteUnderAnOlderSignatureIsHandedOver()
     {
         const DeadLetter letter
             = message("{}", "Traceback (most recent call last):\n  File \"app.py\", line 3, in run\nKeyError: 'sku'");
         const CauseNote note{u"Do not redrive"_s, CauseStatus::WontFix};
-        QVERIFY(!written({letter}, {.notes = {{causeNoteKey(errorSignatures(letter.error).aliases.constLast()), note}}})
-                     .isEmpty());
+        QVERIFY(
+            !written({letter},
+                     {.notes = test::notesOn(
+                          u"orders.dlq"_s, {{causeNoteKey(errorSignatures(letter.error).aliases.constLast()), note}})})
+                 .isEmpty());
         QCOMPARE(FileSummary::read(path(), false)->incident.causes.at(0).note, note);
     }
 };

@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(cause.messages, 3);
         QCOMPARE(cause.note,
                  (CauseNote{u"Since the deploy: “v7” & Köln"_s, CauseStatus::FixReady, u"Billing team"_s,
-                            u"https://tickets.example/SHOP-7"_s}));
+                            u"https://tickets.example/SHOP-7"_s, true}));
         QCOMPARE(cause.fixes.size(), 1U);
         QCOMPARE(cause.fixes.front().change.apply(R"({"email":"a","version":7})").value_or(Changed()).bytes,
                  R"({"mail":"a","version":3})");

@@ -11,6 +11,7 @@
 #include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
 #include "views/causes/grouptexts.h"
+#include "support/queuenotes.h"
 
 #include <QAbstractItemModelTester>
 #include <QAction>
@@ -207,8 +208,10 @@ private Q_SLOTS:
         addLetters();
         const int plain = table()->rowHeight(1);
         const QImage before = table()->grab().toImage();
-        m_pane->rows()->setNotes({{m_pane->rows()->group(1)->value.key,
-                                   {.text = u"<b>slow</b>"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}}});
+        m_pane->rows()->setNotes(
+            test::notesOn(u"orders"_s,
+                          {{m_pane->rows()->group(1)->value.key,
+                            {.text = u"<b>slow</b>"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}}}));
         QCOMPARE_GT(table()->rowHeight(1), plain + 2 * table()->fontMetrics().height());
         QCOMPARE(table()->rowHeight(0), plain);
         QVERIFY(table()->grab().toImage() != before);
@@ -225,7 +228,8 @@ private Q_SLOTS:
         addLetters();
         QSignalSpy edited(m_pane.get(), &CausesPane::noteEdited);
         const QByteArray key = m_pane->rows()->group(1)->value.key;
-        m_pane->rows()->setNotes({{key, {.status = CauseStatus::Investigating, .owner = u"Ana"_s}}});
+        m_pane->rows()->setNotes(
+            test::notesOn(u"orders"_s, {{key, {.status = CauseStatus::Investigating, .owner = u"Ana"_s}}}));
         click(1);
         QTest::keyClick(table(), Qt::Key_F2);
         QCOMPARE(find<QComboBox>("causeStatus")->currentText(), u"Investigating"_s);
@@ -245,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(edited.first().at(0).toByteArray(), key);
         const CauseNote expected{
             .text = u"half typed"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
-        QCOMPARE(edited.first().at(1).value<CauseNote>(), expected);
+        QCOMPARE(edited.first().at(1).value<NoteEdit>().notes.value(u"orders"_s), expected);
 
         QTest::keyClick(table(), Qt::Key_F2);
         QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Escape);
@@ -263,7 +267,7 @@ private Q_SLOTS:
             = qScopeGuard([&schemes] { std::ranges::for_each(schemes, QDesktopServices::unsetUrlHandler); });
         const auto clickTicket = [this](const QString &ticket) {
             const CauseNote note{.ticket = ticket};
-            m_pane->rows()->setNotes({{m_pane->rows()->group(0)->value.key, note}});
+            m_pane->rows()->setNotes(test::notesOn(u"orders"_s, {{m_pane->rows()->group(0)->value.key, note}}));
             const QRect cell = table()->visualRect(table()->model()->index(0, 0));
             QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
                               GroupDelegate::ticketRect(note, cell, table()->font()).center());

@@ -52,9 +52,11 @@ class TestReviewDialog : public test::ManyFixture
     QString fullText(const char *name) { return find<PlainLabel>(name)->fullText(); }
     void note(const QString &error, const CauseNote &note)
     {
-        m_notes->set(
-            {.connection = u"one"_s, .by = GroupBy().id(), .key = GroupValue::ofText(errorSignature(error)).key}, note,
-            false);
+        m_notes->set({.connection = u"one"_s,
+                      .by = GroupBy().id(),
+                      .key = GroupValue::ofText(errorSignature(error)).key,
+                      .queue = m_letters.front().address.queue},
+                     note, false);
     }
     [[nodiscard]] QStringList noteLines() const
     {

@@ -14,6 +14,7 @@
 #include "windowfixture.h"
 
 #include <QAction>
+#include <QComboBox>
 #include <QDialog>
 #include <QDockWidget>
 #include <QFile>
@@ -110,7 +111,7 @@ private Q_SLOTS:
             m_fixture->find<QAction>("actionDelete")->trigger();
             const auto line = [this] { return m_fixture->window->findChild<PlainLabel *>(u"causeNote"_s); };
             QTRY_VERIFY(line());
-            QCOMPARE(line()->fullText(), u"time-out (%1): Owner: Ana"_s.arg(count));
+            QCOMPARE(line()->fullText(), u"time-out (%1): Not tied to a queue · Owner: Ana"_s.arg(count));
             line()->window()->close();
             QTRY_VERIFY(!line());
         }
@@ -387,12 +388,48 @@ private Q_SLOTS:
         QCOMPARE(note(2), u"gateway"_s);
         setNote(1, {});
         setNote(0, u"both"_s);
-        const GroupNotesFile::Notes expected{{noteId("tno user <email>"), {.text = u"both"_s}},
-                                             {noteId("tHTTP 404"), {.text = u"gateway"_s}}};
-        QTRY_VERIFY(file.read().value() == expected);
+        const auto stored = [&](const QString &queue) {
+            return ConnectionNotes::select(file.read().value(), {id}, u"signature"_s).ofQueue(queue);
+        };
+        const CauseNotes expected{{"tno user <email>", {.text = u"both"_s}},
+                                  {"tHTTP 404", {.text = u"gateway"_s, .isUntied = true}}};
+        QTRY_VERIFY(stored(u"orders"_s) == expected);
+        QCOMPARE(stored(u"mail"_s).size(), 3);
         QTRY_COMPARE(note(0), u"both"_s);
         QCOMPARE(note(1), QString());
         QCOMPARE(note(2), u"gateway"_s);
+    }
+
+    void aNoteBelongsToItsQueue()
+    {
+        std::vector all{test::sampleLetter(1, u"customs"_s), test::sampleLetter(2, u"payments"_s)};
+        all[0].error = all[1].error = u"Rejected"_s;
+        m_session = m_fixture->open(m_fixture->addProfile(u"shop"_s), all);
+        QTRY_COMPARE(groups()->model()->rowCount(), 1);
+        select(0);
+        QTest::keyClick(groups(), Qt::Key_F2);
+        const QPointer field(m_fixture->find<QLineEdit>("causeNote"));
+        m_fixture->find<QComboBox>("causeQueue")->setCurrentText(u"payments"_s);
+        field->setText(u"safe to delete"_s);
+        m_fixture->find<QComboBox>("causeQueue")->setCurrentText(u"customs"_s);
+        QCOMPARE(field->text(), QString());
+        QTest::keyClick(field, Qt::Key_Return);
+        QTRY_VERIFY(!field);
+        QCOMPARE(note(0), u"payments: safe to delete"_s);
+
+        letters()->selectAll();
+        QTRY_VERIFY(!m_fixture->find<QWidget>("letterTabs")->isVisible());
+        QTRY_VERIFY(m_fixture->find<QAction>("actionDelete")->isEnabled());
+        m_fixture->find<QAction>("actionDelete")->trigger();
+        const auto lines = [this] { return m_fixture->window->findChildren<PlainLabel *>(u"causeNote"_s); };
+        QTRY_COMPARE(lines().size(), 1);
+        QCOMPARE(lines().constFirst()->fullText(), u"payments › Rejected (1): safe to delete"_s);
+        lines().constFirst()->window()->close();
+
+        m_session->loader().load({.queue = u"payments"_s});
+        QTRY_COMPARE(note(0), u"safe to delete"_s);
+        m_session->loader().load({.queue = u"customs"_s});
+        QTRY_VERIFY(groups()->model()->rowCount() == 1 && note(0).isEmpty());
     }
 
     void enterFiltersTheList()

@@ -63,7 +63,7 @@ class TestHandOver : public QObject
     static GroupNotes &notes(const FullWindow &window) { return *window.window->findChild<GroupNotes *>(); }
     [[nodiscard]] GroupNoteId noteId(const Session &session) const
     {
-        return {session.profile().id, GroupBy().id(), causeNoteKey(m_cause)};
+        return {session.profile().id, GroupBy().id(), causeNoteKey(m_cause), u"orders"_s};
     }
     static void finishSaving(const FullWindow &window, const QString &file)
     {
@@ -218,7 +218,8 @@ private Q_SLOTS:
             theirs.show();
             openFile(theirs, sent, 6);
             const GroupNoteId id = noteId(*theirs.workspace.current());
-            QCOMPARE(notes(theirs).notes(id.connection, id.by).value(id.key).text, u"Since the deploy"_s);
+            QCOMPARE(notes(theirs).notes(id.connection, id.by).ofQueue(id.queue).value(id.key).text,
+                     u"Since the deploy"_s);
             theirs.table()->selectRow(0);
             QTRY_VERIFY(theirs.editor()->toPlainText().contains(u"***MASKED***"_s) && !theirs.editor()->isReadOnly());
             for (const char *action : {"actionRedrive", "actionDelete", "actionImportLetters", "actionOpenPlan"})
@@ -247,7 +248,7 @@ private Q_SLOTS:
         m_ours->find<QPushButton>("incidentContinue")->click();
         QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
         const GroupNoteId id = noteId(*m_ours->session);
-        QCOMPARE(notes(*m_ours).notes(id.connection, id.by).value(id.key),
+        QCOMPARE(notes(*m_ours).notes(id.connection, id.by).ofQueue(id.queue).value(id.key),
                  CauseNote(u"Since the deploy · Send version 3"_s, CauseStatus::FixReady, u"Ben"_s));
         const auto *offer = m_ours->find<QPushButton>("fixReviewAll");
         QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"all 5…"_s));

@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/connectionnotes.h"
+
+#include "letters/groups/groupby.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace dlo {
+
+ConnectionNotes ConnectionNotes::select(const GroupNotesFile::Notes &stored, const QStringList &connections,
+                                        const QString &by)
+{
+    QHash<QString, CauseNotes> own;
+    for (const QString &connection : connections | std::views::reverse) {
+        for (const auto &[id, note] : stored.asKeyValueRange()) {
+            if (id.connection == connection && id.by == by)
+                own[id.queue].insert(id.key, note);
+        }
+    }
+    const auto isCleared = [](CauseNotes::iterator note) { return note->isEmpty(); };
+    const bool keyNamesQueue = by == GroupBy{.kind = GroupBy::Kind::Queue}.id();
+    ConnectionNotes result;
+    result.m_untied = own.take(QString());
+    result.m_untied.removeIf(isCleared);
+    for (CauseNote &note : result.m_untied)
+        note.isUntied = !keyNamesQueue;
+    for (const auto &[queue, notes] : std::as_const(own).asKeyValueRange()) {
+        CauseNotes shown = result.m_untied;
+        shown.insert(notes);
+        shown.removeIf(isCleared);
+        if (!shown.isEmpty() || !result.m_untied.isEmpty())
+            result.m_byQueue.insert(queue, shown);
+    }
+    return result;
+}
+
+NotesByQueue ConnectionNotes::ofCause(const QByteArray &key, const QSet<QString> &queues) const
+{
+    NotesByQueue notes;
+    for (const QString &queue : queues)
+        notes.insert(queue, ofQueue(queue).value(key));
+    return notes;
+}
+
+QSet<QByteArray> ConnectionNotes::keys() const
+{
+    QSet<QByteArray> all(m_untied.keyBegin(), m_untied.keyEnd());
+    for (const CauseNotes &notes : m_byQueue)
+        all.unite(QSet<QByteArray>(notes.keyBegin(), notes.keyEnd()));
+    return all;
+}
+
+ConnectionNotes ConnectionNotes::withAliases(const LegacyCauses &legacy) const
+{
+    ConnectionNotes result = *this;
+    result.m_untied = withLegacyNotes(m_untied, legacy);
+    for (CauseNotes &notes : result.m_byQueue)
+        notes = withLegacyNotes(notes, legacy);
+    return result;
+}
+
+QList<std::pair<GroupNoteId, CauseNote>> ConnectionNotes::changesFor(const GroupNoteId &cause, const NoteEdit &edit,
+                                                                     const LegacyCauses &legacy) const
+{
+    QList<std::pair<GroupNoteId, CauseNote>> changes;
+    const auto replace = [&](const QString &queue, const CauseNote &note) {
+        const auto put = [&](const QByteArray &key, const CauseNote &content) {
+            changes.append({{cause.connection, cause.by, key, queue}, content});
+        };
+        put(cause.key, note);
+        const CauseNotes stored = ofQueue(queue);
+        const CauseNotes shown = withLegacyNotes(stored, legacy);
+        std::set<QByteArray> replaced = legacy.value(cause.key);
+        std::erase_if(replaced, [&stored](const QByteArray &alias) { return !stored.contains(alias); });
+        const auto isReplaced = [&replaced](const QByteArray &alias) { return replaced.contains(alias); };
+        for (const auto &[other, aliases] : legacy.asKeyValueRange()) {
+            if (other != cause.key && std::ranges::any_of(aliases, isReplaced))
+                put(other, shown.value(other));
+        }
+        for (const QByteArray &alias : replaced)
+            put(alias, {});
+    };
+    for (const auto &[queue, note] : edit.notes.asKeyValueRange())
+        replace(queue, note);
+    if (!edit.removesUntied)
+        return changes;
+    replace({}, {});
+    // An incident file leaves a copy of an untied note on each of its queues.
+    const NotesByQueue before = ofCause(cause.key, {edit.notes.keyBegin(), edit.notes.keyEnd()});
+    for (const auto &[queue, notes] : m_byQueue.asKeyValueRange()) {
+        const CauseNote copy = notes.value(cause.key);
+        if (copy.isUntied && !before.contains(queue) && std::ranges::contains(before, copy))
+            replace(queue, {});
+    }
+    return changes;
+}
+
+} // namespace dlo

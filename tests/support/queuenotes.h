@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "session/connectionnotes.h"
+
+namespace dlo::test {
+
+//! An empty \a queue gives the notes of an earlier release.
+inline ConnectionNotes notesOn(const QString &queue, const CauseNotes &notes)
+{
+    GroupNotesFile::Notes stored;
+    for (const auto &[key, note] : notes.asKeyValueRange())
+        stored.insert({.key = key, .queue = queue}, note);
+    return ConnectionNotes::select(stored, {QString()}, {});
+}
+
+} // namespace dlo::test
