@@ -96,7 +96,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         if (m_practice && session->profile().id == practiceId)
             new PracticeHistory(*session, *m_depths, *m_practice);
     });
-    m_diedAgain = std::make_unique<RepeatFailureMonitor>(*m_workspace, m_pool.get(), followPace);
+    m_diedAgain = std::make_unique<RepeatFailureMonitor>(*m_workspace, followPace);
     connect(m_diedAgain.get(), &RepeatFailureMonitor::diedAgain, m_alerts.get(),
             [this](Session *session, const RepeatedFailure &what) { m_alerts->takeDiedAgain(session, what.letter); });
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);

@@ -4,6 +4,7 @@
 #include "command/letterstream.h"
 
 #include "core/errorcode.h"
+#include "repeats/redrivesummary.h"
 
 #include <utility>
 
@@ -37,6 +38,7 @@ LetterStream::LetterStream(CommandContext &context, Broker &broker, const Letter
     , m_query(withCanonicalName(broker, query))
     , m_pages(queryForBroker(broker, m_query))
     , m_reader(broker.read(queryForBroker(broker, m_query), ahead))
+    , m_journal(context.historyOf(broker).first)
     , m_verifier(context.verifier(broker))
 { }
 
@@ -64,10 +66,16 @@ QCoro::Task<> LetterStream::concludeVerification()
 {
     m_verifier->noteRead(m_query.queue.value_or(QString()), m_beganAt, m_unseen > 0 || unreadable() > 0);
     std::ignore = co_await m_verifier->conclude(&m_broker, Verifier::Reading::Harmless);
-    QStringList reasons;
+    std::vector<RedriveId> open;
     for (const auto &[id, redrive] : m_verifier->redrives()) {
         if (redrive.isChecked && !redrive.wasHeld)
-            reasons += QString(redrive.latest.text() + u". "_s + redrive.latest.advice()).trimmed();
+            open.push_back(id);
+    }
+    const auto verdicts = co_await redrivesummary::verdicts(m_journal, open);
+    QStringList reasons;
+    for (const RedriveId id : open) {
+        const Verification &verdict = verdicts.contains(id) ? verdicts.at(id) : m_verifier->redrives().at(id).latest;
+        reasons += QString(verdict.text() + u". "_s + verdict.advice()).trimmed();
     }
     reasons.removeDuplicates();
     if (!reasons.isEmpty())

@@ -62,6 +62,7 @@ private:
     bool m_mayRead = false;
     bool m_hasBegun = false;
     EpochMs m_beganAt = 0;
+    QPointer<Journal> m_journal;
     std::unique_ptr<Verifier> m_verifier; //!< null without a journal
 };
 

@@ -17,11 +17,10 @@ namespace {
 
 QString verificationOf(const RedriveSummary &summary)
 {
-    const Verification &verification = summary.verification;
-    if (summary.sentCount() == 0)
+    const auto verdict = summary.verdict();
+    if (!verdict)
         return {};
-    return u". "_s + verification.text()
-        + (verification.at > 0 ? u", as of "_s + sentences::utcTime(verification.at) : QString());
+    return u". "_s + verdict->text() + (verdict->at > 0 ? u", as of "_s + sentences::utcTime(verdict->at) : QString());
 }
 
 QStringList runRow(const RunRecord &run, const RedriveSummary &summary)

@@ -212,6 +212,13 @@ Result<RunRecord> takeOver(JournalFile &file, qint64 id)
         .result(found->front());
 }
 
+Result<std::optional<RunRecord>> find(JournalFile &file, qint64 id)
+{
+    return selectRuns(file, "WHERE id=?"_L1, {id}).transform([](const std::vector<RunRecord> &runs) {
+        return runs.empty() ? std::nullopt : std::optional(runs.front());
+    });
+}
+
 Result<std::vector<RunRecord>> newest(JournalFile &file, int limit)
 {
     return selectRuns(file, "ORDER BY id DESC LIMIT ?"_L1, {limit});

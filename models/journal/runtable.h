@@ -16,6 +16,7 @@ namespace dlo::runtable {
 [[nodiscard]] Result<void> leave(JournalFile &file, qint64 id);
 //! Inside a transaction.
 [[nodiscard]] Result<RunRecord> takeOver(JournalFile &file, qint64 id);
+[[nodiscard]] Result<std::optional<RunRecord>> find(JournalFile &file, qint64 id);
 [[nodiscard]] Result<std::vector<RunRecord>> newest(JournalFile &file, int limit);
 [[nodiscard]] Result<std::vector<RunRecord>> interrupted(JournalFile &file);
 [[nodiscard]] Result<QHash<QString, Step>> steps(JournalFile &file, qint64 id);

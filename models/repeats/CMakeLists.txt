@@ -1,8 +1,6 @@
 # Detects redriven messages that have failed again.
 dlo_add_library(NAME repeats ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        lettermatcher.h
-        lettermatcher.cpp
         redrivesummary.h
         redrivesummary.cpp
         latestredrive.h
@@ -15,9 +13,5 @@ dlo_add_library(NAME repeats ROOT ${PROJECT_SOURCE_DIR}/models
         repeatfailuremonitor.cpp
         repeatfailuretracker.h
         repeatfailuretracker.cpp
-        queuescanner.h
-        queuescanner.cpp
-        scanschedule.h
-        scanschedule.cpp
         scanintervals.h
     LINK dlo_plan dlo_session)

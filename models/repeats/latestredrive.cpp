@@ -29,6 +29,7 @@ void LatestRedrive::setBroker(const QString &broker, const QString &queue)
     m_broker = broker;
     m_queue = queue;
     m_summary.reset();
+    m_unsettled.clear();
     refresh();
     Q_EMIT changed();
 }
@@ -57,12 +58,16 @@ QCoro::Task<void> LatestRedrive::read()
     const QString queue = m_queue;
     const auto known = m_summary ? std::optional(m_summary->run) : std::nullopt;
     auto latest = co_await redrivesummary::latest(m_journal, broker, known, queue, m_serverSide);
+    Result<std::vector<RedriveSummary>> others;
+    if (self && latest && *latest && queue.isEmpty())
+        others = co_await redrivesummary::unsettled(m_journal, broker, (*latest)->id());
     if (!self)
         co_return;
     m_isReading = false;
-    if (!latest || broker != m_broker || queue != m_queue) // the window reports the journal's errors
+    if (!latest || !others || broker != m_broker || queue != m_queue) // the window reports the journal's errors
         co_return;
     m_summary = *std::move(latest);
+    m_unsettled = *std::move(others);
     Q_EMIT changed();
 }
 

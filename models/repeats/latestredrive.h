@@ -24,6 +24,8 @@ public:
     //! For changes that Journal::changed() does not report, such as a stored check.
     void refresh();
     [[nodiscard]] const std::optional<RedriveSummary> &summary() const { return m_summary; }
+    //! redrivesummary::unsettled(), apart from summary(). Only without a queue.
+    [[nodiscard]] const std::vector<RedriveSummary> &unsettled() const { return m_unsettled; }
 
 Q_SIGNALS:
     void changed();
@@ -36,6 +38,7 @@ private:
     QString m_queue;
     redrivesummary::ServerSide m_serverSide = redrivesummary::ServerSide::Excluded;
     std::optional<RedriveSummary> m_summary;
+    std::vector<RedriveSummary> m_unsettled;
     QTimer m_soon;
     QTimer m_poll; //!< for other processes
     bool m_isSuspended = false;

@@ -4,6 +4,7 @@
 #include "repeats/redrivesummary.h"
 
 #include "plan/savedplan.h"
+#include "journal/entries/causeactions.h"
 #include "journal/entries/journalrow.h"
 #include "journal/journalsql.h"
 #include "journal/entries/letterrecord.h"
@@ -34,6 +35,21 @@ qsizetype dlo::RedriveSummary::sentCount() const
     return run.action == RedriveAction::Remove
         ? 0
         : run.counts.of(RowState::Done) + run.counts.of(RowState::SentNotRemoved);
+}
+
+std::optional<dlo::Verification> dlo::RedriveSummary::verdict() const
+{
+    const bool isSending = run.state == RunRecord::State::Open && run.isWorkedOn;
+    if (isOfAll(run.action) || (run.diedAgain == 0 && (isSending || sentCount() == 0)))
+        return std::nullopt;
+    Verification result = verification;
+    result.failedAgain = run.diedAgain;
+    return result;
+}
+
+dlo::RedriveId dlo::redriveOf(const JournalEntry &entry)
+{
+    return {.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
 }
 
 namespace dlo::redrivesummary {
@@ -164,25 +180,13 @@ bool concerns(Sql &sql, qint64 run, const QString &queue)
     return readNote(sql, {.id = run}).queues.contains(queue);
 }
 
-std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, const QString &queue, ServerSide serverSide)
+RedriveSummary summariseSingle(Sql &sql, const JournalEntry &entry, bool isOwned)
 {
-    auto query = sql.file.query(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
-                                "WHERE broker=? AND run=0 AND (action IN ('replay','republish','push') "
-                                "OR (? AND action='move-all' AND step='done')) AND NOT "
-                                "side_effect ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
-                                {broker, serverSide == ServerSide::Included});
-    sql.result = query.result();
-    JournalEntry entry;
-    do {
-        if (!query.next())
-            return std::nullopt;
-        entry = journalrow::entryOf(query.row());
-    } while (!concerns(entry, queue));
-    const RowState state = rowStateOf(entry.step, query.value(u"is_owned"_s).toBool());
+    const RowState state = rowStateOf(entry.step, isOwned);
     const bool isInFlight = state == RowState::UnderWay;
     RedriveSummary summary{.run = {.at = entry.at,
                                    .changedAt = entry.changedAt,
-                                   .broker = broker,
+                                   .broker = entry.broker,
                                    .action = entry.action,
                                    .state = isInFlight ? RunRecord::State::Open : RunRecord::State::Ended,
                                    .diedAgain = entry.diedAgainAt ? 1 : 0,
@@ -195,12 +199,97 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, cons
     return summary;
 }
 
+std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, ServerSide serverSide,
+                                           const std::function<bool(const JournalEntry &)> &isWanted)
+{
+    auto query = sql.file.query(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
+                                "WHERE broker=? AND run=0 AND (action IN ('replay','republish','push') "
+                                "OR (? AND action='move-all' AND step='done')) AND NOT "
+                                "side_effect ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
+                                {broker, serverSide == ServerSide::Included});
+    sql.result = query.result();
+    while (query.next()) {
+        if (const JournalEntry entry = journalrow::entryOf(query.row()); isWanted(entry))
+            return summariseSingle(sql, entry, query.value(u"is_owned"_s).toBool());
+    }
+    return std::nullopt;
+}
+
+EpochMs lastSendOf(const RunRecord &run)
+{
+    return run.state == RunRecord::State::Open || run.counts.of(RowState::Unknown) > 0 ? noLimit : run.changedAt;
+}
+
+std::optional<RedriveSummary> summarise(Sql &sql, RedriveId id)
+{
+    if (id.run != 0) {
+        return runtable::find(sql.file, id.run).value_or(std::nullopt).transform([&sql](const RunRecord &run) {
+            return summariseRun(sql, run, lastSendOf(run));
+        });
+    }
+    auto query = sql.file.query(
+        u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries WHERE id=?"_s.arg(journalrow::columns), {id.entry});
+    if (!query.next())
+        return std::nullopt;
+    return summariseSingle(sql, journalrow::entryOf(query.row()), query.value(u"is_owned"_s).toBool());
+}
+
+//! A message has failed again since \a since, and the journal has no later action that removed its new dead letter.
+bool hasOpenFailure(Sql &sql, const RedriveSummary &summary, EpochMs since)
+{
+    static const QString statement
+        = u"SELECT 1 FROM (SELECT id AS sent, died_as AS failure FROM entries INDEXED BY died_of_run WHERE run=? "
+          "AND died_at IS NOT NULL AND ? IN (0, id) AND max(died_at, changed_at)>=? ORDER BY id DESC LIMIT ?) "
+          "WHERE NOT EXISTS (SELECT 1 FROM entries INDEXED BY by_message WHERE broker=? AND %1=%2 AND id>sent "
+          "AND step IN ('done','gone')) LIMIT 1"_s.arg(
+              journalrow::messageKey, QString(journalrow::messageKey).replace("letter_key"_L1, "failure"_L1));
+    return sql.number(statement, {summary.run.id, summary.entry, since, sampledEntries, summary.run.broker})
+        .has_value();
+}
+
+bool needsAttention(Sql &sql, const RedriveSummary &summary, EpochMs now)
+{
+    const EpochMs since = now - std::chrono::milliseconds(std::chrono::days(1)).count();
+    if (!summary.verdict())
+        return false;
+    const auto ofTheRest = Verification{.reason = summary.verification.reason}.state();
+    return ofTheRest == Verification::State::Waiting
+        || (ofTheRest == Verification::State::CannotTell && summary.run.changedAt >= since)
+        || (summary.run.diedAgain > 0 && hasOpenFailure(sql, summary, since));
+}
+
+Result<std::vector<RedriveSummary>> findUnsettled(JournalFile &file, const QString &broker, RedriveId except)
+{
+    static const QString notHeld
+        = u"SELECT run, entry FROM (SELECT id AS run, 0 AS entry, changed_at, EXISTS (SELECT 1 FROM entries "
+          "INDEXED BY died_of_run WHERE run=runs.id AND died_at IS NOT NULL) AS failed FROM runs "
+          "WHERE broker=? AND action<>'remove' UNION ALL SELECT * FROM (SELECT 0, id, changed_at, died_at IS NOT NULL "
+          "FROM entries INDEXED BY single_actions WHERE broker=? AND run=0 AND action IN ('replay','republish','push') "
+          "ORDER BY id DESC LIMIT 1000)) sent WHERE changed_at>=? AND (failed OR NOT EXISTS (SELECT 1 FROM "
+          "verifications WHERE run=sent.run AND entry=sent.entry AND reason='' AND at>=sent.changed_at)) "
+          "ORDER BY changed_at DESC LIMIT 50"_s;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    const EpochMs since = now - std::chrono::milliseconds(trackingPeriod).count();
+    Sql sql{file};
+    std::vector<RedriveSummary> found;
+    for (const auto &row : sql.rows(notHeld, {broker, broker, since})) {
+        const RedriveId id{row.value(0).toLongLong(), row.value(1).toLongLong()};
+        if (auto summary = id == except ? std::nullopt : summarise(sql, id);
+            summary && needsAttention(sql, *summary, now))
+            found.push_back(*std::move(summary));
+    }
+    std::ranges::stable_sort(found, std::greater(),
+                             [](const RedriveSummary &each) { return each.verification.state(); });
+    return sql.result.transform([&found] { return found; });
+}
+
 Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QString &broker,
                                                  std::optional<RunRecord> known, const QString &queue,
                                                  ServerSide serverSide)
 {
     Sql sql{file};
-    auto summary = latestSingle(sql, broker, queue, serverSide);
+    auto summary
+        = latestSingle(sql, broker, serverSide, [&queue](const JournalEntry &entry) { return concerns(entry, queue); });
     for (
         const auto &row : sql.rows(
             u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? ORDER BY changed_at DESC, id DESC LIMIT 50"_s,
@@ -210,13 +299,10 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
             continue;
         if (!known || known->id != id || known->changedAt != row.value(1).toLongLong()
             || known->state == RunRecord::State::Open) {
-            constexpr int begunMeanwhile = 2;
-            const auto all = runtable::newest(
-                file, int(sql.number(u"SELECT count(*) FROM runs WHERE id>=?"_s, {id}).value_or(1)) + begunMeanwhile);
-            if (!all)
-                return fail(all.error());
-            const auto run = std::ranges::find(*all, id, &RunRecord::id);
-            known = run == all->end() ? std::nullopt : std::optional(*run);
+            const auto run = runtable::find(file, id);
+            if (!run)
+                return fail(run.error());
+            known = *run;
         }
         summary = known.transform([&sql](const RunRecord &run) { return summariseRun(sql, run, noLimit); });
         break;
@@ -233,6 +319,62 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
     co_return co_await callJournal(journal, findLatest, broker, known, queue, serverSide);
 }
 
+QCoro::Task<Result<std::optional<RedriveSummary>>> latestOfLetter(QPointer<Journal> journal, QString broker,
+                                                                  LetterKey letter)
+{
+    const auto find = [&](JournalFile &file) {
+        Sql sql{file};
+        auto summary = latestSingle(sql, broker, ServerSide::Excluded,
+                                    [&letter](const JournalEntry &entry) { return entry.letter == letter; });
+        return sql.result.transform([&summary] { return summary; });
+    };
+    co_return co_await callJournal(journal, find);
+}
+
+QCoro::Task<Result<std::vector<RedriveSummary>>> unsettled(QPointer<Journal> journal, QString broker, RedriveId except)
+{
+    co_return co_await callJournal(journal, findUnsettled, broker, except);
+}
+
+QCoro::Task<Verdicts> verdicts(QPointer<Journal> journal, std::vector<RedriveId> redrives)
+{
+    Verdicts found;
+    for (size_t first = 0; first < redrives.size(); first += runsPerTurn) {
+        const auto readSome = [&](JournalFile &file) {
+            Sql sql{file};
+            for (const RedriveId id : redrives | std::views::drop(first) | std::views::take(runsPerTurn)) {
+                if (const auto verdict = summarise(sql, id).and_then(&RedriveSummary::verdict); verdict && sql.result)
+                    found.emplace(id, *verdict);
+            }
+            return sql.result;
+        };
+        std::ignore = co_await callJournal(journal, readSome); // the journal reports its own errors
+    }
+    co_return found;
+}
+
+QCoro::Task<CauseActions> withVerdicts(QPointer<Journal> journal, CauseActions found)
+{
+    for (CauseAction &action : found.actions) {
+        if (action.isSideEffect || action.done + action.open == 0)
+            continue;
+        std::vector<RedriveId> redrives;
+        if (action.run != 0)
+            redrives.push_back({.run = action.run});
+        for (const qint64 entry : std::as_const(action.entries))
+            redrives.push_back({.entry = entry});
+        const Verdicts all = co_await verdicts(journal, redrives);
+        std::map<QString, int> counts;
+        for (const Verification &verdict : all | std::views::values)
+            ++counts[verdict.text()];
+        QStringList parts;
+        for (const auto &[text, count] : counts)
+            parts += all.size() == 1 ? text : u"%1 × %2"_s.arg(QString::number(count), text);
+        action.verdict = parts.join("; "_L1);
+    }
+    co_return found;
+}
+
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)
 {
     const auto records = co_await callJournal(journal, runtable::newest, 500);
@@ -241,10 +383,8 @@ QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)
     std::vector<RedriveSummary> summaries;
     const auto readSome = [&](JournalFile &file) {
         Sql sql{file};
-        for (const RunRecord &run : *records | std::views::drop(summaries.size()) | std::views::take(runsPerTurn)) {
-            const bool maySendLater = run.state == RunRecord::State::Open || run.counts.of(RowState::Unknown) > 0;
-            summaries.push_back(summariseRun(sql, run, maySendLater ? noLimit : run.changedAt));
-        }
+        for (const RunRecord &run : *records | std::views::drop(summaries.size()) | std::views::take(runsPerTurn))
+            summaries.push_back(summariseRun(sql, run, lastSendOf(run)));
         return sql.result;
     };
     while (summaries.size() < records->size()) {

@@ -11,12 +11,17 @@
 #include <QCoroTask>
 #include <QPointer>
 
+#include <map>
 #include <optional>
 #include <vector>
 
 namespace dlo {
 
 class Journal;
+struct CauseActions;
+struct JournalEntry;
+
+[[nodiscard]] RedriveId redriveOf(const JournalEntry &entry);
 
 //! What the journal knows about a run, or about a single redrive presented as a run of one message with the id 0.
 struct RedriveSummary
@@ -31,6 +36,9 @@ struct RedriveSummary
 
     [[nodiscard]] RedriveId id() const { return {run.id, entry}; }
     [[nodiscard]] qsizetype sentCount() const; //!< messages that consumers may have received
+    //! What every view and command reports. Nothing if no message was sent, or if it is still sending and none has
+    //! failed.
+    [[nodiscard]] std::optional<Verification> verdict() const;
 };
 
 //! Reads and writes summaries. Errors are those of Journal. GUI thread.
@@ -48,6 +56,17 @@ QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> jour
                                                           std::optional<RunRecord> known = std::nullopt,
                                                           QString queue = {},
                                                           ServerSide serverSide = ServerSide::Excluded);
+//! The most recent single redrive of \a letter.
+QCoro::Task<Result<std::optional<RedriveSummary>>> latestOfLetter(QPointer<Journal> journal, QString broker,
+                                                                  LetterKey letter);
+/*! The redrives on \a broker that still need attention, the worst first: those that are Waiting, and for a day those
+    that are Cannot tell or whose repeat failures nobody has redriven or deleted. */
+QCoro::Task<Result<std::vector<RedriveSummary>>> unsettled(QPointer<Journal> journal, QString broker, RedriveId except);
+using Verdicts = std::map<RedriveId, Verification>;
+//! RedriveSummary::verdict() of those \a redrives that have one and can be read.
+QCoro::Task<Verdicts> verdicts(QPointer<Journal> journal, std::vector<RedriveId> redrives);
+//! Sets CauseAction::verdict. That of a run is about all its messages, whatever their causes.
+QCoro::Task<CauseActions> withVerdicts(QPointer<Journal> journal, CauseActions found);
 //! Journal::runs(), summarised.
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal);
 //! Stores RunNote::of(\a plan), which it works out on a worker.

@@ -8,11 +8,9 @@
 
 namespace dlo {
 
-RepeatFailureMonitor::RepeatFailureMonitor(Workspace &workspace, QThreadPool *pool, const ScanIntervals &pace,
-                                           QObject *parent)
+RepeatFailureMonitor::RepeatFailureMonitor(Workspace &workspace, const ScanIntervals &pace, QObject *parent)
     : QObject(parent)
     , m_workspace(workspace)
-    , m_pool(pool)
     , m_intervals(pace)
 {
     connect(&workspace, &Workspace::sessionOpened, this, &RepeatFailureMonitor::begin);
@@ -29,7 +27,7 @@ RepeatFailureTracker *RepeatFailureMonitor::follower(Session *session) const
 
 void RepeatFailureMonitor::begin(Session *session)
 {
-    auto follower = std::make_unique<RepeatFailureTracker>(*session, m_workspace.journal(), m_pool, m_intervals);
+    auto follower = std::make_unique<RepeatFailureTracker>(*session, m_workspace.journal(), m_intervals);
     connect(follower.get(), &RepeatFailureTracker::diedAgain, this,
             [this, session](const RepeatedFailure &what) { Q_EMIT diedAgain(session, what); });
     m_followers.insert_or_assign(session, std::move(follower));

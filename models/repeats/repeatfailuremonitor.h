@@ -11,8 +11,6 @@
 #include <map>
 #include <memory>
 
-class QThreadPool;
-
 namespace dlo {
 
 class RepeatFailureTracker;
@@ -25,9 +23,7 @@ class RepeatFailureMonitor : public QObject
 {
     Q_OBJECT
 public:
-    //! \a pool must outlive this; null is the global one.
-    explicit RepeatFailureMonitor(Workspace &workspace, QThreadPool *pool = nullptr, const ScanIntervals &pace = {},
-                                  QObject *parent = nullptr);
+    explicit RepeatFailureMonitor(Workspace &workspace, const ScanIntervals &pace = {}, QObject *parent = nullptr);
     ~RepeatFailureMonitor() override;
 
     //! Null: the session is not open.
@@ -40,7 +36,6 @@ private:
     void begin(Session *session);
 
     Workspace &m_workspace;
-    QThreadPool *m_pool;
     ScanIntervals m_intervals;
     std::map<Session *, std::unique_ptr<RepeatFailureTracker>> m_followers;
 };

@@ -82,6 +82,19 @@ QString sentence(const HistoryEntry &entry)
     return what;
 }
 
+QString verdict(const JournalEntry &entry, const redrivesummary::Verdicts &verdicts)
+{
+    const auto found = verdicts.find(redriveOf(entry));
+    if (found == verdicts.end() || (entry.step != Step::Done && !isKnownSent(entry)))
+        return {};
+    const QString text = visible(found->second.text());
+    if (entry.run == 0) // a failure has its own line
+        return entry.diedAgainAt ? QString() : QString(text + u'.');
+    const bool isAboutOthers = found->second.failedAgain > 0 && !entry.diedAgainAt;
+    return (isAboutOthers ? Tr::tr("Run %1: %2. This message is not among them.") : Tr::tr("Run %1: %2."))
+        .arg(QString::number(entry.run), text);
+}
+
 QString diedAgain(const JournalEntry &entry)
 {
     const auto name = entrytexts::letterName(entry.diedAs);

@@ -5,6 +5,7 @@
 
 #include "journal/entries/letterhistory.h"
 #include "letters/statedredrive.h"
+#include "repeats/redrivesummary.h"
 
 #include <QString>
 
@@ -17,6 +18,8 @@ namespace dlo::historytexts {
 [[nodiscard]] QString action(const JournalEntry &entry);
 //! The same as a part of a letter's history: which other letter, and what it has to do with this one.
 [[nodiscard]] QString sentence(const HistoryEntry &entry);
+//! "Run 3: Held (observed)." Empty if the entry has sent nothing.
+[[nodiscard]] QString verdict(const JournalEntry &entry, const redrivesummary::Verdicts &verdicts);
 
 //! "What was sent died again: order 17 of orders", of an entry of which that is known.
 [[nodiscard]] QString diedAgain(const JournalEntry &entry);

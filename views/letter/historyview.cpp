@@ -132,7 +132,12 @@ QCoro::Task<void> HistoryView::read()
     if (!self || generation != m_generation || !isVisible() || !m_archive)
         co_return;
     m_wanted = false;
+    const QPointer journal(m_archive->journal());
     const auto found = co_await m_archive->history(broker, letter);
+    std::vector<RedriveId> redrives;
+    if (found)
+        std::ranges::transform(found->entries, std::back_inserter(redrives), redriveOf, &HistoryEntry::entry);
+    auto verdicts = co_await redrivesummary::verdicts(journal, redrives);
     if (!self || generation != m_generation)
         co_return;
     if (!found) {
@@ -141,6 +146,7 @@ QCoro::Task<void> HistoryView::read()
         co_return;
     }
     m_history = *found;
+    m_verdicts = std::move(verdicts);
     fill();
     lookForListed(generation);
     readTraces(generation);
@@ -258,13 +264,15 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
     }
     for (const auto &each : m_history->entries) {
         const bool other = each.kinship != Kinship::Own;
-        facts.push_back({.at = each.entry.at,
-                         .heading = historytexts::when(each.entry.at, each.entry.who),
-                         .text = historytexts::sentence(each),
-                         .letter = other && m_listed && m_listed->store().find(each.entry.letter) >= 0
-                             ? std::optional(each.entry.letter)
-                             : std::nullopt,
-                         .kept = each.isKept ? each.entry.id : 0});
+        facts.push_back(
+            {.at = each.entry.at,
+             .heading = historytexts::when(each.entry.at, each.entry.who),
+             .text
+             = QString(historytexts::sentence(each) + u'\n' + historytexts::verdict(each.entry, m_verdicts)).trimmed(),
+             .letter = other && m_listed && m_listed->store().find(each.entry.letter) >= 0
+                 ? std::optional(each.entry.letter)
+                 : std::nullopt,
+             .kept = each.isKept ? each.entry.id : 0});
     }
     std::ranges::stable_sort(facts, std::ranges::greater(), &Fact::at);
     return facts;

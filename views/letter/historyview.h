@@ -6,6 +6,7 @@
 #include "journal/entries/letterhistory.h"
 #include "letters/letterstore.h"
 #include "brokers/abilities.h"
+#include "repeats/redrivesummary.h"
 
 #include <QCoroTask>
 #include <QPointer>
@@ -82,6 +83,7 @@ private:
     std::optional<DeadLetter> m_letter;
     std::optional<EpochMs> m_typedAt;
     std::optional<LetterHistory> m_history;
+    redrivesummary::Verdicts m_verdicts; //!< of the redrives in m_history
     std::vector<LetterStore::Entry> m_diedAgain; //!< in the list
     std::optional<LetterKey> m_noted;
     QTimer m_later;

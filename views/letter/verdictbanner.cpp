@@ -6,6 +6,7 @@
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/common/dialogparts.h"
+#include "views/text/visibletext.h"
 
 #include <QAction>
 #include <QEvent>
@@ -24,6 +25,7 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     , m_action(new QToolButton(m_line))
     , m_details(new QToolButton(m_line))
     , m_full(new Banner(this))
+    , m_verification(elidedLabel("verdictVerification"_L1, this))
 {
     setObjectName("verdictBanner"_L1);
     m_line->setAutoFillBackground(true);
@@ -50,6 +52,9 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     auto *column = innerColumn(this, 0);
     column->addWidget(m_line);
     column->addWidget(m_full);
+    m_verification->setAutoFillBackground(true);
+    m_verification->setContentsMargins(8, 0, 8, 2);
+    column->addWidget(m_verification);
 
     connect(m_details, &QToolButton::toggled, m_full, &QWidget::setVisible);
     connect(close, &QToolButton::clicked, this, &VerdictBanner::dismiss);
@@ -61,6 +66,8 @@ void VerdictBanner::showFull(Banner::Kind kind, const sentences::Message &messag
 {
     m_details->setChecked(false);
     m_line->hide();
+    m_verification->hide();
+    m_state = Verification::State::Waiting;
     show();
     m_full->setClosable(true);
     m_full->show(kind, message, action);
@@ -69,7 +76,7 @@ void VerdictBanner::showFull(Banner::Kind kind, const sentences::Message &messag
 
 void VerdictBanner::showSummary(const QString &summary, const sentences::Message &message, QAction *action)
 {
-    showFull(Banner::Kind::Success, message, nullptr); // announces the full text to screen readers
+    showFull(Banner::Kind::Info, message, nullptr); // announces the full text to screen readers
     m_full->setClosable(false);
     m_full->hide();
     m_summary->setText(summary);
@@ -79,6 +86,14 @@ void VerdictBanner::showSummary(const QString &summary, const sentences::Message
     m_action->setVisible(action != nullptr);
     applyColours();
     m_line->show();
+}
+
+void VerdictBanner::showVerification(const Verification &verification)
+{
+    m_state = verification.state();
+    m_verification->setText(visible(verification.text()));
+    m_verification->show();
+    applyColours();
 }
 
 void VerdictBanner::dismiss()
@@ -96,13 +111,17 @@ void VerdictBanner::changeEvent(QEvent *event)
 
 void VerdictBanner::applyColours()
 {
-    const auto pair = colours::state(colours::State::Info, palette()); // the message may still fail again
+    const auto state = m_state == Verification::State::Held ? colours::State::Success
+        : m_state == Verification::State::FailedAgain       ? colours::State::Error
+                                                            : colours::State::Info;
+    const auto pair = colours::state(state, palette());
     auto own = palette();
     for (const auto role : {QPalette::Window, QPalette::Button})
         own.setColor(role, pair.background);
     for (const auto role : {QPalette::WindowText, QPalette::ButtonText, QPalette::Text})
         own.setColor(role, pair.text);
     m_line->setPalette(own);
+    m_verification->setPalette(own);
 }
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "verification/verification.h"
 #include "views/common/banner.h"
 
 class QToolButton;
@@ -22,6 +23,8 @@ public:
     void showFull(Banner::Kind kind, const sentences::Message &message, QAction *action);
     //! Only for a success that needs no attention.
     void showSummary(const QString &summary, const sentences::Message &message, QAction *action);
+    //! Adds whether the redrive has held, until the next result is shown.
+    void showVerification(const Verification &verification);
     void dismiss();
 
 protected:
@@ -35,6 +38,8 @@ private:
     QToolButton *m_action;
     QToolButton *m_details;
     Banner *m_full;
+    PlainLabel *m_verification;
+    Verification::State m_state = Verification::State::Waiting;
 };
 
 } // namespace dlo

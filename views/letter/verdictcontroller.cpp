@@ -3,7 +3,9 @@
 
 #include "views/letter/verdictcontroller.h"
 
+#include "repeats/redrivesummary.h"
 #include "session/session.h"
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "views/letter/currentletter.h"
 #include "views/letter/letteractions.h"
@@ -20,6 +22,11 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
+bool isSentRedrive(const Verdict &verdict)
+{
+    return verdict.outcome == Outcome::Done && verdict.action != RedriveAction::Remove && !isOfAll(verdict.action);
+}
+
 Banner::Kind kindOf(const Verdict &verdict)
 {
     // These need attention whatever the outcome.
@@ -29,7 +36,9 @@ Banner::Kind kindOf(const Verdict &verdict)
     }
     switch (verdict.outcome) {
     case Outcome::Done:
-        return verdict.code == VerdictCode::Journal ? Banner::Kind::Warning : Banner::Kind::Success;
+        if (verdict.code == VerdictCode::Journal)
+            return Banner::Kind::Warning;
+        return isSentRedrive(verdict) ? Banner::Kind::Info : Banner::Kind::Success; // it may still fail again
     case Outcome::Gone:
     case Outcome::Duplicate:
         return Banner::Kind::Info;
@@ -63,6 +72,7 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
     m_sendAgain->setObjectName("actionSendAgain"_L1);
     m_showLetter->setObjectName("actionShowThatLetter"_L1);
     m_showTrash->setObjectName("actionShowInTrash"_L1);
+    setUpDelay(m_later, std::chrono::milliseconds(100), this, &VerdictController::readVerification);
     connect(m_sendAgain, &QAction::triggered, this, [this] { m_flow.askToSendAgain(m_subject); });
     connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
     connect(m_showTrash, &QAction::triggered, this, &VerdictController::trashRequested);
@@ -125,6 +135,31 @@ void VerdictController::show(const Verdict &verdict, Subject subject)
         m_banner.showFull(kindOf(verdict), message, actionFor(verdict, subject));
     else
         m_banner.showSummary(summary, message, actionFor(verdict, subject));
+    m_showsRedrive = isSentRedrive(verdict) && m_handled.contains(verdict.letter) && m_current.session();
+    if (!m_showsRedrive)
+        return;
+    connect(&m_current.session()->journal(), &Journal::changed, this, &VerdictController::readVerificationSoon,
+            Qt::UniqueConnection);
+    readVerification();
+}
+
+void VerdictController::readVerificationSoon()
+{
+    if (!m_later.isActive())
+        m_later.start();
+}
+
+QCoro::Task<> VerdictController::readVerification()
+{
+    Session *session = m_current.session();
+    if (!m_showsRedrive || !session || m_banner.isHidden())
+        co_return;
+    const QPointer self(this);
+    const LetterKey subject = m_subject;
+    const auto summary = co_await redrivesummary::latestOfLetter(&session->journal(), session->broker(), subject);
+    const auto verdict = summary.value_or(std::nullopt).and_then(&RedriveSummary::verdict);
+    if (self && verdict && m_showsRedrive && subject == m_subject)
+        m_banner.showVerification(*verdict);
 }
 
 QAction *VerdictController::actionFor(const Verdict &verdict, Subject subject) const

@@ -5,10 +5,12 @@
 
 #include "journal/verdict.h"
 
+#include <QCoroTask>
 #include <QHash>
 #include <QObject>
 #include <QPointer>
 #include <QSet>
+#include <QTimer>
 
 #include <optional>
 
@@ -51,6 +53,8 @@ private:
     };
     void show(const Verdict &verdict, Subject subject);
     [[nodiscard]] QAction *actionFor(const Verdict &verdict, Subject subject) const;
+    void readVerificationSoon();
+    QCoro::Task<> readVerification();
     void openUnfinished();
 
     const CurrentLetter &m_current;
@@ -63,6 +67,8 @@ private:
     QAction *m_showTrash;
     QPointer<UnfinishedDialog> m_unfinished;
     LetterKey m_subject; //!< of the banner
+    bool m_showsRedrive = false; //!< the banner is about a message that was sent on the current connection
+    QTimer m_later;
     QHash<LetterKey, Verdict> m_failures;
     QSet<LetterKey> m_handled;
     std::optional<Verdict> m_lingering; //!< survives one change of selection

@@ -126,8 +126,8 @@ void RunCard::connectButtons()
             m_unfinished->trigger();
     });
     connect(m_check, &QToolButton::clicked, this, [this] {
-        if (const auto &summary = m_latest->summary(); summary && follower())
-            follower()->verification().checkNow(summary->id());
+        if (follower())
+            follower()->verification().checkNow(checkable());
     });
     connect(m_trash, &QToolButton::clicked, m_flow, &BulkRedriveController::trashRequested);
     connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
@@ -165,6 +165,20 @@ ProgressPane *RunCard::shownPane() const
     return pane->endedAt() > summary->run.changedAt ? pane : nullptr;
 }
 
+std::vector<RedriveId> RunCard::checkable() const
+{
+    std::vector<RedriveId> redrives;
+    if (!m_latest->summary() || !follower() || !follower()->verification().canCheckNow())
+        return redrives;
+    const auto add = [&redrives](const RedriveSummary &summary) {
+        if (summary.sentCount() > summary.run.diedAgain && summary.verification.reason != Verification::Reason::Expired)
+            redrives.push_back(summary.id());
+    };
+    add(*m_latest->summary());
+    std::ranges::for_each(m_latest->unsettled(), add);
+    return redrives;
+}
+
 void RunCard::refresh()
 {
     if (!m_flow)
@@ -186,7 +200,7 @@ void RunCard::refresh()
         const bool isOnline = session->state() == Session::State::Ready && !session->isUnreachable();
         if (!isOnline && shown.verification.state() == Verification::State::Waiting)
             shown.verification = {.reason = Verification::Reason::Offline};
-        status = runstatus::of(shown, QDateTime::currentMSecsSinceEpoch());
+        status = runstatus::of(shown, QDateTime::currentMSecsSinceEpoch(), m_latest->unsettled());
         if (const QStringList errors = follower() ? follower()->newErrorsOf(shown.id()) : QStringList();
             !errors.isEmpty() && DisplayMask::active().isEmpty()) // an error may quote a masked value
             status.hint = QString(status.hint + u' ' + newErrorsText(errors)).trimmed();
@@ -211,9 +225,7 @@ void RunCard::showButtons(const ProgressPane *pane)
 
     const RedriveSummary *summary = !pane && m_latest->summary() ? &*m_latest->summary() : nullptr;
     m_resolve->setVisible(summary && summary->unresolved > 0 && !summary->run.isWorkedOn && m_unfinished);
-    m_check->setVisible(summary && summary->sentCount() > summary->run.diedAgain && follower()
-                        && follower()->verification().canCheckNow()
-                        && summary->verification.reason != Verification::Reason::Expired);
+    m_check->setVisible(summary && !checkable().empty());
     m_trash->setVisible(summary && summary->run.action == RedriveAction::Remove
                         && summary->run.counts.of(RowState::Done) > 0);
     m_details->setText(pane && pane->status().kind == RunStatus::Kind::Halted ? tr("Review…") : tr("Details…"));

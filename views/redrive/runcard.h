@@ -54,6 +54,7 @@ private:
     [[nodiscard]] RepeatFailureTracker *follower() const;
     //! The pane to report, or null if the journal's latest redrive matters more.
     [[nodiscard]] ProgressPane *shownPane() const;
+    [[nodiscard]] std::vector<RedriveId> checkable() const; //!< the redrives that "Check now" is for
     void refresh();
     void showButtons(const ProgressPane *pane);
     void showStatus(const RunStatus &status);

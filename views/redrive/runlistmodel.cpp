@@ -139,7 +139,7 @@ QVariant RunListModel::headerData(int section, Qt::Orientation orientation, int 
     case Patch:
         return tr("Patch");
     case Repeats:
-        return tr("Repeat failures");
+        return tr("Verification");
     case Connection:
         return tr("Connection");
     case State:

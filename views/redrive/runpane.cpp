@@ -66,7 +66,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
             m_trouble->setChecked(false);
         chooseShown();
     });
-    setUpDelay(m_later, std::chrono::milliseconds(500), this, &RunPane::readDied);
+    setUpDelay(m_later, std::chrono::milliseconds(500), this, &RunPane::readVerdict);
     m_clock.setInterval(1000);
     connect(&m_clock, &QTimer::timeout, this, &RunPane::reflect);
     reflect();
@@ -275,14 +275,16 @@ void RunPane::showEnding()
     if (m_earlier.matched() > 0)
         message.what
             += u' ' + tr("Before the interruption: %1.").arg(runtexts::counts(m_earlier, runtexts::settlement(*m_run)));
-    if (m_died > 0)
-        message.what += u' ' + tr("At least %1 failed again.").arg(QLocale().toString(m_died));
+    if (m_verdict) {
+        message.what += u" %1."_s.arg(m_verdict->text());
+        message.next = QString(message.next + u' ' + m_verdict->advice()).trimmed();
+    }
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
         && m_run->overtaken() + m_earlier.overtaken == 0 && !m_run->finishedWithinCanary()
         && m_earlier.of(RowState::Done) == m_earlier.matched();
     const bool deletes = m_run->plan().action == RedriveAction::Remove;
-    // Sent is not yet fixed, so only a delete ends green.
-    const auto good = deletes ? Banner::Kind::Success : Banner::Kind::Info;
+    const bool hasHeld = m_verdict && m_verdict->state() == Verification::State::Held;
+    const auto good = deletes || hasHeld ? Banner::Kind::Success : Banner::Kind::Info;
     const auto bad = m_died > 0 ? Banner::Kind::Error : Banner::Kind::Warning;
     m_banner->show(isWell ? good : bad, message,
                    deletes && m_run->counts().of(RowState::Done) > 0 ? m_showTrash : nullptr);
@@ -303,18 +305,24 @@ void RunPane::setJournal(Journal &journal)
         if (!m_later.isActive())
             m_later.start();
     });
-    readDied();
+    readVerdict();
 }
 
-QCoro::Task<void> RunPane::readDied()
+QCoro::Task<void> RunPane::readVerdict()
 {
     if (!m_run || !m_journal || m_run->run() == 0)
         co_return;
     const QPointer self(this);
+    const std::vector<RedriveId> own{{.run = m_run->run()}};
+    auto reading = redrivesummary::verdicts(m_journal, isOpen() ? std::vector<RedriveId>() : own);
     const auto died = co_await m_journal->diedOfRun(m_run->run());
-    if (!self || !died) // the journal tells of its trouble itself
+    const auto verdicts = co_await reading;
+    if (!self || !died) // the journal reports its own errors
         co_return;
-    if (std::exchange(m_died, died->size()) != died->size() && m_run && !isOpen())
+    const auto before = std::pair(m_died, m_verdict.transform(&Verification::text));
+    m_died = died->size();
+    m_verdict = verdicts.empty() ? std::nullopt : std::optional(verdicts.begin()->second);
+    if (before != std::pair(m_died, m_verdict.transform(&Verification::text)) && m_run && !isOpen())
         showEnding();
     m_rows->setDied({died->keyBegin(), died->keyEnd()});
     m_onlyDied->setVisible(m_died > 0);
@@ -324,7 +332,7 @@ QCoro::Task<void> RunPane::readDied()
 void RunPane::reflectTable()
 {
     const bool nothing = m_rows->rowCount() == 0;
-    m_empty->setText(m_onlyDied->isChecked() ? tr("No repeat failures detected.") : tr("No problems so far."));
+    m_empty->setText(m_verdict ? tr("No messages to list. %1.").arg(m_verdict->text()) : tr("No problems so far."));
     m_empty->setVisible(nothing);
     m_table->setVisible(!nothing);
 }

@@ -56,7 +56,7 @@ private:
     void reflectTable();
     void showEnding();
     void chooseShown();
-    QCoro::Task<void> readDied();
+    QCoro::Task<void> readVerdict();
     [[nodiscard]] RunStatus finalStatus() const;
 
     QPointer<RedriveRunner> m_run;
@@ -79,6 +79,7 @@ private:
     QTimer m_later; //!< the journal changes often while a run goes on
     RedriveCounts m_earlier;
     qsizetype m_died = 0;
+    std::optional<Verification> m_verdict;
     QTimer m_clock; //!< the time that is left changes also while nothing ends
     std::tuple<RedriveRunner::State, RedriveRunner::Link, HaltReason, qsizetype, qsizetype>
         m_shown; //!< what the banner depends on

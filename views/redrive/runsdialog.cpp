@@ -174,9 +174,9 @@ void RunsDialog::reflect()
         lines.append(interrupted ? tr("Last recorded: %1").arg(outcome) : outcome);
         if (!summary.note.patch.isEmpty())
             lines.append(tr("Patch: %1").arg(runtexts::patch(summary.note)));
+        if (const auto verdict = summary.verdict())
+            lines.append(u"%1. %2"_s.arg(verdict->text(), verdict->advice()).trimmed());
     }
-    if (run && run->diedAgain > 0)
-        lines.append(tr("At least %Ln failed again.", nullptr, int(run->diedAgain)));
     if (interrupted)
         lines.append(tr("Dead Letter Office exited before this run finished. Any actions with an unknown outcome are "
                         "in “Unfinished actions”."));

@@ -6,7 +6,6 @@
 #include "views/common/icons.h"
 #include "session/brokerkey.h"
 #include "views/text/runtexts.h"
-#include "repeats/redrivesummary.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -73,6 +72,29 @@ Kind kindOf(const RedriveSummary &summary)
         : Kind::Unchecked;
 }
 
+QString verdictText(const RedriveSummary &summary)
+{
+    return summary.verdict().transform(&Verification::text).value_or(QString());
+}
+
+QString earlierText(const RedriveSummary &summary)
+{
+    return Tr::tr("Earlier redrive to %1: %2", "queues, and whether the redrive has held")
+        .arg(runtexts::queues(summary.note), verdictText(summary));
+}
+
+void addUnsettled(RunStatus &status, std::span<const RedriveSummary> unsettled)
+{
+    constexpr size_t mostInHint = 10;
+    const auto more = int(unsettled.size()) - 1;
+    status.text = dotted(
+        {status.text, earlierText(unsettled.front()), more > 0 ? Tr::tr("%1 more not held").arg(more) : QString()});
+    for (const RedriveSummary &each : unsettled.first(std::min(unsettled.size(), mostInHint)))
+        status.hint = u"%1\n%2. %3"_s.arg(status.hint, earlierText(each), each.verification.advice()).trimmed();
+    if (status.kind == Kind::Clean || status.kind == Kind::Unchecked)
+        status.kind = unsettled.front().run.diedAgain > 0 ? Kind::Incomplete : Kind::Unchecked;
+}
+
 QString iconName(Kind kind)
 {
     switch (kind) {
@@ -120,22 +142,22 @@ QString outcome(const RedriveSummary &summary)
 
 QString verification(const RedriveSummary &summary, qint64 now)
 {
-    Verification result = summary.verification;
-    result.failedAgain = summary.run.diedAgain;
-    if (result.failedAgain == 0 && (isInProgress(summary.run) || summary.sentCount() == 0))
+    const auto result = summary.verdict();
+    if (!result)
         return {};
-    const bool isComplete = result.reason == Verification::Reason::None && result.failedAgain < summary.sentCount();
-    return dotted({result.text(), isComplete ? checkedAgo(now - result.at) : QString()});
+    const bool isComplete = result->reason == Verification::Reason::None && result->failedAgain < summary.sentCount();
+    return dotted({result->text(), isComplete ? checkedAgo(now - result->at) : QString()});
 }
 
-RunStatus of(const RedriveSummary &summary, qint64 now)
+RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveSummary> unsettled)
 {
     const RunRecord &run = summary.run;
     RedriveSummary selected = summary; // side effects come last, so that the verification is never elided for them
     const auto alsoDeleted = int(std::exchange(selected.run.counts.alsoRemoved, 0));
     RunStatus status{.kind = kindOf(summary),
-                     .text = dotted({outcome(selected), verification(summary, now),
-                                     alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
+                     .text
+                     = dotted({outcome(selected), unsettled.empty() ? verification(summary, now) : verdictText(summary),
+                               alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
     if (run.state != RunRecord::State::Ended && summary.entry == 0)
         status.text = Tr::tr("%1: %2", "the state of a run, and its counts").arg(runtexts::state(run), status.text);
     if (status.kind == Kind::Unknown)
@@ -144,6 +166,8 @@ RunStatus of(const RedriveSummary &summary, qint64 now)
         status.hint = Tr::tr("These are the last recorded counts. Resume or abandon the run under “Runs”.");
     else if (summary.sentCount() > 0)
         status.hint = summary.verification.advice();
+    if (!unsettled.empty())
+        addUnsettled(status, unsettled);
     return status;
 }
 

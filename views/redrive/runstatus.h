@@ -3,18 +3,18 @@
 
 #pragma once
 
+#include "repeats/redrivesummary.h"
 #include "views/common/colours.h"
 
 #include <QString>
 
 #include <cstdint>
 #include <optional>
+#include <span>
 
 class QPixmap;
 
 namespace dlo {
-
-struct RedriveSummary;
 
 //! How a redrive stands, ready to be shown in one line. Plain text, translated.
 struct RunStatus
@@ -45,7 +45,8 @@ struct RunStatus
 namespace runstatus {
 
 //! "67 republished · Held (observed) · checked 10 s ago", at the time \a now in ms since the epoch.
-[[nodiscard]] RunStatus of(const RedriveSummary &summary, qint64 now);
+//! It also names the first of the \a unsettled earlier redrives, and is not green while there is one.
+[[nodiscard]] RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveSummary> unsettled = {});
 //! The first part of that: "65 republished · 2 refused".
 [[nodiscard]] QString outcome(const RedriveSummary &summary);
 //! The rest: "Held (observed) · checked 10 s ago". Empty if nothing was sent.

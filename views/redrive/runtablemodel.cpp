@@ -66,17 +66,17 @@ void RunTableModel::fill()
 bool RunTableModel::belongs(qsizetype letter) const
 {
     const RedriveRow &row = m_run->row(letter);
-    return m_show == Show::DiedAgain ? row.verdict && m_died.contains(row.verdict->letter) : isTrouble(row.state);
+    return (m_show == Show::Trouble && isTrouble(row.state)) || (row.verdict && m_died.contains(row.verdict->letter));
 }
 
 void RunTableModel::setDied(QSet<LetterKey> died)
 {
     if (died == m_died)
         return;
-    if (m_show == Show::DiedAgain)
+    if (m_show != Show::All)
         beginResetModel();
     m_died = std::move(died);
-    if (m_show == Show::DiedAgain) {
+    if (m_show != Show::All) {
         fill();
         endResetModel();
     } else if (rowCount() > 0) {

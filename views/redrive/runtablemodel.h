@@ -31,7 +31,7 @@ public:
     enum class Show : std::uint8_t
     {
         All,
-        Trouble, //!< neither done nor still to be done
+        Trouble, //!< failed again, or neither done nor still to be done
         DiedAgain, //!< what was sent of it died again
     };
 

@@ -84,7 +84,8 @@ QString IncidentDialog::causesText(const Incident &incident)
             lines << tr("%1, %2 by %3: %4 done, %5 not done, %6 unfinished, at least %7 failed again")
                          .arg(sentences::utcTime(run.at), causeActionName(run), visible(run.who),
                               QString::number(run.done), QString::number(run.notDone), QString::number(run.open),
-                              QString::number(run.failedAgain));
+                              QString::number(run.failedAgain))
+                    + (run.verdict.isEmpty() ? QString() : u" · "_s + visible(run.verdict));
         blocks << lines.join("\n      "_L1);
     }
     if (const auto more = std::ssize(incident.causes) - blocks.size(); more > 0)

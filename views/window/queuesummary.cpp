@@ -326,8 +326,8 @@ void QueueSummary::showLastRedrive(const QString &queue)
     if (const auto &last = m_latest.summary(); last && !isRunning) {
         parts << DisplayTime::dateAndMinute(last->run.at)
               << (last->run.action == RedriveAction::MoveAll ? tr("Server-side redrive") : runstatus::outcome(*last));
-        if (last->run.diedAgain > 0)
-            parts << tr("%Ln failed again", nullptr, int(last->run.diedAgain));
+        if (const auto verdict = last->verdict())
+            parts << verdict->text();
     }
     showLine(m_redrive, parts.join(u" · "_s));
     m_redriveHeading->setVisible(!parts.isEmpty());

@@ -47,6 +47,8 @@ struct CauseSearch
         row.isSideEffect = wasTakenAlong(entry);
         ++(entry.step == Step::Done || row.isSideEffect ? row.done : isOpen(entry.step) ? row.open : row.notDone);
         row.failedAgain += entry.diedAgainAt ? 1 : 0;
+        if (entry.run == 0)
+            row.entries += entry.id;
     }
 
     //! May wait for a decoder, so not on the journal's worker.

@@ -25,6 +25,8 @@ struct CauseAction
     QString queue = {};
     QString cause = {}; //!< causeOf()
     bool lacksPayload = false; //!< so \c cause is that of the error alone
+    QList<qint64> entries = {}; //!< of single actions
+    QString verdict = {}; //!< translated; see redrivesummary::withVerdicts()
 
     [[nodiscard]] bool concerns(const ErrorSignatures &other) const
     {

@@ -30,6 +30,8 @@ class JournalArchive : public QObject
 public:
     explicit JournalArchive(Journal &journal, QObject *parent = nullptr);
 
+    [[nodiscard]] Journal *journal() const { return m_journal; } //!< may be null
+
     //! At most \a most letters in entries below \a below (nothing: from the newest); to be asked again with
     //! TrashPage::next until that is nothing. After \a deadline, the page ends with what has been found so far.
     QCoro::Task<Result<TrashPage>> trash(TrashQuery query, std::optional<qint64> below = std::nullopt,

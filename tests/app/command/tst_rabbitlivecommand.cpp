@@ -77,7 +77,7 @@ private Q_SLOTS:
 
         Journal journal(m_program->journalFile());
         Session session(profile(Environment::Development), journal, QThreadPool::globalInstance());
-        RepeatFailureTracker follower(session, journal, QThreadPool::globalInstance(), ScanIntervals());
+        RepeatFailureTracker follower(session, journal, ScanIntervals());
         QSignalSpy failedAgain(&follower, &RepeatFailureTracker::diedAgain);
         session.open(m_server->endpoint().credential);
         QTRY_VERIFY(session.isReady() && !session.queues().empty() && follower.followed() == 2);

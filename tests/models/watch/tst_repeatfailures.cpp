@@ -14,7 +14,7 @@ using namespace dlo::test::watch;
 using test::await;
 using test::sampleLetter;
 
-//! What was sent is followed in the letters that are listed. Scans: tst_queuescanner.
+//! What was sent is followed in the letters that are listed. Searches: tst_dlqsearches.
 class DiedAgainTest : public QObject, protected WatchFixture
 {
     Q_OBJECT
@@ -200,7 +200,7 @@ void DiedAgainTest::whatIsListedWhileTheJournalIsRead()
     list({dead(5, u"dlq:1"_s)});
     gate->release();
     QVERIFY(await(std::move(held)));
-    QTRY_COMPARE(m_told.size(), size_t(1));
+    QTRY_VERIFY(await(m_journal->entries())->front().diedAgainAt); // the next reading announces it
 }
 
 void DiedAgainTest::afterARestart()
@@ -227,7 +227,7 @@ void DiedAgainTest::onceForTwoWindows()
     // A second window on the same journal and broker.
     Journal journal(m_journal->file());
     Session session(m_session->profile(), journal, &m_pool);
-    RepeatFailureTracker other(session, journal, &m_pool, byListOnly);
+    RepeatFailureTracker other(session, journal, byListOnly);
     QSignalSpy others(&other, &RepeatFailureTracker::diedAgain);
     std::vector<DeadLetter> letters;
     for (int i = 0; i < 20; ++i)
@@ -240,8 +240,8 @@ void DiedAgainTest::onceForTwoWindows()
     settle();
     QTRY_VERIFY(other.isIdle());
     QTRY_COMPARE(m_told.size() + size_t(others.count()), size_t(20));
-    QTRY_COMPARE(follower().followed(), 0);
-    QTRY_COMPARE(other.followed(), 0);
+    QTRY_VERIFY(follower().isIdle() && other.isIdle());
+    QVERIFY(await(m_journal->followed(brokerName(), 0))->empty());
     QCOMPARE(m_told.size() + size_t(others.count()), size_t(20));
 }
 
@@ -300,8 +300,9 @@ void DiedAgainTest::whenTheJournalCannotBeWritten()
 //! At every moment.
 void DiedAgainTest::closedInTheMiddle()
 {
+    const qint64 run = await(m_journal->beginRun({.broker = brokerName()})).value();
     for (int i = 0; i < 300; ++i)
-        QVERIFY(sent(i, {.transactionId = u"dlq:%1"_s.arg(i)}) > 0);
+        QVERIFY(sent(i, {.transactionId = u"dlq:%1"_s.arg(i)}, RedriveAction::Replay, run) > 0);
     std::vector<DeadLetter> letters;
     for (int i = 0; i < 300; ++i)
         letters.push_back(dead(i, u"dlq:%1"_s.arg(i)));

@@ -31,17 +31,19 @@ private:
 
 void DiedAgainManyTest::fill()
 {
-    QVERIFY(sent(0, {.transactionId = u"dlq:0"_s}) > 0);
+    const qint64 run = await(m_journal->beginRun({.broker = brokerName()})).value();
+    QVERIFY(sent(0, {.transactionId = u"dlq:0"_s}, RedriveAction::Replay, run) > 0);
     {
         auto db = QSqlDatabase::addDatabase(u"QSQLITE"_s, u"fill"_s);
         db.setDatabaseName(m_journal->file());
         QVERIFY(db.open());
         QSqlQuery query(db);
-        const auto columns = u"at, changed_at, broker, connection, connection_name, action, step, letter_key, "
+        const auto columns = u"at, changed_at, broker, connection, connection_name, action, step, run, "
                              "to_queue, to_partition, note, removes_original, letter, payload_kept, sent_payload_kept, "
                              "letter_hash"_s;
         QVERIFY2(query.exec(u"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i+1 FROM n WHERE i<%2) "
-                            "INSERT INTO entries (%1, new_transaction_id) SELECT %1, 'dlq:'||i FROM entries, n"_s.arg(
+                            "INSERT INTO entries (%1, new_transaction_id, letter_key) "
+                            "SELECT %1, 'dlq:'||i, replace(letter_key, 'tx-0', 'tx-'||i) FROM entries, n"_s.arg(
                                 columns, QString::number(many - 1))),
                  qPrintable(query.lastError().text()));
         query.finish();
@@ -59,10 +61,8 @@ void DiedAgainManyTest::doesNotStall()
         pages[size_t(i / 1000)].letters.push_back(dead(i, i % 100 == 0 ? u"dlq:%1"_s.arg(i) : u"other-%1"_s.arg(i)));
     for (size_t i = 0; i + 1 < pages.size(); ++i)
         pages[i].next = LetterCursor{.offset = qint64(i) + 1};
-    auto pace = fast;
-    pace.mostPages = many;
     test::LoopWatch watch;
-    begin(pace);
+    begin();
     QTRY_COMPARE(follower().followed(), many);
     watch.report();
     m_session->loader().load({.queue = u"emails"_s});

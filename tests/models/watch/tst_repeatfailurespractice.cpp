@@ -92,7 +92,7 @@ void DiedAgainPracticeTest::begin(Profile profile)
 void DiedAgainPracticeTest::connectTo()
 {
     m_workspace = std::make_unique<Workspace>(*m_profiles, m_secrets, *m_journal, &m_pool);
-    m_watch = std::make_unique<RepeatFailureMonitor>(*m_workspace, &m_pool,
+    m_watch = std::make_unique<RepeatFailureMonitor>(*m_workspace,
                                                      ScanIntervals{.betweenScans = std::chrono::milliseconds(200),
                                                                    .settling = std::chrono::milliseconds(300),
                                                                    .reading = std::chrono::milliseconds(10)});

@@ -64,7 +64,11 @@ class VerificationWatchTest : public QObject, protected WatchFixture
     }
 
 private Q_SLOTS:
-    void init() { setUp(); }
+    void init()
+    {
+        m_told.clear();
+        setUp();
+    }
     void cleanup() { tearDown(); }
 
     void waitsForTheConsumersAndThenReadsTheDlq()
@@ -81,6 +85,25 @@ private Q_SLOTS:
         m_broker->openAll();
         QTRY_COMPARE(latest().verification.state(), Verification::State::Held);
         QVERIFY(latest().checkedAt && !latest().verification.isEstimated);
+    }
+
+    void withdrawsAnEstimateAndSearchesAgainWhenTheCopiesHaveLeft()
+    {
+        connectBroker();
+        const auto answer = [this](const ConsumerProgress &progress) {
+            m_broker->progressAnswer = [progress](auto &&...) { return progress; };
+        };
+        m_broker->depths.alwaysAnswer(std::vector<DepthReading>{{.queue = u"orders"_s, .depth = 0}});
+        answer({.isEstimated = true});
+        QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}) > 0);
+        QTRY_COMPARE(latest().verification.text(), u"Held (estimated)"_s);
+        answer({.status = ConsumerProgress::Status::Backlog, .queue = u"orders"_s, .ahead = 1});
+        QTRY_COMPARE(reason(), u"backlog"_s);
+        answer({.status = ConsumerProgress::Status::NotConsumed, .queue = u"orders"_s});
+        QTRY_COMPARE(reason(), u"not-consumed"_s);
+        m_broker->setLetters({dead(5, u"dlq:1"_s)});
+        answer({});
+        QTRY_COMPARE(latest().verification.state(), Verification::State::FailedAgain);
     }
 
     void aRepeatFailureIsNeverHeldFirst()

@@ -66,7 +66,7 @@ protected:
     {
         m_profiles = std::make_unique<ProfileStore>(m_dir->filePath(u"connections.json"_s));
         m_workspace = std::make_unique<Workspace>(*m_profiles, m_secrets, *m_journal, &m_pool);
-        m_watch = std::make_unique<RepeatFailureMonitor>(*m_workspace, &m_pool, pace);
+        m_watch = std::make_unique<RepeatFailureMonitor>(*m_workspace, pace);
         QObject::connect(m_watch.get(), &RepeatFailureMonitor::diedAgain, m_watch.get(),
                          [this](Session *session, const RepeatedFailure &what) {
                              QCOMPARE(session, m_session);

@@ -272,6 +272,7 @@ void HistoryViewTest::readsAgainWhenSomethingIsDone()
     QTRY_COMPARE(said().size(), 2);
     QVERIFY(act(sampleLetter(1), RedriveAction::Replay, Step::Done) > 0);
     QTRY_COMPARE(said().size(), 3);
+    QCOMPARE(said().filter(u"Waiting: not checked yet."_s).size(), 1);
 }
 
 void HistoryViewTest::readsOnlyWhileVisible()

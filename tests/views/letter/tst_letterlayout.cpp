@@ -97,9 +97,24 @@ private Q_SLOTS:
         republish();
         ready(2);
         QVERIFY(find<QWidget>(u"verdictSummary"_s)->isVisible());
+        QTRY_VERIFY(find<QWidget>(u"verdictVerification"_s)->isVisible());
         QTRY_COMPARE_GE(editorLines(), 25);
         QCOMPARE_LT(m_pane->minimumSizeHint().width(), 420);
         QCOMPARE(m_pane->size(), QSize(500, 600));
+    }
+
+    void theBannerFollowsTheVerification()
+    {
+        open();
+        show(1);
+        republish();
+        const auto *line = find<PlainLabel>(u"verdictVerification"_s);
+        QTRY_VERIFY(line->isVisible());
+        QCOMPARE(line->fullText(), u"Waiting: not checked yet"_s);
+        Journal &journal = m_session->journal();
+        QVERIFY(
+            test::await(journal.noteDiedAgain(test::await(journal.entries())->front().id, {.rowId = u"again"_s}, 1)));
+        QTRY_COMPARE(line->fullText(), u"Failed again: 1 message"_s);
     }
 
     void onlyAPlainSuccessIsCollapsed()

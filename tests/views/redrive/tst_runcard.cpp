@@ -5,6 +5,7 @@
 
 #include "../../models/watch/watchfixture.h"
 #include "plan/savedplan.h"
+#include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
@@ -166,6 +167,42 @@ private Q_SLOTS:
         republishAndCheck();
         QVERIFY(sent(7, {.transactionId = u"dlq:7"_s}) > 0);
         QTRY_COMPARE(text(), u"1 replayed · Waiting: not checked yet"_s);
+    }
+
+    void aLaterRedriveDoesNotHideAnUnsettledOne()
+    {
+        const qint64 earlier = sent(7, {.transactionId = u"dlq:7"_s}, RedriveAction::Replay, 0, 1000);
+        start({.action = RedriveAction::Republish});
+        QTRY_VERIFY(text().startsWith(u"3 republished · Waiting: not checked yet · Earlier"_s));
+        follower().verification().checkNow({.run = m_flow->current()->run()->run()});
+        const QString held = u"3 republished · Held (observed) · Earlier redrive to orders: "_s;
+        QTRY_COMPARE(text(), held + u"Waiting: not checked yet"_s);
+        QCOMPARE(m_card->status().kind, Kind::Unchecked);
+        press("runCardCheck");
+        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+        QTRY_COMPARE(m_flow->current()->findChild<Banner *>(u"runBanner"_s)->kind(), Banner::Kind::Success);
+
+        QVERIFY(await(m_journal->noteDiedAgain(earlier, test::sampleLetter(8).key(), 5)));
+        QTRY_COMPARE(text(), held + u"Failed again: 1 message"_s);
+        QCOMPARE(m_card->status().kind, Kind::Incomplete);
+        QVERIFY(sent(8, {}, RedriveAction::Remove) > 0);
+        QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+    }
+
+    void reportsFailuresWhileARunIsSending()
+    {
+        const RepeatFailureTracker tracker(*m_session, *m_journal, fast);
+        m_broker->pushes.hold();
+        start({.action = RedriveAction::Republish, .pace = {.concurrency = 1}});
+        QTRY_COMPARE(m_broker->pushes.waiting(), 1);
+        m_broker->pushes.release();
+        QTRY_COMPARE(tracker.followed(), 1);
+        auto letters = threeLetters();
+        letters.insert(letters.begin(), dead(9, m_broker->stored().front().transactionId));
+        m_broker->setLetters(letters);
+        QTRY_VERIFY2(text().endsWith(u"1 failed again"_s), qPrintable(text()));
+        m_broker->openAll();
+        QTRY_VERIFY(!m_session->isBusy());
     }
 
     void pausesResumesAndStops()

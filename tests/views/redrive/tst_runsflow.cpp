@@ -129,11 +129,11 @@ private Q_SLOTS:
         QTRY_COMPARE(find<QLabel>("runCounts")->text(), u"5 done · 2 failed again"_s);
         QVERIFY(
             std::ranges::any_of(find<QLabel>("runCounts")->window()->findChildren<QLabel *>(), [](const QLabel *label) {
-                return label->text().contains(u"At least 2 failed again.");
+                return label->text().contains(u"Failed again: 2 messages so far.");
             }));
         QTRY_COMPARE(cell(0, RunListModel::Repeats), u"Failed again: 2 messages so far"_s);
         QCOMPARE(find<Banner>("runBanner")->kind(), Banner::Kind::Error);
-        QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"At least 2 failed again"_s));
+        QTRY_VERIFY(find<QLabel>("runsDetails")->text().contains(u"Failed again: 2 messages so far"_s));
         QVERIFY(only->isVisible());
         only->setChecked(true);
         auto *table = find<QTableView>("runTable");
@@ -142,7 +142,7 @@ private Q_SLOTS:
         QTRY_COMPARE(table->model()->rowCount(), 3);
         find<QCheckBox>("runTrouble")->setChecked(true);
         QVERIFY(!only->isChecked());
-        QCOMPARE(table->model()->rowCount(), 0);
+        QCOMPARE(table->model()->rowCount(), 3);
         // A run of which nothing died.
         QVERIFY(await(m_journal->beginRun({.broker = m_session->broker()})));
         QTRY_COMPARE(rows(), 2);

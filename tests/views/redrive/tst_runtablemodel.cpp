@@ -125,7 +125,7 @@ private Q_SLOTS:
         model.setDied({m_letters[1].key(), m_letters[4].key(), m_letters[5].key()});
         QCOMPARE(model.rowCount(), 3);
         model.show(RunTableModel::Show::Trouble);
-        QCOMPARE(model.rowCount(), 0); // dying again is no outcome of the run
+        QCOMPARE(model.rowCount(), 3);
         model.show(RunTableModel::Show::All);
         QCOMPARE(model.rowCount(), 6);
     }

@@ -8,14 +8,22 @@
 #include "repeats/repeatfailuretracker.h"
 #include "repeats/redrivesummary.h"
 
+#include <QLabel>
 #include <QTest>
 
 namespace dlo::test {
 
+inline bool showsLabelWith(const QWidget &window, const QString &text)
+{
+    return std::ranges::any_of(window.findChildren<QLabel *>(), [&text](const QLabel *label) {
+        return label->isVisible() && label->text().contains(text);
+    });
+}
+
 //! After one redrive whose copy nobody consumes, it has not held, and the counts agree with the \a left messages.
 inline void expectRefreshToCheck(Session &session, qint64 left)
 {
-    RepeatFailureTracker follower(session, session.journal(), nullptr, {});
+    RepeatFailureTracker follower(session, session.journal(), {});
     const auto latest = [&session] {
         return await(redrivesummary::latest(&session.journal(), session.broker())).value().value_or(RedriveSummary());
     };

@@ -33,7 +33,7 @@ class TestIncidentKeyboard : public QObject
         ~World() { window.reset(); }
         Q_DISABLE_COPY_MOVE(World)
 
-        RepeatFailureMonitor watch{workspace, &pool, {.betweenScans = 1s, .settling = 500ms, .reading = 100ms}};
+        RepeatFailureMonitor watch{workspace, {.betweenScans = 1s, .settling = 500ms, .reading = 100ms}};
     };
     std::unique_ptr<practice::PracticeBroker> m_broker;
     std::unique_ptr<World> m_world;

@@ -159,11 +159,37 @@ private Q_SLOTS:
         select(0);
         confirm("actionDelete", "deleteConfirm");
         expectRows(2);
-        const RepeatFailureTracker tracker(*m_session, m_session->journal(), nullptr, {});
+        const RepeatFailureTracker tracker(*m_session, m_session->journal(), {});
         QTRY_VERIFY(!m_session->isBusy() && tracker.isIdle());
         const QSignalSpy failedAgain(&tracker, &RepeatFailureTracker::diedAgain);
         m_session->refresh();
         QTRY_VERIFY(!failedAgain.isEmpty());
+    }
+
+    void aFailedTrialWarnsWithoutARefresh()
+    {
+        const QString source = m_server.name(u"parcels"_s);
+        const QString dlq = m_server.name(u"parcels.DLT"_s);
+        m_server.createTopic(source);
+        m_server.createTopic(dlq);
+        const auto deadLetter = [&](kafka::Record record) {
+            record.headers.push_back({"kafka_dlt-original-topic", source.toUtf8()});
+            record.headers.push_back({"kafka_dlt-exception-message", "timeout"});
+            m_server.produce(dlq, {{.partition = 0, .value = record.value, .headers = record.headers}});
+        };
+        deadLetter({.value = "1"_ba});
+        deadLetter({.value = "2"_ba});
+        m_server.allow(m_server.prefix(), {u"ALL"_s});
+        openAsAnotherPerson(dlq);
+        expectRows(2);
+        select(1);
+        confirm("actionRepublish", "sendConfirm");
+        expectRows(1);
+        select(0);
+        deadLetter(m_server.records(source).at(0));
+        QTRY_VERIFY(m_window->find<QAction>("actionRepublish")->isEnabled());
+        m_window->trigger("actionRepublish");
+        QTRY_VERIFY(showsLabelWith(*m_window->window, u"same cause as 1 unchanged"_s));
     }
 
     void aColleaguesRedriveIsRepeatedOnlyOnPurpose()

@@ -250,7 +250,7 @@ private Q_SLOTS:
         QVERIFY(m_translators[1].load(locale, u"dead-letter-office"_s, u"_"_s, u":/i18n"_s));
         QCoreApplication::installTranslator(&m_translators[1]);
         m_fixture = std::make_unique<test::FullWindow>();
-        m_failedAgain = std::make_unique<RepeatFailureMonitor>(m_fixture->workspace, &m_fixture->pool);
+        m_failedAgain = std::make_unique<RepeatFailureMonitor>(m_fixture->workspace);
         window().setRepeatFailureMonitor(*m_failedAgain);
         QCOMPARE(window().menuBar()->actions().first()->text(), firstMenu);
         m_fixture->show();
