@@ -33,6 +33,7 @@
 #include "command/letterfilter.h"
 #include "command/samemessage.h"
 #include "redrive/preflight/preflightreport.h"
+#include "redrive/preflight/recentredrives.h"
 #include "plan/planwriter.h"
 #include "session/savedfixesfile.h"
 
@@ -73,6 +74,26 @@ PreflightReport countRepublished(const RedrivePlan &plan, const RepublishRules &
     }
     FrameworkCheck::proposeMapping(report, plan, rules, stop);
     return report;
+}
+
+//! For a plan without a change. Reading its messages has recorded the repeat failures among them.
+QCoro::Task<> warnOfRecentFailures(CommandContext *context, Broker *broker, const SavedPlan *plan)
+{
+    const auto history = context->historyOf(*broker);
+    RecentRedrives::Query query{.broker = history.second,
+                                .rules = RepublishRules::of(broker),
+                                .letters = plan->letters,
+                                .now = QDateTime::currentMSecsSinceEpoch()};
+    for (quint32 row = 0; const DeadLetter &letter : plan->letters) {
+        if (knownRedrives(letter) > 0)
+            query.redriven.insert(row);
+        query.unchanged[plan->head.to.value_or(letter.home()).queue].push_back(row++);
+    }
+    const RecentRedrives recent = co_await RecentRedrives::read(history.first, std::move(query));
+    Findings findings;
+    recent.describe(findings);
+    for (const Finding &finding : findings)
+        preflightoutput::show(context->out(), finding);
 }
 
 //! \a others: the first messages of the queue, as far as they were read. They show its Base64 style.
@@ -493,6 +514,8 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
             plan.letters);
         for (const Findings found = co_await describing; const Finding &finding : found)
             preflightoutput::show(context->out(), finding);
+        if (plan.head.change == Change())
+            co_await warnOfRecentFailures(context, &broker, &plan);
     }
     const auto same = samemessage::choose(*context, **opened, plan);
     PreflightReport republished;

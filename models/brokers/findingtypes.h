@@ -360,6 +360,26 @@ inline constexpr FindingType mayDuplicate{
     .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "If the response is lost, retrying may create a duplicate.")};
+inline constexpr FindingType failedAgain{
+    .code = "failed-again",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "%Ln unchanged message(s) already failed again after a redrive, within the last hour."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the messages or their consumer, then try one message first.")};
+inline constexpr FindingType causeFailedAgain{
+    .code = "cause-failed-again",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "A redriven message with the same cause as %Ln unchanged message(s) failed again "
+                                "within the last hour."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the messages or their consumer, then try one message first.")};
+inline constexpr FindingType trialUnchecked{
+    .code = "trial-unchecked",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "It is not known whether a recent redrive of the same cause has failed again."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Refresh the list first.")};
 inline constexpr FindingType stillOccurring{
     .code = "still-occurring",
     .level = FindingLevel::Warning,
@@ -385,6 +405,9 @@ inline constexpr FindingType canaryUnverifiable{
     .text = QT_TRANSLATE_NOOP("Finding", "The run may pause after its canary, because %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct that first, or send without a canary."),
     .option = "--canary 0"};
+inline constexpr FindingType canaryDuration{
+    .code = "canary-duration",
+    .text = QT_TRANSLATE_NOOP("Finding", "Verifying the canary can take %1, plus the time for any backlog.")};
 inline constexpr FindingType originalAndCopy{
     .code = "original-and-copy",
     .level = FindingLevel::Warning,
@@ -540,10 +563,14 @@ inline constexpr std::array all{&liveQueue,
                                 &encryptedAgain,
                                 &alreadyConsumed,
                                 &mayDuplicate,
+                                &failedAgain,
+                                &causeFailedAgain,
+                                &trialUnchecked,
                                 &stillOccurring,
                                 &redriveLoop,
                                 &noDeadLetterQueue,
                                 &canaryUnverifiable,
+                                &canaryDuration,
                                 &originalAndCopy,
                                 &identicalSent,
                                 &changesNothing,

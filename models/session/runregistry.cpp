@@ -100,7 +100,10 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     const LetterLoader &loader = m_session.loader();
     // A list that begins with the newest failure is as old as its first page.
     const EpochMs readAt = m_session.info().capabilities.newestFirst ? loader.startedAt() : loader.readAt();
-    preflight->setListed({m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt});
+    const bool hasGrown
+        = m_session.counts().isListOutdated() && m_session.counts().ofList() > m_session.letters().total();
+    preflight->setListed(
+        {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
 }

@@ -142,9 +142,19 @@ class EvidenceChecks(EvidenceCase):
                 run["diedAgain"] or not run["diedAgainCheckedAtMs"], (route, fault)
             )
 
+    def test_failed_trial_warns_of_the_rest_without_verify(self):
+        self.selection = ("--limit", "1")
+        self.republish()
+        self.fail_again()
+        plan = self.dlo("plan", self.dlq, "all", "--action", "republish", "--json")
+        for result in (plan, self.dlo("redrive", "all", "--dry-run", "--json")):
+            self.assertIn('"failed-again"', result.stderr)
+            self.assertIn('"cause-failed-again"', result.stderr)
+
     def test_fourth_redrive_needs_confirmation(self):
-        for _ in range(3):
-            self.republish()
+        for attempt in range(3):
+            warnings = self.republish().stderr
+            self.assertEqual('"failed-again"' in warnings, attempt > 0, warnings)
             self.fail_again()
         self.assertIn("redrive-loop", self.republish(codes=(5,)).stderr)
         self.republish("--yes-redrive-again")

@@ -282,6 +282,7 @@ class Ezgh(EvidenceChecks, unittest.TestCase):
     test_no_read_clears_a_run_that_failed_again = (
         test_fourth_redrive_needs_confirmation
     ) = None
+    test_failed_trial_warns_of_the_rest_without_verify = None
 
     def setUp(self):
         self.program = Program(self)

@@ -199,6 +199,12 @@ class Evidence(EvidenceChecks, SqsCase):
         self.backdate_copies(200)
         super().test_no_read_clears_a_run_that_failed_again()
 
+    def test_failed_trial_warns_of_the_rest_without_verify(self):
+        self.queue.send_message(MessageBody=json.dumps(order(1)))
+        self.fail_again = lambda: self.await_dead(2)
+        self.fail_again()
+        super().test_failed_trial_warns_of_the_rest_without_verify()
+
     def test_first_zero_is_no_evidence(self):
         self.republish()
         self.await_idle(accepted=BROKEN)
@@ -210,7 +216,7 @@ class Evidence(EvidenceChecks, SqsCase):
         self.queue.set_attributes(Attributes={"DelaySeconds": "900"})
         self.backdate_copies()
         self.plan("--canary", "1", "--canary-wait", "1")
-        preview = self.dlo("redrive", "plan.jsonl", "--dry-run", "--verbose")
+        preview = self.dlo("redrive", "plan.jsonl", "--dry-run")
         self.assertIn("18 min", preview.stdout + preview.stderr)
         run = self.program.start("redrive", "plan.jsonl", "--run", *self.connection)
         self.assertTrue(any("min left" in line for line in run.stdout))

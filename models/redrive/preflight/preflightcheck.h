@@ -30,6 +30,7 @@ struct LoadedList
     std::shared_ptr<const EntryList> entries = nullptr;
     Coverage coverage = Coverage::None;
     EpochMs readAt = 0; //!< 0: unknown
+    bool hasGrown = false; //!< the DLQ has new messages that the list lacks
 };
 
 //! What was read from the broker. Successive preflights of the same messages can share it.
@@ -45,6 +46,7 @@ struct PreflightReadings
     LoadedList::Coverage coverage = LoadedList::Coverage::None; //!< of the list that overtakesListed compares
     bool needsBrokerList = false; //!< once one preflight does, none goes back to the older LoadedList
     std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
+    bool hasSearchedForCopies = false; //!< of recent redrives; those that were found are in the journal
 };
 
 //! What the checks of one preflight share. It outlives their pending calls.

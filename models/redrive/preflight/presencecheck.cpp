@@ -4,6 +4,7 @@
 #include "redrive/preflight/presencecheck.h"
 
 #include "core/wakeup.h"
+#include "redrive/preflight/recentredrives.h"
 #include "letters/manyletters.h"
 #include "brokers/messageidentity.h"
 #include "core/errorcode.h"
@@ -56,7 +57,11 @@ struct PresenceCheck::Pass
 
     void keep(const DeadLetter &row, const LetterKey &key)
     {
+        constexpr size_t mostNewLetters = 2000;
         recent.add(row);
+        if (broker && broker->info().capabilities.reading != ReadEffect::None && newLetters.size() < mostNewLetters
+            && row.enqueuedAt.value_or(begun) >= begun - RecentRedrives::periodMs && !selection->contains(key))
+            newLetters.push_back(row);
         if (const auto planned = selection->rowOf(key); planned || selection->contains(key))
             order->addSent(row, planned);
         else
@@ -106,6 +111,7 @@ struct PresenceCheck::Pass
     bool allRead = true;
     QStringList unreadableIds = {};
     RecentFailures recent;
+    std::vector<DeadLetter> newLetters = {};
     std::shared_ptr<OvertakeCheck> order = std::make_shared<OvertakeCheck>();
     bool someHidden = false;
     bool atEnd = false;
@@ -239,6 +245,14 @@ std::vector<RecentFailures> PresenceCheck::recentFailures() const
     for (const PassPtr &pass : m_whole)
         byQueue.push_back(pass->recent);
     return byQueue;
+}
+
+std::vector<DeadLetter> PresenceCheck::newLetters() const
+{
+    std::vector<DeadLetter> all;
+    for (const PassPtr &pass : m_whole)
+        std::ranges::copy(pass->newLetters, std::back_inserter(all));
+    return all;
 }
 
 std::vector<std::shared_ptr<const OvertakeCheck>> PresenceCheck::overtakeChecks() const

@@ -71,6 +71,9 @@ public:
                                                        std::chrono::milliseconds maxAge) const;
     //! Among all rows that lookUp() has read for the selection.
     [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
+    //! Those of the same rows that are not selected and were enqueued lately, where another read would have side
+    //! effects.
+    [[nodiscard]] std::vector<DeadLetter> newLetters() const;
     //! Of the same rows, one for each queue that was read.
     [[nodiscard]] std::vector<std::shared_ptr<const OvertakeCheck>> overtakeChecks() const;
     [[nodiscard]] bool hasUnreadableRows() const;

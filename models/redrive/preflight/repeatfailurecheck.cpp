@@ -3,8 +3,11 @@
 
 #include "redrive/preflight/repeatfailurecheck.h"
 
+#include "journal/journalworker.h"
+#include "journal/runtable.h"
 #include "letters/entrylist.h"
-#include "verification/failurequeues.h"
+#include "brokers/progress/failurequeues.h"
+#include "verification/verifier.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -31,14 +34,74 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
         m_planned.add(letter);
     if (context().isRestore(message))
         return;
-    if (context().redrivesOf(message) >= loopingRedrives)
+    const int redrives = context().redrivesOf(message);
+    if (redrives >= loopingRedrives)
         m_looping.push_back(message.row);
     m_needsPolicy[message.queue()] |= can().deadLetterQueues && failurequeues::wasMovedByPolicy(letter);
     if (message.dropsSecondFailure)
         m_dropping.insert(message.queue());
-    if (!message.isEdited()
-        && (message.queue() == letter.home().queue || (can().deadLetterQueues && letter.sourceQueue.isEmpty())))
+    if (message.isEdited())
+        return;
+    m_recent.unchanged[message.queue()].push_back(message.row);
+    if (redrives > 0)
+        m_recent.redriven.insert(message.row);
+    if (message.queue() == letter.home().queue || (can().deadLetterQueues && letter.sourceQueue.isEmpty()))
         m_unchanged.push_back(message.row);
+}
+
+//! Records their repeat failures in the journal, as far as that needs no read with side effects.
+QCoro::Task<> RepeatFailureCheck::searchForCopies(std::set<RedriveId> redrives)
+{
+    // A run that is being resumed must find its failures itself: its canary pauses only for new ones.
+    const auto leaveOutActiveRuns = [&redrives](JournalFile &file) {
+        std::erase_if(redrives, [&file](RedriveId id) {
+            const auto run = runtable::find(file, id.run).value_or(std::nullopt);
+            return run && run->state == RunRecord::State::Open && run->isWorkedOn;
+        });
+        return Result<void>();
+    };
+    if (!co_await callJournal(context().journal, leaveOutActiveRuns) || !context().journal || redrives.empty())
+        co_return;
+    Verifier verifier(*context().journal, context().origin.broker);
+    const Verifier::Scope scope{.since = m_recent.now - RecentRedrives::periodMs,
+                                .includes =
+                                    [&redrives](const JournalEntry &entry) {
+                                        return redrives.contains({entry.run, entry.run == 0 ? entry.id : 0});
+                                    },
+                                .rechecksHeld = true};
+    if (!co_await verifier.load(broker(), scope))
+        co_return;
+    if (can().reading == ReadEffect::None) {
+        context().readings->hasSearchedForCopies = (co_await verifier.findFailures(broker())).has_value();
+        co_return;
+    }
+    if (context().listed.entries)
+        co_await verifier.search(*context().listed.entries);
+    const auto presence = context().readings->presence;
+    const std::vector<DeadLetter> letters = presence->newLetters();
+    co_await verifier.search(&letters);
+    context().readings->hasSearchedForCopies = !presence->recentFailures().empty();
+}
+
+QCoro::Task<> RepeatFailureCheck::checkRecentRedrives()
+{
+    m_recent.broker = context().origin.broker;
+    m_recent.rules = RepublishRules::of(broker());
+    m_recent.letters = plan().letters;
+    m_recent.now = context().startedAt;
+    RecentRedrives recent = co_await RecentRedrives::read(context().journal, m_recent);
+    if (!recent.undecided.empty() && !context().readings->hasSearchedForCopies) {
+        co_await searchForCopies(recent.undecided);
+        recent = co_await RecentRedrives::read(context().journal, m_recent);
+    }
+    recent.describe(findings());
+    if (recent.undecided.empty() || context().readings->hasSearchedForCopies)
+        co_return;
+    const bool hasGrown = context().listed.hasGrown;
+    findings().addIf(hasGrown || m_planned.readAt() < recent.lastUndecidedAt,
+                     Finding(finding::trialUnchecked)
+                         .because(hasGrown ? tr("The DLQ has new messages.") : tr("The DLQ has not been read since."))
+                         .warnsIf(hasGrown));
 }
 
 QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
@@ -98,6 +161,8 @@ QCoro::Task<> RepeatFailureCheck::finish()
     findings().addRows(finding::redriveLoop, std::move(m_looping));
     for (const auto &[queue, needsPolicy] : std::as_const(m_needsPolicy).asKeyValueRange())
         co_await checkWayBack(queue, needsPolicy);
+    if (!m_recent.unchanged.isEmpty())
+        co_await checkRecentRedrives();
     if (!m_unchanged.empty())
         co_await findOccurringCauses();
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/preflight/preflightcheck.h"
+#include "redrive/preflight/recentredrives.h"
 
 #include <QCoreApplication>
 
@@ -20,11 +21,14 @@ public:
     QCoro::Task<> finish() override;
 
 private:
+    QCoro::Task<> checkRecentRedrives();
+    QCoro::Task<> searchForCopies(std::set<RedriveId> redrives);
     QCoro::Task<> findOccurringCauses();
     QCoro::Task<> checkWayBack(QString queue, bool needsPolicy);
 
     Finding::Rows m_looping;
     Finding::Rows m_unchanged; //!< that go back to where they failed
+    RecentRedrives::Query m_recent;
     RecentFailures m_planned; //!< for when the DLQ is not read
     //! By destination: the broker dead-lettered one of its messages, so its consumer does not move failures itself.
     QMap<QString, bool> m_needsPolicy;

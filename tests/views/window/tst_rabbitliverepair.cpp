@@ -165,6 +165,24 @@ private Q_SLOTS:
         QCOMPARE(find<LetterPane>("letterPane")->letter()->redrives, 1);
     }
 
+    void aFailedTrialWarnsInTheNextReview()
+    {
+        openDlq(RabbitServer::QueueType::Classic, RabbitServer::withBodies({"{\"n\":1}", "{\"n\":2}", "{\"n\":3}"}));
+        select(0);
+        confirm("actionRepublish", "sendConfirm");
+        expectLeft(2);
+        m_server->rejectAll(m_source, m_dlq);
+        m_session->refresh();
+        expectLeft(3);
+        QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
+        find<QTableView>("letterTable")->selectAll();
+        QTRY_VERIFY(!find<LetterPane>("letterPane")->letter());
+        QTRY_VERIFY(find<QAction>("actionRepublish")->isEnabled());
+        find<QAction>("actionRepublish")->trigger();
+        QTRY_VERIFY(showsLabelWith(*m_fixture->window, u"already failed again"_s));
+        QVERIFY(showsLabelWith(*m_fixture->window, u"same cause as 2 unchanged"_s));
+    }
+
     //! onebeyond/rascal#237: a leftover flag makes the consumer reject the message again.
     void aNestedHeaderKeyIsRemoved()
     {
