@@ -8,6 +8,9 @@
 #include <QMap>
 #include <QStringList>
 
+#include <chrono>
+#include <optional>
+
 // The entries of BrokerEndpoint::options that several kinds of broker share. Pure; any thread.
 namespace dlo {
 
@@ -23,6 +26,14 @@ inline constexpr QLatin1StringView liveQueuesOption("liveQueues");
 [[nodiscard]] QStringList liveQueues(const QMap<QString, QString> &options);
 //! Writes liveQueuesOption, or removes it if there are no queues.
 void setLiveQueues(QMap<QString, QString> &options, const QStringList &queues);
+
+//! How long a consumer can take to give up on a message, one queue a line: the name, a tab and the seconds.
+inline constexpr QLatin1StringView retryTimesOption("retryTimes");
+using RetryTimes = QMap<QString, std::chrono::seconds>; //!< by queue; "*" stands for all others
+[[nodiscard]] RetryTimes retryTimes(const QMap<QString, QString> &options);
+//! Writes retryTimesOption, or removes it if there are no times.
+void setRetryTimes(QMap<QString, QString> &options, const RetryTimes &times);
+[[nodiscard]] std::optional<qint64> retryTimeMsOf(const RetryTimes &times, const QString &queue);
 
 //! The default destination, which may be empty, of each marked DLQ.
 using DeadLetterMarks = QMap<QString, QString>;
