@@ -257,6 +257,21 @@
     </message>
 </context>
 <context>
+    <name>CanaryCheck</name>
+    <message>
+        <source>That is because %1.</source>
+        <translation>Grund: %1.</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+</context>
+<context>
     <name>CauseTexts</name>
     <message>
         <source>Investigating</source>
@@ -281,6 +296,10 @@
     <message>
         <source>Owner: %1</source>
         <translation>Zuständig: %1</translation>
+    </message>
+    <message>
+        <source>Not tied to a queue</source>
+        <translation>Keiner Queue zugeordnet</translation>
     </message>
 </context>
 <context>
@@ -360,6 +379,37 @@
     <message>
         <source>For example: %1</source>
         <translation>Zum Beispiel: %1</translation>
+    </message>
+</context>
+<context>
+    <name>CountEstimate</name>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>the counts of “%1” take up to %2 to show a delivery, and unless it is then seen empty, a failing message needs time to reach the DLQ</source>
+        <translation>die Zähler von „%1“ zeigen eine Zustellung erst nach bis zu %2, und falls die Queue dann nicht leer ist, braucht eine fehlschlagende Nachricht Zeit bis zur DLQ</translation>
+    </message>
+    <message>
+        <source>If its consumer gives up sooner, set the queue&apos;s retry time.</source>
+        <translation>Wenn der Consumer früher aufgibt, legen Sie die Wiederholungszeit der Queue fest.</translation>
+    </message>
+    <message>
+        <source>A message that keeps failing in “%1” is assumed to reach the DLQ within %2.</source>
+        <translation>Es wird angenommen, dass eine Nachricht, die in „%1“ immer wieder fehlschlägt, die DLQ innerhalb von %2 erreicht.</translation>
+    </message>
+    <message>
+        <source>messages in “%1” can expire before its counts show that they were consumed</source>
+        <translation>Nachrichten in „%1“ können ablaufen, bevor die Zähler zeigen, dass sie verarbeitet wurden</translation>
+    </message>
+    <message>
+        <source>Raise the queue&apos;s retention period.</source>
+        <translation>Erhöhen Sie die Aufbewahrungsdauer der Queue.</translation>
     </message>
 </context>
 <context>
@@ -1592,6 +1642,36 @@
         <source>Several messages get the same value for %1.</source>
         <translation>Mehrere Nachrichten erhalten denselben Wert für %1.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln unchanged message(s) already failed again after a redrive, within the last hour.</source>
+        <translation>
+            <numerusform>%Ln unveränderte Nachricht ist in der letzten Stunde nach einem Redrive bereits erneut fehlgeschlagen.</numerusform>
+            <numerusform>%Ln unveränderte Nachrichten sind in der letzten Stunde nach einem Redrive bereits erneut fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fix the messages or their consumer, then try one message first.</source>
+        <translation>Korrigieren Sie die Nachrichten oder ihren Consumer, und versuchen Sie es dann zuerst mit einer Nachricht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A redriven message with the same cause as %Ln unchanged message(s) failed again within the last hour.</source>
+        <translation>
+            <numerusform>Eine Nachricht mit derselben Ursache wie %Ln unveränderte Nachricht ist in der letzten Stunde nach einem Redrive erneut fehlgeschlagen.</numerusform>
+            <numerusform>Eine Nachricht mit derselben Ursache wie %Ln unveränderte Nachrichten ist in der letzten Stunde nach einem Redrive erneut fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It is not known whether a recent redrive of the same cause has failed again.</source>
+        <translation>Es ist nicht bekannt, ob ein kürzlich erfolgter Redrive derselben Ursache erneut fehlgeschlagen ist.</translation>
+    </message>
+    <message>
+        <source>Refresh the list first.</source>
+        <translation>Aktualisieren Sie zuerst die Liste.</translation>
+    </message>
+    <message>
+        <source>Verifying the canary can take %1, plus the time for any backlog.</source>
+        <translation>Die Prüfung des Canary kann %1 dauern, zuzüglich der Zeit für einen Rückstand.</translation>
+    </message>
 </context>
 <context>
     <name>FixesReader</name>
@@ -2421,6 +2501,21 @@
     </message>
 </context>
 <context>
+    <name>KafkaProgress</name>
+    <message>
+        <source>a consumer can commit a record while it is still processing it</source>
+        <translation>ein Consumer kann einen Record committen, während er ihn noch verarbeitet</translation>
+    </message>
+    <message>
+        <source>To change that, set the topic&apos;s retry time.</source>
+        <translation>Um das zu ändern, legen Sie die Wiederholungszeit des Topics fest.</translation>
+    </message>
+    <message>
+        <source>A record that fails is assumed to reach the DLQ within %1 s of its commit.</source>
+        <translation>Es wird angenommen, dass ein fehlschlagender Record die DLQ spätestens %1 s nach seinem Commit erreicht.</translation>
+    </message>
+</context>
+<context>
     <name>KcatRecord</name>
     <message>
         <source>A kcat record needs “topic”, “partition”, “offset” and “payload”.</source>
@@ -3100,6 +3195,21 @@
     </message>
 </context>
 <context>
+    <name>QueenProgressReader</name>
+    <message>
+        <source>“%1” delays its messages</source>
+        <translation>„%1“ Nachrichten verzögert</translation>
+    </message>
+    <message>
+        <source>“%1” receives only the newest message of a partition</source>
+        <translation>„%1“ nur die neueste Nachricht einer Partition erhält</translation>
+    </message>
+    <message>
+        <source>Redrive one message per partition at a time.</source>
+        <translation>Senden Sie jeweils nur eine Nachricht pro Partition erneut.</translation>
+    </message>
+</context>
+<context>
     <name>QueueDecoders</name>
     <message>
         <source>The queue&apos;s decoders in %1 are damaged or from a newer version. Set them again.</source>
@@ -3540,6 +3650,70 @@
     </message>
 </context>
 <context>
+    <name>RabbitForecast</name>
+    <message>
+        <source>RabbitMQ does not report how far the consumers of a stream have read</source>
+        <translation>RabbitMQ meldet nicht, wie weit die Consumer eines Streams gelesen haben</translation>
+    </message>
+    <message>
+        <source>Check the consumer&apos;s log before you resume the run.</source>
+        <translation>Prüfen Sie das Log des Consumers, bevor Sie den Lauf fortsetzen.</translation>
+    </message>
+    <message>
+        <source>RabbitMQ&apos;s statistics have no delivery and acknowledgement counts</source>
+        <translation>die Statistiken von RabbitMQ enthalten keine Zähler für Zustellungen und Bestätigungen</translation>
+    </message>
+    <message>
+        <source>Turn on its metrics collector and message rates, or check the consumer&apos;s log before you resume the run.</source>
+        <translation>Schalten Sie den Metrics Collector und die Nachrichtenraten ein, oder prüfen Sie das Log des Consumers, bevor Sie den Lauf fortsetzen.</translation>
+    </message>
+    <message>
+        <source>RabbitMQ&apos;s statistics are a few seconds late</source>
+        <translation>die Statistiken von RabbitMQ sind einige Sekunden verzögert</translation>
+    </message>
+    <message>
+        <source>the consumer may acknowledge a message before it processes it</source>
+        <translation>der Consumer bestätigt eine Nachricht möglicherweise, bevor er sie verarbeitet</translation>
+    </message>
+    <message numerus="yes">
+        <source>A message is assumed to fail within %n second(s) of its acknowledgement.</source>
+        <translation>
+            <numerusform>Es wird angenommen, dass eine Nachricht spätestens %n Sekunde nach ihrer Bestätigung fehlschlägt.</numerusform>
+            <numerusform>Es wird angenommen, dass eine Nachricht spätestens %n Sekunden nach ihrer Bestätigung fehlschlägt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>other messages that enter a delay queue at the same time cannot be told from the canary</source>
+        <translation>andere Nachrichten, die gleichzeitig in eine Delay-Queue gelangen, sind vom Canary nicht zu unterscheiden</translation>
+    </message>
+    <message numerus="yes">
+        <source>A message that enters a shared delay queue while the canary is being processed is taken for a retry, and a long delay pauses the run. If that queue is busy, retries are assumed to end within %n second(s).</source>
+        <translation>
+            <numerusform>Gelangt während der Verarbeitung des Canary eine Nachricht in eine gemeinsame Delay-Queue, gilt sie als Wiederholung, und eine lange Verzögerung pausiert den Lauf. Ist diese Queue stark genutzt, wird angenommen, dass Wiederholungen innerhalb von %n Sekunde enden.</numerusform>
+            <numerusform>Gelangt während der Verarbeitung des Canary eine Nachricht in eine gemeinsame Delay-Queue, gilt sie als Wiederholung, und eine lange Verzögerung pausiert den Lauf. Ist diese Queue stark genutzt, wird angenommen, dass Wiederholungen innerhalb von %n Sekunden enden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a busy queue does not show which messages its consumers still hold</source>
+        <translation>eine stark genutzte Queue zeigt nicht, welche Nachrichten ihre Consumer noch halten</translation>
+    </message>
+    <message numerus="yes">
+        <source>Unless the queue is seen empty, a message is assumed to fail within %n second(s).</source>
+        <translation>
+            <numerusform>Solange die Queue nicht leer ist, wird angenommen, dass eine Nachricht innerhalb von %n Sekunde fehlschlägt.</numerusform>
+            <numerusform>Solange die Queue nicht leer ist, wird angenommen, dass eine Nachricht innerhalb von %n Sekunden fehlschlägt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The queue has priorities, so the canary waits until no message is ready.</source>
+        <translation>Die Queue hat Prioritäten, daher wartet der Canary, bis keine Nachricht mehr bereitsteht.</translation>
+    </message>
+    <message>
+        <source>RabbitMQ&apos;s statistics have no acknowledgement counts (the metrics collector or message rates are off), so the queue must be seen empty.</source>
+        <translation>Die Statistiken von RabbitMQ zählen keine Bestätigungen (Metrics Collector oder Nachrichtenraten sind aus), daher muss die Queue einmal leer sein.</translation>
+    </message>
+</context>
+<context>
     <name>RabbitPreview</name>
     <message>
         <source>The bindings of the original exchange “%1” could not be read.</source>
@@ -3624,6 +3798,14 @@
     <message>
         <source>Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Let the redrive reset the retry state, or use messenger:failed:retry.</source>
         <translation>Symfony Messenger verwirft eine Nachricht, die mit ihrem SentToFailureTransportStamp fehlschlägt. Lassen Sie den Redrive den Wiederholungszustand zurücksetzen oder verwenden Sie messenger:failed:retry.</translation>
+    </message>
+    <message>
+        <source>The DLQ has new messages.</source>
+        <translation>Die DLQ hat neue Nachrichten.</translation>
+    </message>
+    <message>
+        <source>The DLQ has not been read since.</source>
+        <translation>Die DLQ wurde seitdem nicht gelesen.</translation>
     </message>
 </context>
 <context>
@@ -9784,6 +9966,55 @@
         <source>Payload changed</source>
         <translation>Payload geändert</translation>
     </message>
+    <message>
+        <source>Run %1: %2. This message is not among them.</source>
+        <translation>Lauf %1: %2. Diese Nachricht gehört nicht dazu.</translation>
+    </message>
+    <message>
+        <source>Run %1: %2.</source>
+        <translation>Lauf %1: %2.</translation>
+    </message>
+    <message>
+        <source>Earlier redrive to %1: %2</source>
+        <comment>queues, and whether the redrive has held</comment>
+        <translation>Früherer Redrive nach %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 more not held</source>
+        <translation>weitere offen: %1</translation>
+    </message>
+    <message>
+        <source>Any queue</source>
+        <translation>Beliebige Queue</translation>
+    </message>
+    <message>
+        <source>This rule cannot fire: its connection was removed or is a file. Choose another connection.</source>
+        <translation>Diese Regel kann nicht auslösen: Ihre Verbindung wurde entfernt oder ist eine Datei. Wählen Sie eine andere Verbindung.</translation>
+    </message>
+    <message>
+        <source>This rule cannot fire: this broker’s dead letters have no consumer group. Clear the group.</source>
+        <translation>Diese Regel kann nicht auslösen: Die Dead Letters dieses Brokers haben keine Consumer-Gruppe. Leeren Sie das Feld für die Gruppe.</translation>
+    </message>
+    <message>
+        <source>This rule cannot fire: there is no consumer group “%1”. Check the name.</source>
+        <translation>Diese Regel kann nicht auslösen: Es gibt keine Consumer-Gruppe „%1“. Prüfen Sie den Namen.</translation>
+    </message>
+    <message>
+        <source>If reading is audited or counts as a delivery, this is detected only when you load the messages.</source>
+        <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, wird dies erst erkannt, wenn Sie die Nachrichten laden.</translation>
+    </message>
+    <message>
+        <source>%1: not evaluated, because the depth is unknown. Open the queue to see why.</source>
+        <translation>%1: nicht ausgewertet, weil die Tiefe unbekannt ist. Öffnen Sie die Queue, um den Grund zu sehen.</translation>
+    </message>
+    <message>
+        <source>%1: not evaluated, because the messages cannot be read. Open the queue to see why.</source>
+        <translation>%1: nicht ausgewertet, weil die Nachrichten nicht gelesen werden können. Öffnen Sie die Queue, um den Grund zu sehen.</translation>
+    </message>
+    <message>
+        <source>%1: not evaluated, because a message has no failure time or send time. Use a depth rule.</source>
+        <translation>%1: nicht ausgewertet, weil eine Nachricht weder Fehler- noch Sendezeitpunkt hat. Verwenden Sie eine Regel für die Tiefe.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -9893,10 +10124,6 @@
         </translation>
     </message>
     <message>
-        <source>the copies were consumed, but “%1” has not been read since</source>
-        <translation>die Kopien wurden konsumiert, aber „%1“ wurde seitdem nicht gelesen</translation>
-    </message>
-    <message>
         <source>the broker is not connected</source>
         <translation>der Broker ist nicht verbunden</translation>
     </message>
@@ -9965,10 +10192,6 @@
         <translation>Starten Sie den Consumer.</translation>
     </message>
     <message>
-        <source>Its delay is unknown, so it must be seen empty. If it holds no retries, mark it as live.</source>
-        <translation>Ihre Verzögerung ist unbekannt, daher muss sie einmal leer sein. Enthält sie keine Wiederholungen, markieren Sie sie als Live-Queue.</translation>
-    </message>
-    <message>
         <source>Reading it has side effects. Choose Check now, or use the verify command.</source>
         <translation>Das Lesen hat Nebeneffekte. Wählen Sie „Jetzt prüfen“, oder verwenden Sie den Befehl verify.</translation>
     </message>
@@ -10023,6 +10246,38 @@
     <message>
         <source>Check again when no other client holds them. A FIFO queue shows only ten messages of each group.</source>
         <translation>Prüfen Sie erneut, wenn kein anderer Client sie hält. Eine FIFO-Queue zeigt nur zehn Nachrichten je Gruppe.</translation>
+    </message>
+    <message>
+        <source>%1 (%2 min left)</source>
+        <translation>%1 (noch %2 min)</translation>
+    </message>
+    <message>
+        <source>the copies have left “%1”, but not all were counted as consumed</source>
+        <translation>die Kopien haben „%1“ verlassen, aber nicht alle wurden als verarbeitet gezählt</translation>
+    </message>
+    <message>
+        <source>group “%1” has moved past the copies in “%2”, but may not have received them all</source>
+        <translation>Gruppe „%1“ ist in „%2“ an den Kopien vorbei, hat aber möglicherweise nicht alle erhalten</translation>
+    </message>
+    <message>
+        <source>the broker does not report how many messages were consumed from “%1”</source>
+        <translation>der Broker meldet nicht, wie viele Nachrichten aus „%1“ verarbeitet wurden</translation>
+    </message>
+    <message>
+        <source>the copies have left their queue, but “%1” has not been read since</source>
+        <translation>die Kopien haben ihre Queue verlassen, aber „%1“ wurde seitdem nicht gelesen</translation>
+    </message>
+    <message>
+        <source>Its delay is long or unknown. Set the destination&apos;s retry time, or mark it as live if it holds no retries.</source>
+        <translation>Ihre Verzögerung ist lang oder unbekannt. Legen Sie die Wiederholungszeit des Ziels fest, oder markieren Sie sie als Live-Queue, wenn sie keine Wiederholungen enthält.</translation>
+    </message>
+    <message>
+        <source>They may have expired, or been purged or skipped. Check the consumer&apos;s log; the trash has the originals.</source>
+        <translation>Sie können abgelaufen, gelöscht oder übersprungen worden sein. Prüfen Sie das Log des Consumers; die Originale liegen im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Check again when no other client or open transaction holds them.</source>
+        <translation>Prüfen Sie erneut, wenn kein anderer Client und keine offene Transaktion sie mehr hält.</translation>
     </message>
 </context>
 <context>
@@ -10613,10 +10868,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>(entfernte Verbindung)</translation>
     </message>
     <message>
-        <source>If reading is audited or counts as a delivery, this is detected only when you load the messages.</source>
-        <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, wird dies erst erkannt, wenn Sie die Nachrichten laden.</translation>
-    </message>
-    <message>
         <source>&amp;Quiet hours (local time)</source>
         <translation>Ru&amp;hezeit (Ortszeit)</translation>
     </message>
@@ -10734,6 +10985,11 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     <message>
         <source>Alerts still appear in this window. A command or a webhook can notify you instead.</source>
         <translation>Alarme erscheinen weiterhin in diesem Fenster. Stattdessen kann ein Befehl oder ein Webhook Sie benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>(limited) %1</source>
+        <comment>name of a rule</comment>
+        <translation>(eingeschränkt) %1</translation>
     </message>
 </context>
 <context>
@@ -11044,6 +11300,18 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Only an http or https address can be opened.</source>
         <translation>Nur eine http- oder https-Adresse lässt sich öffnen.</translation>
+    </message>
+    <message>
+        <source>This note is from an earlier release and may be about another queue. Saving ties it to this queue.</source>
+        <translation>Diese Notiz stammt aus einer früheren Version und kann eine andere Queue betreffen. Beim Speichern wird sie dieser Queue zugeordnet.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove it from the other queues</source>
+        <translation>Aus den anderen Queues ent&amp;fernen</translation>
+    </message>
+    <message>
+        <source>&amp;Queue:</source>
+        <translation>&amp;Queue:</translation>
     </message>
 </context>
 <context>
@@ -18988,13 +19256,6 @@ Nicht verfügbar: %2</translation>
         <source>Last full refresh: %1. F5 updates this.</source>
         <translation>Letzte vollständige Aktualisierung: %1. F5 aktualisiert.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln failed again</source>
-        <translation>
-            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
-            <numerusform>%Ln erneut fehlgeschlagen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Last redrive</source>
         <translation>Letzter Redrive</translation>
@@ -19457,6 +19718,45 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::RetryTimeDialog</name>
+    <message>
+        <source>Retry time</source>
+        <translation>Wiederholungszeit</translation>
+    </message>
+    <message>
+        <source>Such as 90s or 10m; empty for the default</source>
+        <translation>Etwa 90s oder 10m; leer für den Standard</translation>
+    </message>
+    <message>
+        <source>Consumers &amp;of:</source>
+        <translation>Consumer &amp;von:</translation>
+    </message>
+    <message>
+        <source>&amp;Retry time:</source>
+        <translation>&amp;Wiederholungszeit:</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>How long can a consumer take to give up on a message, with all its retries? Where the broker does not show this, verification uses your time. If it is too short, a redrive can be reported as held and still fail.</source>
+        <translation>Wie lange kann ein Consumer mit allen Wiederholungen brauchen, bis er eine Nachricht aufgibt? Wo der Broker das nicht zeigt, verwendet die Prüfung Ihre Zeit. Ist sie zu kurz, kann ein Redrive als erfolgreich gelten und dennoch fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>All queues without a time of their own</source>
+        <translation>Alle Queues ohne eigene Zeit</translation>
+    </message>
+    <message>
+        <source>Choose the queue that the messages are redriven to.</source>
+        <translation>Wählen Sie die Queue, an die die Nachrichten erneut gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Enter a duration from 0 to 14 days, such as 90s or 10m.</source>
+        <translation>Geben Sie eine Dauer von 0 bis 14 Tagen ein, etwa 90s oder 10m.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::ReviewDialog</name>
     <message>
         <source>Advanced settings</source>
@@ -19828,8 +20128,8 @@ Nicht verfügbar: %2</translation>
         <translation>Patch</translation>
     </message>
     <message>
-        <source>Repeat failures</source>
-        <translation>Erneute Fehlschläge</translation>
+        <source>Verification</source>
+        <translation>Überprüfung</translation>
     </message>
 </context>
 <context>
@@ -19905,10 +20205,6 @@ Nicht verfügbar: %2</translation>
         <translation>Vor der Unterbrechung: %1.</translation>
     </message>
     <message>
-        <source>No repeat failures detected.</source>
-        <translation>Keine erneuten Fehlschläge erkannt.</translation>
-    </message>
-    <message>
         <source>No problems so far.</source>
         <translation>Bisher keine Probleme.</translation>
     </message>
@@ -19940,12 +20236,12 @@ Nicht verfügbar: %2</translation>
         <translation>Pausieren</translation>
     </message>
     <message>
-        <source>At least %1 failed again.</source>
-        <translation>Mindestens %1 erneut fehlgeschlagen.</translation>
-    </message>
-    <message>
         <source>To avoid this, stop the run and review the rest.</source>
         <translation>Um das zu vermeiden, stoppen Sie den Lauf und prüfen Sie den Rest.</translation>
+    </message>
+    <message>
+        <source>No messages to list. %1.</source>
+        <translation>Keine Nachrichten aufzulisten. %1.</translation>
     </message>
 </context>
 <context>
@@ -20051,13 +20347,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Last recorded: %1</source>
         <translation>Zuletzt erfasst: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>At least %Ln failed again.</source>
-        <translation>
-            <numerusform>Mindestens %Ln ist erneut fehlgeschlagen.</numerusform>
-            <numerusform>Mindestens %Ln sind erneut fehlgeschlagen.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Dead Letter Office exited before this run finished. Any actions with an unknown outcome are in “Unfinished actions”.</source>
@@ -20207,16 +20496,16 @@ Nicht verfügbar: %2</translation>
         <translation>Zum Beispiel: neue Währung, Ticket 4711</translation>
     </message>
     <message>
-        <source>The file contains the messages, their payloads and the action. On this computer, only you can read it.</source>
-        <translation>Die Datei enthält die Nachrichten, ihre Payloads und die Aktion. Auf diesem Computer können nur Sie sie lesen.</translation>
-    </message>
-    <message>
         <source>Choose a file.</source>
         <translation>Wählen Sie eine Datei.</translation>
     </message>
     <message>
         <source>Saving…</source>
         <translation>Wird gespeichert…</translation>
+    </message>
+    <message>
+        <source>The file contains the messages, their payloads and the action. In a team folder, others can read it.</source>
+        <translation>Die Datei enthält die Nachrichten, ihre Payloads und die Aktion. In einem Teamordner können andere sie lesen.</translation>
     </message>
 </context>
 <context>
@@ -21147,12 +21436,12 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut fehlgeschlagen (mindestens)</translation>
     </message>
     <message>
-        <source>Repeat failures are counted when the DLQ is read, so 0 does not confirm success.</source>
-        <translation>Erneute Fehlschläge werden beim Lesen der DLQ gezählt; 0 bestätigt daher keinen Erfolg.</translation>
-    </message>
-    <message>
         <source>To open it, paste this into the filter of Dead Letter Office: %1</source>
         <translation>Zum Öffnen in den Filter von Dead Letter Office einfügen: %1</translation>
+    </message>
+    <message>
+        <source>Verification</source>
+        <translation>Überprüfung</translation>
     </message>
 </context>
 <context>
@@ -21828,8 +22117,8 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>These alert rules cannot fire, because their queue is missing or not a DLQ: %1.</source>
-        <translation>Diese Alarmregeln können nicht auslösen, weil ihre Queue fehlt oder keine DLQ ist: %1.</translation>
+        <source>These alert rules cannot fire: %1. Open the alert rules to see why.</source>
+        <translation>Diese Alarmregeln können nicht auslösen: %1. Öffnen Sie die Alarmregeln, um den Grund zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -22285,6 +22574,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>R&amp;emove mark</source>
         <translation>Markierung ent&amp;fernen</translation>
+    </message>
+    <message>
+        <source>Retr&amp;y time…</source>
+        <translation>&amp;Wiederholungszeit…</translation>
+    </message>
+    <message>
+        <source>Set how long the selected queue&apos;s consumers can take to give up on a message</source>
+        <translation>Festlegen, wie lange die Consumer der ausgewählten Queue brauchen können, bis sie eine Nachricht aufgeben</translation>
     </message>
 </context>
 <context>

@@ -339,6 +339,20 @@
             <numerusform>Someone else has redriven %Ln messages to “%1” at %2.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln unchanged message(s) already failed again after a redrive, within the last hour.</source>
+        <translation>
+            <numerusform>%Ln unchanged message already failed again after a redrive, within the last hour.</numerusform>
+            <numerusform>%Ln unchanged messages already failed again after a redrive, within the last hour.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A redriven message with the same cause as %Ln unchanged message(s) failed again within the last hour.</source>
+        <translation>
+            <numerusform>A redriven message with the same cause as %Ln unchanged message failed again within the last hour.</numerusform>
+            <numerusform>A redriven message with the same cause as %Ln unchanged messages failed again within the last hour.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -347,6 +361,30 @@
         <translation>
             <numerusform>%Ln byte</numerusform>
             <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RabbitForecast</name>
+    <message numerus="yes">
+        <source>A message is assumed to fail within %n second(s) of its acknowledgement.</source>
+        <translation>
+            <numerusform>A message is assumed to fail within %n second of its acknowledgement.</numerusform>
+            <numerusform>A message is assumed to fail within %n seconds of its acknowledgement.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A message that enters a shared delay queue while the canary is being processed is taken for a retry, and a long delay pauses the run. If that queue is busy, retries are assumed to end within %n second(s).</source>
+        <translation>
+            <numerusform>A message that enters a shared delay queue while the canary is being processed is taken for a retry, and a long delay pauses the run. If that queue is busy, retries are assumed to end within %n second.</numerusform>
+            <numerusform>A message that enters a shared delay queue while the canary is being processed is taken for a retry, and a long delay pauses the run. If that queue is busy, retries are assumed to end within %n seconds.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unless the queue is seen empty, a message is assumed to fail within %n second(s).</source>
+        <translation>
+            <numerusform>Unless the queue is seen empty, a message is assumed to fail within %n second.</numerusform>
+            <numerusform>Unless the queue is seen empty, a message is assumed to fail within %n seconds.</numerusform>
         </translation>
     </message>
 </context>
@@ -1722,13 +1760,6 @@
 <context>
     <name>dlo::QueueSummary</name>
     <message numerus="yes">
-        <source>%Ln failed again</source>
-        <translation>
-            <numerusform>%Ln failed again</numerusform>
-            <numerusform>%Ln failed again</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln cause(s)</source>
         <translation>
             <numerusform>%Ln cause</numerusform>
@@ -1864,16 +1895,6 @@
         <translation>
             <numerusform>The stored plan omits %Ln decrypted payload. The message is skipped if its payload is needed for sending.</numerusform>
             <numerusform>The stored plan omits %Ln decrypted payloads. Those messages are skipped if their payload is needed for sending.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunsDialog</name>
-    <message numerus="yes">
-        <source>At least %Ln failed again.</source>
-        <translation>
-            <numerusform>At least %Ln failed again.</numerusform>
-            <numerusform>At least %Ln failed again.</numerusform>
         </translation>
     </message>
 </context>
