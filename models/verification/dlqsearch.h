@@ -37,6 +37,7 @@ public:
     //! \a isAfterBaseline: it was sent after the baseline was taken.
     void addCopy(RedriveId redrive, CopyIndex::Copy copy, bool isAfterBaseline);
     [[nodiscard]] CopyIndex::Copy copyOf(qint64 entry) const;
+    [[nodiscard]] RedriveId redriveOf(qint64 entry) const { return m_redriveOf.value(entry); }
     [[nodiscard]] const FailureRules &failureRules() const { return m_rules.failures; }
     //! Only redrives with their originals get doubts. \a payload: of the copy; null if it is not known.
     void addOriginal(const CopyIndex::Copy &copy, const DeadLetter &original, const dlo::Failure &failure,

@@ -59,10 +59,18 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
     });
     co_await qCoro(adding).waitForFinished();
     auto read = co_await callJournal(m_journal, [&](JournalFile &file) { return readRecords(file, scope, now); });
-    for (TrackedRedrive &redrive : m_redrives | std::views::values) {
-        if (read && redrive.isChecked && (!redrive.wasHeld || redrive.asksAboutAny()))
-            read = co_await loadOriginals(&redrive);
+    QList<qint64> withPayloads;
+    QList<qint64> others;
+    for (const TrackedRedrive &redrive : m_redrives | std::views::values) {
+        if (redrive.isChecked && (!redrive.wasHeld || redrive.asksAboutAny())) {
+            withPayloads += redrive.entries.mid(0, CopyContents::mostPayloads);
+            others += redrive.entries.mid(CopyContents::mostPayloads);
+        }
     }
+    if (read)
+        read = co_await loadOriginals(withPayloads, true);
+    if (read)
+        read = co_await loadOriginals(others, false);
     co_return read.transform([this] { return std::move(m_redrives); });
 }
 
@@ -100,31 +108,31 @@ Result<void> RedriveLoader::readRecords(JournalFile &file, const Scope &scope, E
     return {};
 }
 
-QCoro::Task<Result<void>> RedriveLoader::loadOriginals(TrackedRedrive *redrive)
+QCoro::Task<Result<void>> RedriveLoader::loadOriginals(QList<qint64> entries, bool withPayloads)
 {
     constexpr qsizetype pageSize = CopyContents::mostPayloads;
-    for (qsizetype first = 0; first < redrive->entries.size(); first += pageSize) {
-        auto page = co_await callJournal(m_journal, verificationstore::originals, redrive->entries.mid(first, pageSize),
-                                         first == 0);
+    for (qsizetype first = 0; first < entries.size(); first += pageSize) {
+        auto page
+            = co_await callJournal(m_journal, verificationstore::originals, entries.mid(first, pageSize), withPayloads);
         if (!page)
             co_return fail(page.error());
         auto adding = QtConcurrent::run([&] {
             for (verificationstore::Original &original : *page)
-                addOriginal(*redrive, std::move(original));
+                addOriginal(std::move(original));
         });
         co_await qCoro(adding).waitForFinished();
     }
     co_return {};
 }
 
-void RedriveLoader::addOriginal(TrackedRedrive &redrive, verificationstore::Original original)
+void RedriveLoader::addOriginal(verificationstore::Original original)
 {
     DeadLetter &letter = original.letter;
     const CopyIndex::Copy copy = m_search->copyOf(original.entry);
     const Failure failure = m_search->failureRules().read(letter.headers, letter.payload.view());
     letter.statedGroup = failure.position.value_or(OriginPosition()).group;
     m_search->addOriginal(copy, letter, failure, original.sentPayload);
-    DestinationCopies &copies = redrive.destinations[copy.queue];
+    DestinationCopies &copies = m_redrives[m_search->redriveOf(original.entry)].destinations[copy.queue];
     copies.dropsSecondFailure = copies.dropsSecondFailure || failures::dropsSecondFailure(original.sentPayload);
     copies.lastCopy = {copies.addOriginal(letter, original.toPartition, original.otherGroups), copy.transactionId};
     if (copies.firstCopy.partition.isEmpty())

@@ -30,8 +30,8 @@ public:
 private:
     void addEntry(const JournalEntry &entry, bool isNew);
     Result<void> readRecords(JournalFile &file, const Scope &scope, EpochMs now);
-    QCoro::Task<Result<void>> loadOriginals(TrackedRedrive *redrive);
-    void addOriginal(TrackedRedrive &redrive, verificationstore::Original original);
+    QCoro::Task<Result<void>> loadOriginals(QList<qint64> entries, bool withPayloads);
+    void addOriginal(verificationstore::Original original);
 
     QPointer<Journal> m_journal;
     QString m_brokerKey;

@@ -230,15 +230,18 @@ QCoro::Task<Result<Verification>> Verifier::lostFailures(const Redrive *redrive)
     Verification result{.reason = Why::None};
     for (const DestinationCopies &copies : redrive->destinations | std::views::values) {
         const QStringList dlqs = m_finder->dlqsOf(copies, true);
-        const auto emptied = co_await callJournal(m_journal, verificationstore::lastEmptied, m_brokerKey, dlqs);
-        if (!emptied)
-            co_return fail(emptied.error());
+        if (!m_lastEmptied.contains(dlqs)) {
+            const auto emptied = co_await callJournal(m_journal, verificationstore::lastEmptied, m_brokerKey, dlqs);
+            if (!emptied)
+                co_return fail(emptied.error());
+            m_lastEmptied.insert(dlqs, *emptied);
+        }
         const EpochMs age = m_beganAt - copies.firstSentAt;
         const auto hasExpired = [&](const QString &dlq) {
             const auto retention = m_finder->listing().queue(dlq).retentionSeconds;
             return retention && age / 1000 >= *retention;
         };
-        if (*emptied > std::ranges::min(redrive->entries) || std::ranges::any_of(dlqs, hasExpired))
+        if (m_lastEmptied.value(dlqs) > std::ranges::min(redrive->entries) || std::ranges::any_of(dlqs, hasExpired))
             result.combine({.reason = Why::DlqEmptied});
         const auto restart = co_await m_finder->restartSince(&copies);
         if (restart == FailureFinder::Restart::MayHaveLostCopies)
@@ -297,6 +300,7 @@ QCoro::Task<Result<void>> Verifier::conclude(QPointer<Broker> broker, Reading re
 {
     auto checked = checkedOf(m_redrives);
     m_beganAt = m_now();
+    m_lastEmptied.clear();
     auto listed = std::exchange(m_listed, {});
     const auto restart = qScopeGuard([this] { m_search->restart(); });
     const bool searches = reading != Reading::None && !checked.empty();

@@ -77,6 +77,7 @@ private:
     EpochMs m_beganAt = 0;
     std::shared_ptr<FailureFinder> m_finder;
     DlqCheck::Reads m_listed;
+    QHash<QStringList, qint64> m_lastEmptied; //!< by DLQs
 };
 
 } // namespace dlo

@@ -300,9 +300,8 @@ void DiedAgainTest::whenTheJournalCannotBeWritten()
 //! At every moment.
 void DiedAgainTest::closedInTheMiddle()
 {
-    const qint64 run = await(m_journal->beginRun({.broker = brokerName()})).value();
     for (int i = 0; i < 300; ++i)
-        QVERIFY(sent(i, {.transactionId = u"dlq:%1"_s.arg(i)}, RedriveAction::Replay, run) > 0);
+        QVERIFY(sent(i, {.transactionId = u"dlq:%1"_s.arg(i)}) > 0);
     std::vector<DeadLetter> letters;
     for (int i = 0; i < 300; ++i)
         letters.push_back(dead(i, u"dlq:%1"_s.arg(i)));

@@ -31,8 +31,7 @@ private:
 
 void DiedAgainManyTest::fill()
 {
-    const qint64 run = await(m_journal->beginRun({.broker = brokerName()})).value();
-    QVERIFY(sent(0, {.transactionId = u"dlq:0"_s}, RedriveAction::Replay, run) > 0);
+    QVERIFY(sent(0, {.transactionId = u"dlq:0"_s}) > 0);
     {
         auto db = QSqlDatabase::addDatabase(u"QSQLITE"_s, u"fill"_s);
         db.setDatabaseName(m_journal->file());
