@@ -396,10 +396,6 @@
         <translation>die Zähler von „%1“ zeigen eine Zustellung erst nach bis zu %2, und falls die Queue dann nicht leer ist, braucht eine fehlschlagende Nachricht Zeit bis zur DLQ</translation>
     </message>
     <message>
-        <source>If its consumer gives up sooner, set the queue&apos;s retry time.</source>
-        <translation>Wenn der Consumer früher aufgibt, legen Sie die Wiederholungszeit der Queue fest.</translation>
-    </message>
-    <message>
         <source>A message that keeps failing in “%1” is assumed to reach the DLQ within %2.</source>
         <translation>Es wird angenommen, dass eine Nachricht, die in „%1“ immer wieder fehlschlägt, die DLQ innerhalb von %2 erreicht.</translation>
     </message>
@@ -410,6 +406,10 @@
     <message>
         <source>Raise the queue&apos;s retention period.</source>
         <translation>Erhöhen Sie die Aufbewahrungsdauer der Queue.</translation>
+    </message>
+    <message>
+        <source>If its consumer takes longer or gives up sooner, set the queue&apos;s retry time.</source>
+        <translation>Wenn ihr Consumer länger braucht oder früher aufgibt, legen Sie die Wiederholungszeit der Queue fest.</translation>
     </message>
 </context>
 <context>

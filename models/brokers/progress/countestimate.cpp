@@ -138,7 +138,9 @@ ProgressForecast CountEstimate::forecast(const DestinationCopies &planned, const
         .reason = tr("the counts of “%1” take up to %2 to show a delivery, and unless it is then seen empty, a failing "
                      "message needs time to reach the DLQ")
                       .arg(queue.name, counted::durationText(shortest)),
-        .advice = planned.retryTimeMs ? QString() : tr("If its consumer gives up sooner, set the queue's retry time."),
+        .advice = planned.retryTimeMs
+            ? QString()
+            : tr("If its consumer takes longer or gives up sooner, set the queue's retry time."),
         .assumption = tr("A message that keeps failing in “%1” is assumed to reach the DLQ within %2.")
                           .arg(queue.name, counted::durationText(retryTime))};
     if (counted::allowsExpiry(sample, failurequeues::messagesIn(queue) > 0 ? forecast.durationMs : sample.delayMs)) {

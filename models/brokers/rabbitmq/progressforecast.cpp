@@ -71,13 +71,13 @@ ProgressForecast RabbitForecast::duration(const DestinationCopies &planned, cons
             "a long delay pauses the run. If that queue is busy, retries are assumed to end within %n second(s).",
             nullptr, seconds(delayqueues::longestWait(sample.delayQueues, planned)));
     }
+    const EpochMs retryTime = planned.retryTimeMs.value_or(assumedRetryTimeMs);
     if (sample.depth() > 0) {
-        const EpochMs retryTime = planned.retryTimeMs.value_or(assumedRetryTimeMs);
         forecast.durationMs += (retryTime + 3 * settledMs) * (elsewhere > 0 ? 2 : 1);
         forecast.reason = tr("a busy queue does not show which messages its consumers still hold");
-        assumptions += tr("Unless the queue is seen empty, a message is assumed to fail within %n second(s).", nullptr,
-                          seconds(retryTime));
     }
+    assumptions += tr("Unless the queue is seen empty, a message is assumed to fail within %n second(s).", nullptr,
+                      seconds(retryTime));
     if (sample.hasPriorities && sample.ready > 0)
         assumptions += tr("The queue has priorities, so the canary waits until no message is ready.");
     if (!sample.counters)

@@ -166,9 +166,10 @@ void ProgressCheck::countBacklog()
     const bool mayBeOvertaken = m_sample.hasPriorities && trip.prefetched < trip.backlog;
     if (trip.measuredAt == 0 || (mayBeOvertaken && m_sample.ready == 0)) {
         trip.measuredAt = trip.advancedAt = m_now;
-        trip.ahead = trip.backlog = m_sample.depth();
+        trip.ahead = trip.lowestDepth = trip.backlog = m_sample.depth();
         trip.prefetched = *m_sample.unacknowledged;
     }
+    trip.lowestDepth = std::min(trip.lowestDepth, m_sample.depth());
     // Earlier increments may be for messages that had left before the backlog was measured.
     const bool counts = m_previous.sampledAt >= trip.measuredAt + reportLagMs && !mayBeOvertaken;
     const qint64 consumed = counts ? m_state.counters.consumed() - m_previous.counters.consumed() : 0;
@@ -222,6 +223,12 @@ ProgressCheck::Wait ProgressCheck::awaitSlowFailure() const
         return answer(Status::InFlight, until);
     if (hasRemainder() || m_now - m_state.redeliveredAt < settledMs)
         return answer(Status::InFlight, until + settledMs);
+    // A consumer that holds copies between attempts, as Celery does, keeps the depth above what it was before.
+    constexpr EpochMs longestBackOff = 900'000;
+    const qint64 surplus = trip.lowestDepth - m_baseline.ready - m_baseline.unacknowledged;
+    const bool mayHoldCopies = m_baseline.isKnown && surplus > 0 && surplus <= m_copies.count && !holdsNothing;
+    if (mayHoldCopies && !m_copies.retryTimeMs && !m_state.isLongAgo && m_now < until + longestBackOff)
+        return answer(Status::InFlight, until + longestBackOff);
     return std::nullopt;
 }
 

@@ -46,6 +46,7 @@ void visitStored(TripState &value, const auto &visit)
     visit(u"backlog", value.backlog);
     visit(u"prefetched", value.prefetched);
     visit(u"ahead", value.ahead);
+    visit(u"lowestDepth", value.lowestDepth);
     visit(u"advancedAt", value.advancedAt);
     visit(u"endedAt", value.endedAt);
     visit(u"wasEmpty", value.wasEmpty);

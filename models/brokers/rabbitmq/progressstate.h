@@ -45,6 +45,7 @@ struct TripState
     qint64 backlog = 0;
     qint64 prefetched = 0;
     qint64 ahead = 0;
+    qint64 lowestDepth = 0;
     EpochMs advancedAt = 0; //!< when \c ahead last fell
     EpochMs endedAt = 0;
     bool wasEmpty = false; //!< so its end was observed

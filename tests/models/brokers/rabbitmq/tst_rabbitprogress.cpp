@@ -211,7 +211,7 @@ private Q_SLOTS:
         simulateRabbit([](SimulatedRabbit &rabbit) {
             QVERIFY(rabbit.passesWithin(0, 13));
             QVERIFY(!rabbit.progress.isEstimated);
-            QVERIFY(rabbit.forecast.assumption.isEmpty());
+            QVERIFY(rabbit.forecast.assumption.contains(u"120"_s));
         });
     }
 
@@ -479,6 +479,15 @@ private Q_SLOTS:
             rabbit.eachSecond = [&] { rabbit.delayAnother(); };
             rabbit.copyRetries = 3;
             QVERIFY(rabbit.passesWithin(90, 130));
+        });
+    }
+
+    void aCopyThatIsHeldBeyondTheAssumedTimeIsAwaited()
+    {
+        simulateRabbit([](SimulatedRabbit &rabbit) {
+            rabbit.traffic = 1;
+            rabbit.copySeconds = 540;
+            QVERIFY(rabbit.passesWithin(540, 560));
         });
     }
 
