@@ -47,7 +47,27 @@ QCoro::Task<std::expected<RedriveSummary, ExitCode>> summaryToVerify(CommandCont
     co_return std::unexpected(context->out().fail(ExitCode::NotFound, what, {.code = u"no-run"_s}));
 }
 
-//! Searches the DLQs at the start, for messages that have failed already, and once more at the end.
+//! When to search the DLQs during a wait. Reads with side effects are much rarer than the others.
+class SearchSchedule
+{
+public:
+    Verifier::Reading take(std::chrono::milliseconds waited)
+    {
+        if (waited < std::min(m_nextHarmless, m_nextAll))
+            return Verifier::Reading::None;
+        m_nextHarmless = waited + std::max<std::chrono::milliseconds>(10s, waited / 3);
+        if (waited < m_nextAll)
+            return Verifier::Reading::Harmless;
+        m_nextAll = std::max<std::chrono::milliseconds>(1min, waited * 5);
+        return Verifier::Reading::All;
+    }
+
+private:
+    std::chrono::milliseconds m_nextHarmless{0};
+    std::chrono::milliseconds m_nextAll{0};
+};
+
+//! Ends early at the first repeat failure.
 QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *broker, Verifier *verifier)
 {
     const QDeadlineTimer limit(verifyWaitOf(context->arguments().value(u"wait"_s)).value_or(5min));
@@ -56,15 +76,16 @@ QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *bro
     QElapsedTimer waited;
     waited.start();
     QDeadlineTimer nextNote(0);
-    for (bool isFirst = true;; isFirst = false) {
+    SearchSchedule searches;
+    while (true) {
         const qint64 before = waited.elapsed();
         auto checked = co_await verifier->readProgress(broker);
         const std::chrono::milliseconds pause(
             std::max(waited.elapsed() - before, std::clamp<qint64>(before / 10, 1000, 15'000)));
         const bool isLast = limit.hasExpired() || redrive.progress.state() != Verification::State::Waiting;
         if (checked)
-            checked = co_await verifier->conclude(broker,
-                                                  isFirst || isLast ? Verifier::Reading::All : Verifier::Reading::None);
+            checked = co_await verifier->conclude(
+                broker, isLast ? Verifier::Reading::All : searches.take(std::chrono::milliseconds(before)));
         if (!checked || isLast || redrive.latest.state() != Verification::State::Waiting || redrive.failures > 0
             || redrive.record.isInDoubt)
             co_return checked;

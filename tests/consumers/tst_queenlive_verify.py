@@ -76,6 +76,18 @@ class Verify(ProgramCase):
             self.queen.api("POST", "ack", message | {"status": "failed"})
         self.command("verify", exit_codes=(6,))
 
+    def test_failure_ends_the_wait_for_the_other_copies(self):
+        self.queen.configure(self.dlq, {"retryLimit": 0})
+        self.fail_orders()
+        self.redrive()
+        verify = self.program.start("verify", "--wait", "1h", *self.connection)
+        self.addCleanup(verify.kill)
+        self.assertTrue(any("Waiting" in line for line in verify.stdout))
+        first = self.queen.pop(self.dlq, "p", "billing", 1)
+        self.queen.acknowledge(first, "billing", "Still wrong")
+        verify.communicate(timeout=120)
+        self.assertEqual(verify.returncode, 6)
+
     def test_new_partition(self):
         self.fail_orders()
         self.redrive("--to-queue", self.dlq, "--to-partition", "new")
