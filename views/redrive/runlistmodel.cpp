@@ -92,6 +92,8 @@ QString RunListModel::text(const RedriveSummary &summary, int column)
     case Outcome:
         return runstatus::outcome(summary);
     case Repeats:
+        if (summary.run.isWorkedOn && summary.sentCount() > 0 && !summary.verdict()) // a canary or a pause
+            return summary.verification.text();
         return runstatus::verification(summary, QDateTime::currentMSecsSinceEpoch());
     case State:
         return runtexts::state(run);
