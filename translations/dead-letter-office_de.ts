@@ -3712,6 +3712,10 @@
         <source>RabbitMQ&apos;s statistics have no acknowledgement counts (the metrics collector or message rates are off), so the queue must be seen empty.</source>
         <translation>Die Statistiken von RabbitMQ zählen keine Bestätigungen (Metrics Collector oder Nachrichtenraten sind aus), daher muss die Queue einmal leer sein.</translation>
     </message>
+    <message>
+        <source>that is the queue&apos;s retry time</source>
+        <translation>das ist die Wiederholungszeit der Queue</translation>
+    </message>
 </context>
 <context>
     <name>RabbitPreview</name>

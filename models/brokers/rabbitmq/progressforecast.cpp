@@ -78,6 +78,10 @@ ProgressForecast RabbitForecast::duration(const DestinationCopies &planned, cons
     }
     assumptions += tr("Unless the queue is seen empty, a message is assumed to fail within %n second(s).", nullptr,
                       seconds(retryTime));
+    if (planned.retryTimeMs > forecast.durationMs) {
+        forecast.durationMs = retryTime;
+        forecast.reason = tr("that is the queue's retry time");
+    }
     if (sample.hasPriorities && sample.ready > 0)
         assumptions += tr("The queue has priorities, so the canary waits until no message is ready.");
     if (!sample.counters)

@@ -88,6 +88,9 @@ ConsumerProgress ProgressCheck::run()
         if (const Wait wait
             = inQueue.or_else([this] { return awaitReturns(); }).or_else([this] { return awaitEvidence(); }))
             return *wait;
+        // The user knows better than the originals whether this consumer acknowledges first.
+        if (const EpochMs until = m_copies.lastSentAt + m_copies.retryTimeMs.value_or(0); m_now < until)
+            return answer(Status::InFlight, until);
         m_state.hasPassed = true;
     }
     return {.queue = m_copies.queue,

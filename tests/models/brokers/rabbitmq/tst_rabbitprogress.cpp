@@ -491,6 +491,15 @@ private Q_SLOTS:
         });
     }
 
+    void theRetryTimeAlsoAppliesToAnEmptyQueue()
+    {
+        simulateRabbit([](SimulatedRabbit &rabbit) {
+            rabbit.copies.retryTimeMs = 150'000;
+            QVERIFY(rabbit.passesWithin(150, 152));
+            QCOMPARE(rabbit.forecast.durationMs, 150'000);
+        });
+    }
+
     void whatCannotBeCountedIsForecast()
     {
         const DestinationCopies copies{.queue = u"orders"_s, .count = 1};
