@@ -7,6 +7,7 @@ packaging/bench starts the servers. Each case's result goes to standard error.
 
 import argparse
 import re
+import signal
 import statistics
 import sys
 import threading
@@ -144,6 +145,8 @@ def main():
     }
     if not any(chosen.values()):
         parser.error("no case matches")
+    # A background job ignores SIGINT, and so would the canaries that it has to stop.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     with ProcessPoolExecutor(len(chosen)) as processes:
         running = {
             broker: processes.submit(run_broker, broker, cases, arguments.watch)

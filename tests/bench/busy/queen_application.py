@@ -5,7 +5,7 @@
 import json
 
 from application import Application
-from queen_tenant import Tenant
+from queen_tenant import ServerError, Tenant
 from scenarios import Fate
 
 
@@ -38,7 +38,12 @@ class QueenApplication(Application):
                 failed = message
                 break
             done.append(message)
-        if done:
-            self.queen.acknowledge(done, group)
-        if failed:
-            self.queen.acknowledge([failed], group, "Gateway timed out")
+        try:
+            if done:
+                self.queen.acknowledge(done, group)
+            if failed:
+                self.queen.acknowledge([failed], group, "Gateway timed out")
+        except ServerError:
+            # A live message can expire between its delivery and its acknowledgement.
+            if self.scenario.fate is not Fate.EXPIRED:
+                raise
