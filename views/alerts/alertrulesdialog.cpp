@@ -138,7 +138,7 @@ void AlertRulesDialog::buildLayout()
 
 QString AlertRulesDialog::nameOf(const AlertRule &rule) const
 {
-    const auto name = rule.name.trimmed().isEmpty() ? tr("(unnamed)") : visible(rule.name);
+    auto name = rule.name.trimmed().isEmpty() ? tr("(unnamed)") : visible(rule.name);
     if (!alertrules::faults(rule).empty())
         return u"⚠ "_s + name;
     const auto obstacle = obstacleOf(rule, m_watch);

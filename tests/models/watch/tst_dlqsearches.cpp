@@ -237,7 +237,7 @@ private Q_SLOTS:
         sendOne();
         begin();
         QTRY_VERIFY(follower().followed() == 1 && follower().isIdle());
-        m_workspace->close(u"payments"_s);
+        QVERIFY(m_workspace->close(u"payments"_s));
         QVERIFY(!m_watch->follower(m_session));
     }
 
