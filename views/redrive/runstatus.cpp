@@ -83,12 +83,16 @@ QString earlierText(const RedriveSummary &summary)
         .arg(runtexts::queues(summary.note), verdictText(summary));
 }
 
-void addUnsettled(RunStatus &status, std::span<const RedriveSummary> unsettled)
+void addUnsettled(RunStatus &status, const RedriveSummary &latest, std::span<const RedriveSummary> unsettled)
 {
     constexpr size_t mostInHint = 10;
     const auto more = int(unsettled.size()) - 1;
-    status.text = dotted(
-        {status.text, earlierText(unsettled.front()), more > 0 ? Tr::tr("%1 more not held").arg(more) : QString()});
+    const auto isWaiting = [](const RedriveSummary &each) {
+        return each.verdict().transform(&Verification::state) == Verification::State::Waiting;
+    };
+    if (!isWaiting(latest) || !std::ranges::all_of(unsettled, isWaiting))
+        status.text = dotted(
+            {status.text, earlierText(unsettled.front()), more > 0 ? Tr::tr("%1 more not held").arg(more) : QString()});
     for (const RedriveSummary &each : unsettled.first(std::min(unsettled.size(), mostInHint)))
         status.hint = u"%1\n%2. %3"_s.arg(status.hint, earlierText(each), each.verification.advice()).trimmed();
     if (status.kind == Kind::Clean || status.kind == Kind::Unchecked)
@@ -167,7 +171,7 @@ RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveS
     else if (summary.sentCount() > 0)
         status.hint = summary.verification.advice();
     if (!unsettled.empty())
-        addUnsettled(status, unsettled);
+        addUnsettled(status, summary, unsettled);
     return status;
 }
 

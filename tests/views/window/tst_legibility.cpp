@@ -357,7 +357,7 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->find<QWidget>("runCardCheck")->isVisible());
         click("runCardCheck");
         const auto *card = m_fixture->find<PlainLabel>("runCardText");
-        QTRY_VERIFY2(card->fullText().contains(u"billing"_s), qPrintable(card->fullText()));
+        QTRY_VERIFY2(card->fullText().contains(u"orders"_s), qPrintable(card->fullText()));
         check(u"run card"_s, window());
         QTRY_COMPARE(card->text(), card->fullText());
         for (const char *name : {"actionShowRun", "actionListRuns"})
