@@ -432,6 +432,7 @@ private Q_SLOTS:
         QVERIFY(world.workspace.close(u"p1"_s));
         other.sample(10);
         QVERIFY(!other.alerts->isMonitoredElsewhere());
+        QTRY_VERIFY((other.sample(10), !raised.isEmpty()));
         QCOMPARE(raised.size(), 1);
     }
 
