@@ -23,6 +23,7 @@ class Faults(RabbitDropCase):
 
     def test_crash_leaves_the_outcome_unknown(self):
         self.fill()
+        self.rabbit.flush(self.dlq)
         self.run_until_commit()
         self.drop()
         self.rabbit.restart(kill=True)

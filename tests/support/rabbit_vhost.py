@@ -52,6 +52,11 @@ EMITTED = f"""
         andalso Has(queue_metrics)
         andalso gen_server:call(queue_metrics_metrics_collector, wait, infinity) == ok
         andalso Has(queue_stats)"""
+FLUSH = """
+    Caller = self(),
+    Flush = fun(Module, State) -> Flushed = Module:handle_pre_hibernate(State), Caller ! flushed, Flushed end,
+    gen_server2:cast(amqqueue:get_pid(Q), {run_backing_queue, rabbit_variable_queue, Flush}),
+    receive flushed -> ok after 60000 -> error(timeout) end"""
 
 
 @dataclass
@@ -240,6 +245,10 @@ class Vhost:
         """Ready and unacknowledged messages, asked of the queue's process."""
         ready, unacked = self._ask(queue, COUNTS).strip("{}").split(",")
         return int(ready), int(unacked)
+
+    def flush(self, queue):
+        """Makes a classic queue write its dead letters to disk, which it otherwise does once it is idle."""
+        self._ask(queue, FLUSH)
 
     def ready(self, queue):
         return self.counts(queue)[0]
