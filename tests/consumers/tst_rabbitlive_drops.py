@@ -88,7 +88,11 @@ class Transactions(RabbitDropCase):
     def test_commit_into_a_queue_that_became_full_proves_nothing(self):
         self.fill()
         self.run_until_commit()
-        limit = {"max-length": 1, "overflow": "reject-publish"}
+        # A lower limit would dead-letter the surplus, in spite of reject-publish.
+        limit = {
+            "max-length": self.rabbit.total("orders"),
+            "overflow": "reject-publish",
+        }
         self.rabbit.set_policy("full", "^orders$", limit)
         self.lose_response()
         self.drop()
