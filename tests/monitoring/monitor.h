@@ -117,6 +117,8 @@ public:
     void poll(std::chrono::milliseconds after)
     {
         DepthSampler &sampler = session->depth();
+        // A group count that spans the jump of the clock would look slow, and postpone the next one.
+        QTRY_VERIFY(alerts.reader(session)->isIdle());
         now += after.count();
         service.beginPoll(now);
         for (const quint64 before = sampler.asked(); sampler.asked() == before;) { // one may be in flight

@@ -423,6 +423,7 @@ private Q_SLOTS:
         world.sample(10);
         QTRY_VERIFY(world.kept().at(0).endedAt);
         World other(m_dir->path());
+        other.now = world.now + 3'600'000; // a count from before the end of an alert cannot raise it again
         other.watch();
         QSignalSpy raised(other.alerts.get(), &AlertWatch::raised);
         other.open(letters(3));
@@ -432,7 +433,6 @@ private Q_SLOTS:
         QVERIFY(world.workspace.close(u"p1"_s));
         other.sample(10);
         QVERIFY(!other.alerts->isMonitoredElsewhere());
-        QTRY_VERIFY((other.sample(10), !raised.isEmpty()));
         QCOMPARE(raised.size(), 1);
     }
 
