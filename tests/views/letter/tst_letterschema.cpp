@@ -125,9 +125,10 @@ void TestLetterSchema::isMarkedInTheEditor()
     openWithSchemas();
     QVERIFY(editor()->problems()->isEmpty());
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"properties":{"b":{"items":{"type":"integer"}}}})"));
-    QTRY_VERIFY(!editor()->problems()->isEmpty());
+    QTRY_COMPARE(view()->marks().size(), size_t(1));
     const auto place = int(editor()->typedText().indexOf(u"\"two\""));
-    QCOMPARE(editor()->problems()->messageAt(place + 1), view()->marks().front().message);
+    // The diagnosis adds its own marker, before or after this one.
+    QVERIFY(editor()->problems()->messageAt(place + 1).split(u'\n').contains(view()->marks().front().message));
     QVERIFY(editor()->problems()->messageAt(0).isEmpty());
     action(u"schemaDetach"_s)->trigger();
     QTRY_VERIFY(editor()->problems()->isEmpty());
