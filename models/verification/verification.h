@@ -49,11 +49,11 @@ public:
         InRetryQueue,
         Backlog,
         NoConsumer,
+        Offline, //!< shown in place of the reasons above, and never stored
         // State::CannotTell
         NotConsumed,
         NoConsumptionCounts,
         DlqNotRead,
-        Offline,
         Expired,
         NoCounts,
         NoGroup,

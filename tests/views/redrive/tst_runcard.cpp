@@ -108,13 +108,13 @@ private Q_SLOTS:
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
     }
 
-    void saysThatItCannotTellWhileOffline()
+    void keepsTheStoredStateWhileOffline()
     {
         start({.action = RedriveAction::Republish});
         QTRY_COMPARE(text(), u"3 republished · Waiting: not checked yet"_s);
         quit();
         launch();
-        QTRY_COMPARE(text(), u"3 republished · Cannot tell: the broker is not connected"_s);
+        QTRY_COMPARE(text(), u"3 republished · Waiting: the broker is not connected"_s);
     }
 
     void init()
@@ -173,7 +173,8 @@ private Q_SLOTS:
     {
         const qint64 earlier = sent(7, {.transactionId = u"dlq:7"_s}, RedriveAction::Replay, 0, 1000);
         start({.action = RedriveAction::Republish});
-        QTRY_VERIFY(text().startsWith(u"3 republished · Waiting: not checked yet · Earlier"_s));
+        QTRY_COMPARE(text(), u"3 republished · Waiting: not checked yet"_s);
+        QTRY_VERIFY(m_card->status().hint.contains(u"Earlier redrive to orders: Waiting"_s));
         follower().verification().checkNow({.run = m_flow->current()->run()->run()});
         const QString held = u"3 republished · Held (observed) · Earlier redrive to orders: "_s;
         QTRY_COMPARE(text(), held + u"Waiting: not checked yet"_s);
