@@ -25,6 +25,8 @@ public:
     bool count(const LetterStore &list, const LetterQuery &query);
     //! Takes over all dead letters of one queue.
     void count(const QString &queue, const QSet<LetterKey> &letters);
+    //! Takes over the count of one group, which holds while the queue has \a queueDepth. True when that changed it.
+    bool countGroup(const QString &queue, const QString &group, qint64 count, qint64 queueDepth);
     //! One letter less.
     void remove(const LetterKey &letter);
     [[nodiscard]] std::optional<qint64> of(const QString &queue, const QString &group,
@@ -39,6 +41,7 @@ private:
         bool operator==(const Counts &) const = default;
     };
     QHash<QString, Counts> m_queues;
+    QHash<QString, Counts> m_partial; //!< from countGroup(), and newer than m_queues; other groups are unknown
 };
 
 } // namespace dlo

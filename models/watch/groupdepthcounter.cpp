@@ -81,7 +81,13 @@ QCoro::Task<> GroupDepthCounter::countDue()
         state.pause = pausePerCountingTime * std::min(poll.duration, groupCountLifetime); // it may span a suspend
         if (!count && count.error().retryAfter)
             state.pause = std::max<EpochMs>(state.pause, count.error().retryAfter->count());
+        // The tree shows the count that an alert names.
+        const bool hasChanged = state.depth && state.queueDepth && !state.isOutdated && !poll.isActing
+            && m_session.counts().counted().countGroup(key.first, key.second, std::min(*state.depth, *state.queueDepth),
+                                                       *state.queueDepth);
         Q_EMIT counted(poll, {.queue = key.first, .group = key.second, .depth = state.depth, .isCurrent = true});
+        if (hasChanged)
+            Q_EMIT m_session.dataChanged();
     }
     m_isCounting = false;
 }

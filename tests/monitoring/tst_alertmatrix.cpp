@@ -122,12 +122,13 @@ class TestAlertMatrix : public QObject
         }
     }
 
-    //! The check command has the value of each depth alert.
+    //! The tree and the check command have the value of each depth alert.
     static void compareWithCheck(Monitor &m, const std::vector<AlertRecord> &raised)
     {
         for (const AlertRecord &alert : raised) {
             if (alert.kind != Depth)
                 continue;
+            QCOMPARE(m.session->counts().of(alert.queue, alert.group), alert.value);
             const auto selection = await(selectQueues(m.session->client(), {alert.queue}));
             const auto depths = await(surveyDepths(m.session->client(), selection.value(), alert.group));
             QCOMPARE(depths.value().at(0).depth, alert.value);
