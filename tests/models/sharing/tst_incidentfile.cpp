@@ -74,9 +74,13 @@ class TestIncidentFile : public QObject
                                        {{causeNoteKey(m_cause), m_note}, {causeNoteKey(u"other"_s), {u"unrelated"_s}}}),
                 .fixes = {fix(u"total"_s, step::Set{u"/total"_s, "2.20", "1.10"}),
                           fix(u"email"_s, step::Set{u"/email"_s, "\"x\"", "\"ana1@example.org\""})},
-                .runs
-                = {{.action = RedriveAction::Republish, .run = 3, .done = 2, .queue = u"orders"_s, .cause = m_cause},
-                   {.run = 4, .queue = u"payments"_s, .cause = m_cause}},
+                .runs = {{.action = RedriveAction::Republish,
+                          .run = 3,
+                          .done = 2,
+                          .queue = u"orders"_s,
+                          .cause = m_cause,
+                          .verdict = u"Held (observed)"_s},
+                         {.run = 4, .queue = u"payments"_s, .cause = m_cause}},
                 .rules = rules};
     }
     [[nodiscard]] IncidentOutcome write(const LetterList &letters, const IncidentSources &from) const
@@ -100,6 +104,7 @@ private Q_SLOTS:
         QCOMPARE(cause.runs.size(), 1);
         QCOMPARE(std::tuple(cause.runs.front().action, cause.runs.front().run, cause.runs.front().done),
                  std::tuple(RedriveAction::Republish, qint64(3), qint64(2)));
+        QCOMPARE(cause.runs.front().verdict, u"Held (observed)"_s);
         QVERIFY(!content().contains("unrelated"));
         const auto listed = messages();
         QCOMPARE(listed.size(), 2100);

@@ -77,6 +77,17 @@ private Q_SLOTS:
         QCOMPARE(m_runs->interruptedRuns(), 0);
     }
 
+    void aWaitingCanaryShowsItsState()
+    {
+        RedriveSummary canary{.run = {.state = RunRecord::State::Open, .isWorkedOn = true},
+                              .verification = {.reason = Verification::Reason::NoConsumer, .queue = u"orders"_s}};
+        canary.run.counts.set(RowState::Done, 5);
+        RunListModel model;
+        model.setRuns({canary});
+        const QString state = model.index(0, RunListModel::Repeats).data().toString();
+        QVERIFY2(state.startsWith(u"Waiting: ") && state.contains(u"“orders”"), qPrintable(state));
+    }
+
     void aRunIsListed()
     {
         open(5);
