@@ -194,6 +194,43 @@ class HealthyKafka(HealthyCase, KafkaCase):
             self.warnings()["all-groups"], rf"again: {self.prefix}audit \(20\)\."
         )
 
+    def fail_in_audit_too(self, dlq, numbers):
+        """The group audit fails these of the orders that billing has failed."""
+        name = "kafka_dlt-original-consumer-group"
+        billing, audit = (
+            {name: f"{self.prefix}{group}".encode()} for group in ("billing", "audit")
+        )
+        self.fail_orders(lambda *origin: spring_headers(*origin) | billing)
+        self.commit("audit", self.source)
+        if self.prefix + dlq != self.dlq:
+            self.call("createTopic", self.prefix + dlq, 1, {})
+        dead = []
+        for each in self.call("records", self.source):
+            record = {part: base64.b64decode(each[part]) for part in ("key", "value")}
+            origin = spring_headers(self.source, each["partition"], each["offset"])
+            headers = [{"name": n, "value": v} for n, v in (origin | audit).items()]
+            if json.loads(record["value"])["n"] in numbers:
+                dead.append(record | {"headers": headers})
+        with self.failing():
+            self.kafka.produce(self.prefix + dlq, dead)
+
+    def test_group_with_its_own_dlq_that_failed_too_gets_no_duplicate(self):
+        self.fail_in_audit_too("audit-dlt", ORDERS)
+        self.assert_quiet_redrive()
+        self.assert_delivered()
+
+    def test_groups_that_share_a_dlq_get_no_duplicate(self):
+        self.fail_in_audit_too("payments-dlt", ORDERS)
+        self.plan_cause()
+        self.assertNotIn("all-groups", self.warnings())
+
+    def test_group_that_failed_some_is_named_for_the_rest(self):
+        self.fail_in_audit_too("audit-dlt", REDRIVEN[:5])
+        self.plan_cause()
+        self.assertRegex(
+            self.warnings()["all-groups"], rf"again: {self.prefix}audit \(15\)\."
+        )
+
     def test_check_doubts_a_topic_by_its_headers_and_not_by_part_of_its_name(self):
         self.create(
             "users", "users-dlt", "referrals", "order-rejected", "dead_messages"

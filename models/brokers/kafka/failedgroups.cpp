@@ -6,6 +6,8 @@
 #include "brokers/progress/failurefinder.h"
 #include "core/errorcode.h"
 
+#include <algorithm>
+
 namespace dlo::kafka {
 
 namespace {
@@ -53,6 +55,32 @@ QCoro::Task<Result<QStringList>> otherFailedGroups(QPointer<Broker> broker, cons
             groups += group;
     }
     co_return groups;
+}
+
+void FailuresByGroup::addPlanned(const MessageOrigin &origin)
+{
+    if (origin.group.isEmpty())
+        return;
+    ++m_planned[origin.group];
+    if (!origin.partition.isEmpty() && !origin.position.isEmpty())
+        m_records[{origin.partition, origin.position}].planned += origin.group;
+}
+
+void FailuresByGroup::addListed(const MessageOrigin &origin, HandledState state)
+{
+    const auto record = m_records.find({origin.partition, origin.position});
+    if (record == m_records.end())
+        return;
+    record->wasRedriven = record->wasRedriven || state == HandledState::Redriven;
+    if (!origin.group.isEmpty() && !record->planned.contains(origin.group))
+        record->listed += origin.group;
+}
+
+qsizetype FailuresByGroup::of(const QString &group) const
+{
+    return m_planned.value(group) + std::ranges::count_if(m_records, [&group](const Groups &each) {
+               return !each.wasRedriven && each.listed.contains(group);
+           });
 }
 
 } // namespace dlo::kafka

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "brokers/kafka/failedgroups.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
@@ -63,7 +64,7 @@ private:
         KeyHistory history = {};
         QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
         bool mergesPartitions = false;
-        QHash<QString, qsizetype> failedByGroup = {}; //!< of the records that go back to their topic
+        FailuresByGroup failures = {}; //!< of the records that go back to their topic
         QSet<std::pair<QString, QString>> failedIn = {}; //!< DLQ and group, of records whose stated source it is
     };
     void countOrigin(Sends &sends, const PreviewedPush &push, const Record &record);
@@ -72,7 +73,8 @@ private:
     QCoro::Task<> excludeFailedRecords(QString topic, KeyHistory *history);
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
-    void describeGroups(const QString &topic, const Sends &sends, const Result<std::vector<GroupInfo>> &groups);
+    QCoro::Task<> findOtherFailures(QString topic, Sends *sends, QStringList groups);
+    QCoro::Task<> describeGroups(QString topic, Sends *sends, Result<std::vector<GroupInfo>> groups);
 
     std::shared_ptr<KafkaConnection> m_kafka;
     TopicLister m_deadLetterTopics;
@@ -158,10 +160,10 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
     const MessageOrigin &origin = item.origin;
     if (item.isRestore)
         return;
-    if (origin.queue == item.to.queue)
+    if (origin.queue == item.to.queue) {
         sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
-    if (origin.queue == item.to.queue && !origin.group.isEmpty())
-        ++sends.failedByGroup[origin.group];
+        sends.failures.addPlanned(origin);
+    }
     if (!m_kafka->ledgerTopic.isEmpty() && !origin.position.isEmpty())
         m_origins.insert(item.redrivenFrom, {{origin.queue, origin.partition, origin.position}, push.row});
     if (record.key) {
@@ -239,12 +241,12 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
                     m_dlqConsumers.push_back({.name = group.name, .queue = topic, .committed = committed});
             }
         }
-        for (const auto &[topic, sends] : m_sends) {
+        for (auto &[topic, sends] : m_sends) {
             describeTopic(topic, sends);
             if (groups)
                 checkStatedSource(topic, sends, *groups);
             if (sends.restored < sends.records)
-                describeGroups(topic, sends, groups);
+                co_await describeGroups(topic, &sends, groups);
         }
         m_found.add(
             {finding::addsHeaders, 0, {u"x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from, x-dlo-redriven-at"_s}});
@@ -341,8 +343,47 @@ void KafkaPreview::checkStatedSource(const QString &topic, const Sends &sends, c
     }
 }
 
-void KafkaPreview::describeGroups(const QString &topic, const Sends &sends,
-                                  const Result<std::vector<GroupInfo>> &groups)
+//! Reads the plan's DLQs and those named after \a topic or \a groups. If that takes too long, the warning stays.
+QCoro::Task<> KafkaPreview::findOtherFailures(QString topic, Sends *sends, QStringList groups)
+{
+    QSet<QString> dlqs;
+    for (const auto &[dlq, group] : std::as_const(sends->failedIn))
+        dlqs.insert(dlq);
+    const QStringList listed = (co_await m_deadLetterTopics()).value_or(QStringList());
+    for (const QString &dlq : listed) {
+        if (dlq.contains(topic)
+            || std::ranges::any_of(groups, [&dlq](const QString &each) { return dlq.contains(each); }))
+            dlqs.insert(dlq);
+    }
+    const QDeadlineTimer limit(std::chrono::seconds(5));
+    FailuresByGroup failures = sends->failures;
+    const auto visit = [&](const DeadLetter &letter) {
+        if (const MessageOrigin origin = letter.origin(); origin.queue == topic)
+            failures.addListed(origin, letter.handling.state);
+    };
+    for (const QString &dlq : std::as_const(dlqs)) {
+        if (!co_await visitDeadLetters(m_kafka, dlq, StateFilter::All, limit, visit))
+            co_return;
+    }
+    sends->failures = std::move(failures);
+}
+
+//! Those of \a groups that have not failed all \a redriven records, with the number that they get twice.
+QMap<QString, qsizetype> duplicatesByGroup(const QStringList &groups, const FailuresByGroup &failures,
+                                           qsizetype redriven)
+{
+    QMap<QString, qsizetype> duplicates;
+    for (const QString &name : groups) {
+        const auto connect = "connect-"_L1; // a connector's dead letters name it without this prefix
+        const qsizetype failed
+            = std::max(failures.of(name), name.startsWith(connect) ? failures.of(name.sliced(connect.size())) : 0);
+        if (failed < redriven)
+            duplicates.insert(name, redriven - failed);
+    }
+    return duplicates;
+}
+
+QCoro::Task<> KafkaPreview::describeGroups(QString topic, Sends *sends, Result<std::vector<GroupInfo>> groups)
 {
     QStringList names;
     bool isComplete = groups.has_value();
@@ -352,12 +393,11 @@ void KafkaPreview::describeGroups(const QString &topic, const Sends &sends,
             names.append(group.name);
     }
     names.sort();
-    const qsizetype redriven = sends.records - sends.restored;
-    QMap<QString, qsizetype> duplicates;
-    for (const QString &name : std::as_const(names)) {
-        const qsizetype failed = sends.failedByGroup.value(name, sends.failedByGroup.value(name.section(u'-', 1)));
-        if (failed < redriven) // a connector's group is "connect-<name>"
-            duplicates.insert(name, redriven - failed);
+    const qsizetype redriven = sends->records - sends->restored;
+    auto duplicates = duplicatesByGroup(names, sends->failures, redriven);
+    if (names.size() > 1 && !duplicates.isEmpty() && sends->failures.hasPositions()) {
+        co_await findOtherFailures(topic, sends, duplicates.keys());
+        duplicates = duplicatesByGroup(names, sends->failures, redriven);
     }
     const bool isHarmful = names.size() > 1 && !duplicates.isEmpty();
     if (!names.isEmpty()) {
