@@ -3716,6 +3716,10 @@
         <source>that is the queue&apos;s retry time</source>
         <translation>das ist die Wiederholungszeit der Queue</translation>
     </message>
+    <message>
+        <source>If its consumer takes longer or gives up sooner, set the queue&apos;s retry time.</source>
+        <translation>Wenn ihr Consumer länger braucht oder früher aufgibt, legen Sie die Wiederholungszeit der Queue fest.</translation>
+    </message>
 </context>
 <context>
     <name>RabbitPreview</name>
@@ -10282,6 +10286,10 @@
     <message>
         <source>Check again when no other client or open transaction holds them.</source>
         <translation>Prüfen Sie erneut, wenn kein anderer Client und keine offene Transaktion sie mehr hält.</translation>
+    </message>
+    <message>
+        <source>If its consumer gives up sooner, set the queue&apos;s retry time.</source>
+        <translation>Wenn ihr Consumer früher aufgibt, legen Sie die Wiederholungszeit der Queue fest.</translation>
     </message>
 </context>
 <context>

@@ -190,7 +190,11 @@ QString Verification::reasonText() const
 
 QString Verification::advice() const
 {
+    constexpr EpochMs longWait = 300'000;
     switch (failedAgain > 0 ? Reason::None : reason) {
+    case Reason::InFlight:
+        return at > 0 && until > at + longWait ? tr("If its consumer gives up sooner, set the queue's retry time.")
+                                               : QString();
     case Reason::NoConsumer:
         return group.isEmpty() ? tr("Start the consumer.")
                                : tr("Start the consumer, or delete the group if it is unused.");

@@ -71,7 +71,7 @@ ProgressForecast RabbitForecast::duration(const DestinationCopies &planned, cons
             "a long delay pauses the run. If that queue is busy, retries are assumed to end within %n second(s).",
             nullptr, seconds(delayqueues::longestWait(sample.delayQueues, planned)));
     }
-    const EpochMs retryTime = planned.retryTimeMs.value_or(assumedRetryTimeMs);
+    const EpochMs retryTime = retryTimeOf(planned);
     if (sample.depth() > 0) {
         forecast.durationMs += (retryTime + 3 * settledMs) * (elsewhere > 0 ? 2 : 1);
         forecast.reason = tr("a busy queue does not show which messages its consumers still hold");
@@ -87,6 +87,8 @@ ProgressForecast RabbitForecast::duration(const DestinationCopies &planned, cons
     if (!sample.counters)
         assumptions += tr("RabbitMQ's statistics have no acknowledgement counts (the metrics collector or message "
                           "rates are off), so the queue must be seen empty.");
+    if (!planned.retryTimeMs && (sample.depth() > 0 || retryTime > assumedRetryTimeMs))
+        forecast.advice = tr("If its consumer takes longer or gives up sooner, set the queue's retry time.");
     forecast.assumption = assumptions.join(u' ');
     return forecast;
 }

@@ -49,7 +49,7 @@ private:
     {
         return {.status = status, .queue = m_copies.queue, .until = until > m_now ? until : std::nullopt};
     }
-    [[nodiscard]] EpochMs retryTime() const { return m_copies.retryTimeMs.value_or(assumedRetryTimeMs); }
+    [[nodiscard]] EpochMs retryTime() const { return retryTimeOf(m_copies); }
     [[nodiscard]] EpochMs gracePeriod() const
     {
         return m_state.isLongAgo ? 0 : gracePeriodOf(m_copies, m_added.autoAcknowledged > 0);
@@ -230,8 +230,9 @@ ProgressCheck::Wait ProgressCheck::awaitSlowFailure() const
     constexpr EpochMs longestBackOff = 900'000;
     const qint64 surplus = trip.lowestDepth - m_baseline.ready - m_baseline.unacknowledged;
     const bool mayHoldCopies = m_baseline.isKnown && surplus > 0 && surplus <= m_copies.count && !holdsNothing;
-    if (mayHoldCopies && !m_copies.retryTimeMs && !m_state.isLongAgo && m_now < until + longestBackOff)
-        return answer(Status::InFlight, until + longestBackOff);
+    const EpochMs latest = until - retryTime() + assumedRetryTimeMs + longestBackOff;
+    if (mayHoldCopies && !m_copies.retryTimeMs && !m_state.isLongAgo && m_now < latest)
+        return answer(Status::InFlight, latest);
     return std::nullopt;
 }
 
@@ -351,6 +352,16 @@ ConsumerProgress judgeProgress(const DestinationCopies &copies, const ProgressBa
     if (sample.isUnattended())
         return {.status = NoConsumer, .queue = copies.queue, .ahead = sample.ready};
     return {.status = NoCounts, .queue = copies.queue};
+}
+
+EpochMs retryTimeOf(const DestinationCopies &copies)
+{
+    // A Celery worker holds a task between attempts, so no delay queue shows it. Tasks do not record their delay.
+    constexpr EpochMs defaultCeleryDelay = 180'000;
+    constexpr int mostRetries = 10;
+    const bool isCelery = copies.headerNames.contains(u"task") && copies.headerNames.contains(u"lang");
+    const EpochMs delays = isCelery ? defaultCeleryDelay * std::clamp(copies.retries, 0, mostRetries) : 0;
+    return copies.retryTimeMs.value_or(assumedRetryTimeMs + delays);
 }
 
 EpochMs gracePeriodOf(const DestinationCopies &copies, bool isAutoAcknowledged)

@@ -18,6 +18,9 @@ namespace dlo::rabbitmq {
 [[nodiscard]] ConsumerProgress judgeProgress(const DestinationCopies &copies, const ProgressBaseline &baseline,
                                              const ProgressSample &sample, ProgressState &state);
 
+//! How long a consumer is assumed to hold a copy before it gives up.
+[[nodiscard]] EpochMs retryTimeOf(const DestinationCopies &copies);
+
 //! How long after its acknowledgement a copy is assumed to be able to fail.
 [[nodiscard]] EpochMs gracePeriodOf(const DestinationCopies &copies, bool isAutoAcknowledged);
 

@@ -215,6 +215,29 @@ private Q_SLOTS:
         });
     }
 
+    void celeryRetriesAreAwaitedWhenTrafficHidesThem()
+    {
+        simulateRabbit([](SimulatedRabbit &rabbit) {
+            rabbit.copies.headerNames = {u"lang"_s, u"task"_s, u"id"_s, u"retries"_s};
+            rabbit.copies.retries = 3;
+            rabbit.copySeconds = 3 * 180;
+            rabbit.traffic = 2;
+            rabbit.publish(3, 30); // these raise the depth from before the send
+            QVERIFY(rabbit.passesWithin(540, 720));
+            QVERIFY(rabbit.wasForecast());
+            QVERIFY(rabbit.forecast.advice.contains(u"retry time"_s));
+        });
+    }
+
+    void aCeleryTaskPassesOnceItsQueueIsEmpty()
+    {
+        simulateRabbit([](SimulatedRabbit &rabbit) {
+            rabbit.copies.headerNames = {u"lang"_s, u"task"_s, u"id"_s, u"retries"_s};
+            rabbit.copies.retries = 3;
+            QVERIFY(rabbit.passesWithin(0, 13));
+        });
+    }
+
     void aSlowRejectionIsNotConsumed()
     {
         simulateRabbit([](SimulatedRabbit &rabbit) {
