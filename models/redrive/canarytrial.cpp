@@ -72,7 +72,7 @@ void CanaryTrial::keepWaiting(Time now)
     if (m_canary.look)
         m_due = waitEnd;
     else
-        m_due = std::min(next, m_hasSearched ? limit() : waitEnd);
+        m_due = std::min(next, m_nextSearch ? limit() : waitEnd);
 }
 
 CanaryTrial::Time CanaryTrial::limit() const
@@ -107,13 +107,13 @@ QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> brok
     co_return (co_await m_canary.look(verdicts)).transform([](int failed) { return std::optional(failed); });
 }
 
-//! Searches the DLQs at the end of the wait, when the consumers have passed the canary, and at the limit.
+//! Searches the DLQs at the end of the wait, at intervals, when the consumers have passed, and at the limit.
 QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> broker, Time now)
 {
     using State = Verification::State;
     m_checkedAt = now;
     const bool hasWaited = now >= m_sentAt + m_canary.wait;
-    bool searches = hasWaited && (!m_hasSearched || now >= limit());
+    bool searches = hasWaited && (!m_nextSearch || now >= std::min(*m_nextSearch, limit()));
     Result<Verification> status;
     if (!searches) {
         status = co_await m_watch.progress(broker, m_sent);
@@ -128,9 +128,11 @@ QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> bro
         if (!reached && reached.error().kind == ErrorKind::Network)
             m_outage = reached.error();
     }
-    if (searches)
+    if (searches) {
         status = co_await m_watch.check(broker, m_sent);
-    m_hasSearched = m_hasSearched || searches;
+        // Ever less often, because a read may count as a delivery.
+        m_nextSearch = now + std::max<Time>(std::chrono::minutes(5), (now - m_sentAt) * 2 / 3);
+    }
     m_status = status ? std::optional(*status) : std::nullopt;
     if (status)
         extendLimit(*status, now);

@@ -70,7 +70,7 @@ private:
     std::optional<Verification> m_status;
     std::optional<Error> m_outage; //!< during the wait
     bool m_isVolatile = false; //!< FailureFinder::isVolatile()
-    bool m_hasSearched = false;
+    std::optional<Time> m_nextSearch; //!< set by each search
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>(); //!< an interrupted check may still be running
 };
 

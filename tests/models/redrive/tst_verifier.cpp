@@ -206,6 +206,25 @@ private Q_SLOTS:
         QCOMPARE(await(trial.check(m_broker.get(), 60min)).error_or(Error()).code, u"not-consumed"_s);
     }
 
+    void aCanaryFindsAFailureDuringALongWait()
+    {
+        CanaryTrial trial(Canary(), CanaryWatch(m_who->journal, m_who->origin.broker));
+        const auto run
+            = m_who->run({.action = RedriveAction::Republish, .letters = std::vector{sampleLetter(1)}}, *m_broker);
+        trial.noteEnded(run->row(0), sampleLetter(1));
+        QVERIFY(trial.review(0s));
+        m_answer
+            = ConsumerProgress{.status = Status::InFlight, .until = QDateTime::currentMSecsSinceEpoch() + 2'700'000};
+        QVERIFY(!await(trial.check(m_broker.get(), 1min)).value());
+        QVERIFY(trial.status()->advice().contains(u"retry time"_s));
+        DeadLetter again = sampleLetter(9);
+        again.transactionId = m_broker->stored().back().transactionId;
+        again.failedAt = QDateTime::currentMSecsSinceEpoch();
+        m_broker->setLetters({again});
+        QVERIFY(!await(trial.check(m_broker.get(), 5min)).value());
+        QCOMPARE(await(trial.check(m_broker.get(), 6min)).value(), 1);
+    }
+
     void thePreviewStatesTheWaitOrTheObstacle()
     {
         RedrivePlan careful = plan();
