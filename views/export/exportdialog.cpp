@@ -150,7 +150,8 @@ void ExportDialog::setIncidentSources(IncidentSources sources)
     m_asLetters->setEnabled(!m_incident->base.isMasked);
     if (m_incident->base.isMasked && m_asLetters->isChecked())
         chooseIncident();
-    reflect();
+    if (format() == ExportFormat::Incident) // an export in another format may already be showing its result
+        reflect();
 }
 
 void ExportDialog::chooseIncident()

@@ -237,6 +237,17 @@ private Q_SLOTS:
         QCOMPARE(int(read(path()).size()), shown);
     }
 
+    void lateIncidentSourcesKeepTheResult()
+    {
+        openWith(test::sampleLetters(2));
+        openDialog();
+        type(path());
+        run();
+        dialog()->setIncidentSources({});
+        QVERIFY(part<Banner>("exportBanner")->isVisible());
+        QVERIFY(part<QPushButton>("exportCancel")->isDefault());
+    }
+
     void decryptedTextIsAskedFor()
     {
         auto letters = test::decryptedLetters(3);
