@@ -291,7 +291,7 @@ private Q_SLOTS:
         QTRY_COMPARE(world.session->loader().state(), LetterLoader::State::Complete);
         world.sample(10);
         QTRY_VERIFY(world.errorsRead.contains(u"orders"_s)); // whatever is read first is no news
-        QTRY_VERIFY(world.broker->pages.waiting() == 0);
+        QTRY_VERIFY(world.alerts->reader(world.session)->isIdle());
         QVERIFY(raised.isEmpty());
         if (!mayList) {
             auto info = world.broker->info();
@@ -307,7 +307,8 @@ private Q_SLOTS:
             QTRY_COMPARE(raised.size(), 1);
             QCOMPARE(world.alerts->alerts().at(0).detail, u"second error"_s);
         } else {
-            QTest::qWait(50);
+            QTRY_COMPARE((world.sample(10), world.session->counts().of(u"orders"_s)), 4);
+            QTRY_VERIFY(world.alerts->reader(world.session)->isIdle());
             QVERIFY(raised.isEmpty());
         }
     }

@@ -143,6 +143,29 @@ private Q_SLOTS:
         QCOMPARE(m_fake->pages.count(), 1);
     }
 
+    void aSessionWarnsOnceItsDlqHasGrown()
+    {
+        begin(fast);
+        m_watch.reset();
+        giveReadsSideEffects(Settlement::Acknowledge);
+        open({m_all[1]});
+        m_session->loader().load({.queue = u"orders"_s});
+        QTRY_VERIFY(m_session->loader().tellsAll());
+        m_broker->setInfo(m_fake->info());
+        sendTrial();
+        const auto warns = [this] {
+            const std::unique_ptr<Preflight> preflight(
+                m_session->runs().makePreflight({.letters = {m_all[1]}}, nullptr));
+            QCoro::waitFor(preflight->runToEnd());
+            return preflight->report().findings.warnsOf(finding::trialUnchecked);
+        };
+        QVERIFY(!warns());
+        m_broker->setLetters({m_copy, m_all[1]});
+        m_session->depth().setInterval(std::chrono::milliseconds(100));
+        QTRY_VERIFY(m_session->counts().isListOutdated());
+        QVERIFY(warns());
+    }
+
     void saysWhenItCannotLook()
     {
         giveReadsSideEffects(Settlement::Acknowledge);
