@@ -125,7 +125,11 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         markhandled.cpp
         markhandled.h
         probedinfo.h
+        deptharchive.h
         processedsampler.h
+        progress/blockage.h
+        progress/blockageprobe.cpp progress/blockageprobe.h
+        progress/blockagetracker.cpp progress/blockagetracker.h
         progress/consumerprogress.h
         progress/countestimate.cpp
         progress/countestimate.h
@@ -224,6 +228,10 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/awssource.h
         sqs/awsssocache.cpp
         sqs/awsssocache.h
+        sqs/cloudwatcharchive.cpp
+        sqs/cloudwatcharchive.h
+        sqs/cloudwatchwire.cpp
+        sqs/cloudwatchwire.h
         sqs/sqsbatcher.cpp
         sqs/sqsbatcher.h
         sqs/sqsdrain.cpp

@@ -61,23 +61,6 @@ public:
     virtual QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy) = 0;
 };
 
-struct PastDepth
-{
-    EpochMs at = 0;
-    qint64 depth = 0;
-
-    bool operator==(const PastDepth &) const = default;
-};
-
-//! Depth samples that the broker took itself, to fill the chart for the time before the program connected.
-class DepthArchive
-{
-public:
-    virtual ~DepthArchive() = default;
-    //! Oldest first. Times for which the broker has no data are left out.
-    virtual QCoro::Task<Result<std::vector<PastDepth>>> pastDepth(QString queue) = 0;
-};
-
 //! Undoes a handled mark.
 class Reopener
 {

@@ -24,6 +24,8 @@
 namespace dlo {
 
 class ActionPreview;
+class BlockageProbe;
+class DepthArchive;
 class FailureFinder;
 class ProcessedSampler;
 class ProgressReader;
@@ -101,6 +103,8 @@ public:
     [[nodiscard]] virtual std::shared_ptr<ProgressReader> progressReader() { return nullptr; }
     //! For one check of a redrive. Makes no request.
     [[nodiscard]] virtual std::shared_ptr<FailureFinder> failureFinder();
+    //! Makes no request. Null: no single message can block a consumer, or the broker does not show it.
+    [[nodiscard]] virtual std::shared_ptr<BlockageProbe> blockageProbe() { return nullptr; }
     //! Whether \a queue holds dead letters. Always DeadLetter without Capabilities::deadLetterQueues.
     virtual QCoro::Task<Result<QueueRole>> role(QString queue);
     //! The name under which this connection lists \a queue, which may be given by name, id, URL or ARN. Makes no

@@ -414,23 +414,40 @@ Result<std::vector<Binding>> parseBindings(const QByteArray &body)
     return bindings;
 }
 
-Result<std::vector<PastDepth>> parseSamples(const QByteArray &body)
+Result<PastDepths> parseSamples(const QByteArray &body, EpochMs step, EpochMs clockLead)
 {
     const auto json = JsonAnswer::read(body);
     if (!json)
         return fail(json.error());
-    const JsonMembers details(loose(JsonMembers(json->root()), "messages_details"));
-    std::vector<PastDepth> samples;
-    for (const JsonValue &element : loose(details, "samples").elements()) {
-        const JsonMembers sample(element);
-        const auto at = looseCount(sample, "timestamp");
-        const auto depth = looseCount(sample, "sample");
-        if (at && depth)
-            samples.push_back({*at, *depth});
+    PastDepths all;
+    for (const JsonValue &item : loose(JsonMembers(json->root()), "items").elements()) {
+        JsonMembers queue(item);
+        const JsonMembers details(loose(queue, "messages_details"));
+        std::vector<PastDepth> samples;
+        for (const JsonValue &element : loose(details, "samples").elements()) {
+            const JsonMembers sample(element);
+            const auto at = looseCount(sample, "timestamp");
+            const auto depth = looseCount(sample, "sample");
+            if (at && depth)
+                samples.push_back({*at - clockLead, *depth, step});
+        }
+        std::ranges::sort(samples, {}, &PastDepth::at);
+        samples.erase(samples.begin(), std::ranges::find_if(samples, &PastDepth::depth));
+        if (!samples.empty())
+            all[textOf(queue, "name")] = std::move(samples);
     }
-    std::ranges::sort(samples, {}, &PastDepth::at);
-    samples.erase(samples.begin(), std::ranges::find_if(samples, &PastDepth::depth));
-    return samples;
+    return all;
+}
+
+Result<qint64> parseSampleRetention(const QByteArray &body)
+{
+    return JsonAnswer::read(body).transform([](const JsonAnswer &json) {
+        const JsonMembers policies(loose(JsonMembers(json.root()), "sample_retention_policies"));
+        qint64 seconds = 0;
+        for (const JsonValue &age : loose(policies, "basic").elements())
+            seconds = std::max(seconds, age.toInteger().value_or(0));
+        return seconds;
+    });
 }
 
 Result<bool> parseRouted(const QByteArray &body)

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/abilities.h"
+#include "brokers/deptharchive.h"
 #include "brokers/rabbitmq/managementvalues.h"
 #include "core/httpmessage.h"
 #include "core/result.h"
@@ -52,7 +52,10 @@ void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
 [[nodiscard]] Result<QHash<QString, std::optional<QString>>> parseAlternates(const QByteArray &body);
 [[nodiscard]] Result<std::vector<Binding>> parseBindings(const QByteArray &body);
 [[nodiscard]] Result<QStringList> parseProtocols(const QByteArray &body);
-[[nodiscard]] Result<std::vector<PastDepth>> parseSamples(const QByteArray &body);
+//! Reads a page of queues. Drops the leading zeros, with which the server fills the time that it has no samples of.
+[[nodiscard]] Result<PastDepths> parseSamples(const QByteArray &body, EpochMs step, EpochMs clockLead);
+//! For how many seconds the server keeps queue lengths; 0 if the overview does not say.
+[[nodiscard]] Result<qint64> parseSampleRetention(const QByteArray &body);
 [[nodiscard]] Result<bool> parseRouted(const QByteArray &body);
 
 //! A list, or a page of one, without the entries of other vhosts.

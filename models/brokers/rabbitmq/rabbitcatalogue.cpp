@@ -149,11 +149,11 @@ QCoro::Task<Result<std::vector<DepthReading>>> RabbitCatalogue::depth()
     co_return readings;
 }
 
-QCoro::Task<Result<std::vector<PastDepth>>> RabbitCatalogue::pastDepth(QString queue)
+QCoro::Task<Result<PastDepths>> RabbitCatalogue::pastDepths(QStringList queues, EpochMs from, EpochMs to)
 {
     if (!m_management)
         co_return {};
-    co_return co_await m_management->depthSamples(std::move(queue));
+    co_return co_await m_management->depthSamples(std::move(queues), to - from);
 }
 
 //! Also reads the topology, if that is due.

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/deptharchive.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/rabbitmq/amqpholder.h"
 #include "brokers/rabbitmq/rabbitmanagement.h"
@@ -44,7 +45,7 @@ public:
     QCoro::Task<std::optional<Queue>> cachedQueue(QString name);
     //! Of the DLQs. Bindings are read again only when the queues' settings change, or after five minutes.
     QCoro::Task<Result<std::vector<DepthReading>>> depth();
-    QCoro::Task<Result<std::vector<PastDepth>>> pastDepth(QString queue) override;
+    QCoro::Task<Result<PastDepths>> pastDepths(QStringList queues, EpochMs from, EpochMs to) override;
     [[nodiscard]] bool isStream(const QString &queue) const { return m_streams.contains(queue); } //!< as last read
     [[nodiscard]] const std::vector<Queue> &lastQueues() const { return m_cached; }
     [[nodiscard]] const Topology &lastTopology() const { return m_topology; }

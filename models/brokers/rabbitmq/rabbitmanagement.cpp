@@ -52,6 +52,23 @@ EpochMs serverClockLead(const HttpResponse &response)
     return std::abs(lead) > 5000 ? lead : 0;
 }
 
+//! Percent-encoded regular expressions that together match \a queues. Each is short enough for a URL.
+QByteArrayList queueNamePatterns(const QStringList &queues)
+{
+    constexpr qsizetype maxBytes = 3000;
+    constexpr qsizetype maxNames = 100;
+    QByteArrayList patterns;
+    for (auto queue = queues.cbegin(); queue != queues.cend();) {
+        QByteArrayList names;
+        for (qsizetype bytes = 0; queue != queues.cend() && bytes < maxBytes && names.size() < maxNames; ++queue) {
+            names += QUrl::toPercentEncoding(QRegularExpression::escape(*queue));
+            bytes += names.last().size();
+        }
+        patterns += "%5E(" + names.join("%7C") + ")%24";
+    }
+    return patterns;
+}
+
 bool isLoginRejected(const Result<HttpResponse> &response)
 {
     return HttpSignIn::isRejection(response)
@@ -79,6 +96,7 @@ struct RabbitManagement::State
     static QCoro::Task<Result<HttpResponse>> exchangeIntact(Shared state, ManagementCall call);
     static QCoro::Task<Result<HttpResponse>> send(Shared state, ManagementCall call);
     static QCoro::Task<Result<std::vector<QueueFacts>>> queues(Shared state, QString namePart);
+    static QCoro::Task<Result<PastDepths>> samples(Shared state, QByteArray namePattern, qint64 minutes);
     template <typename T>
     static QCoro::Task<Result<T>> fetch(Shared state, ManagementCall call, Result<T> (*parse)(const QByteArray &));
     template <typename Work>
@@ -481,23 +499,53 @@ QCoro::Task<Result<QStringList>> RabbitManagement::clientProtocols()
                         management::parseProtocols);
 }
 
-QCoro::Task<Result<std::vector<PastDepth>>> RabbitManagement::depthSamples(QString queue)
+QCoro::Task<Result<PastDepths>> RabbitManagement::State::samples(Shared state, QByteArray namePattern, qint64 minutes)
 {
-    const ManagementCall call{.path = {u"queues"_s, m_state->settings.vhost, std::move(queue)},
-                              .query = "lengths_age=3600&lengths_incr=60&columns=messages_details",
-                              .missing = managementcode::noSuchQueue};
-    const auto response = co_await State::send(m_state, call);
-    if (!response && response.error().code == managementcode::slashDecoded)
-        co_return std::vector<PastDepth>();
+    constexpr qint64 maxSamples = 480; // the server refuses more than 500
+    const qint64 stepSeconds = (minutes + maxSamples - 1) / maxSamples * 60;
+    const ManagementCall call{.path = {u"queues"_s, state->settings.vhost},
+                              .query = "page=1&page_size=500&columns=name,vhost,messages_details.samples&lengths_age="
+                                  + QByteArray::number(minutes * 60 / stepSeconds * stepSeconds) + "&lengths_incr="
+                                  + QByteArray::number(stepSeconds) + "&use_regex=true&name=" + namePattern,
+                              .allVhosts = u"queues"_s};
+    const auto response = co_await send(state, call);
     if (!response)
         co_return fail(response.error());
-    auto samples = management::parseSamples(response->body);
-    if (samples) {
-        const EpochMs lead = serverClockLead(*response);
-        for (PastDepth &sample : *samples)
-            sample.at -= lead;
+    auto parse
+        = [body = response->body, vhost = state->settings.vhost, stepSeconds, lead = serverClockLead(*response)] {
+              return management::parseSamples(management::onlyOfVhost(body, vhost), stepSeconds * 1000, lead);
+          };
+    co_return co_await compute(state, std::move(parse));
+}
+
+QCoro::Task<Result<PastDepths>> RabbitManagement::depthSamples(QStringList queues, EpochMs age)
+{
+    constexpr qint64 defaultMinutes = 60;
+    const auto state = m_state;
+    const qint64 minutes = std::max<EpochMs>(age, 0) / 60'000 + 1;
+    std::vector<qint64> ranges{std::min(minutes, defaultMinutes)};
+    if (minutes > defaultMinutes) {
+        const ManagementCall call{.path = {u"overview"_s}, .query = "columns=sample_retention_policies"};
+        const auto seconds = co_await State::fetch(state, call, management::parseSampleRetention);
+        if (const qint64 retained = seconds.value_or(0) / 60; retained > defaultMinutes)
+            ranges.push_back(std::min(minutes, retained));
     }
-    co_return samples;
+    PastDepths all;
+    const QByteArrayList patterns = queueNamePatterns(queues);
+    for (const qint64 range : ranges) {
+        for (const QByteArray &pattern : patterns) {
+            const auto found = co_await State::samples(state, pattern, range);
+            if (!found)
+                co_return fail(found.error());
+            for (const auto &[queue, coarse] : *found) {
+                auto &fine = all[queue];
+                const auto end = fine.empty() ? coarse.end()
+                                              : std::ranges::lower_bound(coarse, fine.front().at, {}, &PastDepth::at);
+                fine.insert(fine.begin(), coarse.begin(), end);
+            }
+        }
+    }
+    co_return all;
 }
 
 QCoro::Task<Result<void>> RabbitManagement::purge(QString queue)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/abilities.h"
+#include "brokers/deptharchive.h"
 #include "brokers/identityguard.h"
 #include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/managementvalues.h"
@@ -82,8 +83,8 @@ public:
     QCoro::Task<Result<Topology>> topology(); //!< queue names, exchanges and bindings as they are now
     //! Of each connection to the vhost. Without the monitoring tag, a user sees only their own.
     QCoro::Task<Result<QStringList>> clientProtocols();
-    //! The last hour, oldest first, without the leading zeros with which the server fills what it does not know.
-    QCoro::Task<Result<std::vector<PastDepth>>> depthSamples(QString queue);
+    //! Goes back by \a age, or as far as the server's retention allows.
+    QCoro::Task<Result<PastDepths>> depthSamples(QStringList queues, EpochMs age);
 
     //! Removes the ready messages. The server does not say how many. Streams cannot be purged.
     QCoro::Task<Result<void>> purge(QString queue);

@@ -108,15 +108,22 @@ QUrl AwsCredentials::stsUrl(const QByteArray &region) const
 HttpRequest AwsCredentials::stsRequest(const QUrl &url, const QByteArray &body, const AwsKeys &keys,
                                        const QByteArray &region) const
 {
+    HttpRequest request = queryRequest(url, body, keys, SigV4(region, "sts"));
+    request.timeout = stsTimeout;
+    request.maxBody = longestCredentials;
+    request.secretAnswer = true;
+    request.component = Component::AwsSignIn;
+    return request;
+}
+
+HttpRequest AwsCredentials::queryRequest(const QUrl &url, const QByteArray &body, const AwsKeys &keys,
+                                         SigV4 signer) const
+{
     const auto date = SigV4::amzDate(QDateTime::fromMSecsSinceEpoch(m_clock->now(), QTimeZone::UTC));
     HttpRequest request{.verb = "POST",
                         .url = url,
                         .headers = {{"Content-Type", "application/x-www-form-urlencoded"}, {"X-Amz-Date", date}},
-                        .body = body,
-                        .timeout = stsTimeout,
-                        .maxBody = longestCredentials,
-                        .secretAnswer = true,
-                        .component = Component::AwsSignIn};
+                        .body = body};
     if (url.path().isEmpty())
         request.url.setPath(u"/"_s);
     SignedParts parts{
@@ -126,7 +133,7 @@ HttpRequest AwsCredentials::stsRequest(const QUrl &url, const QByteArray &body, 
         parts.headers.emplace_back("x-amz-security-token", keys.sessionToken.reveal().toByteArray());
         request.secretHeaders.emplace_back("X-Amz-Security-Token", keys.sessionToken);
     }
-    request.secretHeaders.emplace_back("Authorization", Secret(SigV4(region, "sts").authorization(parts, keys, date)));
+    request.secretHeaders.emplace_back("Authorization", Secret(signer.authorization(parts, keys, date)));
     return request;
 }
 

@@ -51,6 +51,10 @@ public:
     [[nodiscard]] std::shared_ptr<const HiddenSecrets> hidden() const { return m_hidden; }
     //! Signs nothing.
     [[nodiscard]] bool isAnonymous() const { return m_credential.kind == CredentialKind::None; }
+    [[nodiscard]] AwsSettings settings() const { return {m_environment, m_profile}; }
+    //! A signed call in the query protocol.
+    [[nodiscard]] HttpRequest queryRequest(const QUrl &url, const QByteArray &body, const AwsKeys &keys,
+                                           SigV4 signer) const;
     //! AWS's STS endpoint for \a region, or the one that the environment sets.
     [[nodiscard]] QUrl stsUrl(const QByteArray &region) const;
     //! A signed call in the query protocol of STS.
@@ -63,7 +67,6 @@ private:
         std::vector<std::shared_ptr<Wakeup>> waiting = {};
         Result<ExpiringKeys> result = {};
     };
-    [[nodiscard]] AwsSettings settings() const { return {m_environment, m_profile}; }
     [[nodiscard]] bool isFresh() const;
     [[nodiscard]] Result<AwsSource> source(const AwsSettings &settings) const;
     // run() keeps this object alive for the coroutines below it.

@@ -16,7 +16,8 @@ enum class AwsService : std::uint8_t
     Sqs,
     Sts,
     Sso,
-    SsoOidc
+    SsoOidc,
+    CloudWatch
 };
 
 struct EndpointVariant

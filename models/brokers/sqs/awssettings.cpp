@@ -52,10 +52,10 @@ QString AwsSettings::caBundle() const
     return m_environment.withHome(setting(u"AWS_CA_BUNDLE"_s, u"ca_bundle"_s));
 }
 
-QUrl AwsSettings::endpoint(AwsService service, const QString &region) const
+QUrl AwsSettings::endpoint(AwsService service, const QString &region, EndpointVariant variant) const
 {
     if (!flag(u"AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"_s, u"ignore_configured_endpoint_urls"_s)) {
-        constexpr std::array ids{"sqs"_L1, "sts"_L1, "sso"_L1, "sso_oidc"_L1};
+        constexpr std::array ids{"sqs"_L1, "sts"_L1, "sso"_L1, "sso_oidc"_L1, "cloudwatch"_L1};
         const QString id = ids.at(std::size_t(service));
         QStringList urls{m_environment.variable(u"AWS_ENDPOINT_URL_"_s + id.toUpper()),
                          m_environment.variable(u"AWS_ENDPOINT_URL"_s)};
@@ -67,9 +67,10 @@ QUrl AwsSettings::endpoint(AwsService service, const QString &region) const
         if (!urls.isEmpty())
             return QUrl(urls.first(), QUrl::StrictMode);
     }
-    return serviceUrl(service, region,
-                      {.fips = flag(u"AWS_USE_FIPS_ENDPOINT"_s, u"use_fips_endpoint"_s),
-                       .dualStack = flag(u"AWS_USE_DUALSTACK_ENDPOINT"_s, u"use_dualstack_endpoint"_s)});
+    return serviceUrl(
+        service, region,
+        {.fips = variant.fips || flag(u"AWS_USE_FIPS_ENDPOINT"_s, u"use_fips_endpoint"_s),
+         .dualStack = variant.dualStack || flag(u"AWS_USE_DUALSTACK_ENDPOINT"_s, u"use_dualstack_endpoint"_s)});
 }
 
 Result<AwsSource> AwsSettings::source() const

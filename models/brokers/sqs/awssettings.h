@@ -22,8 +22,8 @@ public:
     [[nodiscard]] QString region() const;
     //! Path of a PEM file. Empty: not set.
     [[nodiscard]] QString caBundle() const;
-    //! The configured endpoint URL, else AWS's for \a region.
-    [[nodiscard]] QUrl endpoint(AwsService service, const QString &region) const;
+    //! The configured endpoint URL, else AWS's for \a region. The settings can add to \a variant.
+    [[nodiscard]] QUrl endpoint(AwsService service, const QString &region, EndpointVariant variant = {}) const;
     /*! The first source in botocore's credential chain that is configured. Errors of AwsProfiles, and Auth
        "environment-incomplete" (a key ID without its secret). */
     [[nodiscard]] Result<AwsSource> source() const;

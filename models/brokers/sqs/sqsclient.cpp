@@ -5,6 +5,7 @@
 
 #include "brokers/curlcommand.h"
 #include "brokers/failures/failurereader.h"
+#include "brokers/sqs/cloudwatcharchive.h"
 #include "brokers/sqs/sqslease.h"
 #include "brokers/sqs/sqslimits.h"
 #include "brokers/sqs/sqsmover.h"
@@ -27,6 +28,7 @@ SqsClient::SqsClient(const BrokerEndpoint &endpoint, AwsEnvironment environment,
     , m_sqs(std::make_shared<SqsConnection>(
           this, std::make_shared<SqsLink>(endpoint, std::move(environment), std::move(clock))))
     , m_mover(std::make_shared<SqsMover>(m_sqs))
+    , m_archive(std::make_unique<CloudWatchArchive>(m_sqs->link))
 {
     connect(&m_sqs->link->http(), &HttpClient::exchanged, this, &Broker::exchanged);
     m_sqs->catalogue->setPrefix(endpoint.options.value(queuePrefixOption));

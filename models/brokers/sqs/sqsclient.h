@@ -64,6 +64,7 @@ public:
 
     [[nodiscard]] Purger *purger() override { return this; }
     [[nodiscard]] QueueMover *mover() override { return m_mover.get(); }
+    [[nodiscard]] DepthArchive *depthArchive() override { return m_archive.get(); }
     [[nodiscard]] PolicyEditor *policyEditor() override { return this; }
     [[nodiscard]] QueuePoller *poller() override { return this; }
     [[nodiscard]] const CurlExporter *curlExporter() const override { return this; }
@@ -76,6 +77,7 @@ private:
     //! A coroutine works on a copy of this pointer, because the client may be destroyed while it waits.
     std::shared_ptr<SqsConnection> m_sqs;
     std::shared_ptr<QueueMover> m_mover;
+    std::unique_ptr<DepthArchive> m_archive;
     qint64 m_pageRows = 500;
 };
 

@@ -267,6 +267,18 @@ QCoro::Task<Result<SqsLink::Identity>> SqsLink::identify()
     }
 }
 
+QCoro::Task<Result<AwsKeys>> SqsLink::checkedKeys()
+{
+    const auto self = shared_from_this();
+    auto keys = co_await currentKeys();
+    if (!keys)
+        co_return redacted(keys.error());
+    Tries tries;
+    if (const auto checked = co_await checkAccount(*keys, &tries); !checked)
+        co_return redacted(checked.error());
+    co_return keys;
+}
+
 QCoro::Task<Result<QByteArray>> SqsLink::send(Call call)
 {
     const auto self = shared_from_this();

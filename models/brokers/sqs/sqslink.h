@@ -85,6 +85,8 @@ public:
     };
     //! Checks that the server accepts the credential, and finds its account.
     [[nodiscard]] QCoro::Task<Result<Identity>> identify();
+    //! The current keys, checked against the bound account, for a request to another AWS service.
+    [[nodiscard]] QCoro::Task<Result<AwsKeys>> checkedKeys();
     //! The body of an answer with status 200.
     [[nodiscard]] QCoro::Task<Result<QByteArray>> send(Call call);
     //! Sends a change and parses the response with \a read. If that fails, the outcome is unknown.

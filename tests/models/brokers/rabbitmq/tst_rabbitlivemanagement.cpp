@@ -133,10 +133,14 @@ void RabbitLiveManagementTest::publishesGetsAndPurges()
     for (const Header &header : message.headers)
         QVERIFY2(std::ranges::contains(got->front().message.headers, header), qPrintable(header.name));
     QTRY_COMPARE(m_server->ready(name), 1);
-    // The queue is new, so the hour of zeros is dropped. The message shows only once a minute has ended.
-    const auto samples = await(m_api->depthSamples(name));
-    QVERIFY(samples);
-    QVERIFY(samples->size() <= 2);
+    // The queue is new, so the hour of zeros is dropped.
+    PastDepths samples;
+    QTRY_VERIFY_WITH_TIMEOUT(
+        (samples = await(m_api->depthSamples({name, u"none"_s}, 86'400'000)).value()).contains(name), 90'000);
+    QCOMPARE(samples.size(), 1U);
+    QVERIFY(samples[name].size() <= 2);
+    QCOMPARE(samples[name].back().depth, 1);
+    QVERIFY(await(m_api->depthSamples({u"none"_s}, 1000)).value().empty());
     QVERIFY(await(m_api->purge(name)));
     QCOMPARE(m_server->ready(name), 0);
     QCOMPARE(await(m_api->publish({{}, u"none"_s})).error_or(Error()).code, managementcode::unroutable);

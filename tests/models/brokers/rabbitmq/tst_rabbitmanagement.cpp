@@ -77,6 +77,7 @@ private Q_SLOTS:
     void findsTheCountThatMatchesTheBytes();
     void survivesDamagedResponses();
     void dropsLeadingZeros();
+    void readsSamplesInBatchesAsFarAsRetained();
     void readsMessages();
     void refusesInexactHeaders();
     void encodesNamesAndLogin();
@@ -174,7 +175,30 @@ void RabbitManagementTest::survivesDamagedResponses()
 void RabbitManagementTest::dropsLeadingZeros()
 {
     const std::vector<PastDepth> expected{{1798274650000, 3}, {1798274655000, 3}};
-    QCOMPARE(management::parseSamples(recorded("samples")).value_or(std::vector<PastDepth>()), expected);
+    const QByteArray page = "{\"items\":[{\"name\":\"q\"," + recorded("samples").mid(1) + "]}";
+    QCOMPARE(management::parseSamples(page, 60'000, 0).value().at(u"q"_s), expected);
+}
+
+void RabbitManagementTest::readsSamplesInBatchesAsFarAsRetained()
+{
+    RawServer server;
+    const auto page = [](const QByteArray &samples) -> QByteArray {
+        return "{\"items\":[{\"name\":\"q0\",\"messages_details\":{\"samples\":[" + samples + "]}}]}";
+    };
+    reply(server, R"({"sample_retention_policies":{"basic":[60,3600,86400]}})");
+    reply(server, page(R"({"sample":7,"timestamp":360000})"));
+    reply(server, page({}));
+    reply(server, page(R"({"sample":6,"timestamp":360000},{"sample":5,"timestamp":180000})"));
+    reply(server, page({}));
+    QStringList queues;
+    for (int i = 0; i < 200; ++i)
+        queues += u"q%1"_s.arg(i);
+    const auto api = clientOf(server);
+    const PastDepths expected{{u"q0"_s, {{180'000, 5, 180'000}, {360'000, 7, 60'000}}}};
+    QCOMPARE(await(api->depthSamples(queues, 1'000'000'000)).value(), expected);
+    QCOMPARE(server.requests().size(), 5U);
+    QVERIFY(server.requests()[1].target.contains("lengths_age=3600&lengths_incr=60&"));
+    QVERIFY(server.requests()[4].target.contains("lengths_age=86400&lengths_incr=180&"));
 }
 
 void RabbitManagementTest::readsMessages()

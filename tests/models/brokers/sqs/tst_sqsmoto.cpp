@@ -4,10 +4,12 @@
 #include "support/await.h"
 #include "support/motoserver.h"
 
+#include "brokers/deptharchive.h"
 #include "brokers/jsonread.h"
 #include "brokers/sqs/sqsclient.h"
 #include "brokers/sqs/sqsmd5.h"
 
+#include <QTimeZone>
 #include <QUuid>
 
 using namespace dlo;
@@ -42,6 +44,7 @@ private Q_SLOTS:
     void fifo();
     void policies();
     void purge();
+    void readsPastDepthsFromCloudWatch();
     void unknownQueue();
     void moveTasksAreMissing();
 
@@ -282,6 +285,40 @@ void TestSqsMoto::purge()
     send(m_name, "x");
     QVERIFY(await(m_client->purge(m_name, {})).has_value());
     QVERIFY(read(m_name).letters.empty());
+}
+
+void TestSqsMoto::readsPastDepthsFromCloudWatch()
+{
+    constexpr EpochMs minute = 60'000;
+    constexpr EpochMs hour = 60 * minute;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch() / hour * hour;
+    const AwsKeys keys = await(m_link->checkedKeys()).value();
+    const auto put = [&](const QString &queue, EpochMs at, int depth) {
+        const QString body
+            = u"Action=PutMetricData&Version=2010-08-01&Namespace=AWS/SQS"
+              "&%1.MetricName=ApproximateNumberOfMessagesVisible&%1.Dimensions.member.1.Name=QueueName"
+              "&%1.Dimensions.member.1.Value=%2&%1.Timestamp=%3&%1.Value=%4"_s.arg(
+                  u"MetricData.member.1"_s, queue,
+                  QDateTime::fromMSecsSinceEpoch(at, QTimeZone::UTC).toString(Qt::ISODate), QString::number(depth));
+        const auto request
+            = m_link->credentials().queryRequest(m_moto->url(), body.toUtf8(), keys, SigV4("eu-west-1", "monitoring"));
+        QCOMPARE(await(m_link->http().send(request)).value().status, 200);
+    };
+    put(m_name, now - 200 * hour, 44);
+    put(m_name, now - 48 * hour, 300);
+    put(m_name, now - 48 * hour + minute, 290);
+    put(m_name, now - 5 * minute, 452);
+    put(u"empty.fifo"_s, now - hour, 0);
+    put(u"not-requested"_s, now - hour, 9);
+    const auto depths
+        = await(m_client->depthArchive()->pastDepths({u"idle"_s, m_name, u"empty.fifo"_s}, now - 300 * hour, now));
+    QVERIFY(depths);
+    const PastDepths expected{{m_name,
+                               {{now - 199 * hour, 44, hour},
+                                {now - 48 * hour + 15 * minute, 300, 15 * minute},
+                                {now - 4 * minute, 452, minute}}},
+                              {u"empty.fifo"_s, {{now - 59 * minute, 0, minute}}}};
+    QCOMPARE(*depths, expected);
 }
 
 void TestSqsMoto::unknownQueue()
