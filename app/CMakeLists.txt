@@ -19,8 +19,6 @@ dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
         tour/stations.h
         tour/tour.cpp
         tour/tour.h
-        practicehistory.cpp
-        practicehistory.h
         windowchannel.cpp
         windowchannel.h
     LINK dlo_command dlo_practice dlo_views_window Qt6::Test)

@@ -22,10 +22,20 @@ dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
         depthsampler.h
         depthseries.cpp
         depthseries.h
-        depthtotal.cpp
-        depthtotal.h
+        depthspan.cpp
+        depthspan.h
+        depthsums.cpp
+        depthsums.h
+        archiveloader.cpp
+        archiveloader.h
+        curveforecast.cpp
+        curveforecast.h
+        failuretimeline.cpp
+        failuretimeline.h
         arrivalcounter.cpp
         arrivalcounter.h
+        causestack.cpp
+        causestack.h
         depthtally.cpp
         depthtally.h
         depthtrouble.h
@@ -35,6 +45,8 @@ dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
         forecast.h
         forecastcache.cpp
         forecastcache.h
+        failurehistory.cpp
+        failurehistory.h
         keptpoint.h
         robustrate.cpp
         robustrate.h

@@ -3,77 +3,129 @@
 
 #include "depth/depthbackfill.h"
 
-#include "depth/depthmerge.h"
-
 #include <algorithm>
 
 namespace dlo {
 
 namespace {
 
-using BackfillRuns = std::vector<std::vector<DepthPoint>>;
-
-KeptPoints backfillPoints(const std::vector<PastDepth> &samples, const BackfillRuns &recorded, EpochMs gapLimit)
+struct GapFilling
 {
-    KeptPoints points;
-    for (const auto &[at, depth] : samples) {
-        const EpochMs since = points.empty() ? at : points.back().point.at;
-        const auto overlaps = [&](EpochMs begin) {
-            return std::ranges::any_of(
-                recorded, [&](const auto &run) { return run.front().at <= at && run.back().until >= begin; });
-        };
-        if (overlaps(at))
-            continue;
-        const bool interrupted = points.empty() || at - since > gapLimit || overlaps(since);
-        points.push_back({.point = {.at = at, .until = at, .least = depth, .most = depth, .last = depth},
-                          .gap = interrupted ? KeptPoint::noneBefore : 0});
+    KeptPoints points = {};
+    EpochMs reach = 1; //!< the line continues to a point that follows within this time
+};
+
+//! Calls \a fill (before, after) for each gap, and for the time before the first point and after the last.
+template <typename Fill>
+KeptPoints withGapsFilled(const KeptPoints &known, const DepthGrid &grid, Fill fill)
+{
+    const auto fillWithinGrid = [&](const DepthPoint *left, const DepthPoint *right) {
+        return (left && left->until >= grid.to) || (right && right->at <= grid.from) ? GapFilling() : fill(left, right);
+    };
+    KeptPoints result;
+    result.reserve(known.size());
+    const DepthPoint *before = nullptr;
+    for (const KeptPoint &next : known) {
+        EpochMs gap = next.gap;
+        if (gap > 0) {
+            const GapFilling filling = fillWithinGrid(before, &next.point);
+            result.insert(result.end(), filling.points.begin(), filling.points.end());
+            if (!filling.points.empty()) {
+                const EpochMs rest = next.point.at - result.back().point.until;
+                gap = rest > filling.reach ? rest : 0;
+            }
+        }
+        result.emplace_back(next).gap = gap;
+        if (!before || next.point.until >= before->until)
+            before = &next.point;
     }
-    return points;
+    const GapFilling filling = fillWithinGrid(before, nullptr);
+    result.insert(result.end(), filling.points.begin(), filling.points.end());
+    return result;
 }
 
-//! A gap between two recorded runs stays unless a backfilled run bridges it.
-BackfillRuns interleavedRuns(BackfillRuns recorded, BackfillRuns filled, EpochMs gapLimit)
+GapFilling archivedBetween(const std::vector<PastDepth> &samples, const DepthPoint *before, const DepthPoint *after)
 {
-    std::vector<std::pair<std::vector<DepthPoint>, bool>> all;
-    for (auto &run : recorded)
-        all.emplace_back(std::move(run), false);
-    for (auto &run : filled)
-        all.emplace_back(std::move(run), true);
-    std::ranges::sort(all, {}, [](const auto &entry) { return entry.first.front().at; });
-    BackfillRuns runs;
-    bool lastWasFilled = false;
-    for (auto &[run, isFilled] : all) {
-        if (!runs.empty() && isFilled != lastWasFilled && run.front().at - runs.back().back().until <= gapLimit)
-            runs.back().insert(runs.back().end(), run.cbegin(), run.cend());
-        else
-            runs.push_back(std::move(run));
-        lastWasFilled = isFilled;
+    constexpr EpochMs publishingDelay = 5 * depthMinute;
+    GapFilling filling;
+    auto sample = before ? std::ranges::upper_bound(samples, before->until, {}, &PastDepth::at) : samples.begin();
+    for (; sample != samples.end() && (!after || sample->at < after->at); ++sample) {
+        const auto [at, depth, step] = *sample;
+        filling.reach = std::max(2 * step, publishingDelay);
+        const EpochMs distance = before ? at - before->until : KeptPoint::noneBefore;
+        const bool isJoined = before && distance <= filling.reach;
+        const qint64 change = isJoined ? depth - before->last : 0;
+        filling.points.push_back({.point = {.at = at,
+                                            .until = at,
+                                            .least = depth,
+                                            .most = depth,
+                                            .last = depth,
+                                            .arrived = std::max<qint64>(change, 0),
+                                            .departed = std::max<qint64>(-change, 0),
+                                            .origin = DepthOrigin::Broker},
+                                  .samples = 0,
+                                  .gap = isJoined ? 0 : distance});
+        before = &filling.points.back().point;
     }
-    return runs;
+    return filling;
 }
 
 } // namespace
 
-void DepthBackfill::set(const DepthKey &key, const std::vector<PastDepth> &samples, EpochMs gapLimit)
+void DepthBackfill::addArchive(const PastDepths &depths)
 {
-    m_series[key] = {samples, gapLimit};
+    for (const auto &[queue, samples] : depths) {
+        if (samples.empty())
+            continue;
+        auto &all = m_archive[queue];
+        const auto first = std::ranges::lower_bound(all, samples.front().at, {}, &PastDepth::at);
+        const auto last = std::ranges::upper_bound(all, samples.back().at, {}, &PastDepth::at);
+        all.insert(all.erase(first, last), samples.begin(), samples.end());
+    }
 }
 
-std::vector<DepthCurve> DepthBackfill::applied(std::vector<DepthCurve> curves, const QList<DepthKey> &keys,
-                                               EpochMs from, EpochMs to, int mostPoints) const
+void DepthBackfill::setFailures(const QString &queue, const QMap<QString, SharedFailureHistory> &byGroup)
 {
-    for (const auto &[key, series] : m_series) {
-        if (!keys.isEmpty() && !keys.contains(key))
-            continue;
-        auto curve = std::ranges::lower_bound(curves, key, {}, &DepthCurve::key);
-        if (curve == curves.end() || curve->key != key)
-            curve = curves.insert(curve, {.key = key});
-        auto filled
-            = depthmerge::runs(backfillPoints(series.samples, curve->runs, series.gapLimit), from, to, mostPoints);
-        curve->runs = interleavedRuns(std::move(curve->runs), std::move(filled), series.gapLimit);
+    for (auto old = m_failures.lower_bound({queue, {}}); old != m_failures.end() && old->first.first == queue;)
+        old = m_failures.erase(old);
+    for (const auto &[group, history] : byGroup.asKeyValueRange()) {
+        if (history)
+            m_failures.emplace(DepthKey(queue, group), *history);
     }
-    std::erase_if(curves, [](const DepthCurve &curve) { return curve.runs.empty(); });
-    return curves;
+}
+
+std::vector<DepthKey> DepthBackfill::keys() const
+{
+    std::vector<DepthKey> keys;
+    keys.reserve(m_failures.size() + m_archive.size());
+    for (const auto &[key, timeline] : m_failures)
+        keys.push_back(key);
+    for (const auto &[queue, samples] : m_archive) {
+        if (!m_failures.contains({queue, {}}))
+            keys.emplace_back(queue, QString());
+    }
+    return keys;
+}
+
+bool DepthBackfill::contains(const DepthKey &key) const
+{
+    return m_failures.contains(key) || (key.second.isEmpty() && m_archive.contains(key.first));
+}
+
+KeptPoints DepthBackfill::filled(const DepthKey &key, KeptPoints observed, const DepthGrid &grid) const
+{
+    KeptPoints points = std::move(observed);
+    if (const auto archive = m_archive.find(key.first); archive != m_archive.end() && key.second.isEmpty()) {
+        points = withGapsFilled(points, grid, [&](const DepthPoint *before, const DepthPoint *after) {
+            return archivedBetween(archive->second, before, after);
+        });
+    }
+    if (const auto failures = m_failures.find(key); failures != m_failures.end()) {
+        points = withGapsFilled(points, grid, [&](const DepthPoint *before, const DepthPoint *after) {
+            return GapFilling{failures->second.rebuild(before, after, grid)};
+        });
+    }
+    return points;
 }
 
 } // namespace dlo

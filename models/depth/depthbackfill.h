@@ -3,30 +3,31 @@
 
 #pragma once
 
-#include "brokers/abilities.h"
-#include "depth/depthpoint.h"
+#include "brokers/deptharchive.h"
+#include "depth/failuretimeline.h"
 
-#include <map>
+#include <QMap>
 
 namespace dlo {
 
-//! Depths that a broker sampled itself. They fill the gaps of the recorded curves and never replace a recorded point.
+/*! Fills the gaps between the samples of one broker: from the broker's archive, else from failure times. It never
+    replaces a sample, and nothing of it is stored. Used on the thread of its DepthHistory. */
 class DepthBackfill
 {
 public:
-    //! \a samples are oldest first. No line is drawn between points that are further apart than \a gapLimit.
-    void set(const DepthKey &key, const std::vector<PastDepth> &samples, EpochMs gapLimit);
-    //! \a curves, as DepthKeeper::curves() returns them for the same arguments, with the gaps filled.
-    [[nodiscard]] std::vector<DepthCurve> applied(std::vector<DepthCurve> curves, const QList<DepthKey> &keys,
-                                                  EpochMs from, EpochMs to, int mostPoints) const;
+    //! Replaces earlier archive samples of the same time.
+    void addArchive(const PastDepths &depths);
+    //! Replaces the histories of \a queue. The keys of \a byGroup are consumer groups, or empty for the whole queue.
+    void setFailures(const QString &queue, const QMap<QString, SharedFailureHistory> &byGroup);
+
+    [[nodiscard]] std::vector<DepthKey> keys() const;
+    [[nodiscard]] bool contains(const DepthKey &key) const;
+    //! \a observed includes the nearest point on each side of \a grid, if there is one.
+    [[nodiscard]] KeptPoints filled(const DepthKey &key, KeptPoints observed, const DepthGrid &grid) const;
 
 private:
-    struct Series
-    {
-        std::vector<PastDepth> samples = {};
-        EpochMs gapLimit = 0;
-    };
-    std::map<DepthKey, Series> m_series;
+    PastDepths m_archive;
+    std::map<DepthKey, FailureTimeline> m_failures;
 };
 
 } // namespace dlo

@@ -29,7 +29,7 @@ Result<void> File::open()
     CsvRow row;
     for (const auto &name :
          {u"queue"_s, u"consumer group"_s, u"from"_s, u"until"_s, u"least"_s, u"most"_s, u"last"_s, u"arrived"_s,
-          u"departed"_s, u"redriven"_s, u"samples"_s, u"oldest failure"_s, u"after a gap"_s})
+          u"departed"_s, u"redriven"_s, u"samples"_s, u"oldest failure"_s, u"after a gap"_s, u"source"_s})
         row.text(name);
     return m_file.write(row.bytes()) < 0 ? Result<void>(fail(error())) : Result<void>();
 }
@@ -47,6 +47,8 @@ bool File::add(const DepthKey &key, const KeptPoint &kept)
         row.number(value);
     row.time(point.oldest);
     row.number(kept.gap > 0 ? 1 : 0);
+    constexpr std::array sources{"observed"_L1, "broker"_L1, "rebuilt"_L1};
+    row.text(QString(sources.at(size_t(point.origin))));
     ++m_rows;
     return m_file.write(row.bytes()) >= 0;
 }

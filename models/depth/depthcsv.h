@@ -18,6 +18,7 @@ namespace dlo::depthcsv {
     samples                 that it stands for
     oldest failure          as of the last sample; empty: not known
     after a gap             1: nothing is known of the time right before it, else 0
+    source                  observed, broker or rebuilt (DepthOrigin); only observed rows have samples
 
    Nothing is left of a file that was not finished. */
 class File

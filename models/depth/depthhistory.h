@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "depth/depthbackfill.h"
 #include "depth/depthfile.h"
 #include "depth/keptpoint.h"
 
@@ -60,6 +61,8 @@ public:
 
     //! In one transaction. On an error they wait and are written with the next ones.
     Result<void> keep(std::vector<DepthReadingOf> readings);
+    //! What fills the gaps in curves() and exportCsv().
+    [[nodiscard]] DepthBackfill &backfill(const QString &broker) { return m_backfills[broker]; }
     //! These three as of DepthKeeper.
     Result<std::vector<DepthCurve>> curves(const QString &broker, const QList<DepthKey> &keys, EpochMs from, EpochMs to,
                                            int mostPoints, const std::stop_token &stop = {});
@@ -88,6 +91,7 @@ private:
     qint64 m_writer;
     std::deque<DepthReadingOf> m_waiting;
     QHash<QString, Broker> m_brokers; //!< as they are in the file; emptied when that is not certain
+    std::map<QString, DepthBackfill> m_backfills; //!< by broker
     std::optional<EpochMs> m_rolledUp; //!< up to this hour
     std::optional<DepthTrouble> m_writing; //!< why the last ones wait
 };

@@ -3,12 +3,16 @@
 
 #include "depth/depthkeeper.h"
 
+#include "depth/curveforecast.h"
 #include "depth/depthworker.h"
 
 #include <QCoroFuture>
 #include <QPointer>
 
+#include <algorithm>
 #include <utility>
+
+using namespace std::chrono_literals;
 
 namespace dlo {
 
@@ -16,8 +20,10 @@ DepthKeeper::DepthKeeper(const QString &file, QObject *parent)
     : QObject(parent)
     , m_worker(std::make_unique<DepthWorker>(file, DepthHistory::Limits()))
 {
-    // What is wrong with the file is to be known before somebody looks at a chart.
-    ask(m_worker.get(), [](DepthHistory &history) { return history.open(); });
+    m_changeTimer.setSingleShot(true);
+    connect(&m_changeTimer, &QTimer::timeout, this, &DepthKeeper::emitPastChanged);
+    // Reports a damaged file even if nothing is sampled. Loading SQLite any earlier would delay the first paint.
+    QTimer::singleShot(500ms, this, [this] { ask([](DepthHistory &history) { return history.open(); }); });
 }
 
 DepthKeeper::~DepthKeeper() = default;
@@ -30,19 +36,13 @@ void DepthKeeper::note(const std::optional<DepthTrouble> &trouble)
     Q_EMIT troubleChanged();
 }
 
-DepthWorker *DepthKeeper::workerOf(const QString &broker) const
-{
-    const auto found = m_simulations.find(broker);
-    return found != m_simulations.end() ? found->second.worker.get() : m_worker.get();
-}
-
 template <typename Call>
-QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(DepthWorker *worker, Call call)
+QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(Call call)
 {
     const QPointer<DepthKeeper> self(this);
-    auto future = worker->run(std::move(call));
+    auto future = m_worker->run(std::move(call));
     auto told = co_await qCoro(future).takeResult();
-    if (self && worker == m_worker.get())
+    if (self)
         note(told.trouble);
     co_return std::move(told.answer);
 }
@@ -50,6 +50,10 @@ QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(DepthWo
 void DepthKeeper::keep(const QString &broker, EpochMs at, std::vector<DepthSample> samples, bool temporary,
                        EpochMs gapLimit)
 {
+    BrokerState &state = m_brokers[broker];
+    state.gapLimit = gapLimit;
+    state.isUnreadable
+        = std::ranges::none_of(samples, [](const DepthSample &sample) { return sample.depth.has_value(); });
     write(broker, at, std::move(samples), temporary, gapLimit);
 }
 
@@ -57,64 +61,78 @@ QCoro::Task<void> DepthKeeper::write(QString broker, EpochMs at, std::vector<Dep
                                      EpochMs gapLimit)
 {
     const QPointer<DepthKeeper> self(this);
-    DepthWorker *worker = workerOf(broker);
-    auto future = worker->keep(
+    auto future = m_worker->keep(
         {.broker = broker, .at = at, .samples = std::move(samples), .temporary = temporary, .gapLimit = gapLimit});
     const auto told = co_await qCoro(future).takeResult();
-    if (self && worker == m_worker.get())
+    if (self)
         note(told.trouble);
     if (self && told.answer)
         Q_EMIT kept(broker, at);
 }
 
-void DepthKeeper::backfill(const QString &broker, const DepthKey &key, const std::vector<PastDepth> &samples)
+void DepthKeeper::addArchive(const QString &broker, PastDepths depths)
 {
-    m_backfills[broker].set(key, samples, defaultGapLimit);
-    Q_EMIT backfilled(broker);
+    m_worker->post(
+        [broker, depths = std::move(depths)](DepthHistory &history) { history.backfill(broker).addArchive(depths); });
+    notePastChanged(broker);
 }
 
-void DepthKeeper::simulate(const QString &broker, EpochMs until, std::function<std::vector<DepthReadingOf>()> make)
+void DepthKeeper::setFailures(const QString &broker, const QString &queue, QMap<QString, SharedFailureHistory> byGroup)
 {
-    m_simulations[broker]
-        = {.until = until, .worker = std::make_unique<DepthWorker>(QString(), DepthHistory::Limits())};
-    // The worker keeps the order of its calls, so no query sees half of the history.
-    ask(workerOf(broker), [make = std::move(make)](DepthHistory &history) { return history.keep(make()); });
-    Q_EMIT simulated(broker);
+    m_worker->post([broker, queue, byGroup = std::move(byGroup)](DepthHistory &history) {
+        history.backfill(broker).setFailures(queue, byGroup);
+    });
+    notePastChanged(broker);
 }
 
-std::optional<EpochMs> DepthKeeper::simulatedUntil(const QString &broker) const
+void DepthKeeper::setArchiveNote(const QString &broker, const QString &note)
 {
-    const auto found = m_simulations.find(broker);
-    return found != m_simulations.end() ? std::optional(found->second.until) : std::nullopt;
+    if (std::exchange(m_brokers[broker].archiveNote, note) != note)
+        notePastChanged(broker);
+}
+
+void DepthKeeper::notePastChanged(const QString &broker)
+{
+    m_changedBrokers.insert(broker);
+    if (!m_changeTimer.isActive())
+        m_changeTimer.start(0ms);
+}
+
+//! The first change is reported at once. Those that follow are combined, because hundreds of queues may be read.
+void DepthKeeper::emitPastChanged()
+{
+    const QSet<QString> brokers = std::exchange(m_changedBrokers, {});
+    if (!brokers.isEmpty())
+        m_changeTimer.start(150ms);
+    for (const QString &broker : brokers)
+        Q_EMIT pastChanged(broker);
 }
 
 QCoro::Task<Result<std::vector<DepthCurve>>> DepthKeeper::curves(QString broker, QList<DepthKey> keys, EpochMs from,
                                                                  EpochMs to, int mostPoints, std::stop_token stop)
 {
-    DepthWorker *worker = workerOf(broker);
-    const auto found = m_backfills.find(broker);
-    return ask(worker,
-               [filler = found != m_backfills.end() ? found->second : DepthBackfill(), broker = std::move(broker),
-                keys = std::move(keys), from, to, mostPoints, stop = std::move(stop)](DepthHistory &history) {
-                   auto recorded = history.curves(broker, keys, from, to, mostPoints, stop);
-                   if (recorded)
-                       *recorded = filler.applied(std::move(*recorded), keys, from, to, mostPoints);
-                   return recorded;
-               });
+    return ask([broker = std::move(broker), keys = std::move(keys), from, to, mostPoints, stop = std::move(stop)](
+                   DepthHistory &history) { return history.curves(broker, keys, from, to, mostPoints, stop); });
+}
+
+QCoro::Task<QHash<DepthKey, Forecast>> DepthKeeper::forecasts(QString broker, QList<DepthKey> keys, EpochMs now)
+{
+    const BrokerState state = m_brokers.value(broker);
+    return ask([broker = std::move(broker), keys = std::move(keys), now, state](DepthHistory &history) {
+        return state.isUnreadable ? QHash<DepthKey, Forecast>()
+                                  : forecastCurves(history, broker, keys, now, state.gapLimit);
+    });
 }
 
 QCoro::Task<Result<std::vector<DepthKey>>> DepthKeeper::keys(QString broker)
 {
-    DepthWorker *worker = workerOf(broker);
-    return ask(worker, [broker = std::move(broker)](DepthHistory &history) { return history.keys(broker); });
+    return ask([broker = std::move(broker)](DepthHistory &history) { return history.keys(broker); });
 }
 
 QCoro::Task<Result<qint64>> DepthKeeper::exportCsv(QString broker, EpochMs from, EpochMs to, QString file,
                                                    std::stop_token stop)
 {
-    DepthWorker *worker = workerOf(broker);
-    return ask(worker,
-               [broker = std::move(broker), from, to, file = std::move(file), stop = std::move(stop)](
+    return ask([broker = std::move(broker), from, to, file = std::move(file), stop = std::move(stop)](
                    DepthHistory &history) { return history.exportCsv(broker, from, to, file, stop); });
 }
 

@@ -3,17 +3,21 @@
 
 #pragma once
 
+#include "brokers/deptharchive.h"
 #include "core/result.h"
-#include "depth/depthbackfill.h"
 #include "depth/depthpoint.h"
 #include "depth/depthtrouble.h"
+#include "depth/failurehistory.h"
+#include "depth/forecast.h"
 
 #include <QCoroTask>
+#include <QHash>
 #include <QList>
+#include <QMap>
 #include <QObject>
+#include <QSet>
+#include <QTimer>
 
-#include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <stop_token>
@@ -24,12 +28,11 @@ namespace dlo {
 
 class DepthHistory;
 class DepthWorker;
-struct DepthReadingOf;
 
 /*! The depths of all brokers over the last 90 days, in one file (DepthHistory) that a worker thread of its own writes
-   and reads. Brokers are told apart by Session::broker(). A file that is damaged or of a newer version is put aside and
-   a new one begun; one that cannot be used at all leaves the program without history, not without charts: what was kept
-   since the start stays in memory. GUI thread. */
+   and reads. Brokers are told apart by Session::addressKey(). A file that is damaged or of a newer version is put aside
+   and a new one begun; one that cannot be used at all leaves the program without history, not without charts: what was
+   kept since the start stays in memory. GUI thread. */
 class DepthKeeper : public QObject
 {
     Q_OBJECT
@@ -45,14 +48,12 @@ public:
               EpochMs gapLimit = defaultGapLimit);
     static constexpr EpochMs defaultGapLimit = 120'000;
 
-    //! Shows the broker's own \a samples in curves() where nothing was recorded. They never reach the file.
-    void backfill(const QString &broker, const DepthKey &key, const std::vector<PastDepth> &samples);
-
-    //! Replaces the history of \a broker with the readings that \a make returns, which end at \a until. \a make runs on
-    //! a worker thread. These readings, and all later ones of this broker, stay in memory and never reach the file.
-    void simulate(const QString &broker, EpochMs until, std::function<std::vector<DepthReadingOf>()> make);
-    //! The end of the simulated part of the history, if \a broker has one.
-    [[nodiscard]] std::optional<EpochMs> simulatedUntil(const QString &broker) const;
+    //! These two fill the gaps in curves(), forecasts() and exportCsv(). See DepthBackfill.
+    void addArchive(const QString &broker, PastDepths depths);
+    void setFailures(const QString &broker, const QString &queue, QMap<QString, SharedFailureHistory> byGroup);
+    //! A sentence that says why the broker's archive cannot be read, or an empty string.
+    [[nodiscard]] QString archiveNote(const QString &broker) const { return m_brokers.value(broker).archiveNote; }
+    void setArchiveNote(const QString &broker, const QString &note);
 
     //! Of \a keys (empty: of all there are), those of which there is something to draw, in order of their keys; from
     //! the finest that is kept and fits: at most about \a mostPoints of each, the least and the most of what is drawn
@@ -61,6 +62,8 @@ public:
     //! -locked); Cancelled.
     QCoro::Task<Result<std::vector<DepthCurve>>> curves(QString broker, QList<DepthKey> keys, EpochMs from, EpochMs to,
                                                         int mostPoints, std::stop_token stop = {});
+    //! An empty queue name stands for all queues together. A key that is missing from the result is Unknown.
+    QCoro::Task<QHash<DepthKey, Forecast>> forecasts(QString broker, QList<DepthKey> keys, EpochMs now);
     //! Sorted.
     QCoro::Task<Result<std::vector<DepthKey>>> keys(QString broker);
     //! All that is kept of \a broker in [from, to] as CSV (RFC 4180), in the steps in which it is kept. Nothing is left
@@ -70,32 +73,34 @@ public:
                                           std::stop_token stop = {});
 
     using Trouble = DepthTrouble;
-    //! Also before anything was asked for: the file is opened at once.
+    //! Also before anything was asked for: the file is opened shortly after construction.
     [[nodiscard]] const std::optional<Trouble> &trouble() const { return m_trouble; }
 
 Q_SIGNALS:
     void kept(const QString &broker, qint64 at); //!< curves() can tell it
-    void simulated(const QString &broker); //!< curves read earlier are out of date
-    void backfilled(const QString &broker); //!< likewise
+    void pastChanged(const QString &broker); //!< earlier curves, forecasts or the archiveNote() are out of date
     void troubleChanged();
 
 private:
-    struct Simulation
+    struct BrokerState
     {
-        EpochMs until = 0;
-        std::unique_ptr<DepthWorker> worker;
+        EpochMs gapLimit = defaultGapLimit;
+        bool isUnreadable = false; //!< the last reading had no depth
+        QString archiveNote = {};
     };
 
-    [[nodiscard]] DepthWorker *workerOf(const QString &broker) const;
+    void notePastChanged(const QString &broker);
+    void emitPastChanged();
     void note(const std::optional<DepthTrouble> &trouble);
     QCoro::Task<void> write(QString broker, EpochMs at, std::vector<DepthSample> samples, bool temporary,
                             EpochMs gapLimit);
     template <typename Call>
-    QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> ask(DepthWorker *worker, Call call);
+    QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> ask(Call call);
 
     std::unique_ptr<DepthWorker> m_worker;
-    std::map<QString, Simulation> m_simulations; //!< by broker
-    std::map<QString, DepthBackfill> m_backfills; //!< by broker
+    QHash<QString, BrokerState> m_brokers;
+    QSet<QString> m_changedBrokers;
+    QTimer m_changeTimer;
     std::optional<Trouble> m_trouble;
 };
 

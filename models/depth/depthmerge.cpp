@@ -19,6 +19,7 @@ void mergeInto(KeptPoint &into, const KeptPoint &next)
     DepthPoint &point = into.point;
     point.least = std::min(point.least, next.point.least);
     point.most = std::max(point.most, next.point.most);
+    point.origin = std::min(point.origin, next.point.origin);
     point.arrived += next.point.arrived;
     point.departed += next.point.departed;
     point.redriven += next.point.redriven;
@@ -35,8 +36,10 @@ void mergeInto(KeptPoint &into, const KeptPoint &next)
 void append(KeptPoints &points, const KeptPoint &next, EpochMs step)
 {
     const bool gap = isGap(next.gap, step);
-    if (step > 0 && !gap && !points.empty()
-        && stretchOf(points.back().point.at, step) == stretchOf(next.point.at, step)) {
+    // Points of different origins stay apart, up to three in a step, so that an unstable connection adds few points.
+    const size_t needed = !points.empty() && points.back().point.origin != next.point.origin ? 3 : 1;
+    if (step > 0 && !gap && points.size() >= needed
+        && stretchOf(points[points.size() - needed].point.at, step) == stretchOf(next.point.at, step)) {
         mergeInto(points.back(), next);
         return;
     }

@@ -27,6 +27,14 @@ struct DepthSample
     std::optional<EpochMs> oldest = std::nullopt; //!< failed at, of the oldest letter, where that is known
 };
 
+//! Where the depth of a point comes from, in order of precedence.
+enum class DepthOrigin : std::uint8_t
+{
+    Observed, //!< sampled by this program
+    Broker, //!< from the broker's own history
+    Rebuilt, //!< counted from failure times and the journal: a lower bound
+};
+
 //! One sample, or a stretch of time of several, of one queue or group.
 struct DepthPoint
 {
@@ -39,6 +47,7 @@ struct DepthPoint
     qint64 departed = 0;
     qint64 redriven = 0;
     std::optional<EpochMs> oldest = std::nullopt; //!< as of the last sample
+    DepthOrigin origin = DepthOrigin::Observed; //!< only observed points are stored
 
     bool operator==(const DepthPoint &) const = default;
 };

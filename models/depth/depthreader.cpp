@@ -56,9 +56,22 @@ Result<std::vector<DepthReader::Series>> DepthReader::series(const QList<DepthKe
     return found;
 }
 
+Result<std::vector<DepthReader::Series>> DepthReader::seriesWithBackfill(const QList<DepthKey> &keys)
+{
+    auto all = series(keys);
+    if (!all)
+        return all;
+    for (const DepthKey &key : keys.isEmpty() ? m_backfill.keys() : std::vector(keys.begin(), keys.end())) {
+        const auto place = std::ranges::lower_bound(*all, key, {}, &Series::key);
+        if (m_backfill.contains(key) && (place == all->end() || place->key != key))
+            all->insert(place, {.key = key});
+    }
+    return all;
+}
+
 Result<std::vector<DepthKey>> DepthReader::keys()
 {
-    auto all = series({});
+    auto all = seriesWithBackfill({});
     if (!all)
         return fail(all.error());
     std::vector<DepthKey> keys;
@@ -67,7 +80,7 @@ Result<std::vector<DepthKey>> DepthReader::keys()
     return keys;
 }
 
-Result<void> DepthReader::readNewest(EpochMs to)
+Result<void> DepthReader::readNewest()
 {
     m_newest.clear();
     if (m_id == 0)
@@ -75,7 +88,7 @@ Result<void> DepthReader::readNewest(EpochMs to)
     auto runs = DepthRollUp::runsOf(m_file, m_id);
     if (!runs)
         return fail(runs.error());
-    if (auto taken = DepthRollUp::take(m_file, m_id, 0, to + 1, *runs); !taken)
+    if (auto taken = DepthRollUp::take(m_file, m_id, 0, std::numeric_limits<EpochMs>::max(), *runs); !taken)
         return taken;
     for (auto it = runs->series().cbegin(); it != runs->series().cend(); ++it) {
         if (!it->points.empty())
@@ -145,26 +158,64 @@ Result<KeptPoints> DepthReader::points(qint64 series, DepthTier finest, Range ra
     const KeptPoints newest = m_newest.value(series);
     const auto first
         = std::ranges::find_if(newest, [&](const KeptPoint &point) { return point.point.until >= range.from; });
-    return depthmerge::joined(std::move(all), KeptPoints(first, newest.end()));
+    const auto last
+        = std::find_if(first, newest.end(), [&](const KeptPoint &point) { return point.point.at > range.to; });
+    return depthmerge::joined(std::move(all), KeptPoints(first, last));
+}
+
+Result<void> DepthReader::addNeighbours(KeptPoints &found, qint64 series, const DepthGrid &grid)
+{
+    constexpr std::array searches{std::pair(DepthTier::Minutes, depthHour), std::pair(DepthTier::Hours, 4 * depthDay),
+                                  std::pair(DepthTier::Days, DepthRollUp::hoursKept)};
+    for (const auto &[tier, distance] : searches) {
+        if (found.empty() || (found.front().point.at > grid.from && found.front().gap > 0)) {
+            auto earlier = points(series, tier, {grid.from - distance, grid.from});
+            if (!earlier)
+                return fail(earlier.error());
+            std::erase_if(*earlier, [&](const KeptPoint &each) { return each.point.until >= grid.from; });
+            if (!earlier->empty())
+                found.insert(found.begin(), earlier->back());
+        }
+        if (found.empty() || found.back().point.until < grid.to) {
+            auto later = points(series, tier, {grid.to, grid.to + distance});
+            if (!later)
+                return fail(later.error());
+            std::erase_if(*later, [&](const KeptPoint &each) { return each.point.at <= grid.to; });
+            if (!later->empty())
+                found.push_back(later->front());
+        }
+    }
+    return {};
+}
+
+Result<KeptPoints> DepthReader::filledPoints(const Series &series, DepthTier finest, const DepthGrid &grid)
+{
+    // Far enough for the point before and the one after, as long as the line can go on to them.
+    const EpochMs margin = std::max(m_gapLimit, 2 * stepOf(finest));
+    auto found = points(series.id, finest, {grid.from - margin, grid.to + margin});
+    if (!found || !m_backfill.contains(series.key))
+        return found;
+    if (auto added = addNeighbours(*found, series.id, grid); !added)
+        return fail(added.error());
+    return m_backfill.filled(series.key, std::move(*found), grid);
 }
 
 Result<std::vector<DepthCurve>> DepthReader::curves(const QList<DepthKey> &keys, EpochMs from, EpochMs to,
                                                     int mostPoints, const std::stop_token &stop)
 {
     std::vector<DepthCurve> curves;
-    const auto wanted = series(keys);
+    const auto wanted = seriesWithBackfill(keys);
     if (!wanted)
         return fail(wanted.error());
     const DepthTier tier = tierFor(depthmerge::widthOf(from, to, mostPoints));
-    // Far enough for the point before and the one after, as long as the line can go on to them.
-    const EpochMs margin = std::max(m_gapLimit, 2 * stepOf(tier));
-    const Range range{from - margin, to + margin};
-    if (auto read = readNewest(range.to); !read)
+    constexpr int maxRebuiltPoints = 10'000;
+    const DepthGrid grid{from, to, depthmerge::widthOf(from, to, std::min(mostPoints, maxRebuiltPoints))};
+    if (auto read = readNewest(); !read)
         return fail(read.error());
     for (const Series &one : *wanted) {
         if (stop.stop_requested())
             return fail({.kind = ErrorKind::Cancelled, .code = u"cancelled"_s});
-        const auto found = points(one.id, tier, range);
+        const auto found = filledPoints(one, tier, grid);
         if (!found)
             return fail(found.error());
         if (auto runs = depthmerge::runs(*found, from, to, mostPoints); !runs.empty())

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "depth/depthbackfill.h"
 #include "depth/depthfile.h"
 #include "depth/keptpoint.h"
 
@@ -19,9 +20,10 @@ namespace dlo {
 class DepthReader
 {
 public:
-    DepthReader(DepthFile &file, QString broker)
+    DepthReader(DepthFile &file, QString broker, const DepthBackfill &backfill)
         : m_file(file)
         , m_broker(std::move(broker))
+        , m_backfill(backfill)
     { }
 
     //! As DepthKeeper::curves(); only those with something to draw, in order of their keys.
@@ -35,7 +37,7 @@ public:
 private:
     struct Series
     {
-        qint64 id = 0;
+        qint64 id = 0; //!< 0: it has no samples
         DepthKey key = {};
     };
     struct Range
@@ -45,13 +47,18 @@ private:
     };
     //! Those of \a keys (empty: all), in order of their keys. Sets m_id and m_gapLimit.
     Result<std::vector<Series>> series(const QList<DepthKey> &keys);
-    Result<void> readNewest(EpochMs to);
+    Result<std::vector<Series>> seriesWithBackfill(const QList<DepthKey> &keys);
+    Result<void> readNewest();
+    Result<KeptPoints> filledPoints(const Series &series, DepthTier finest, const DepthGrid &grid);
+    //! Where \a grid begins or ends in a gap, adds the point at the far end of that gap to \a found.
+    Result<void> addNeighbours(KeptPoints &found, qint64 series, const DepthGrid &grid);
     Result<KeptPoints> points(qint64 series, DepthTier finest, Range range);
     //! Those of a tier that overlap the range and whose time is not in \a covered, to which theirs is added.
     Result<KeptPoints> tierPoints(qint64 series, DepthTier tier, Range range, QSet<EpochMs> &covered);
 
     DepthFile &m_file;
     QString m_broker;
+    const DepthBackfill &m_backfill;
     qint64 m_id = 0;
     EpochMs m_gapLimit = 0;
     QHash<qint64, KeptPoints> m_newest; //!< not rolled up
@@ -60,13 +67,13 @@ private:
 template <typename Row>
 Result<void> DepthReader::each(EpochMs from, EpochMs to, Row row)
 {
-    const auto all = series({});
+    const auto all = seriesWithBackfill({});
     if (!all)
         return fail(all.error());
-    if (auto read = readNewest(to); !read)
+    if (auto read = readNewest(); !read)
         return read;
     for (const Series &one : *all) {
-        const auto found = points(one.id, DepthTier::Raw, {from, to});
+        const auto found = filledPoints(one, DepthTier::Raw, {.from = from, .to = to, .changesOnly = true});
         if (!found)
             return fail(found.error());
         for (const KeptPoint &point : *found) {

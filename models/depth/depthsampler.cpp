@@ -9,7 +9,6 @@
 #include <QSet>
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 
 using namespace std::chrono_literals;
@@ -190,24 +189,6 @@ void DepthSampler::take(const std::vector<DepthReading> &readings)
     }
 }
 
-void DepthSampler::backfill(const std::vector<DepthCurve> &curves)
-{
-    for (const DepthCurve &curve : curves) {
-        const auto series = m_series.find(curve.key);
-        if (series == m_series.end()) {
-            continue;
-        }
-        for (const auto &run : std::views::reverse(curve.runs)) {
-            for (const DepthPoint &point : std::views::reverse(run)) {
-                series->prepend(point.until, point.last);
-            }
-            if (&run != &curve.runs.front()) {
-                series->prepend(run.front().at - 1, std::nullopt);
-            }
-        }
-    }
-}
-
 void DepthSampler::takeError(const Error &error)
 {
     ++m_failures;
@@ -222,8 +203,9 @@ void DepthSampler::takeError(const Error &error)
 
 DepthSeries &DepthSampler::seriesOf(const SeriesKey &key)
 {
+    const qsizetype capacity = std::max<qsizetype>(1h / m_interval, 360) + 1;
     const auto found = m_series.find(key);
-    return found != m_series.end() ? *found : *m_series.insert(key, DepthSeries(8640, gapLimit()));
+    return found != m_series.end() ? *found : *m_series.insert(key, DepthSeries(capacity, gapLimit()));
 }
 
 EpochMs DepthSampler::gapLimit() const

@@ -20,7 +20,7 @@
 
 namespace dlo {
 
-//! Asks a broker for depths at its own pace while the program runs, and keeps them. GUI thread.
+//! Asks a broker for depths at its own pace while the program runs, and keeps the last hour. GUI thread.
 class DepthSampler : public QObject
 {
     Q_OBJECT
@@ -60,9 +60,6 @@ public:
     };
     //! Empty unless the broker needs a request for each queue.
     [[nodiscard]] std::optional<Cost> cost() const;
-    //! Extends the existing series into the past. Neither readings() nor the latest values change, and nothing is
-    //! emitted.
-    void backfill(const std::vector<DepthCurve> &curves);
     //! What the last sampling told; empty when it failed.
     [[nodiscard]] const std::vector<DepthReading> &readings() const { return m_readings; }
     [[nodiscard]] EpochMs sampledAt() const

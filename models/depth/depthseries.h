@@ -5,9 +5,6 @@
 
 #include "brokers/values.h"
 
-#include <QList>
-#include <QPointF>
-
 #include <deque>
 #include <optional>
 
@@ -31,16 +28,11 @@ public:
     [[nodiscard]] EpochMs gapLimit() const { return m_gapLimit; }
     //! Times that go backwards are dropped; the same time again replaces.
     void add(EpochMs at, std::optional<qint64> depth);
-    //! Adds a sample before the first one. Ignored if it is not earlier, or if the series is full.
-    void prepend(EpochMs at, std::optional<qint64> depth);
     [[nodiscard]] qsizetype size() const { return qsizetype(m_samples.size()); }
     [[nodiscard]] const Sample &at(qsizetype i) const { return m_samples[size_t(i)]; }
     [[nodiscard]] std::optional<qint64> last() const;
     //! Sample at or before \a at, no older than the gap limit. It may be a gap itself.
     [[nodiscard]] std::optional<Sample> sampleAt(EpochMs at) const;
-    //! Runs of points without gaps in [from, to], reduced to the smallest and largest of each bucket, at most \a
-    //! maxPoints in all.
-    [[nodiscard]] QList<QList<QPointF>> runs(EpochMs from, EpochMs to, int maxPoints) const;
     //! Change over the window before \a now (letters); nothing when the data do not carry it: no sample, or a gap, at
     //! either end.
     [[nodiscard]] std::optional<qint64> growth(EpochMs now, EpochMs window) const;

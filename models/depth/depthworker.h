@@ -44,6 +44,12 @@ public:
             return Told<Answer>{std::move(answer), m_history.trouble()};
         });
     }
+    //! Like run(), for a call without a result.
+    template <typename Call>
+    void post(Call call)
+    {
+        m_thread.post([this, todo = std::move(call)] { todo(m_history); });
+    }
     //! Writes \a reading, and what else waits.
     QFuture<Told<Result<void>>> keep(DepthReadingOf reading);
 

@@ -17,7 +17,7 @@ using robustrate::Point;
 using robustrate::Rate;
 using Points = std::span<const Point>;
 
-constexpr double hour = 60.0 * 60 * 1000;
+constexpr double msPerHour = 60.0 * 60 * 1000;
 constexpr double ruleOfThree = 3;
 constexpr double smallestJump = 8; //!< letters; fewer that come together are no jump
 constexpr double fewestToDouble = 10; //!< of fewer letters it says nothing that they double
@@ -35,14 +35,14 @@ bool isEnough(Points points)
 }
 
 //! What came after our own work, and after the clock was last put back.
-std::span<const ForecastPoint> undisturbed(std::span<const ForecastPoint> run, EpochMs now)
+std::span<const ForecastPoint> undisturbed(std::span<const ForecastPoint> run, EpochMs now, EpochMs window)
 {
     auto first = run.size();
     while (first > 0) {
         const ForecastPoint &point = run[first - 1];
         if (first < run.size() && (point.at >= run[first].at || run[first].ours))
             break;
-        if (now - point.at > Forecast::longestWindow)
+        if (now - point.at > window)
             break;
         --first;
     }
@@ -169,9 +169,9 @@ Forecast told(const Found &found, double depth)
     result.kind = kindOf(found, depth);
     if (result.kind == Forecast::Kind::Unknown)
         return result;
-    result.perHour = found.rate.likely * hour;
-    result.leastPerHour = found.rate.least * hour;
-    result.mostPerHour = found.rate.most * hour;
+    result.perHour = found.rate.likely * msPerHour;
+    result.leastPerHour = found.rate.least * msPerHour;
+    result.mostPerHour = found.rate.most * msPerHour;
     if (result.kind == Forecast::Kind::Growing && depth >= fewestToDouble)
         result.doublesIn = timeFor(depth, found.rate);
     if (result.kind == Forecast::Kind::Shrinking)
@@ -184,9 +184,9 @@ Forecast toldExponential(const Rate &logRate, double depth)
     Forecast result;
     result.kind = Forecast::Kind::Growing;
     result.exponential = true;
-    result.perHour = depth * logRate.likely * hour;
-    result.leastPerHour = depth * logRate.least * hour;
-    result.mostPerHour = depth * logRate.most * hour;
+    result.perHour = depth * logRate.likely * msPerHour;
+    result.leastPerHour = depth * logRate.least * msPerHour;
+    result.mostPerHour = depth * logRate.most * msPerHour;
     result.doublesIn = timeFor(std::numbers::ln2, logRate);
     return result;
 }
@@ -199,11 +199,11 @@ bool isEmptied(std::span<const ForecastPoint> run)
 
 } // namespace
 
-Forecast forecast(std::span<const ForecastPoint> run, EpochMs now, EpochMs gapLimit)
+Forecast forecast(std::span<const ForecastPoint> run, EpochMs now, EpochMs gapLimit, EpochMs window)
 {
     if (run.empty() || now - run.back().at > gapLimit || run.back().at - now > gapLimit)
         return {};
-    run = undisturbed(run, now);
+    run = undisturbed(run, now, window);
     std::vector<Point> points;
     points.reserve(run.size());
     for (const ForecastPoint &point : run)
@@ -219,28 +219,8 @@ Forecast forecast(std::span<const ForecastPoint> run, EpochMs now, EpochMs gapLi
     if (isEmptied(run) && found.rate.most < 0)
         found.rate = {.likely = 0, .least = 0, .most = 0};
     const Forecast result = told(found, depth);
-    const bool hasJustJumped = usable.size() < evened.size() && duration(usable) < hour / 4;
+    const bool hasJustJumped = usable.size() < evened.size() && duration(usable) < msPerHour / 4;
     return hasJustJumped && result.kind == Forecast::Kind::Steady ? Forecast() : result;
-}
-
-Forecast forecast(const DepthSeries &series, EpochMs now)
-{
-    const qsizetype size = series.size();
-    if (size == 0 || !series.at(size - 1).depth)
-        return {};
-    std::vector<ForecastPoint> run;
-    EpochMs after = series.at(size - 1).at;
-    for (qsizetype i = size - 1; i >= 0; --i) {
-        const DepthSeries::Sample &sample = series.at(i);
-        if (after - sample.at > series.gapLimit() || now - sample.at > Forecast::longestWindow)
-            break;
-        if (!sample.depth)
-            continue;
-        run.push_back({.at = sample.at, .depth = *sample.depth});
-        after = sample.at;
-    }
-    std::ranges::reverse(run);
-    return forecast(run, now, series.gapLimit());
 }
 
 } // namespace dlo

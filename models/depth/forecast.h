@@ -70,13 +70,13 @@ struct ForecastPoint
     EpochMs at = 0;
     qint64 depth = 0;
     bool ours = false; //!< this program sent letters back since the point before
+    bool isObserved = true; //!< see DepthOrigin
 };
 
 //! Of a \a run without gaps. Unknown when its end is further from \a now than \a gapLimit, or lies in the future. Pure,
 //! any thread.
 [[nodiscard]] Forecast forecast(std::span<const ForecastPoint> run, EpochMs now,
-                                EpochMs gapLimit = DepthSeries::defaultGapLimit);
-//! A single reading without an answer is no gap here, unless it is the last.
-[[nodiscard]] Forecast forecast(const DepthSeries &series, EpochMs now);
+                                EpochMs gapLimit = DepthSeries::defaultGapLimit,
+                                EpochMs window = Forecast::longestWindow);
 
 } // namespace dlo

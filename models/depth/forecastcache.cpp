@@ -3,45 +3,56 @@
 
 #include "depth/forecastcache.h"
 
-#include "depth/depthsampler.h"
-#include "depth/depthtotal.h"
+#include "depth/depthkeeper.h"
 
 namespace dlo {
 
-namespace {
-
-EpochMs newestOf(const DepthSampler &sampler, const DepthKey &key)
+ForecastCache::ForecastCache(DepthKeeper &keeper, QObject *parent)
+    : QObject(parent)
+    , m_keeper(keeper)
 {
-    EpochMs newest = 0;
-    const auto look = [&newest](const DepthSeries *series) {
-        if (series != nullptr && series->size() > 0)
-            newest = std::max(newest, series->at(series->size() - 1).at);
-    };
-    if (!key.first.isEmpty()) {
-        look(sampler.series(key.first, key.second));
-        return newest;
-    }
-    for (const DepthKey &each : sampler.keys())
-        look(sampler.series(each.first, each.second));
-    return newest;
+    connect(&keeper, &DepthKeeper::pastChanged, this, &ForecastCache::invalidate);
+    connect(&keeper, &DepthKeeper::kept, this, [this](const QString &broker, EpochMs at) {
+        m_entries[broker].now = at;
+        invalidate(broker);
+    });
 }
 
-} // namespace
-
-Forecast ForecastCache::of(const DepthSampler &sampler, const DepthKey &key, EpochMs now)
+Forecast ForecastCache::of(const QString &broker, const DepthKey &key, EpochMs now)
 {
-    const EpochMs newest = newestOf(sampler, key);
-    const DepthSeries *series = key.first.isEmpty() ? nullptr : sampler.series(key.first, key.second);
-    const EpochMs gapLimit = series != nullptr ? series->gapLimit() : DepthSeries::defaultGapLimit;
-    if (newest == 0 || now - newest > gapLimit)
-        return {}; // it may have been kept when it was new
-    if (const auto found = m_kept.constFind(key); found != m_kept.cend() && found->newest == newest)
-        return found->forecast;
-    Kept kept{.newest = newest};
-    kept.forecast
-        = series != nullptr ? forecast(*series, now) : forecast(totalOf(sampler, now - Forecast::longestWindow), now);
-    m_kept.insert(key, kept);
-    return kept.forecast;
+    Entry &entry = m_entries[broker];
+    const bool isNew = !entry.requestedAt.contains(key);
+    entry.requestedAt.insert(key, now);
+    entry.now = now;
+    if (isNew || now - entry.computedAt > DepthKeeper::defaultGapLimit)
+        invalidate(broker);
+    return entry.forecasts.value(key);
+}
+
+void ForecastCache::invalidate(const QString &broker)
+{
+    Entry &entry = m_entries[broker];
+    entry.isStale = true;
+    if (!entry.requestedAt.isEmpty() && !std::exchange(entry.isBusy, true))
+        QTimer::singleShot(0, this, [this, broker] { refresh(broker); });
+}
+
+void ForecastCache::refresh(const QString &broker)
+{
+    constexpr EpochMs unusedAfter = 300'000;
+    Entry &entry = m_entries[broker];
+    entry.isStale = false;
+    entry.computedAt = entry.now;
+    entry.requestedAt.removeIf(
+        [&](QHash<DepthKey, EpochMs>::iterator each) { return entry.now - *each > unusedAfter; });
+    QCoro::connect(m_keeper.forecasts(broker, entry.requestedAt.keys(), entry.now), this,
+                   [this, broker, &entry](const QHash<DepthKey, Forecast> &forecasts) {
+                       entry.isBusy = false;
+                       if (entry.isStale)
+                           invalidate(broker);
+                       if (std::exchange(entry.forecasts, forecasts) != forecasts)
+                           Q_EMIT changed();
+                   });
 }
 
 } // namespace dlo

@@ -6,27 +6,42 @@
 #include "depth/forecast.h"
 
 #include <QHash>
+#include <QObject>
+
+#include <map>
 
 namespace dlo {
 
-class DepthSampler;
+class DepthKeeper;
 
-/*! Forecasts of what one sampler samples, each made when it is first asked for after a new sample: lists of hundreds of
-   queues ask for those that are looked at. */
-class ForecastCache
+//! Gives views the forecasts of a DepthKeeper without waiting, and updates those that are in use. GUI thread.
+class ForecastCache final : public QObject
 {
+    Q_OBJECT
 public:
-    //! Of a queue or group; with an empty queue of all queues together. Unknown where nothing was sampled.
-    [[nodiscard]] Forecast of(const DepthSampler &sampler, const DepthKey &key, EpochMs now);
-    void clear() { m_kept.clear(); }
+    explicit ForecastCache(DepthKeeper &keeper, QObject *parent = nullptr);
+
+    //! Unknown until it has been computed. An empty queue name stands for all queues together.
+    [[nodiscard]] Forecast of(const QString &broker, const DepthKey &key, EpochMs now);
+
+Q_SIGNALS:
+    void changed();
 
 private:
-    struct Kept
+    struct Entry
     {
-        EpochMs newest = 0; //!< sample that was looked at
-        Forecast forecast = {};
+        QHash<DepthKey, EpochMs> requestedAt = {};
+        QHash<DepthKey, Forecast> forecasts = {};
+        EpochMs now = 0;
+        EpochMs computedAt = 0;
+        bool isStale = false;
+        bool isBusy = false;
     };
-    QHash<DepthKey, Kept> m_kept;
+    void invalidate(const QString &broker);
+    void refresh(const QString &broker);
+
+    DepthKeeper &m_keeper;
+    std::map<QString, Entry> m_entries; //!< by broker
 };
 
 } // namespace dlo

@@ -15,7 +15,10 @@
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "core/errorcode.h"
+#include "depth/depthkeeper.h"
 
+#include <QDir>
+#include <QFileInfo>
 #include <QPointer>
 #include <QScopedPointer>
 
@@ -64,6 +67,14 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);
     for (const ProxyPasswords *passwords : {&m_proxyPasswords, &m_registryPasswords})
         connect(passwords, &ProxyPasswords::keychainFailed, this, &Workspace::keychainFailed);
+}
+
+DepthKeeper &Workspace::depths()
+{
+    if (!m_depths)
+        m_depths
+            = std::make_unique<DepthKeeper>(QFileInfo(m_journal.file()).dir().filePath(QStringLiteral("depth.sqlite")));
+    return *m_depths;
 }
 
 Workspace::~Workspace()

@@ -12,6 +12,7 @@
 
 namespace dlo {
 
+class DepthKeeper;
 class ProfileStore;
 
 //! All connections of the window: profiles, their secrets, and the open sessions. GUI thread.
@@ -28,6 +29,7 @@ public:
     [[nodiscard]] ProxyPasswords &proxyPasswords() { return m_proxyPasswords; }
     [[nodiscard]] ProxyPasswords &registryPasswords() { return m_registryPasswords; }
     [[nodiscard]] Journal &journal() { return m_journal; }
+    [[nodiscard]] DepthKeeper &depths(); //!< its file lies beside the journal, and is opened at the first call
     [[nodiscard]] Session *session(const QString &profileId) const; //!< null: not open
     [[nodiscard]] std::vector<Session *> sessions() const;
     //! Calls \a slot for each open session, and for each one that is opened later.
@@ -104,6 +106,7 @@ private:
     ProxyPasswords m_registryPasswords{m_secrets, ProxyPasswords::Service::Registry};
     Journal &m_journal;
     QThreadPool *m_pool;
+    std::unique_ptr<DepthKeeper> m_depths;
     std::map<QString, std::unique_ptr<Session>> m_sessions;
     Session *m_current = nullptr;
 };

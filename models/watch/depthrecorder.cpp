@@ -4,17 +4,18 @@
 #include "watch/depthrecorder.h"
 
 #include "core/workerresult.h"
+#include "depth/archiveloader.h"
 #include "depth/depthkeeper.h"
 #include "depth/depthtally.h"
+#include "session/blockagewatch.h"
+#include "session/failuresurvey.h"
 #include "session/workspace.h"
 #include "watch/arrivalinputs.h"
 #include "watch/oldestletters.h"
 
 #include <QFuture>
 #include <QPointer>
-#include <QSet>
 
-#include <algorithm>
 #include <utility>
 
 namespace dlo {
@@ -33,13 +34,22 @@ public:
                 m_tally.removed(m_session.depth().now(), each.key, each.letters, each.redriven);
         });
         connect(&session.loader(), &LetterLoader::changed, this, &Follower::onList);
+        connect(&session.failures(), &FailureSurvey::changed, this, &Follower::forwardFailures);
         onList();
+        for (const Queue &queue : session.queues())
+            forwardFailures(queue.name);
+        session.failures().start();
+        session.blockages().start();
     }
+    ~Follower() override { delete m_archive; }
 
 private:
     void onSampled();
     void onList();
-    QCoro::Task<> backfill();
+    void markStart();
+    void updateArchive();
+    void forwardFailures(const QString &queue);
+    void keep(EpochMs at, std::vector<DepthSample> samples);
 
     Session &m_session;
     DepthKeeper &m_keeper;
@@ -47,8 +57,8 @@ private:
     OldestLetters m_oldest;
     QString m_broker;
     EpochMs m_listed = 0;
-    QSet<QString> m_backfilled;
-    bool m_backfilling = false;
+    QPointer<ArchiveLoader> m_archive; //!< a child of the client that it reads from
+    QHash<QString, QMap<QString, SharedFailureHistory>> m_forwarded; //!< by queue and group
 };
 
 void DepthRecorder::Follower::onSampled()
@@ -57,10 +67,9 @@ void DepthRecorder::Follower::onSampled()
     if (const QString broker = m_session.addressKey(); std::exchange(m_broker, broker) != broker) {
         m_tally.clear();
         m_oldest.clear();
-        m_backfilled.clear();
+        markStart();
     }
-    if (sampler.error())
-        m_backfilled.clear(); // the broker may have samples of the outage
+    updateArchive();
     const EpochMs at = sampler.sampledAt();
     auto samples = m_tally.take(latestPoll(m_session, at), sampler.readings());
     if (samples.empty())
@@ -69,43 +78,47 @@ void DepthRecorder::Follower::onSampled()
         if (!sample.oldest)
             sample.oldest = m_oldest.of(sample.key, sample.depth);
     }
-    const bool isPractice = !m_session.profile().instance.isEmpty();
-    m_keeper.keep(m_broker, at, std::move(samples), isPractice, sampler.gapLimit());
-    if (!m_backfilling)
-        backfill();
+    keep(at, std::move(samples));
 }
 
-//! One request for each queue, so a few queues after each sample, the deepest first.
-QCoro::Task<> DepthRecorder::Follower::backfill()
+void DepthRecorder::Follower::keep(EpochMs at, std::vector<DepthSample> samples)
 {
-    constexpr size_t mostAtOnce = 20;
-    const QPointer<Follower> self(this);
-    const QPointer<Broker> client(m_session.client());
+    const bool isPractice = !m_session.profile().instance.isEmpty();
+    m_keeper.keep(m_broker, at, std::move(samples), isPractice, m_session.depth().gapLimit());
+}
+
+//! Records the time before the first poll as a gap, however briefly the program was closed.
+void DepthRecorder::Follower::markStart()
+{
+    std::vector<DepthSample> unknown;
+    for (const DepthReading &reading : m_session.depth().readings())
+        unknown.push_back({.key = {reading.queue, reading.group}});
+    if (!unknown.empty())
+        keep(m_session.depth().sampledAt() - 1, std::move(unknown));
+}
+
+void DepthRecorder::Follower::updateArchive()
+{
+    Broker *client = m_session.client();
+    if (m_archive && m_archive->parent() != client)
+        delete m_archive;
     if (!client || !client->depthArchive())
-        co_return;
-    const QString broker = m_broker;
-    auto due = m_session.depth().readings();
-    std::erase_if(due, [this](const DepthReading &reading) {
-        return !reading.group.isEmpty() || m_backfilled.contains(reading.queue);
-    });
-    std::ranges::stable_sort(due, std::greater(), &DepthReading::depth);
-    due.resize(std::min(due.size(), mostAtOnce));
-    const EpochMs until = m_session.depth().sampledAt();
-    m_backfilling = true;
-    for (const DepthReading &reading : due) {
-        DepthArchive *archive = client && broker == m_broker ? client->depthArchive() : nullptr;
-        if (!archive)
-            break;
-        m_backfilled.insert(reading.queue);
-        auto samples = co_await archive->pastDepth(reading.queue);
-        if (!self)
-            co_return;
-        if (samples)
-            std::erase_if(*samples, [until](const PastDepth &sample) { return sample.at >= until; });
-        if (samples && !samples->empty())
-            m_keeper.backfill(broker, {reading.queue, {}}, *samples);
-    }
-    m_backfilling = false;
+        return;
+    if (!m_archive)
+        m_archive = new ArchiveLoader(*client->depthArchive(), m_keeper, m_broker, client);
+    m_archive->update(m_session.depth());
+}
+
+void DepthRecorder::Follower::forwardFailures(const QString &queue)
+{
+    if (queue.isEmpty())
+        return;
+    const FailureSurvey &survey = m_session.failures();
+    QMap<QString, SharedFailureHistory> byGroup;
+    for (const DepthKey &key : survey.keys(queue))
+        byGroup.insert(key.second, survey.history(key));
+    if (std::exchange(m_forwarded[queue], byGroup) != byGroup)
+        m_keeper.setFailures(m_session.addressKey(), queue, std::move(byGroup));
 }
 
 void DepthRecorder::Follower::onList()

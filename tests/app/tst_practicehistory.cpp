@@ -5,19 +5,15 @@
 
 #include "alerts/alertrulestore.h"
 #include "depth/depthhistory.h"
-#include "depth/forecast.h"
+#include "depth/depthkeeper.h"
 #include "practice/practicebroker.h"
 #include "journal/journal.h"
+#include "session/failuresurvey.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "support/await.h"
 #include "support/scale.h"
-#include "views/common/plainlabel.h"
-#include "views/depth/depthpane.h"
-#include "views/depth/depthsource.h"
-#include "views/window/mainwindow.h"
 
-#include <QDockWidget>
 #include <QSignalSpy>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -34,11 +30,14 @@ class TestPracticeHistory : public QObject
     std::unique_ptr<Application> m_office;
 
     Session &session() { return *m_office->workspace().session(u"practice"_s); }
-    DepthPane &pane() { return *m_office->window().findChild<DepthPane *>(); }
+    DepthKeeper &keeper() { return m_office->workspace().depths(); }
     bool isBackfilled()
     {
-        const DepthSeries *series = session().depth().series(u"orders"_s);
-        return series && series->at(0).at < session().depth().now() - depthHour;
+        const auto &readings = session().depth().readings();
+        return !readings.empty() && session().failures().isIdle()
+            && std::ranges::all_of(readings, [this](const DepthReading &reading) {
+                   return session().failures().history({reading.queue, {}}) != nullptr;
+               });
     }
     void start(const practice::Options &options = {})
     {
@@ -71,7 +70,8 @@ private Q_SLOTS:
         QFETCH(const int, letters);
         start({.profile = practice::Profile(profile), .letters = letters});
         const EpochMs now = session().depth().now();
-        const auto curves = test::await(pane().makeSource()->curves({}, now - 2 * depthDay, now, 1'000'000, {}));
+        const auto curves = test::await(
+            keeper().curves(session().addressKey(), session().depth().keys(), now - 2 * depthDay, now, 1000));
         QVERIFY(curves);
         QCOMPARE(qsizetype(curves->size()), session().depth().keys().size());
         const auto failures = m_office->practiceBroker()->failureTimes();
@@ -98,16 +98,14 @@ private Q_SLOTS:
     void showsTheDeployAtOnce()
     {
         start();
-        const DepthSeries &orders = *session().depth().series(u"fulfilment"_s);
+        const DepthKey key(u"fulfilment"_s, {});
+        const QString broker = session().addressKey();
         const EpochMs now = session().depth().now();
-        QCOMPARE(forecast(orders, now).kind, Forecast::Kind::Growing);
-        QVERIFY(orders.growth(now, 45 * depthMinute).value_or(0) > 50);
-        QCOMPARE(pane().span().length(), depthHour);
-        m_office->window().show();
-        m_office->window().findChild<QDockWidget *>(u"dockDepth"_s)->show();
-        const auto *readout = pane().findChild<PlainLabel *>(u"depthReadout"_s);
-        QTRY_VERIFY2(readout->fullText().contains(u"Simulated history until"_s), qPrintable(readout->fullText()));
-        QVERIFY2(!readout->fullText().contains(u"Hatched"_s), qPrintable(readout->fullText()));
+        QCOMPARE(test::await(keeper().forecasts(broker, {key}, now)).value(key).kind, Forecast::Kind::Growing);
+        const auto curves = test::await(keeper().curves(broker, {key}, now - 45 * depthMinute, now, 100));
+        const auto &points = curves.value().at(0).runs.at(0);
+        QVERIFY(points.back().last - points.front().last > 50);
+        QCOMPARE(points.front().origin, DepthOrigin::Rebuilt);
     }
 
     void survivesReconnectingButStaysOutOfTheHistoryFile()

@@ -5,6 +5,7 @@
 // history_samples_per_second: how fast that is written and rolled up. history_read_ms: all 50 curves of the 90 days, a
 // thousand points each. sampler_cpu_percent: the time a processor works for 500 queues that are sampled and kept every
 // 10 seconds over HTTP; what the practice broker in the same process takes for its answers is in it.
+// rebuild_ms: a curve of a thousand points from a new history of 100,000 failures with 1,000 causes over a week.
 // bench_depth [FILE [QUEUES [DAYS]]]: the history is left in FILE.
 
 #include "brokers/queen/queenclient.h"
@@ -50,6 +51,26 @@ int measureHistory(const QString &file, const test::MadeDepths &what)
         return 1;
     std::printf("history_read_ms: %lld\n", static_cast<long long>(time.elapsed()));
     return 0;
+}
+
+bool measureRebuild()
+{
+    constexpr qint64 count = 100'000;
+    constexpr EpochMs from = 1'790'000'000'000;
+    constexpr EpochMs week = 7 * depthDay;
+    const auto failures = std::make_shared<FailureHistory>(
+        FailureHistory{.causes = std::vector<CauseHistory>(1000), .readAt = from + week, .isComplete = true});
+    for (qint64 i = 0; i < count; ++i)
+        failures->causes[size_t(i) % failures->causes.size()].arrivals.push_back(from + i * week / count);
+    DepthHistory history{QString()};
+    if (!history.open())
+        return false;
+    QElapsedTimer time;
+    time.start();
+    history.backfill(u"bench"_s).setFailures(u"orders"_s, {{QString(), failures}});
+    const auto curves = history.curves(u"bench"_s, {}, from, from + week, 1000);
+    std::printf("rebuild_ms: %.1f\n", double(time.nsecsElapsed()) / 1e6);
+    return curves && curves->size() == 1 && curves->front().runs.back().back().last == count;
 }
 
 int measureSampler(const QString &file)
@@ -114,6 +135,8 @@ int main(int argc, char **argv)
         what.length = arguments[3].toInt() * depthDay;
     if (const int failed = measureHistory(file, what); failed != 0)
         return failed;
+    if (!measureRebuild())
+        return 1;
     if (measureSampler(folder.filePath(u"sampled.sqlite"_s)) == 0)
         return 0;
     std::fputs("bench_depth: the practice broker could not be sampled\n", stderr);

@@ -437,11 +437,11 @@ void DepthHistoryFileTest::csv()
     QVERIFY(written.open(QIODevice::ReadOnly));
     QCOMPARE(written.readAll(),
              "\"queue\",\"consumer group\",\"from\",\"until\",\"least\",\"most\",\"last\",\"arrived\",\"departed\","
-             "\"redriven\",\"samples\",\"oldest failure\",\"after a gap\"\r\n"
+             "\"redriven\",\"samples\",\"oldest failure\",\"after a gap\",\"source\"\r\n"
              "\"a,\"\"b\"\"\",\"'=cmd\",2026-09-21T14:15:00.000Z,2026-09-21T14:15:00.000Z,5,5,5,2,0,0,1,"
-             "2026-09-21T14:14:59.500Z,1\r\n"
-             "\"orders\",\"\",2026-09-21T14:15:20.000Z,2026-09-21T14:15:20.000Z,6,6,6,0,0,0,1,,1\r\n"
-             "\"orders\",\"\",2026-09-21T14:15:30.000Z,2026-09-21T14:15:30.000Z,7,7,7,0,0,0,1,,0\r\n"_ba);
+             "2026-09-21T14:14:59.500Z,1,\"observed\"\r\n"
+             "\"orders\",\"\",2026-09-21T14:15:20.000Z,2026-09-21T14:15:20.000Z,6,6,6,0,0,0,1,,1,\"observed\"\r\n"
+             "\"orders\",\"\",2026-09-21T14:15:30.000Z,2026-09-21T14:15:30.000Z,7,7,7,0,0,0,1,,0,\"observed\"\r\n"_ba);
     written.close();
     QCOMPARE(history.exportCsv(someBroker, at + 25'000, at + depthHour, name).value(), 1);
 }

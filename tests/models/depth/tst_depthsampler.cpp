@@ -19,7 +19,6 @@ class DepthSamplerTest : public QObject
 private Q_SLOTS:
     void samples();
     void aVanishedQueueIsAGap();
-    void backfillOnlyExtendsThePast();
     void backsOff();
     void obeysRetryAfter();
     void samplesAtItsPace();
@@ -70,24 +69,6 @@ void DepthSamplerTest::samples()
     QCOMPARE(orders->at(1).depth, std::optional<qint64>(1));
     QCOMPARE(sampler.series(u"orders"_s, u"billing"_s)->at(0).depth, std::optional<qint64>(2));
     QVERIFY(!sampler.error());
-}
-
-void DepthSamplerTest::backfillOnlyExtendsThePast()
-{
-    test::FakeBroker broker;
-    broker.setLetters({test::sampleLetter(1)});
-    DepthSampler sampler;
-    sampler.setClock([] { return 5000; });
-    QSignalSpy sampled(&sampler, &DepthSampler::sampled);
-    sampler.setBroker(&broker);
-    QTRY_COMPARE(sampled.size(), 1);
-    const auto point = [](EpochMs at) { return DepthPoint{.at = at, .until = at, .last = 9}; };
-    sampler.backfill({{.key = {u"orders"_s, {}}, .runs = {{point(1000)}, {point(3000), point(5000), point(6000)}}},
-                      {.key = {u"gone"_s, {}}, .runs = {{point(1000)}}}});
-    QCOMPARE(sampler.series(u"orders"_s)->runs(0, 9000, 100),
-             (QList<QList<QPointF>>{{QPointF(1000, 9)}, {QPointF(3000, 9), QPointF(5000, 1)}}));
-    QVERIFY(!sampler.series(u"gone"_s));
-    QCOMPARE(sampled.size(), 1);
 }
 
 void DepthSamplerTest::aVanishedQueueIsAGap()

@@ -190,31 +190,6 @@ private Q_SLOTS:
         QCOMPARE(forecast(run, now - 3 * minute), Forecast()); // the future
     }
 
-    void readsSeries()
-    {
-        DepthSeries samples;
-        QCOMPARE(forecast(samples, now), Forecast());
-        for (const ForecastPoint &point : series(hour, [](double t) { return 100 + 2 * t; }))
-            samples.add(point.at, point.depth);
-        const Forecast whole = forecast(samples, now);
-        QCOMPARE(whole.kind, Kind::Growing);
-        DepthSeries hiccups; // single readings without an answer
-        for (qsizetype i = 0; i < samples.size(); ++i)
-            hiccups.add(samples.at(i).at, i % 20 == 7 ? std::nullopt : samples.at(i).depth);
-        QCOMPARE(forecast(hiccups, now).kind, Kind::Growing);
-        samples.add(now + 10 * second, std::nullopt);
-        QCOMPARE(forecast(samples, now + 10 * second), Forecast());
-
-        DepthSeries gap; // what was before it tells nothing
-        for (EpochMs at = now - hour; at <= now; at += 10 * second) {
-            if (at < now - 10 * minute || at > now - 6 * minute)
-                gap.add(at, at < now - 8 * minute ? 100 : 500);
-        }
-        const Forecast after = forecast(gap, now);
-        QCOMPARE(after.kind, Kind::Steady);
-        QVERIFY(std::abs(after.perHour) < 1);
-    }
-
     void errsNoMoreOftenThanItSays_data()
     {
         QTest::addColumn<int>("model");

@@ -5,7 +5,6 @@
 #include "models/brokers/sqs/largeaccount.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 
-#include "depth/depthtotal.h"
 #include "redrive/redriverunner.h"
 
 using namespace Qt::StringLiterals;
@@ -59,10 +58,16 @@ private Q_SLOTS:
             QVERIFY(queues.contains(u"q-200-dlq"_s));
             polled.unite({queues.begin(), queues.end()});
             QCOMPARE(sampler.isCarriedOver(u"q-249-dlq"_s), poll < 10);
-            QCOMPARE(totalOf(sampler, 0).last(), poll < 10 ? 2 : 3);
+            qint64 total = 0;
+            for (const DepthKey &key : sampler.keys()) {
+                const auto depth = sampler.series(key.first)->last();
+                QVERIFY(depth);
+                total += *depth;
+            }
+            QCOMPARE(total, poll < 10 ? 2 : 3);
         }
         QCOMPARE(polled.size(), 250);
-        QCOMPARE(sampler.series(u"orders-dlq"_s)->runs(0, m_now, 100).size(), 1);
+        QCOMPARE(sampler.series(u"orders-dlq"_s)->growth(m_now, 300'000), 0);
 
         sqs.stub.forget();
         pollAfter(1000);

@@ -5,9 +5,11 @@
 
 #include "depth/depthkeeper.h"
 #include "depth/keptpoint.h"
+#include "session/failuresurvey.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
+#include "watch/alertwatch.h"
 #include "watch/oldestletters.h"
 
 #include "support/await.h"
@@ -28,12 +30,18 @@ class ArchivingBroker : public FakeBroker, public DepthArchive
 {
 public:
     DepthArchive *depthArchive() override { return this; }
-    QCoro::Task<Result<std::vector<PastDepth>>> pastDepth(QString queue) override
+    QCoro::Task<Result<PastDepths>> pastDepths(QStringList queues, EpochMs from, EpochMs to) override
     {
-        asked += queue;
-        co_return past;
+        asked += queues;
+        age = to - from;
+        if (error)
+            co_return fail(*error);
+        co_return PastDepths{{queues.first(), past}};
     }
+    [[nodiscard]] QString explain(const Error &refusal) const override { return refusal.serverText; }
 
+    std::optional<Error> error;
+    EpochMs age = 0;
     std::vector<PastDepth> past;
     QStringList asked;
 };
@@ -52,6 +60,11 @@ private Q_SLOTS:
     void tellsWhatWasSentBack();
     void anErrorIsAGap();
     void backfillsFromTheBrokersSamples();
+    void readsTheArchiveAgainAfterAnOutage();
+    void limitsArchiveRetries_data();
+    void limitsArchiveRetries();
+    void rebuildsAnAbsenceWithoutAlerts_data();
+    void rebuildsAnAbsenceWithoutAlerts();
     void tellsTheOldestOfACompleteList();
     void practiceIsTemporary();
     void forgetsAClosedSession();
@@ -63,7 +76,7 @@ private:
                       std::unique_ptr<FakeBroker> broker = std::make_unique<FakeBroker>());
     void makeRecorder() { m_recorder = std::make_unique<DepthRecorder>(*m_workspace, *m_keeper); }
     void sample(Session *session);
-    std::vector<DepthPoint> points(Session *session, const DepthKey &key);
+    std::vector<DepthPoint> points(Session *session, const DepthKey &key, DepthOrigin upTo = DepthOrigin::Broker);
 
     std::unique_ptr<QTemporaryDir> m_dir;
     QThreadPool m_pool;
@@ -133,7 +146,7 @@ void DepthRecorderTest::sample(Session *session)
     QTRY_VERIFY(!kept.isEmpty());
 }
 
-std::vector<DepthPoint> DepthRecorderTest::points(Session *session, const DepthKey &key)
+std::vector<DepthPoint> DepthRecorderTest::points(Session *session, const DepthKey &key, DepthOrigin upTo)
 {
     std::vector<DepthPoint> all;
     const auto curves = await(m_keeper->curves(session->broker(), {key}, m_now - depthDay, m_now, 1'000'000'000));
@@ -141,6 +154,7 @@ std::vector<DepthPoint> DepthRecorderTest::points(Session *session, const DepthK
         for (const auto &run : curve.runs)
             all.insert(all.end(), run.begin(), run.end());
     }
+    std::erase_if(all, [upTo](const DepthPoint &point) { return point.origin > upTo; });
     return all;
 }
 
@@ -158,6 +172,122 @@ void DepthRecorderTest::backfillsFromTheBrokersSamples()
         depths += point.last;
     QCOMPARE(depths, QList<qint64>({9, 3, 3, 3}));
     QCOMPARE(archive.asked, QStringList(u"orders"_s));
+}
+
+void DepthRecorderTest::readsTheArchiveAgainAfterAnOutage()
+{
+    auto broker = std::make_unique<ArchivingBroker>();
+    const ArchivingBroker &archive = *broker;
+    makeRecorder();
+    Session *session = openFake({}, std::move(broker));
+    QCOMPARE(archive.age, 14 * depthDay);
+    m_now += depthDay; // suspended
+    sample(session);
+    QCOMPARE(archive.age, depthDay + 10'000);
+
+    m_broker->depths.failNext({.kind = ErrorKind::Network});
+    sample(session);
+    m_now += depthMinute;
+    sample(session);
+    QCOMPARE(archive.asked.size(), 2); // too soon after the last request
+    m_now += 4 * depthMinute;
+    sample(session);
+    QCOMPARE(archive.asked.size(), 3);
+    QCOMPARE(archive.age, 5 * depthMinute + 30'000);
+}
+
+void DepthRecorderTest::limitsArchiveRetries_data()
+{
+    QTest::addColumn<bool>("isDenied");
+    QTest::newRow("denied") << true;
+    QTest::newRow("unavailable") << false;
+}
+
+void DepthRecorderTest::limitsArchiveRetries()
+{
+    QFETCH(const bool, isDenied);
+    auto broker = std::make_unique<ArchivingBroker>();
+    ArchivingBroker &archive = *broker;
+    archive.error = {.kind = isDenied ? ErrorKind::Forbidden : ErrorKind::Unavailable, .serverText = u"why"_s};
+    makeRecorder();
+    Session *session = openFake({}, std::move(broker));
+    for (int poll = 0; poll < 12; ++poll) {
+        m_now += 5 * depthMinute;
+        sample(session);
+    }
+    QCOMPARE(archive.asked.size(), isDenied ? 1 : 4);
+    QCOMPARE(m_keeper->archiveNote(session->addressKey()), u"why"_s);
+    QVERIFY(session->isReady() && !session->isUnreachable() && !session->depth().error());
+    archive.error.reset();
+    m_now += depthHour;
+    sample(session);
+    QCOMPARE(m_keeper->archiveNote(session->addressKey()).isEmpty(), !isDenied);
+}
+
+void DepthRecorderTest::rebuildsAnAbsenceWithoutAlerts_data()
+{
+    QTest::addColumn<EpochMs>("absence");
+    QTest::addColumn<bool>("pollFails");
+    QTest::addColumn<bool>("restarts");
+    QTest::newRow("suspended") << 20 * depthHour << false << false;
+    QTest::newRow("dropped tunnel") << 20 * depthHour << true << false;
+    QTest::newRow("closed briefly") << depthMinute << false << true;
+}
+
+void DepthRecorderTest::rebuildsAnAbsenceWithoutAlerts()
+{
+    QFETCH(const EpochMs, absence);
+    QFETCH(const bool, pollFails);
+    QFETCH(const bool, restarts);
+    m_now = *sampleLetter(3).failedAt + 2 * depthDay;
+    AlertRuleStore rules(m_dir->filePath(u"alerts.json"_s));
+    QVERIFY(rules.put({.id = u"a"_s, .name = u"arrivals"_s, .kind = AlertKind::Arrivals, .limit = 0}));
+    QVERIFY(rules.put({.id = u"b"_s, .name = u"past peak"_s, .limit = 100}));
+    QVERIFY(rules.put({.id = u"c"_s, .name = u"present depth"_s, .limit = 10}));
+    std::optional<AlertWatch> alerts;
+    const auto start = [&] {
+        alerts.emplace(*m_workspace, rules).setClock([this] { return m_now; });
+        makeRecorder();
+        QTRY_VERIFY(alerts->isReady());
+    };
+    start();
+    auto broker = std::make_unique<ArchivingBroker>();
+    broker->past = {{m_now - depthHour, 999}};
+    Session *session = openFake({}, std::move(broker));
+    session->failures().setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
+    if (pollFails)
+        m_broker->depths.failNext({.kind = ErrorKind::Network});
+    sample(session);
+    if (restarts) {
+        alerts.reset();
+        m_recorder.reset();
+    }
+    std::vector letters{sampleLetter(3), sampleLetter(2), sampleLetter(1)};
+    for (int i = 4; i < 24; ++i)
+        letters.insert(letters.begin(), sampleLetter(i))->failedAt = m_now + absence / 2 + i;
+    m_broker->setLetters(letters);
+    m_now += absence;
+    if (restarts)
+        start();
+    sample(session);
+
+    const auto arrived = [&](DepthOrigin upTo) {
+        qint64 count = 0;
+        for (const DepthPoint &point : points(session, {u"orders"_s, {}}, upTo))
+            count += point.arrived;
+        return count;
+    };
+    QTRY_COMPARE(arrived(DepthOrigin::Rebuilt), 20);
+    sample(session);
+    QCOMPARE(arrived(DepthOrigin::Observed), 0);
+    const auto raised = [this] {
+        QStringList names;
+        const auto records = await(m_journal->alerts()).value();
+        for (const AlertRecord &record : records)
+            names += record.ruleName;
+        return names;
+    };
+    QTRY_COMPARE(raised(), QStringList(u"present depth"_s));
 }
 
 void DepthRecorderTest::keepsWhatIsSampled()
@@ -218,6 +348,8 @@ void DepthRecorderTest::anErrorIsAGap()
     m_broker->depths.failNext({.kind = ErrorKind::RateLimited});
     sample(session);
     QCOMPARE(points(session, {u"orders"_s, {}}).size(), 1);
+    m_broker->setLetters(
+        {sampleLetter(4), sampleLetter(3), sampleLetter(2), sampleLetter(1)}); // none failed in the gap
     sample(session);
     const auto curves = await(m_keeper->curves(session->broker(), {{u"orders"_s, {}}}, m_now - depthHour, m_now, 9999));
     QCOMPARE(curves->front().runs.size(), 2);
@@ -251,7 +383,10 @@ void DepthRecorderTest::practiceIsTemporary()
     // A day and an hour later another broker is read, and what is over is rolled up.
     const EpochMs later = m_now + depthDay + 2 * depthHour;
     m_keeper->keep(u"another"_s, later, {{.key = {u"q"_s, {}}, .depth = 1}});
-    QVERIFY(await(m_keeper->keys(broker)).value().empty());
+    m_recorder.reset();
+    m_keeper.reset();
+    QVERIFY(await(m_workspace->depths().keys(broker)).value().empty());
+    QCOMPARE(await(m_workspace->depths().keys(u"another"_s)).value().size(), 1U);
 }
 
 void DepthRecorderTest::forgetsAClosedSession()
