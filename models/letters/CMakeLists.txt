@@ -7,10 +7,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         groups/commonfields.h
         groups/commontally.cpp
         groups/commontally.h
-        groups/failurecounts.cpp
-        groups/failurecounts.h
-        groups/failurehistogram.cpp
-        groups/failurehistogram.h
         groups/groupby.cpp
         groups/groupby.h
         groups/groupreader.cpp

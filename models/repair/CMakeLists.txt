@@ -1,6 +1,8 @@
 # Finds the fix for a failure cause.
 dlo_add_library(NAME repair ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        causestep.cpp
+        causestep.h
         derivedfix.cpp
         derivedfix.h
         evidence.h

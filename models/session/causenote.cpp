@@ -46,11 +46,14 @@ std::optional<QUrl> CauseNote::ticketUrl() const
 
 CauseNote CauseNote::fromJson(const QJsonObject &object)
 {
-    return {.text = object["note"_L1].toString().left(longestText),
-            .status = causeStatusNamed(object["status"_L1].toString()).value_or(CauseStatus::None),
-            .owner = object["owner"_L1].toString().left(longestOwner),
-            .ticket = object["ticket"_L1].toString().left(longestTicket),
-            .isUntied = object["untied"_L1].toBool()};
+    CauseNote note{.text = object["note"_L1].toString().left(longestText),
+                   .status = causeStatusNamed(object["status"_L1].toString()).value_or(CauseStatus::None),
+                   .owner = object["owner"_L1].toString().left(longestOwner),
+                   .ticket = object["ticket"_L1].toString().left(longestTicket),
+                   .isUntied = object["untied"_L1].toBool()};
+    if (const qint64 time = object["resolvedAtMs"_L1].toInteger(); time > 0 && note.status == CauseStatus::Resolved)
+        note.resolvedAt = time;
+    return note;
 }
 
 void CauseNote::writeTo(QJsonObject &object) const
@@ -68,6 +71,10 @@ void CauseNote::writeTo(QJsonObject &object) const
         object.insert("untied"_L1, true);
     else
         object.remove("untied"_L1);
+    if (resolvedAt)
+        object.insert("resolvedAtMs"_L1, *resolvedAt);
+    else
+        object.remove("resolvedAtMs"_L1);
     if (status != CauseStatus::None)
         object.insert("status"_L1, storedName(status));
     else if (causeStatusNamed(object.value("status"_L1).toString()))

@@ -46,12 +46,14 @@ struct CauseNote
     QString ticket = {}; //!< a link, or any other reference, such as "PAY-123"
     //! From a release that kept notes per connection, so it may have been written about another queue.
     bool isUntied = false;
+    std::optional<qint64> resolvedAt = std::nullopt; //!< when it was last saved as Resolved, in ms since the epoch
 
     [[nodiscard]] bool isEmpty() const { return *this == CauseNote{.isUntied = isUntied}; }
     //! The ticket, if it is an http or https address with a host and no user name. Open nothing else.
     [[nodiscard]] std::optional<QUrl> ticketUrl() const;
 
-    //! From the members "note", "status", "owner", "ticket" and "untied". A missing or invalid one reads as empty.
+    //! From the members "note", "status", "owner", "ticket", "untied" and "resolvedAtMs". A missing or invalid one
+    //! reads as empty.
     [[nodiscard]] static CauseNote fromJson(const QJsonObject &object);
     //! Sets those members and removes the empty ones. Other members of \a object stay, and so does a status from a
     //! newer release unless this note has one.

@@ -28,6 +28,8 @@ CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
         theirs.text = QString(ours.text + u" · "_s + theirs.text).left(CauseNote::longestText);
     if (theirs.status == CauseStatus::None)
         theirs.status = ours.status;
+    if (theirs.status == CauseStatus::Resolved)
+        theirs.resolvedAt = std::max(theirs.resolvedAt, ours.resolvedAt);
     if (theirs.owner.isEmpty())
         theirs.owner = ours.owner;
     if (theirs.ticket.isEmpty())

@@ -1,7 +1,7 @@
 dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
-        barlayout.cpp
-        barlayout.h
+        causechoice.cpp
+        causechoice.h
         causenotedialog.cpp
         causenotedialog.h
         causespane.cpp
@@ -12,10 +12,6 @@ dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
         commondialog.h
         commonrows.cpp
         commonrows.h
-        failurebars.cpp
-        failurebars.h
-        failurestrip.cpp
-        failurestrip.h
         groupbychoice.cpp
         groupbychoice.h
         groupdelegate.cpp

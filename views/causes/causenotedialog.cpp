@@ -11,6 +11,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDateTime>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLineEdit>
@@ -127,6 +128,10 @@ NoteEdit CauseNoteDialog::edit() const
     // A queue that the user only looked at after changing another keeps its note as it is.
     if (m_changed.isEmpty() || result.removesUntied || note() != m_shownNote)
         result.notes.insert(m_shownQueue, note());
+    for (CauseNote &each : result.notes) {
+        if (each.status == CauseStatus::Resolved)
+            each.resolvedAt = QDateTime::currentMSecsSinceEpoch();
+    }
     return result;
 }
 

@@ -3,17 +3,18 @@
 
 #include "views/causes/causespane.h"
 
+#include "core/displaytime.h"
 #include "core/errorcode.h"
 #include "letters/groups/searchline.h"
 #include "masking/displaymask.h"
 #include "session/session.h"
+#include "views/causes/causechoice.h"
 #include "views/causes/causenotedialog.h"
 #include "views/causes/commondialog.h"
 #include "views/causes/groupbychoice.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/groupstable.h"
 #include "views/causes/grouptexts.h"
-#include "views/common/banner.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/text/visibletext.h"
@@ -45,12 +46,16 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_settings(settings)
     , m_rows(new GroupRows(nullptr, this))
-    , m_choice(new GroupByChoice(this))
     , m_banner(hiddenBanner("groupsBanner"_L1, this))
-    , m_table(new GroupsTable(*m_rows, settings, this))
+    , m_table(new GroupsTable(*m_rows, this))
     , m_empty(wrappedLabel("groupsEmpty"_L1, this))
-    , m_amount(wrappedLabel("groupsAmount"_L1, this))
+    , m_amount(elidedLabel("groupsAmount"_L1, this))
+    , m_remark(elidedLabel("groupsRemark"_L1, this))
+    , m_remedy(new QToolButton(this))
+    , m_choice(new GroupByChoice(this))
+    , m_column(innerColumn(this, style::smallGap))
     , m_menu(new QMenu(this))
+    , m_step(add("groupsNextStep", tr("Take the ne&xt step"), tr("Press the button in this row (Space)")))
     , m_filter(add("groupsFilter", tr("Filter to these &messages"), tr("Show only these messages in the list (Enter)")))
     , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
     , m_common(add("groupsCommon", tr("Find &common fields…"),
@@ -69,21 +74,24 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     m_clock.setInterval(30s);
     connect(&m_clock, &QTimer::timeout, m_table->viewport(), qOverload<>(&QWidget::update));
     connect(m_choice, &GroupByChoice::changed, this, &CausesPane::applyChoice);
-    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::reflect);
-    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::reflectFilter);
+    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::updateUi);
+    connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::followFilter);
     connect(m_rows, &LetterGroupsModel::computed, this, &CausesPane::narrowCauseClause);
-    connect(m_rows, &LetterGroupsModel::busyChanged, this, &CausesPane::reflect);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &CausesPane::reflectActions);
-    connect(m_table, &GroupsTable::rowRequested, this, [this](int row) { choose(row, Then::SelectFirst); });
+    connect(m_rows, &LetterGroupsModel::busyChanged, this, &CausesPane::updateUi);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &CausesPane::updateActions);
+    connect(m_table, &GroupsTable::rowRequested, this, [this](int row) { choose(row, Then::SelectOldest); });
     connect(m_table, &GroupsTable::rowEntered, this, [this](int row) { choose(row, Then::FocusList); });
+    connect(m_table, &GroupsTable::stepRequested, this, &CausesPane::takeStep);
+    connect(m_table, &GroupsTable::visibleRowsChanged, this, &CausesPane::visibleRowsChanged);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, m_table->viewport(), qOverload<>(&QWidget::update));
     connect(m_table, &GroupsTable::clearRequested, this, &CausesPane::clearCause);
     connect(m_table, &GroupsTable::noteRequested, m_note, &QAction::trigger);
     connect(m_table, &GroupsTable::ticketRequested, this, &CausesPane::openTicket);
-    connect(m_rows, &GroupRows::notesChanged, this, &CausesPane::reflectActions);
+    connect(m_rows, &GroupRows::dataChanged, this, &CausesPane::updateActions);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] { delete m_dialog; });
     m_onlyFiltered->setChecked(m_settings.value(ofKey, false).toBool());
     m_choice->restore(m_settings.value(byKey).toString());
-    reflect();
+    updateUi();
 }
 
 QAction *CausesPane::add(const char *name, const QString &text, const QString &tip)
@@ -117,6 +125,7 @@ void CausesPane::buildMenu()
 {
     m_menu->setObjectName(u"groupsMenu"_s);
     m_menu->setToolTipsVisible(true);
+    m_menu->addAction(m_step);
     addRedrive(RedriveAction::Republish, "groupsRedrive", tr("&Redrive…"), tr("Redrive all messages of this cause"));
     addRedrive(RedriveAction::Remove, "groupsDelete", tr("&Delete…"), tr("Delete all messages of this cause"));
     m_menu->addSeparator();
@@ -125,13 +134,13 @@ void CausesPane::buildMenu()
     m_menu->addActions({m_common, m_commonOfSelected});
     m_menu->addSeparator();
     m_menu->addAction(m_onlyFiltered);
-    m_menu->addMenu(m_table->columnMenu());
     m_rows->setOf(LetterSnapshot::Of::InRange);
     m_onlyFiltered->setCheckable(true);
     connect(m_onlyFiltered, &QAction::toggled, this, [this](bool only) {
         m_rows->setOf(only ? LetterSnapshot::Of::Shown : LetterSnapshot::Of::InRange);
         m_settings.setValue(ofKey, only);
     });
+    connect(m_step, &QAction::triggered, this, [this] { takeStep(m_table->currentIndex().row()); });
     connect(m_filter, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::FocusList); });
     connect(m_select, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::SelectAll); });
     connect(m_common, &QAction::triggered, this, &CausesPane::askAboutGroup);
@@ -149,50 +158,142 @@ void CausesPane::build()
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(m_table->viewport()))->addWidget(m_empty);
     m_amount->setAccessibleDescription(tr("Summary of failure causes"));
-    m_amount->setContentsMargins(8, 2, 8, 2);
-    auto *actions = new QToolButton(this);
-    actions->setObjectName(u"groupsActions"_s);
-    actions->setText(tr("Actions"));
-    actions->setAccessibleName(tr("Failure cause actions"));
-    actions->setMenu(m_menu);
-    actions->setPopupMode(QToolButton::InstantPopup);
-    actions->setToolButtonStyle(Qt::ToolButtonTextOnly);
-    actions->setFocusPolicy(Qt::StrongFocus);
-    setTabOrder(actions, m_table);
-    auto *above = new QHBoxLayout;
-    above->setContentsMargins(style::barMargins);
-    above->setSpacing(style::smallGap);
-    above->addWidget(m_choice, 1);
-    above->addWidget(actions, 0, Qt::AlignTop);
-    auto *column = innerColumn(this, 0);
-    column->addLayout(above);
-    column->addWidget(m_banner);
-    column->addWidget(m_table, 1);
-    column->addWidget(m_amount);
+    style::setMuted(m_amount);
+    m_remark->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
+    m_remark->setAccessibleDescription(tr("What the table leaves out"));
+    m_remark->hide();
+    m_remedy->setObjectName(u"groupsRemedy"_s);
+    m_remedy->setToolButtonStyle(Qt::ToolButtonTextOnly);
+    m_remedy->hide();
+    QToolButton *actions = menuButton(u"groupsActions"_s, this);
+    auto *footer = new QHBoxLayout;
+    footer->setContentsMargins(style::cellPadding(font()), 0, 0, 0);
+    footer->setSpacing(style::gap);
+    footer->addWidget(m_amount, 1);
+    footer->addWidget(m_remark, 1);
+    footer->addWidget(m_remedy);
+    footer->addWidget(m_choice);
+    footer->addWidget(actions);
+    // Notices are below the table, so that its rows do not move.
+    m_column->addWidget(m_table, 1);
+    m_column->addWidget(m_banner);
+    m_column->addLayout(footer);
+}
+
+QToolButton *CausesPane::menuButton(const QString &name, QWidget *parent)
+{
+    auto *button = new QToolButton(parent);
+    button->setObjectName(name);
+    button->setText(parent == this ? tr("Actions") : u"···"_s);
+    button->setAccessibleName(tr("Failure cause actions"));
+    button->setToolTip(button->accessibleName());
+    button->setMenu(m_menu);
+    button->setPopupMode(QToolButton::InstantPopup);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::StrongFocus);
+    return button;
+}
+
+QWidget *CausesPane::createChoice(QWidget *parent)
+{
+    auto *box = new QWidget(parent);
+    m_dropDown = new CauseChoice(*m_rows, box);
+    auto *row = new QHBoxLayout(box);
+    row->setContentsMargins({});
+    row->setSpacing(0);
+    row->addWidget(m_dropDown, 1);
+    row->addWidget(menuButton(u"lettersCauseActions"_s, box));
+    // Queued, because the drop-down is also hidden while the window is being destroyed.
+    connect(m_dropDown, &CauseChoice::visibilityChanged, this, &CausesPane::updateActivity, Qt::QueuedConnection);
+    connect(m_dropDown, &CauseChoice::chosen, this, [this](const QByteArray &key) {
+        if (key.isEmpty())
+            clearCause();
+        else
+            choose(m_rows->rowOf(key), Then::SelectOldest);
+    });
+    return box;
+}
+
+QByteArrayList CausesPane::visibleKeys() const
+{
+    return isVisible() ? m_table->visibleKeys() : QByteArrayList();
+}
+
+void CausesPane::setColours(std::function<QColor(const QByteArray &)> colours)
+{
+    m_rows->setColours(std::move(colours));
+    updateColours();
+}
+
+void CausesPane::updateColours()
+{
+    m_table->viewport()->update();
+}
+
+void CausesPane::setListState(const ListState &state)
+{
+    showLine(m_remark, state.remark);
+    if (QAction *former = m_remedy->defaultAction(); former != state.remedy) {
+        m_remedy->removeAction(former);
+        m_remedy->setDefaultAction(state.remedy);
+    }
+    m_remedy->setVisible(state.remedy != nullptr);
+    if (std::exchange(m_emptyListText, state.emptyText) != state.emptyText)
+        updateUi();
+}
+
+void CausesPane::showCause(const QByteArray &key)
+{
+    choose(m_rows->rowOf(key), Then::FocusList);
+}
+
+void CausesPane::takeStep(int row)
+{
+    const auto step = m_rows->stepAt(row);
+    if (step && step->kind != CauseStep::Kind::ShowMessages)
+        Q_EMIT stepRequested(m_rows->group(row)->value.key);
+    else
+        choose(row, Then::FocusList);
+}
+
+void CausesPane::notify(Banner::Kind kind, const sentences::Message &message)
+{
+    if (isVisible())
+        m_banner->show(kind, message);
+    else
+        Q_EMIT notified(kind, message);
+}
+
+void CausesPane::updateActivity()
+{
+    m_rows->setActive(m_choice->groupBy() && (isVisible() || (m_dropDown && m_dropDown->isVisible())));
+    updateActions();
 }
 
 void CausesPane::setLetters(LetterTableModel *letters)
 {
-    if (m_letters)
+    if (m_letters) {
         m_letters->disconnect(this);
+        m_formerCauses.insert(m_letters, m_cause);
+    }
     delete m_noteDialog; // notes belong to a connection
     m_letters = letters;
-    m_cause = {};
+    m_cause = m_formerCauses.take(letters);
     m_rows->setLetters(letters);
     if (letters) { // a filter takes effect at once, or starts a job
-        connect(letters, &LetterTableModel::orderChanged, this, &CausesPane::reflectFilter);
-        connect(letters, &LetterTableModel::busyChanged, this, &CausesPane::reflectFilter);
+        connect(letters, &LetterTableModel::orderChanged, this, &CausesPane::followFilter);
+        connect(letters, &LetterTableModel::busyChanged, this, &CausesPane::followFilter);
         connect(letters, &LetterTableModel::totalChanged, this, [this] { m_empty->setText(emptyText()); });
     }
-    reflect();
-    reflectFilter();
+    updateUi();
+    followFilter();
 }
 
 void CausesPane::setRestrictions(const std::function<QString(RedriveAction)> &whyNot)
 {
     for (Redrive &redrive : m_redrives)
         redrive.whyNot = whyNot(redrive.kind);
-    reflectActions();
+    updateActions();
 }
 
 void CausesPane::addCauseAction(QAction *action)
@@ -209,11 +310,11 @@ void CausesPane::applyChoice()
         m_rows->setGroupBy(*by);
         Q_EMIT groupByChanged();
     }
-    m_rows->setActive(isVisible() && m_choice->groupBy());
-    reflect();
+    updateActivity();
+    updateUi();
 }
 
-void CausesPane::reflect()
+void CausesPane::updateUi()
 {
     const bool readable = m_choice->groupBy().has_value();
     const bool empty = !readable || m_rows->rowCount() == 0;
@@ -228,10 +329,10 @@ void CausesPane::reflect()
                           : amount);
     if (!m_table->currentIndex().isValid())
         m_table->showLargest();
-    reflectActions();
+    updateActions();
 }
 
-void CausesPane::reflectFilter()
+void CausesPane::followFilter()
 {
     // A filter that cannot be read leaves the list unchanged, and so the highlight.
     if (m_letters && !m_letters->filterError()) {
@@ -248,8 +349,11 @@ void CausesPane::reflectFilter()
     }
     m_table->setHighlighted(m_cause.clause.isEmpty() ? -1 : m_rows->rowOf(m_cause.key));
     if (const int row = m_table->highlighted(); row >= 0)
-        Q_EMIT causeRecognised(m_cause.clause, m_rows->index(row, GroupRows::Value).data().toString());
-    reflectActions();
+        m_cause.label = m_rows->index(row, GroupRows::Value).data().toString();
+    if (m_dropDown) // Without its messages, a label cannot be checked against the masking rules.
+        m_dropDown->setCause(m_cause.key, DisplayMask::active().isEmpty() ? m_cause.label : tr("Selected cause"));
+    Q_EMIT causeChanged();
+    updateActions();
 }
 
 //! A substring stops being enough when a cause arrives that contains it too.
@@ -275,13 +379,16 @@ void CausesPane::dropEmptiedCause()
     m_table->showLargest();
 }
 
-void CausesPane::reflectActions()
+void CausesPane::updateActions()
 {
-    const bool has = m_choice->groupBy() && m_rows->group(m_table->currentIndex().row());
-    for (QAction *action : {m_filter, m_select, m_common})
+    // The drop-down shows only the highlighted row, not the current one.
+    const bool has
+        = m_choice->groupBy() && m_rows->group(isVisible() ? m_table->currentIndex().row() : m_table->highlighted());
+    m_step->setVisible(isVisible());
+    for (QAction *action : {m_step, m_filter, m_select, m_common})
         action->setEnabled(has);
     m_note->setEnabled(has && m_rows->acceptsNotes());
-    m_ticket->setVisible(m_rows->noteAt(m_table->currentIndex().row()).ticketUrl().has_value());
+    m_ticket->setVisible(has && m_rows->noteAt(m_table->currentIndex().row()).ticketUrl().has_value());
     m_commonOfSelected->setEnabled(m_letters != nullptr);
     const QString noCause = has && m_table->highlighted() >= 0 ? QString() : tr("Select a failure cause first.");
     for (const Redrive &redrive : m_redrives) {
@@ -301,7 +408,7 @@ QString CausesPane::emptyText() const
     if (!m_choice->groupBy())
         return tr("Enter a payload field to group by, such as /customer/country.");
     if (m_letters->total() == 0)
-        return tr("Failure causes of the listed messages appear here, most frequent first.");
+        return m_emptyListText;
     return m_rows->isBusy() ? tr("Grouping…") : tr("No messages match the filter.");
 }
 
@@ -312,31 +419,31 @@ void CausesPane::choose(int row, Then then)
         return;
     if (!group->maskedText.isEmpty()) {
         clearCause();
-        m_banner->show(Banner::Kind::Info,
-                       {tr("The filter for this row would show masked data."),
-                        tr("Reveal the data first, or select messages in the list.")});
+        notify(Banner::Kind::Info,
+               {tr("The filter for this row would show masked data."),
+                tr("Reveal the data first, or select messages in the list.")});
         return;
     }
     const auto clause = searchline::ofGroup(m_rows->groups(), group->value);
     if (!clause) {
         clearCause(); // the actions must not apply to the row that was chosen before
-        m_banner->show(Banner::Kind::Info,
-                       {tr("This row cannot be expressed as a filter."),
-                        tr("Group by another field, or use “Find common fields”.")});
+        notify(Banner::Kind::Info,
+               {tr("This row cannot be expressed as a filter."),
+                tr("Group by another field, or use “Find common fields”.")});
         return;
     }
     if (!clause->isExact && then == Then::SelectAll) {
-        m_banner->show(Banner::Kind::Info,
-                       {tr("Nothing was selected: some messages have multiple values in this field, and the filter "
-                           "cannot exclude them."),
-                        tr("Use “Filter to these messages”, then select messages in the list.")});
+        notify(Banner::Kind::Info,
+               {tr("Nothing was selected: some messages have multiple values in this field, and the filter "
+                   "cannot exclude them."),
+                tr("Use “Filter to these messages”, then select messages in the list.")});
         return;
     }
     if (clause->isExact && m_banner->kind() == Banner::Kind::Info)
         m_banner->dismiss();
     else if (!clause->isExact)
-        m_banner->show(Banner::Kind::Info,
-                       {tr("The list also includes messages in which this is one of multiple values."), {}});
+        notify(Banner::Kind::Info,
+               {tr("The list also includes messages in which this is one of multiple values."), {}});
     requestFilter({.key = group->value.key, .clause = clause->line}, then);
 }
 
@@ -345,7 +452,7 @@ void CausesPane::requestFilter(Cause cause, Then then)
     const QString clause = cause.clause;
     m_requested = std::move(cause);
     Q_EMIT filterRequested(clause, then);
-    reflectFilter();
+    followFilter();
     m_requested = {};
 }
 
@@ -354,7 +461,7 @@ void CausesPane::clearCause()
     if (m_banner->kind() == Banner::Kind::Info)
         m_banner->dismiss();
     if (m_cause.clause.isEmpty())
-        reflectFilter();
+        followFilter();
     else
         requestFilter({}, Then::Nothing);
 }
@@ -375,7 +482,7 @@ void CausesPane::openTicket(int row)
 {
     const auto url = m_rows->noteAt(row).ticketUrl();
     if (url && !QDesktopServices::openUrl(*url))
-        m_banner->show(Banner::Kind::Warning, {tr("Could not open a browser."), tr("Press F2 to copy the address.")});
+        notify(Banner::Kind::Warning, {tr("Could not open a browser."), tr("Press F2 to copy the address.")});
 }
 
 void CausesPane::askAboutGroup()
@@ -391,7 +498,7 @@ void CausesPane::askAboutGroup()
 void CausesPane::askAboutSelected(LetterList letters)
 {
     if (letters.empty()) {
-        m_banner->show(Banner::Kind::Info, {tr("No messages selected."), tr("Select messages in the list first.")});
+        notify(Banner::Kind::Info, {tr("No messages selected."), tr("Select messages in the list first.")});
         return;
     }
     openCommon({.letters = m_rows->snapshot(), .group = std::move(letters)}, tr("Selected messages"));
@@ -411,22 +518,25 @@ void CausesPane::showNotesError(const Error &error)
 {
     const QString what
         = error.code == ErrorCode::NotesUnreadable ? tr("Could not load the notes.") : tr("Could not save the note.");
-    m_banner->show(Banner::Kind::Error,
-                   {error.serverText.isEmpty() ? what : what + u' ' + visible(error.serverText),
-                    tr("Your text is kept until you quit. Saving is retried with the next note.")});
+    notify(Banner::Kind::Error,
+           {error.serverText.isEmpty() ? what : what + u' ' + visible(error.serverText),
+            tr("Your text is kept until you quit. Saving is retried with the next note.")});
 }
 
 void CausesPane::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    m_rows->setActive(m_choice->groupBy().has_value());
+    if (m_notices && m_notices->parentWidget() != this)
+        m_column->insertWidget(1, m_notices);
+    updateActivity();
     m_clock.start();
+    Q_EMIT visibleRowsChanged();
 }
 
 void CausesPane::hideEvent(QHideEvent *event)
 {
     QWidget::hideEvent(event);
-    m_rows->setActive(false);
+    updateActivity();
     m_clock.stop();
 }
 

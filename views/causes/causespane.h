@@ -9,6 +9,7 @@
 #include "letters/lettertablemodel.h"
 #include "journal/verdict.h"
 #include "session/causenote.h"
+#include "views/common/banner.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -21,12 +22,14 @@
 class QAction;
 class QMenu;
 class QSettings;
+class QToolButton;
+class QVBoxLayout;
 
 namespace dlo {
 
 class Session;
 
-class Banner;
+class CauseChoice;
 class CauseNoteDialog;
 class CommonDialog;
 class GroupByChoice;
@@ -34,9 +37,9 @@ class GroupRows;
 class GroupsTable;
 class PlainLabel;
 
-/*! The "Failure causes" pane: the messages of a list in groups, each with a count and a note. A row is highlighted
-   exactly while its clause is a term of the list's filter. The pane only asks for filters and actions; CausesController
-   carries them out. objectName "groupsPane". */
+/*! The table on a queue's Summary: the listed messages in groups, each with its status and next step. A row is
+   highlighted exactly while its clause is a term of the list's filter. The pane only asks for filters and actions;
+   CausesController carries them out. objectName "groupsPane". */
 class CausesPane final : public QWidget
 {
     Q_OBJECT
@@ -45,16 +48,32 @@ public:
     enum class Then : std::uint8_t
     {
         Nothing,
-        SelectFirst,
-        FocusList, //!< and select the first message
+        SelectOldest,
+        FocusList, //!< and select the oldest message
         SelectAll
     };
     Q_ENUM(Then)
+
+    //! How well the listed messages represent the DLQ.
+    struct ListState
+    {
+        QString emptyText = {}; //!< why there are no messages
+        QString remark = {}; //!< what the rows leave out
+        QAction *remedy = nullptr;
+    };
 
     CausesPane(QSettings &settings, QWidget *parent = nullptr);
 
     void setLetters(LetterTableModel *letters); //!< null: none
     [[nodiscard]] GroupRows *rows() { return m_rows; }
+    [[nodiscard]] QByteArrayList visibleKeys() const; //!< none while the pane is hidden
+    //! The drop-down of the same rows, and a button with the same menu, for the message list. Call it once.
+    [[nodiscard]] QWidget *createChoice(QWidget *parent);
+    void setColours(std::function<QColor(const QByteArray &key)> colours);
+    void updateColours();
+    void setListState(const ListState &state);
+    void setListNotices(QWidget *notices) { m_notices = notices; } //!< they move here whenever the pane is shown
+    void showCause(const QByteArray &key); //!< like a click on its row
     //! The term of the list's filter that stands for the chosen cause; empty: none.
     [[nodiscard]] QString causeClause() const { return m_cause.clause; }
     //! If the chosen cause has no messages left, asks to clear its filter and shows the largest one. Not while the list
@@ -77,8 +96,10 @@ Q_SIGNALS:
     void redriveRequested(dlo::RedriveAction action, const QByteArray &key);
     void selectionAsked(); //!< askAboutSelected() is to be called
     void groupByChanged(); //!< notes are wanted
-    //! The list's filter has \a clause, which stands for the row \a text. May be repeated.
-    void causeRecognised(const QString &clause, const QString &text);
+    void causeChanged(); //!< causeClause() may have changed
+    void stepRequested(const QByteArray &key); //!< one that leads to a review
+    void visibleRowsChanged();
+    void notified(dlo::Banner::Kind kind, const dlo::sentences::Message &message); //!< while the pane is hidden
     void noteEdited(const QByteArray &key, const dlo::NoteEdit &edit);
 
 protected:
@@ -90,6 +111,7 @@ private:
     {
         QByteArray key = {};
         QString clause = {};
+        QString label = {};
     };
     struct Redrive
     {
@@ -103,10 +125,14 @@ private:
     void addRedrive(RedriveAction kind, const char *name, const QString &text, const QString &tip);
     void buildMenu();
     void build();
+    [[nodiscard]] QToolButton *menuButton(const QString &name, QWidget *parent);
+    void updateActivity();
+    void notify(Banner::Kind kind, const sentences::Message &message);
+    void takeStep(int row);
     void applyChoice();
-    void reflect();
-    void reflectFilter();
-    void reflectActions();
+    void updateUi();
+    void followFilter();
+    void updateActions();
     void narrowCauseClause();
     [[nodiscard]] QString emptyText() const;
     void choose(int row, Then then);
@@ -120,12 +146,16 @@ private:
     QSettings &m_settings;
     QPointer<LetterTableModel> m_letters;
     GroupRows *m_rows;
-    GroupByChoice *m_choice;
     Banner *m_banner;
     GroupsTable *m_table;
     PlainLabel *m_empty;
     PlainLabel *m_amount;
+    PlainLabel *m_remark;
+    QToolButton *m_remedy;
+    GroupByChoice *m_choice;
+    QVBoxLayout *m_column;
     QMenu *m_menu;
+    QAction *m_step;
     QAction *m_filter;
     QAction *m_select;
     QAction *m_common;
@@ -136,6 +166,10 @@ private:
     std::vector<Redrive> m_redrives;
     Cause m_cause; //!< in the list's filter; its row may be gone
     Cause m_requested; //!< while filterRequested() is being emitted
+    QHash<const LetterTableModel *, Cause> m_formerCauses; //!< each connection keeps its filter
+    QString m_emptyListText;
+    QPointer<CauseChoice> m_dropDown;
+    QPointer<QWidget> m_notices;
     QTimer m_clock; //!< "3 min ago" grows older
     QPointer<CommonDialog> m_dialog;
     QPointer<CauseNoteDialog> m_noteDialog;

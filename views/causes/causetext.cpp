@@ -17,6 +17,14 @@ QStringList wrap(const QString &text, const QFont &font, int width, int mostLine
     constexpr qsizetype longest = 1000; // more than can be seen
     const QString start = text.left(longest);
     QTextLayout layout(start, font);
+    QFont bold = font;
+    bold.setBold(true);
+    int extra = 0; // paintLine() draws fields in bold, which is wider.
+    for (const Stretch &stretch : fields(start)) {
+        const QString field = start.mid(stretch.start, stretch.length);
+        extra += QFontMetrics(bold).horizontalAdvance(field) - QFontMetrics(font).horizontalAdvance(field);
+    }
+    width -= std::min(extra, width / 6);
     QTextOption option;
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     layout.setTextOption(option);
@@ -46,6 +54,15 @@ QList<Stretch> placeholders(const QString &line)
     return found;
 }
 
+QList<Stretch> fields(const QString &line)
+{
+    static const QRegularExpression field(uR"((?<=^|; )/\S+(?=:(?: |$)))"_s);
+    QList<Stretch> found;
+    for (const auto &match : field.globalMatch(line))
+        found.append({.start = int(match.capturedStart()), .length = int(match.capturedLength())});
+    return found;
+}
+
 void paintLine(QPainter &painter, const QPoint &topLeft, const QString &line, const QColor &dimmed)
 {
     QList<QTextLayout::FormatRange> formats;
@@ -54,6 +71,10 @@ void paintLine(QPainter &painter, const QPoint &topLeft, const QString &line, co
         format.setForeground(dimmed);
         for (const Stretch &stretch : placeholders(line))
             formats.append({.start = stretch.start, .length = stretch.length, .format = format});
+        QTextCharFormat bold;
+        bold.setFontWeight(QFont::Bold);
+        for (const Stretch &stretch : fields(line))
+            formats.append({.start = stretch.start, .length = stretch.length, .format = bold});
     }
     QTextLayout layout(line, painter.font(), painter.device());
     layout.setTextOption(QTextOption(Qt::AlignLeft | Qt::AlignAbsolute));

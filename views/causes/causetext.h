@@ -26,7 +26,10 @@ struct Stretch
 //! Where \a line has a placeholder of errorSignature(), such as "<n>".
 [[nodiscard]] QList<Stretch> placeholders(const QString &line);
 
-//! In the painter's pen and font. Placeholders are drawn in \a dimmed, if that is valid.
+//! Where \a line names a payload field, such as "/placedAt" in "/placedAt: missing".
+[[nodiscard]] QList<Stretch> fields(const QString &line);
+
+//! In the painter's pen and font. If \a dimmed is valid, placeholders are drawn in it, and fields in bold.
 void paintLine(QPainter &painter, const QPoint &topLeft, const QString &line, const QColor &dimmed);
 
 } // namespace dlo::causetext

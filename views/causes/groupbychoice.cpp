@@ -7,7 +7,7 @@
 
 #include <QComboBox>
 #include <QLineEdit>
-#include <QVBoxLayout>
+#include <QHBoxLayout>
 #include <QListView>
 #include <QStandardItemModel>
 
@@ -42,10 +42,10 @@ GroupByChoice::GroupByChoice(QWidget *parent)
     m_field->setToolTip(tr("JSON Pointer (/customer/country) or JSONPath ($.items[0].sku). Press Enter to apply"));
     fieldlimit::guard(m_field);
     m_field->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_kind);
-    column->addWidget(m_field);
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_kind);
+    row->addWidget(m_field);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &GroupByChoice::choose);
     connect(m_kind, &QComboBox::activated, this, [this](int index) {
         if (index == fieldIndex)

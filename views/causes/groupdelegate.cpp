@@ -19,8 +19,6 @@ namespace dlo {
 
 namespace {
 
-constexpr int shareBarHeight = style::smallGap;
-
 QPalette::ColorGroup groupOf(const QStyleOptionViewItem &option)
 {
     if (!(option.state & QStyle::State_Enabled))
@@ -40,22 +38,6 @@ QColor unlessSelected(const QStyleOptionViewItem &option, const QColor &colour)
     return option.state & QStyle::State_Selected ? textColour(option) : colour;
 }
 
-colours::Pair statusColours(CauseStatus status, const QPalette &palette)
-{
-    switch (status) {
-    case CauseStatus::Investigating:
-        return colours::state(colours::State::Warning, palette);
-    case CauseStatus::FixReady:
-        return colours::state(colours::State::Info, palette);
-    case CauseStatus::Resolved:
-        return colours::state(colours::State::Success, palette);
-    case CauseStatus::None:
-    case CauseStatus::WontFix:
-        break;
-    }
-    return colours::neutral(palette);
-}
-
 //! A link is named by the end of its path, which is usually the ticket's number.
 QString ticketName(const CauseNote &note)
 {
@@ -66,36 +48,21 @@ QString ticketName(const CauseNote &note)
     return visible(last.isEmpty() ? url->host() : last);
 }
 
-QRect causeContent(const QRect &cell, const QFont &font)
+QRect causeCellContent(const QRect &cell, const QFont &font)
 {
     const int padding = style::cellPadding(font);
-    return cell.adjusted(padding, padding, -padding, -padding);
+    return cell.adjusted(padding, 0, -padding, 0);
 }
 
-//! The lines below the bar. Each is empty if the note has nothing for it.
-struct NoteLines
+const QStyle &styleOfCell(const QStyleOptionViewItem &option)
 {
-    QRect untied = {};
-    QRect facts = {}; //!< status, owner and ticket
-    QRect text = {};
-    int height = 0; //!< with the gaps above them
-};
+    return *(option.widget ? option.widget->style() : QApplication::style());
+}
 
-NoteLines noteLines(const CauseNote &note, const QRect &content, const QFont &font)
+void paintElided(QPainter &painter, const QRect &rect, const QString &text)
 {
-    NoteLines lines;
-    const auto take = [&](int height) {
-        const QRect line(content.left(), content.bottom() + 1 - lines.height - height, content.width(), height);
-        lines.height += height + style::smallGap;
-        return line;
-    };
-    if (!note.text.isEmpty())
-        lines.text = take(QFontMetrics(font).height());
-    if (note.status != CauseStatus::None || !note.owner.isEmpty() || !note.ticket.isEmpty())
-        lines.facts = take(style::chipSize({}, font).height());
-    if (note.isUntied)
-        lines.untied = take(QFontMetrics(font).height());
-    return lines;
+    painter.drawText(rect, Qt::AlignVCenter | Qt::TextSingleLine,
+                     painter.fontMetrics().elidedText(text, Qt::ElideRight, rect.width()));
 }
 
 } // namespace
@@ -105,132 +72,118 @@ GroupDelegate::GroupDelegate(const GroupRows &rows, QObject *parent)
     , m_rows(rows)
 { }
 
-int GroupDelegate::plainHeight(const QFont &font)
+int GroupDelegate::rowHeight(const QFont &font)
 {
-    return QFontMetrics(font).height() + 2 * style::cellPadding(font) + style::smallGap + shareBarHeight;
+    return std::max(2 * QFontMetrics(font).height() + style::gap,
+                    style::pageRowHeight(font) + style::gap + style::smallGap);
 }
 
-int GroupDelegate::heightFor(int row, int width, const QFont &font, int lines) const
+//! The ticket follows the pills, which leave it at least a third of the cell.
+QRect GroupDelegate::ticketRect(int row, const QRect &cell, const QFont &font) const
 {
-    const QString text = m_rows.index(row, GroupRows::Value).data().toString();
-    const auto used = int(causetext::wrap(text, font, width - 2 * style::cellPadding(font), lines).size());
-    return plainHeight(font) + (used - 1) * QFontMetrics(font).height()
-        + noteLines(m_rows.noteAt(row), {}, font).height;
-}
-
-QRect GroupDelegate::ticketRect(const CauseNote &note, const QRect &cell, const QFont &font)
-{
+    const CauseNote note = m_rows.noteAt(row);
     if (note.ticket.isEmpty())
         return {};
-    QRect rect = noteLines(note, causeContent(cell, font), font).facts;
-    const int needed = QFontMetrics(style::font(style::Text::Caption, font)).horizontalAdvance(ticketName(note)) + 1;
-    rect.setLeft(rect.right() + 1 - std::min(needed, rect.width() / 3));
-    return rect;
+    const QRect content = causeCellContent(cell, font);
+    int pills = 0;
+    for (const GroupRows::Pill &each : m_rows.pillsAt(row))
+        pills += pill::size(each.text, font).width() + style::gap;
+    const int needed = QFontMetrics(font).horizontalAdvance(ticketName(note)) + 1;
+    const int width = std::min(needed, std::max(content.width() - pills, content.width() / 3));
+    return {content.left() + std::min(pills, content.width() - width), content.top(), width, content.height()};
 }
 
-QPolygonF GroupDelegate::sparkline(const QList<double> &counts, const QRectF &into)
+QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, const QFont &font) const
 {
-    const double largest = counts.isEmpty() ? 0 : *std::ranges::max_element(counts);
-    QPolygonF line;
-    if (largest <= 0 || into.isEmpty())
-        return line;
-    line.reserve(counts.size());
-    const double step = into.width() / double(std::max<qsizetype>(counts.size() - 1, 1));
-    for (qsizetype i = 0; i < counts.size(); ++i)
-        line.append({into.left() + double(i) * step, into.bottom() - counts[i] / largest * into.height()});
-    return line;
-}
-
-void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
-{
-    QStyledItemDelegate::initStyleOption(option, index);
-    if (index.column() == GroupRows::Count || index.column() == GroupRows::Share)
-        option->textElideMode = Qt::ElideNone; // a cut figure is another figure
+    if (index.column() == GroupRows::Status && m_rows.noteAt(index.row()).ticketUrl())
+        return ticketRect(index.row(), cell, font);
+    if (index.column() != GroupRows::Step || !m_rows.stepAt(index.row()))
+        return {};
+    const QRect content = causeCellContent(cell, font);
+    const QSize size(QFontMetrics(font).horizontalAdvance(index.data().toString()) + 4 * style::cellPadding(font) + 1,
+                     style::rowHeight(font) + 2);
+    return QStyle::alignedRect(Qt::LeftToRight, Qt::AlignLeft | Qt::AlignVCenter, size.boundedTo(content.size()),
+                               content);
 }
 
 void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    if (index.column() != GroupRows::Value && index.column() != GroupRows::OverTime) {
-        QStyledItemDelegate::paint(painter, option, index);
-        return;
-    }
-    QStyleOptionViewItem cell(option);
-    initStyleOption(&cell, index);
-    const QString text = cell.text;
-    cell.text.clear();
-    const QStyle *look = option.widget ? option.widget->style() : QApplication::style();
-    look->drawControl(QStyle::CE_ItemViewItem, &cell, painter, option.widget);
+    const int column = index.column();
+    if (column != GroupRows::Value && column != GroupRows::Status && column != GroupRows::Step)
+        return QStyledItemDelegate::paint(painter, option, index);
+    QStyleOptionViewItem background(option);
+    initStyleOption(&background, index);
+    background.text.clear();
+    styleOfCell(option).drawControl(QStyle::CE_ItemViewItem, &background, painter, option.widget);
     painter->save();
-    if (index.column() == GroupRows::Value)
-        paintCause(*painter, cell, text, index.row());
+    painter->setClipRect(option.rect, Qt::IntersectClip);
+    painter->setFont(option.font);
+    painter->setPen(textColour(option));
+    if (column == GroupRows::Value)
+        paintCause(*painter, option, index);
+    else if (column == GroupRows::Status)
+        paintStatus(*painter, option, index.row());
     else
-        paintSparkline(painter, cell, index.data(GroupRows::SparklineRole).value<QList<double>>());
+        paintButton(*painter, option, index);
     painter->restore();
 }
 
-void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &option, const QString &text,
-                               int row) const
+void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    const CauseNote note = m_rows.noteAt(row);
-    const QRect content = causeContent(option.rect, option.font);
-    const int barTop = content.bottom() + 1 - noteLines(note, content, option.font).height - shareBarHeight;
+    QRect content = causeCellContent(option.rect, option.font);
     const int lineHeight = option.fontMetrics.height();
-    const bool hasPlaceholders = m_rows.groups().by.kind == GroupBy::Kind::Signature;
-    const QColor dimmed = hasPlaceholders ? unlessSelected(option, colours::muted(option.palette)) : QColor();
-    painter.setFont(option.font);
-    painter.setPen(textColour(option));
-    QPoint at = content.topLeft();
-    for (const QString &line : causetext::wrap(text, option.font, content.width(), (barTop - at.y()) / lineHeight)) {
-        causetext::paintLine(painter, at, line, dimmed);
+    if (const QColor colour = m_rows.colourAt(index.row()); colour.isValid()) {
+        const int side = lineHeight / 2 + 1;
+        painter.fillRect(content.left(), content.center().y() - side / 2 + 1, side, side, colour);
+        content.setLeft(content.left() + side + style::gap);
+    }
+    const CauseNote note = m_rows.noteAt(index.row());
+    const QString remark = causetexts::line({.text = note.text, .owner = note.owner, .isUntied = note.isUntied});
+    const int remarkLines = remark.isEmpty() ? 0 : 1;
+    const QStringList lines = causetext::wrap(index.data().toString(), option.font, content.width(), 2 - remarkLines);
+    const QColor muted = unlessSelected(option, colours::muted(option.palette));
+    QPoint at(content.left(), content.top() + (content.height() - (int(lines.size()) + remarkLines) * lineHeight) / 2);
+    for (const QString &line : lines) {
+        causetext::paintLine(painter, at, line, m_rows.hasCauses() ? muted : QColor());
         at.ry() += lineHeight;
     }
-    style::paintShareBar(painter, {content.left(), barTop, content.width(), shareBarHeight}, m_rows.share(row),
-                         unlessSelected(option, option.palette.color(QPalette::Active, QPalette::Highlight)));
-    paintNote(painter, option, note);
+    painter.setFont(style::font(style::Text::Caption, option.font));
+    painter.setPen(muted);
+    paintElided(painter, {at, QSize(content.width(), lineHeight)}, remark);
 }
 
-void GroupDelegate::paintNote(QPainter &painter, const QStyleOptionViewItem &option, const CauseNote &note)
+void GroupDelegate::paintStatus(QPainter &painter, const QStyleOptionViewItem &option, int row) const
 {
-    const auto write = [&painter](const QRect &rect, const QString &text) {
-        if (!rect.isEmpty())
-            painter.drawText(rect, Qt::AlignVCenter | Qt::TextSingleLine,
-                             painter.fontMetrics().elidedText(text, Qt::ElideRight, rect.width()));
-    };
-    const NoteLines lines = noteLines(note, causeContent(option.rect, option.font), option.font);
-    const QRect ticket = ticketRect(note, option.rect, option.font);
-    QFont caption = style::font(style::Text::Caption, option.font);
-    painter.setFont(caption);
-    QRect room = lines.facts;
+    const QRect ticket = ticketRect(row, option.rect, option.font);
+    QRect room = causeCellContent(option.rect, option.font);
     if (!ticket.isEmpty())
-        room.setRight(ticket.left() - style::gap);
-    if (note.status != CauseStatus::None) {
-        const QString status = causetexts::status(note.status);
-        QRect chip = room;
-        chip.setWidth(std::min(room.width(), style::chipSize(status, caption).width()));
-        style::paintChip(painter, chip, status,
-                         statusColours(note.isUntied ? CauseStatus::None : note.status, option.palette));
-        room.setLeft(chip.right() + style::gap);
-    }
-    write(room, visible(note.owner));
-    write(lines.untied, causetexts::untied());
-    painter.setPen(unlessSelected(option, colours::muted(option.palette)));
-    write(lines.text, visible(note.text.simplified()));
+        room.setRight(ticket.left() - style::smallGap);
+    for (const GroupRows::Pill &each : m_rows.pillsAt(row))
+        room = pill::paint(painter, room, each.text, each.tone, option.palette);
+    const CauseNote note = m_rows.noteAt(row);
     if (note.ticketUrl()) {
-        caption.setUnderline(true);
-        painter.setFont(caption);
+        QFont link = option.font;
+        link.setUnderline(true);
+        painter.setFont(link);
         painter.setPen(unlessSelected(option, option.palette.color(QPalette::Link)));
     }
-    write(ticket, ticketName(note));
+    paintElided(painter, ticket, ticketName(note));
 }
 
-//! Time runs from left to right in every language, as in the chart.
-void GroupDelegate::paintSparkline(QPainter *painter, const QStyleOptionViewItem &option, const QList<double> &counts)
+void GroupDelegate::paintButton(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    painter->setRenderHint(QPainter::Antialiasing);
-    QColor faint = textColour(option);
-    faint.setAlphaF(0.75F);
-    painter->setPen(QPen(faint, std::max(1.2, option.fontMetrics.height() / 14.0)));
-    painter->drawPolyline(sparkline(counts, QRectF(option.rect).adjusted(4, 4, -4, -4)));
+    QStyleOptionButton button;
+    button.rect = controlRect(index, option.rect, option.font);
+    if (button.rect.isEmpty())
+        return;
+    button.palette = option.palette;
+    button.state = QStyle::State_Raised
+        | (option.state & (QStyle::State_Enabled | QStyle::State_Active | QStyle::State_HasFocus));
+    styleOfCell(option).drawControl(QStyle::CE_PushButton, &button, &painter, option.widget);
+    // The style would read an ampersand in the text as a mnemonic.
+    const int padding = 2 * style::cellPadding(option.font);
+    painter.setPen(option.palette.color(groupOf(option), QPalette::ButtonText));
+    paintElided(painter, button.rect.adjusted(padding, 0, -padding, 0), index.data().toString());
 }
 
 } // namespace dlo

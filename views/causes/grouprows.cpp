@@ -6,8 +6,10 @@
 #include "letters/groups/searchline.h"
 #include "views/common/plainlabel.h"
 #include "views/text/causetexts.h"
+#include "views/text/changetexts.h"
+#include "views/text/fixtexts.h"
 #include "views/text/sentences.h"
-#include "views/text/timerange.h"
+#include "views/text/steptexts.h"
 #include "views/text/visibletext.h"
 #include "views/causes/grouptexts.h"
 #include "letters/lettertablemodel.h"
@@ -22,12 +24,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-double GroupRows::share(int row) const
-{
-    const LetterGroup *found = group(row);
-    return found && groups().letters > 0 ? double(found->count) / double(groups().letters) : 0;
-}
-
 bool GroupRows::isFilterable(int row) const
 {
     const LetterGroup *found = group(row);
@@ -36,11 +32,14 @@ bool GroupRows::isFilterable(int row) const
 
 void GroupRows::setNotes(const ConnectionNotes &notes)
 {
-    if (std::exchange(m_notes, notes) == notes)
-        return;
+    if (std::exchange(m_notes, notes) != notes)
+        updateColumns(Value, Status);
+}
+
+void GroupRows::updateColumns(Column first, Column last)
+{
     if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, Value), index(rowCount() - 1, Value));
-    Q_EMIT notesChanged();
+        Q_EMIT dataChanged(index(0, first), index(rowCount() - 1, last));
 }
 
 NotesByQueue GroupRows::notesOf(const LetterGroup &group) const
@@ -54,80 +53,167 @@ CauseNote GroupRows::noteAt(int row) const
     return found && !m_notes.isEmpty() ? causetexts::combined(notesOf(*found)) : CauseNote();
 }
 
-QString GroupRows::text(const LetterGroup &group, int column) const
+QColor GroupRows::colourAt(int row) const
 {
-    const auto ago = [](const std::optional<EpochMs> &time) {
-        return time ? sentences::ago(*time, QDateTime::currentMSecsSinceEpoch()) : u"–"_s;
-    };
+    return m_colours && hasCauses() && group(row) ? m_colours(group(row)->value.key) : QColor();
+}
+
+void GroupRows::setChanges(const std::vector<CauseChange> &changes)
+{
+    QHash<QByteArray, CauseChange> indexed;
+    for (const CauseChange &change : changes) {
+        if (change.kind != CauseChange::Kind::Known)
+            indexed.insert(change.key, change);
+    }
+    if (std::exchange(m_changes, indexed) != indexed)
+        updateColumns(Status, Status);
+}
+
+QList<GroupRows::Pill> GroupRows::pillsAt(int row) const
+{
+    QList<Pill> pills;
+    const CauseChange change = hasCauses() && group(row) ? m_changes.value(group(row)->value.key) : CauseChange();
+    if (change.kind != CauseChange::Kind::Known)
+        pills.append({changetexts::label(change), change.hasEnded ? pill::Tone::Neutral : pill::Tone::Problem});
+    // A status is never green: it is what a user stated, and the row still has dead letters.
+    const CauseStatus status = noteAt(row).status;
+    if (status != CauseStatus::None && (status != CauseStatus::Resolved || change.kind != CauseChange::Kind::CameBack))
+        pills.append({causetexts::status(status), pill::Tone::Neutral});
+    return pills;
+}
+
+void GroupRows::setSteps(const CauseSteps &steps)
+{
+    m_steps = steps;
+    updateColumns(Step, Step);
+}
+
+std::optional<CauseStep> GroupRows::stepAt(int row) const
+{
+    if (!group(row))
+        return std::nullopt;
+    if (!hasCauses())
+        return CauseStep();
+    const auto found = m_steps.constFind(group(row)->value.key);
+    return found == m_steps.cend() ? std::nullopt : std::optional(*found);
+}
+
+QString GroupRows::stepText(const CauseStep &step)
+{
+    switch (step.kind) {
+    case CauseStep::Kind::ReviewFix: {
+        const QStringList lines = describeChange(step.fix.change).split(u'\n');
+        const QString summary = lines.size() > 1 ? QString(lines.first() + u", …"_s) : lines.first();
+        return tr("Review fix: %1").arg(step.fix.name.isEmpty() ? summary : visible(step.fix.name));
+    }
+    case CauseStep::Kind::FillIn:
+        return tr("Fill in from CSV…");
+    case CauseStep::Kind::Redrive:
+        return tr("Redrive…");
+    case CauseStep::Kind::ShowMessages:
+        break;
+    }
+    return tr("Show messages");
+}
+
+QString GroupRows::stepReason(const CauseStep &step)
+{
+    switch (step.kind) {
+    case CauseStep::Kind::ReviewFix:
+        if (step.source == FixOffer::Source::Held)
+            return tr("This fix has held for the same cause before.");
+        return step.evidence ? fixtexts::evidence(*step.evidence) : describeChange(step.fix.change);
+    case CauseStep::Kind::FillIn:
+        return tr("Each message needs its own value.");
+    case CauseStep::Kind::Redrive:
+        return tr("The error is not about the payload.");
+    case CauseStep::Kind::ShowMessages:
+        break;
+    }
+    return {};
+}
+
+QString GroupRows::text(int row, int column) const
+{
+    const LetterGroup &found = *group(row);
     switch (column) {
-    case Value:
-        return group.maskedText.isEmpty() ? grouptexts::value(groups().by, group.value) : visible(group.maskedText);
+    case Value: {
+        const QString value
+            = found.maskedText.isEmpty() ? grouptexts::value(groups().by, found.value) : visible(found.maskedText);
+        return hasCauses() ? causetexts::title(value) : value;
+    }
     case Count:
-        return QLocale().toString(group.count);
-    case Share:
-        return grouptexts::share(double(group.count) / double(std::max<qint64>(groups().letters, 1)));
+        return QLocale().toString(found.count);
     case FirstSeen:
-        return ago(group.first);
-    case LastSeen:
-        return ago(group.last);
+    case LastSeen: {
+        constexpr EpochMs hour = 3'600'000;
+        const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+        const auto time = column == FirstSeen ? found.first : found.last;
+        if (!time)
+            return u"–"_s;
+        return column == LastSeen && *time > now - hour ? sentences::ago(*time, now)
+                                                        : changetexts::shortTime(*time, now);
+    }
+    case Status: {
+        QStringList parts;
+        for (const Pill &each : pillsAt(row))
+            parts.append(each.text);
+        if (const QString ticket = noteAt(row).ticket; !ticket.isEmpty())
+            parts.append(visible(ticket));
+        return parts.join(u" · ");
+    }
     default:
-        return {};
+        return stepAt(row).transform(stepText).value_or(QString());
     }
 }
 
-//! What there is to say when there is room.
-QString GroupRows::whole(const LetterGroup &group, int column) const
+//! For the tooltip and for screen readers.
+QString GroupRows::details(int row, int column) const
 {
+    const LetterGroup &found = *group(row);
     const auto time = [](const std::optional<EpochMs> &at) {
         return at ? sentences::localTime(*at) : tr("Failure time not reported");
     };
     switch (column) {
     case Value: {
-        const QString note = causetexts::line(causetexts::combined(notesOf(group)));
-        return note.isEmpty() ? text(group, Value)
-                              : tr("%1 (note: %2)", "a failure cause and its note").arg(text(group, Value), note);
+        const QString note = causetexts::line(noteAt(row));
+        return note.isEmpty() ? text(row, Value)
+                              : tr("%1 (note: %2)", "a failure cause and its note").arg(text(row, Value), note);
     }
     case Count:
-        return tr("%Ln message(s), %1 of payload", nullptr, int(group.count)).arg(sentences::size(group.bytes));
+        return tr("%Ln message(s) (%1), %2 of payload", nullptr, int(found.count))
+            .arg(grouptexts::share(double(found.count) / double(std::max<qint64>(groups().letters, 1))),
+                 sentences::size(found.bytes));
     case FirstSeen:
-        return time(group.first);
+        return time(found.first);
     case LastSeen:
-        return time(group.last);
-    case OverTime: {
-        if (!group.first || !groups().time)
-            return time(std::nullopt);
-        const auto most = std::ranges::max_element(group.overTime);
-        const auto &[from, to] = *groups().time;
-        const auto part = double(to - from + 1) / double(LetterGroup::buckets);
-        const auto at = double(most - group.overTime.begin());
-        return tr("Peak: %1 failed from %2", "a number, a range of time")
-            .arg(QLocale().toString(*most),
-                 sentences::timeRange(from + EpochMs(at * part), from + EpochMs((at + 1) * part),
-                                      QDateTime::currentMSecsSinceEpoch()));
-    }
+        return time(found.last);
+    case Step:
+        return QString(text(row, Step) + u'\n' + stepAt(row).transform(stepReason).value_or(QString())).trimmed();
     default:
-        return text(group, column);
+        return text(row, column);
     }
 }
 
 QVariant GroupRows::data(const QModelIndex &index, int role) const
 {
-    const LetterGroup *group = index.isValid() ? this->group(index.row()) : nullptr;
-    if (!group)
+    if (!group(index.row()))
         return {};
-    const bool isNumber = index.column() == Count || index.column() == Share;
     switch (role) {
     case Qt::DisplayRole:
-        return text(*group, index.column());
-    case Qt::ToolTipRole:
-        return PlainLabel::literalToolTip(whole(*group, index.column()));
+        return text(index.row(), index.column());
+    case Qt::ToolTipRole: {
+        const QString tip = details(index.row(), index.column());
+        return tip.isEmpty() ? QVariant() : PlainLabel::literalToolTip(tip);
+    }
     case Qt::AccessibleTextRole:
         return tr("%1: %2", "column and cell")
-            .arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(), whole(*group, index.column()));
+            .arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
+                 details(index.row(), index.column()));
+    case Qt::AccessibleDescriptionRole:
+        return stepAt(index.row()) ? tr("Press Space for the next step: %1").arg(text(index.row(), Step)) : QString();
     case Qt::TextAlignmentRole:
-        return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
-    case SparklineRole:
-        return QVariant::fromValue(QList<double>(group->overTime.begin(), group->overTime.end()));
+        return headerData(index.column(), Qt::Horizontal, role);
     default:
         return {};
     }
@@ -135,10 +221,8 @@ QVariant GroupRows::data(const QModelIndex &index, int role) const
 
 QVariant GroupRows::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation == Qt::Horizontal && role == Qt::TextAlignmentRole) {
-        const bool isNumber = section == Count || section == Share;
-        return int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft));
-    }
+    if (orientation == Qt::Horizontal && role == Qt::TextAlignmentRole)
+        return int(Qt::AlignVCenter | (section == Count ? Qt::AlignRight : Qt::AlignLeft));
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
     switch (Column(section)) {
@@ -147,15 +231,15 @@ QVariant GroupRows::headerData(int section, Qt::Orientation orientation, int rol
             return letters()->headerData(LetterTableModel::Partition, orientation, role);
         return grouptexts::by(groupBy());
     case Count:
-        return tr("Count");
-    case Share:
-        return tr("Share");
+        return tr("Messages");
     case FirstSeen:
-        return tr("First seen");
+        return tr("First", "failure");
     case LastSeen:
-        return tr("Last seen");
-    case OverTime:
-        return tr("Trend");
+        return tr("Last", "failure");
+    case Status:
+        return tr("Status");
+    case Step:
+        return tr("Next step");
     case ColumnCount:
         break;
     }

@@ -5,99 +5,44 @@
 
 #include "views/causes/groupdelegate.h"
 #include "views/causes/grouprows.h"
+#include "views/common/pointerhold.h"
 #include "views/common/rowtable.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QScopedValueRollback>
-#include <QSettings>
+#include <QScrollBar>
 
 #include <algorithm>
-#include <array>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-constexpr auto requestedColumnsKey = "groups/columns"_L1;
-constexpr int causeCharacters = 48; // other columns get only what is left beyond this
-constexpr int fewestCauseCharacters = 14;
-constexpr int measuredRows = 100; // later rows keep to one line: there may be ten thousand
-
-struct SecondaryColumn
-{
-    GroupRows::Column column;
-    QLatin1StringView name; //!< in the settings
-};
-
-//! In the order in which they get room.
-constexpr std::array secondaryColumns{
-    SecondaryColumn{GroupRows::Share, "share"_L1},
-    SecondaryColumn{GroupRows::LastSeen, "last-seen"_L1},
-    SecondaryColumn{GroupRows::OverTime, "trend"_L1},
-    SecondaryColumn{GroupRows::FirstSeen, "first-seen"_L1},
-};
-
-} // namespace
-
-GroupsTable::GroupsTable(GroupRows &rows, QSettings &settings, QWidget *parent)
+GroupsTable::GroupsTable(GroupRows &rows, QWidget *parent)
     : QTableView(parent)
     , m_rows(rows)
-    , m_settings(settings)
     , m_delegate(new GroupDelegate(rows, this))
-    , m_columnMenu(new QMenu(tr("Always s&how column"), this))
 {
     setObjectName(u"groupsTable"_s);
     setAccessibleName(tr("Failure causes"));
     setModel(&rows);
     setItemDelegate(m_delegate);
-    setUpRowTable(this);
+    setUpPageTable(this);
     setMouseTracking(true);
     setVerticalScrollMode(ScrollPerPixel);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
-    setFrameShape(QFrame::NoFrame);
     setHorizontalScrollMode(ScrollPerPixel);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    verticalHeader()->setDefaultSectionSize(GroupDelegate::plainHeight(font()));
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setSortIndicator(GroupRows::Count, Qt::DescendingOrder);
     setSortingEnabled(true);
-    buildColumnMenu();
-    connect(&rows, &LetterGroupsModel::computed, this, &GroupsTable::fit);
-    connect(horizontalHeader(), &QHeaderView::sortIndicatorChanged, this, &GroupsTable::fitRows);
-    connect(&rows, &GroupRows::notesChanged, this, &GroupsTable::fitRows);
+    connect(new PointerHold(this), &PointerHold::heldChanged, &rows, &GroupRows::setOrderHeld);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &GroupsTable::visibleRowsChanged);
+    connect(&rows, &QAbstractItemModel::layoutChanged, this, &GroupsTable::visibleRowsChanged);
     fit();
-}
-
-void GroupsTable::buildColumnMenu()
-{
-    m_columnMenu->setObjectName(u"groupsColumns"_s);
-    const QStringList saved = m_settings.value(requestedColumnsKey).toStringList();
-    for (const SecondaryColumn &each : secondaryColumns) {
-        QAction *action
-            = m_columnMenu->addAction(m_rows.headerData(each.column, Qt::Horizontal, Qt::DisplayRole).toString());
-        action->setCheckable(true);
-        action->setChecked(saved.contains(each.name));
-        if (action->isChecked())
-            m_requested.append(each.column);
-        connect(action, &QAction::toggled, this, [this, each](bool shown) {
-            QStringList names = m_settings.value(requestedColumnsKey).toStringList();
-            names.removeAll(each.name);
-            m_requested.removeAll(each.column);
-            if (shown) {
-                names.append(each.name);
-                m_requested.append(each.column);
-            }
-            m_settings.setValue(requestedColumnsKey, names);
-            fit();
-        });
-    }
-    horizontalHeader()->setContextMenuPolicy(Qt::ActionsContextMenu);
-    horizontalHeader()->addActions(m_columnMenu->actions());
 }
 
 int GroupsTable::highlighted() const
@@ -113,7 +58,7 @@ void GroupsTable::setHighlighted(int row)
     const QScopedValueRollback highlighting(m_highlighting, true);
     if (row < 0)
         return clearSelection();
-    selectionModel()->setCurrentIndex(m_rows.index(row, 0),
+    selectionModel()->setCurrentIndex(m_rows.index(row, std::max(currentIndex().column(), 0)),
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
@@ -128,55 +73,45 @@ void GroupsTable::showLargest()
     scrollTo(index);
 }
 
-bool GroupsTable::isOnLink(const QPoint &at) const
+QByteArrayList GroupsTable::visibleKeys() const
 {
-    const int row = rowAt(at.y());
-    const CauseNote note = m_rows.noteAt(row);
-    return note.ticketUrl()
-        && GroupDelegate::ticketRect(note, visualRect(m_rows.index(row, GroupRows::Value)), font()).contains(at);
+    const int first = std::max(rowAt(0), 0);
+    const int end = std::min(m_rows.rowCount(), first + viewport()->height() / GroupDelegate::rowHeight(font()) + 2);
+    QByteArrayList keys;
+    for (int row = first; row < end; ++row)
+        keys.append(m_rows.group(row)->value.key);
+    return keys;
 }
 
-int GroupsTable::widthFor(int column) const
+QRect GroupsTable::controlRect(const QModelIndex &index) const
 {
-    const QFontMetrics metrics = fontMetrics();
-    int content = column == GroupRows::OverTime ? 14 * metrics.averageCharWidth() : 0;
-    if (content == 0) {
-        for (int row = 0; row < std::min(m_rows.rowCount(), measuredRows); ++row)
-            content = std::max(content, metrics.horizontalAdvance(m_rows.index(row, column).data().toString()));
-    }
-    const QString title = m_rows.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
-    return std::max(content + 14, horizontalHeader()->fontMetrics().horizontalAdvance(title) + metrics.height() + 12);
+    return m_delegate->controlRect(index, visualRect(index), font());
 }
 
+int GroupsTable::widthFor(int column, int digits) const
+{
+    return std::max(digits * fontMetrics().horizontalAdvance(u'0') + 2 * style::cellPadding(font()),
+                    horizontalHeader()->sectionSizeHint(column));
+}
+
+//! In a narrow window, the times and then the status make room for the cause.
 void GroupsTable::fit()
 {
-    const int character = fontMetrics().averageCharWidth();
-    setColumnWidth(GroupRows::Count, widthFor(GroupRows::Count));
-    int room = viewport()->width() - columnWidth(GroupRows::Count);
-    const auto isRequired = [this](int column) { return m_requested.contains(column); };
-    for (const SecondaryColumn &each : secondaryColumns)
-        room -= isRequired(each.column) ? widthFor(each.column) : 0;
-    for (const SecondaryColumn &each : secondaryColumns) {
-        const int width = widthFor(each.column);
-        const bool fits = !isRequired(each.column) && room - width >= causeCharacters * character;
-        room -= fits ? width : 0;
-        setColumnHidden(each.column, !fits && !isRequired(each.column));
-        setColumnWidth(each.column, width);
+    verticalHeader()->setDefaultSectionSize(GroupDelegate::rowHeight(font()));
+    const int count = widthFor(GroupRows::Count, 9);
+    const int step = std::clamp(width() * 28 / 100, widthFor(GroupRows::Step, 20), widthFor(GroupRows::Step, 60));
+    int room = width() - count - step;
+    for (const int column : {GroupRows::Status, GroupRows::LastSeen, GroupRows::FirstSeen}) {
+        const int needed
+            = column == GroupRows::Status ? std::max(widthFor(column, 14), width() * 18 / 100) : widthFor(column, 12);
+        const bool fits = room - needed >= widthFor(GroupRows::Value, 28);
+        room -= fits ? needed : 0;
+        setColumnHidden(column, !fits);
+        setColumnWidth(column, needed);
     }
-    setColumnWidth(GroupRows::Value, std::max(room, fewestCauseCharacters * character));
-    fitRows();
-}
-
-void GroupsTable::fitRows()
-{
-    const int plain = GroupDelegate::plainHeight(font());
-    for (int row = 0; row < m_rows.rowCount(); ++row) {
-        const bool isMeasured = row < measuredRows || !m_rows.noteAt(row).isEmpty();
-        setRowHeight(row,
-                     isMeasured
-                         ? m_delegate->heightFor(row, columnWidth(GroupRows::Value), font(), GroupDelegate::mostLines)
-                         : plain);
-    }
+    setColumnWidth(GroupRows::Value, std::max(room, widthFor(GroupRows::Value, 10)));
+    setColumnWidth(GroupRows::Count, count);
+    setColumnWidth(GroupRows::Step, step - (width() - viewport()->width())); // A scroll bar moves no other column.
 }
 
 QItemSelectionModel::SelectionFlags GroupsTable::selectionCommand(const QModelIndex & /*index*/,
@@ -195,33 +130,39 @@ void GroupsTable::selectionChanged(const QItemSelection &selected, const QItemSe
 
 void GroupsTable::mousePressEvent(QMouseEvent *event)
 {
-    const int row = rowAt(event->position().toPoint().y());
-    if (row < 0)
-        return;
-    if (event->button() == Qt::LeftButton && isOnLink(event->position().toPoint()))
-        return Q_EMIT ticketRequested(row);
-    selectionModel()->setCurrentIndex(m_rows.index(row, 0), QItemSelectionModel::NoUpdate);
-    if (row != highlighted())
-        Q_EMIT rowRequested(row);
-    else if (event->button() == Qt::LeftButton)
-        Q_EMIT clearRequested();
+    const QModelIndex index = indexAt(event->position().toPoint());
+    m_pressed = event->button() == Qt::LeftButton ? index : QModelIndex();
+    if (index.isValid() && event->button() == Qt::RightButton) {
+        selectionModel()->setCurrentIndex(index.siblingAtColumn(0), QItemSelectionModel::NoUpdate);
+        if (index.row() != highlighted())
+            Q_EMIT rowRequested(index.row());
+    }
 }
 
 void GroupsTable::mouseMoveEvent(QMouseEvent *event)
 {
-    viewport()->setCursor(isOnLink(event->position().toPoint()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    viewport()->setCursor(indexAt(event->position().toPoint()).isValid() ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (event->buttons() == Qt::NoButton) // dragging would move the current row away from the highlight
         QTableView::mouseMoveEvent(event);
 }
 
-//! Not a second click: the row stays chosen.
-void GroupsTable::mouseDoubleClickEvent(QMouseEvent *event)
+void GroupsTable::mouseReleaseEvent(QMouseEvent *event)
 {
-    const QModelIndex index = indexAt(event->position().toPoint());
-    if (!index.isValid() || isOnLink(event->position().toPoint()))
+    const QPoint at = event->position().toPoint();
+    const QModelIndex index = std::exchange(m_pressed, {});
+    if (!index.isValid() || index != indexAt(at))
         return;
-    if (index.row() != highlighted())
-        Q_EMIT rowRequested(index.row());
+    if (controlRect(index).contains(at))
+        return index.column() == GroupRows::Step ? Q_EMIT stepRequested(index.row())
+                                                 : Q_EMIT ticketRequested(index.row());
+    selectionModel()->setCurrentIndex(index.siblingAtColumn(0), QItemSelectionModel::NoUpdate);
+    Q_EMIT rowEntered(index.row());
+}
+
+//! The first click has already acted, possibly on the page that was shown before.
+void GroupsTable::mouseDoubleClickEvent(QMouseEvent * /*event*/)
+{
+    m_pressed = QPersistentModelIndex();
 }
 
 void GroupsTable::keyPressEvent(QKeyEvent *event)
@@ -232,13 +173,13 @@ void GroupsTable::keyPressEvent(QKeyEvent *event)
     switch (event->key()) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        return Q_EMIT rowEntered(before);
+        return currentIndex().column() == GroupRows::Step ? Q_EMIT stepRequested(before) : Q_EMIT rowEntered(before);
     case Qt::Key_F2:
         return Q_EMIT noteRequested();
     case Qt::Key_Escape:
         return Q_EMIT clearRequested();
     case Qt::Key_Space:
-        return before == highlighted() ? Q_EMIT clearRequested() : Q_EMIT rowRequested(before);
+        return Q_EMIT stepRequested(before);
     case Qt::Key_Up:
     case Qt::Key_Down:
         if (highlighted() < 0 && m_rows.isFilterable(before)) // the focus made it current; the first key chooses it
@@ -256,15 +197,14 @@ void GroupsTable::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
     fit();
+    Q_EMIT visibleRowsChanged();
 }
 
 void GroupsTable::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
-    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) {
-        verticalHeader()->setDefaultSectionSize(GroupDelegate::plainHeight(font()));
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         fit();
-    }
 }
 
 } // namespace dlo

@@ -6,32 +6,32 @@
 #include <QList>
 #include <QTableView>
 
-class QMenu;
-class QSettings;
-
 namespace dlo {
 
 class GroupDelegate;
 class GroupRows;
 
 /*! The table of failure causes. Clicks and keys only ask for a row; the highlight is set by setHighlighted(), so that
-   it cannot disagree with the list's filter. The cause stretches and wraps, and the other columns besides the count
-   appear when there is room or on request. objectName "groupsTable". */
+   it cannot disagree with the list's filter. Sizes do not depend on the content, and the rows keep their order
+   under the pointer. objectName "groupsTable". */
 class GroupsTable final : public QTableView
 {
     Q_OBJECT
 public:
-    //! \a rows and \a settings outlive the table.
-    GroupsTable(GroupRows &rows, QSettings &settings, QWidget *parent = nullptr);
+    //! \a rows outlives the table.
+    explicit GroupsTable(GroupRows &rows, QWidget *parent = nullptr);
 
     void setHighlighted(int row); //!< -1: none
     [[nodiscard]] int highlighted() const;
     void showLargest(); //!< scrolls to the largest group without highlighting it
-    [[nodiscard]] QMenu *columnMenu() const { return m_columnMenu; }
+    [[nodiscard]] QByteArrayList visibleKeys() const;
+    [[nodiscard]] QRect controlRect(const QModelIndex &index) const; //!< of its button or link; empty: none
 
 Q_SIGNALS:
     void rowRequested(int row);
-    void rowEntered(int row); //!< with Enter: the user goes on to the list
+    void rowEntered(int row); //!< with a click or Enter: the user goes on to the list
+    void stepRequested(int row);
+    void visibleRowsChanged();
     void clearRequested();
     void noteRequested(); //!< of the current row, to be edited
     void ticketRequested(int row);
@@ -41,23 +41,19 @@ protected:
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
-    void buildColumnMenu();
     void fit();
-    void fitRows();
-    [[nodiscard]] int widthFor(int column) const;
-    [[nodiscard]] bool isOnLink(const QPoint &at) const;
+    [[nodiscard]] int widthFor(int column, int digits) const;
 
     GroupRows &m_rows;
-    QSettings &m_settings;
     GroupDelegate *m_delegate;
-    QMenu *m_columnMenu;
-    QList<int> m_requested; //!< columns that are shown even without room
+    QPersistentModelIndex m_pressed;
     bool m_highlighting = false;
 };
 

@@ -79,7 +79,7 @@ QString by(const GroupBy &by)
 {
     switch (by.kind) {
     case GroupBy::Kind::Signature:
-        return Groups::tr("Error");
+        return Groups::tr("Failure cause");
     case GroupBy::Kind::Queue:
         return Groups::tr("Queue");
     case GroupBy::Kind::Group:

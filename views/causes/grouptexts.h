@@ -11,7 +11,7 @@
 //! What groups of letters are called. Translated; everything returned is plain text.
 namespace dlo::grouptexts {
 
-//! By what they are grouped: "Error", or the field as it was written.
+//! By what they are grouped: "Failure cause", or the field as it was written.
 [[nodiscard]] QString by(const GroupBy &by);
 //! A value as it is to be shown in one line, see visible().
 [[nodiscard]] QString value(const GroupBy &by, const GroupValue &value);

@@ -13,6 +13,7 @@
 #include "views/text/visibletext.h"
 
 #include <QAction>
+#include <QFontDatabase>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QPainter>
@@ -81,6 +82,10 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     setObjectName("fixCard"_L1);
     setAccessibleName(tr("Fix"));
     style::setFont(m_title, style::Text::PaneTitle);
+    QFont fixed; // Only the family is set, so that the size follows the window's.
+    fixed.setFamilies(QFontDatabase::systemFont(QFontDatabase::FixedFont).families());
+    m_example->setFont(fixed);
+    style::setMuted(m_evidence);
     m_review->setProperty(theme::primary, true);
     m_dismiss->setObjectName("fixDismiss"_L1);
     m_dismiss->setIcon(actions.dismiss->icon());
@@ -99,8 +104,8 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
         buttons->addWidget(button);
     m_answerGrid->setColumnStretch(0, 1);
     m_answerGrid->setSpacing(style::gap);
-    auto *column = innerColumn(this, style::smallGap / 2);
-    column->setContentsMargins(style::barMargins + QMargins(0, 0, 0, style::gap));
+    auto *column = innerColumn(this, style::smallGap);
+    column->setContentsMargins(style::paneMargins + QMargins(style::smallGap, 0, style::smallGap, style::gap));
     column->addLayout(top);
     column->addWidget(m_example);
     column->addWidget(m_evidence);

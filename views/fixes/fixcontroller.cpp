@@ -62,12 +62,13 @@ bool isListComplete(const LetterLoader &loader)
 
 } // namespace
 
-FixController::FixController(Workspace &workspace, LetterPane &pane, BulkRedriveController &many,
-                             const QString &fixesFile, QWidget *window)
+FixController::FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane,
+                             BulkRedriveController &many, const QString &fixesFile, QWidget *window)
     : SessionController(window)
     , m_pane(&pane)
     , m_many(many)
     , m_window(window)
+    , m_actions(actions)
     , m_card(new FixCard(m_actions, &pane))
     , m_saved(fixesFile)
 {
@@ -102,12 +103,6 @@ void FixController::connectActions()
             dismiss(*m_offer, m_offerSources);
     });
     connect(m_actions.manage, &QAction::triggered, this, [this] { (new SavedFixesDialog(m_saved, m_window))->open(); });
-}
-
-QList<QAction *> FixController::menuActions() const
-{
-    return {m_actions.review,  m_actions.applyHere,         m_actions.choose, m_actions.lookUp,
-            m_actions.dismiss, m_pane->healthyFileAction(), m_actions.manage};
 }
 
 void FixController::sessionChanged()
@@ -226,10 +221,19 @@ FixSources FixController::sources() const
         if (sources.shown && isDecrypted(shown->protection))
             sources.opened = shown;
     }
+    FixSources stored = storedSources(*m_session);
+    sources.saved = std::move(stored.saved);
+    sources.held = std::move(stored.held);
+    return sources;
+}
+
+FixSources FixController::storedSources(Session &session) const
+{
+    FixSources sources{.rules = RepublishRules::of(session.client())};
     sources.saved = m_saved.fixes();
-    std::ranges::copy(fixesIn(FileBroker::of(m_session)), std::back_inserter(sources.saved));
+    std::ranges::copy(fixesIn(FileBroker::of(&session)), std::back_inserter(sources.saved));
     std::erase_if(sources.saved, [this](const SavedFix &fix) { return m_dismissedNames.contains(fix.name); });
-    std::ranges::copy_if(m_session->heldFixes().fixes(), std::back_inserter(sources.held),
+    std::ranges::copy_if(session.heldFixes().fixes(), std::back_inserter(sources.held),
                          [this](const SavedFix &fix) { return !isDismissed(fix); });
     return sources;
 }
@@ -481,6 +485,7 @@ void FixController::dismiss(const FixOffer &offer, const FixSources &from)
     case FixOffer::Source::Held:
     case FixOffer::Source::Suggested:
         m_dismissedFixes.push_back(offer.fix);
+        Q_EMIT dismissed();
         break;
     }
     m_count.cancel();

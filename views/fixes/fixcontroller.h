@@ -30,19 +30,22 @@ class FixController : public SessionController
 {
     Q_OBJECT
 public:
-    FixController(Workspace &workspace, LetterPane &pane, BulkRedriveController &many, const QString &fixesFile,
-                  QWidget *window);
+    FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane, BulkRedriveController &many,
+                  const QString &fixesFile, QWidget *window);
 
     [[nodiscard]] QAction *applyAction() const { return m_actions.review; }
     [[nodiscard]] QAction *savedFixesAction() const { return m_actions.manage; }
-    [[nodiscard]] QList<QAction *> menuActions() const;
     [[nodiscard]] SavedFixes &saved() { return m_saved; }
+    //! The rules, and the saved and held fixes that were not dismissed.
+    [[nodiscard]] FixSources storedSources(Session &session) const;
+    [[nodiscard]] bool isDismissed(const SavedFix &fix) const;
     //! The fix that the latest edit gives, whether or not it was sent. It has no name.
     QCoro::Task<std::optional<SavedFix>> currentFix();
     void discardEditOfFix(); //!< that currentFix() came from, unless it has changed since
 
 Q_SIGNALS:
     void chosenForFile(const dlo::SavedFix &fix); //!< in an opened file, instead of a review
+    void dismissed();
 
 private:
     void sessionChanged() override;
@@ -59,7 +62,6 @@ private:
     void search();
     void take(std::optional<FixOffer> offer, const FixSources &from);
     void count();
-    [[nodiscard]] bool isDismissed(const SavedFix &fix) const;
     void showOffer();
     [[nodiscard]] QString whyNotRepublish() const;
     [[nodiscard]] bool needsUnlock() const;
@@ -75,7 +77,7 @@ private:
     QPointer<LetterPane> m_pane;
     BulkRedriveController &m_many;
     QWidget *m_window;
-    FixActions m_actions{this};
+    FixActions m_actions;
     QPointer<FixCard> m_card;
     SavedFixes m_saved;
     std::optional<QString> m_queue; //!< of the list

@@ -24,6 +24,10 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         letterspane.h
         lettertableview.cpp
         lettertableview.h
+        listnotices.cpp
+        listnotices.h
+        liststatus.cpp
+        liststatus.h
         payloadcolumndialog.cpp
         payloadcolumndialog.h
         rangebutton.cpp

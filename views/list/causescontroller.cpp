@@ -7,6 +7,7 @@
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/cause.h"
 #include "letters/groups/searchline.h"
+#include "letters/manyletters.h"
 #include "session/groupnotes.h"
 #include "session/workspace.h"
 #include "views/text/runtexts.h"
@@ -14,6 +15,11 @@
 #include "views/causes/grouprows.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
+#include "views/list/listnotices.h"
+#include "views/list/liststatus.h"
+#include "watch/changetracker.h"
+
+#include <QAction>
 
 #include <utility>
 
@@ -45,11 +51,26 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     , m_pane(pane)
     , m_letters(letters)
     , m_notes(&notes)
+    , m_refresh(new QAction(tr("Refresh"), this))
+    , m_resume(new QAction(tr("Resume loading"), this))
 {
-    connect(m_notes, &GroupNotes::changed, this, &CausesController::reflectNotes);
+    letters.setCauseChoice(pane.createChoice(&letters));
+    pane.setListNotices(letters.notices());
+    connect(m_refresh, &QAction::triggered, this, [this] {
+        if (m_session)
+            m_session->refresh();
+    });
+    connect(m_resume, &QAction::triggered, this, [this] {
+        if (m_session)
+            m_session->loader().resume();
+    });
+    connect(letters.status(), &ListStatus::updated, this, &CausesController::updateListState);
+    connect(&letters, &LettersPane::shownChanged, this, &CausesController::followCause);
+    connect(&pane, &CausesPane::notified, this, &CausesController::notified);
+    connect(m_notes, &GroupNotes::changed, this, &CausesController::updateNotes);
     connect(m_notes, &GroupNotes::changed, this, &CausesController::findLegacyNotes);
     connect(m_notes, &GroupNotes::failed, &pane, &CausesPane::showNotesError);
-    connect(&pane, &CausesPane::groupByChanged, this, &CausesController::reflectNotes);
+    connect(&pane, &CausesPane::groupByChanged, this, &CausesController::updateNotes);
     connect(&pane, &CausesPane::filterRequested, this, &CausesController::filter);
     connect(&pane, &CausesPane::commonFilterRequested, this, [this](const QString &clause) {
         filter(clause, CausesPane::Then::FocusList);
@@ -58,14 +79,11 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
     connect(&pane, &CausesPane::selectionAsked, this,
             [this] { m_pane.askAboutSelected(m_letters.table()->selectedLetters()); });
-    connect(&pane, &CausesPane::causeRecognised, &letters, &LettersPane::showAsChip);
-    connect(&pane, &CausesPane::causeRecognised, this, [this](const QString &clause) {
-        if (m_pane.rows()->groupBy().kind == GroupBy::Kind::Signature && std::exchange(m_causeClause, clause) != clause)
-            showFaultField();
-    });
+    connect(&pane, &CausesPane::causeChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
+    connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::updateChanges);
     follow(workspace);
 }
 
@@ -75,6 +93,7 @@ void CausesController::sessionChanged()
     m_then = CausesPane::Then::Nothing;
     m_collecting.cancel();
     m_findingField.cancel();
+    m_findingOldest.cancel();
     m_legacy.clear();
     m_pane.setLetters(m_session ? &m_session->letters() : nullptr);
     if (m_session) {
@@ -84,7 +103,7 @@ void CausesController::sessionChanged()
         connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::dropEmptiedCause);
         m_notes->load(); // others may have written meanwhile
     }
-    reflectNotes();
+    updateNotes();
 }
 
 void CausesController::filter(const QString &clause, CausesPane::Then then)
@@ -99,19 +118,62 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
     if (!clause.isEmpty() && !searchline::without(line, clause))
         line = searchline::narrowed(line, {}, clause);
     m_then = CausesPane::Then::Nothing;
+    m_findingOldest.cancel();
     m_letters.setFilterText(line);
+    if (then == CausesPane::Then::FocusList || then == CausesPane::Then::SelectAll) {
+        Q_EMIT messagesRequested();
+        m_letters.table()->setFocus(Qt::OtherFocusReason);
+    }
     m_awaitedFilter = line;
     m_then = then;
     if (!letters.isBusy())
         finishFilter();
 }
 
-void CausesController::showCause(const QString &clause, const QString &text)
+void CausesController::followCause()
 {
-    m_letters.removeChip();
-    m_causeClause = clause;
-    filter(clause, CausesPane::Then::FocusList);
-    m_letters.showAsChip(clause, text);
+    const QString clause = m_pane.causeClause();
+    m_letters.hideFilterTerm(clause);
+    if (!clause.isEmpty() && m_pane.rows()->hasCauses() && std::exchange(m_causeClause, clause) != clause)
+        showFaultField();
+}
+
+void CausesController::setChangeTracker(ChangeTracker &tracker)
+{
+    m_tracker = &tracker;
+    connect(&tracker, &ChangeTracker::changed, this, &CausesController::updateChanges);
+    updateChanges();
+}
+
+void CausesController::updateChanges()
+{
+    if (!m_session || !m_tracker)
+        return;
+    const DepthKey key{queue(), m_session->loader().query().group.value_or(QString())};
+    m_pane.rows()->setChanges(m_tracker->change(*m_session, key).causes);
+}
+
+//! The list's notices offer the remedy for a list that is unread or has failed.
+void CausesController::updateListState()
+{
+    CausesPane::ListState state{.emptyText = m_letters.emptyText()};
+    if (m_session) {
+        const LetterLoader &loader = m_session->loader();
+        const bool hasRows = m_session->letters().total() > 0;
+        if (loader.state() == LetterLoader::State::Loading) {
+            state.remark = hasRows ? tr("Loading messages…") : QString();
+        } else if (loader.state() == LetterLoader::State::Stopped) {
+            state.remark = tr("Only the loaded messages are counted.");
+            state.remedy = loader.canResume() ? m_resume : m_refresh;
+        } else if (m_letters.status()->isOutdated()) {
+            state.emptyText = tr("The DLQ was empty when it was last read.");
+            state.remark = tr("The DLQ has changed since it was read.");
+            state.remedy = m_refresh;
+        } else if (hasRows && !loader.tellsAll()) {
+            state.remark = tr("Only the loaded messages are counted.");
+        }
+    }
+    m_pane.setListState(state);
 }
 
 //! The rows of a long list come later, unless another filter was typed meanwhile.
@@ -124,9 +186,25 @@ void CausesController::finishFilter()
     if (then == SelectAll)
         m_letters.table()->selectAll();
     else
-        m_letters.selectFirst();
-    if (then != SelectFirst)
-        m_letters.focusList();
+        selectOldest();
+}
+
+//! A trial redrive of any other message would overtake older ones.
+void CausesController::selectOldest()
+{
+    const LetterList shown = m_letters.table()->shownLetters();
+    if (shown.empty())
+        return;
+    if (shown.size() <= fewLetters)
+        return m_letters.showLetter(oldestLetter(shown).key());
+    m_letters.table()->clearSelection();
+    m_findingOldest.start(
+        *QThreadPool::globalInstance(), this,
+        [shown](const std::atomic_bool &) { return std::optional(oldestLetter(shown)); },
+        [this](const LetterEntry &oldest) {
+            if (m_letters.table()->selectedCount() == 0) // The user may have been quicker.
+                m_letters.showLetter(oldest.key());
+        });
 }
 
 void CausesController::showFaultField()
@@ -198,7 +276,7 @@ void CausesController::findLegacyNotes()
         keys.remove(group.value.key);
     const auto take = [this](LegacyCauses found) {
         m_legacy = std::move(found);
-        reflectNotes();
+        updateNotes();
     };
     m_findingLegacy.cancel();
     if (keys.isEmpty() || groups.groups.empty() || groups.by.kind != GroupBy::Kind::Signature)
@@ -210,7 +288,7 @@ void CausesController::findLegacyNotes()
         take);
 }
 
-void CausesController::reflectNotes()
+void CausesController::updateNotes()
 {
     m_pane.rows()->setNotes(storedNotes().withAliases(m_legacy));
 }

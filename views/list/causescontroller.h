@@ -14,6 +14,7 @@
 
 namespace dlo {
 
+class ChangeTracker;
 class GroupNotes;
 class LettersPane;
 class Workspace;
@@ -27,10 +28,10 @@ public:
     //! All outlive this.
     CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes, QObject *parent);
 
-    //! Filters the list to a cause that was chosen outside the pane, which may be closed. \a text names it.
-    void showCause(const QString &clause, const QString &text);
+    void setChangeTracker(ChangeTracker &tracker); //!< for "New" and "Came back"
 
 Q_SIGNALS:
+    void messagesRequested(); //!< the list is about to take the focus
     //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().
     void redriveRequested(dlo::RedriveAction action, const dlo::LetterList &letters);
 
@@ -38,22 +39,30 @@ private:
     void sessionChanged() override;
     void filter(const QString &clause, CausesPane::Then then);
     void finishFilter();
+    void selectOldest();
+    void followCause();
+    void updateChanges();
+    void updateListState();
     void showFaultField();
     void dropEmptiedCause();
     void updateUi() override;
     void collect(RedriveAction action, const QByteArray &key);
     [[nodiscard]] ConnectionNotes storedNotes() const;
     void findLegacyNotes();
-    void reflectNotes();
+    void updateNotes();
     void keepNote(const QByteArray &key, const NoteEdit &edit);
 
     CausesPane &m_pane;
     LettersPane &m_letters;
     GroupNotes *m_notes;
+    QAction *m_refresh;
+    QAction *m_resume;
+    QPointer<ChangeTracker> m_tracker;
     QString m_commonClause; //!< that "Find common fields" added to the filter last
     QString m_awaitedFilter; //!< m_then follows once it is in force
     CausesPane::Then m_then = CausesPane::Then::Nothing;
     QString m_causeClause; //!< of the failure cause that was chosen last
+    LatestJob<LetterEntry> m_findingOldest;
     LatestJob<QString> m_findingField;
     LatestJob<LetterList> m_collecting;
     LatestJob<LegacyCauses> m_findingLegacy;

@@ -25,10 +25,9 @@ namespace dlo {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
+FilterBar::FilterBar(QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_failed(new FailedChip(this))
-    , m_cause(new FilterChip(this))
     , m_line(new SearchLine(this))
     , m_memory(new SearchMemory(settings, this))
     , m_menu(new FilterMenu(*m_memory, this))
@@ -40,7 +39,7 @@ FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
     setUpDelay(m_problemDelay, 800ms, this, &FilterBar::showProblem);
     setUpDelay(m_useDelay, 2s, this, &FilterBar::use);
     buildLine();
-    build(heading);
+    build();
     connect(m_line, &QLineEdit::textChanged, this, [this] {
         m_useDelay.stop();
         m_delay.start();
@@ -49,11 +48,6 @@ FilterBar::FilterBar(QWidget *heading, QSettings &settings, QWidget *parent)
     });
     connect(m_menu, &FilterMenu::chosen, this, &FilterBar::setLine);
     connect(m_hint, &SearchHint::chosen, this, &FilterBar::correctLine);
-    m_cause->setObjectName(u"lettersCause"_s);
-    connect(m_cause, &QToolButton::clicked, this, [this] {
-        removeChip();
-        Q_EMIT left();
-    });
     connect(m_line, &QLineEdit::returnPressed, this, &FilterBar::enter);
     connect(m_failed, &QToolButton::clicked, this, &FilterBar::left);
 }
@@ -84,23 +78,28 @@ void FilterBar::buildLine()
     connect(phrase, &QShortcut::activated, this, &FilterBar::searchAsPhrase);
 }
 
-void FilterBar::addAfterHeading(QWidget *widget)
+void FilterBar::prepend(QWidget *widget, int stretch)
 {
-    static_cast<QHBoxLayout *>(layout()->itemAt(0)->layout())->insertWidget(1, widget);
-    setTabOrder(widget, m_failed);
-    setTabOrder(m_failed, m_cause);
-    setTabOrder(m_cause, m_line);
+    auto *row = static_cast<QHBoxLayout *>(layout()->itemAt(0)->layout());
+    QWidget *next = row->itemAt(0)->widget();
+    row->insertWidget(0, widget, stretch);
+    const QList<QWidget *> controls = widget->focusPolicy() == Qt::NoFocus
+        ? widget->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)
+        : QList{widget};
+    for (QWidget *control : controls) {
+        // setTabOrder() can only move a widget behind another, so the two change places afterwards.
+        setTabOrder(next, control);
+        setTabOrder(control, next);
+    }
 }
 
-void FilterBar::build(QWidget *heading)
+void FilterBar::build()
 {
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(style::barMargins);
+    row->setContentsMargins(0, style::gap, 0, style::gap);
     row->setSpacing(style::smallGap);
-    row->addWidget(heading, 1);
     row->addWidget(m_failed);
-    row->addWidget(m_cause);
-    row->addWidget(m_line, 2);
+    row->addWidget(m_line, 3);
     row->addWidget(m_menu);
     auto *column = innerColumn(this, 0);
     column->addLayout(row);
@@ -112,7 +111,7 @@ void FilterBar::setLetters(LetterTableModel *letters)
     m_letters = letters;
     const QSignalBlocker quiet(m_line);
     m_line->setText(letters ? letters->filter() : QString());
-    setChip({});
+    m_hidden = {};
     m_isTyped = false;
     m_line->setEnabled(letters);
     m_menu->setEnabled(letters);
@@ -187,56 +186,38 @@ void FilterBar::setText(const QString &line)
 
 void FilterBar::replaceText(const QString &line)
 {
-    const Chip former = m_chip;
-    setChip({});
+    const HiddenTerm former = m_hidden;
+    m_hidden = {};
     m_line->setText(line);
     m_isTyped = false;
     m_delay.start();
-    showAsChip(former.clause, former.label);
+    hideTerm(former.clause);
 }
 
 QString FilterBar::text() const
 {
     QString line = m_line->text();
-    if (m_chip.clause.isEmpty())
+    if (m_hidden.clause.isEmpty())
         return line;
-    if (line == m_chip.rest)
-        return m_chip.whole;
+    if (line == m_hidden.rest)
+        return m_hidden.whole;
     // A line that cannot be read goes to the list alone, so that the error points at the right place.
     const bool isReadable = LetterSearch::read(line, QDateTime::currentDateTime()).has_value();
-    return isReadable ? searchline::narrowed(line, {}, m_chip.clause) : line;
+    return isReadable ? searchline::narrowed(line, {}, m_hidden.clause) : line;
 }
 
-void FilterBar::showAsChip(const QString &clause, const QString &label)
+void FilterBar::hideTerm(const QString &clause)
 {
-    if (clause == m_chip.clause)
-        return setChip({.clause = clause, .label = label, .whole = m_chip.whole, .rest = m_chip.rest});
-    const QString whole = text();
-    const auto rest = m_isTyped ? std::nullopt : searchline::without(whole, clause);
-    if (!rest)
+    if (clause == m_hidden.clause)
         return;
-    setChip({.clause = clause, .label = label, .whole = whole, .rest = *rest});
-    m_line->setText(*rest);
-    m_isTyped = false;
-}
-
-void FilterBar::removeChip()
-{
-    setChip({});
-    apply();
-}
-
-void FilterBar::setChip(const Chip &chip)
-{
-    m_chip = chip;
-    constexpr qsizetype longestLabel = 200;
-    const QString label = chip.label.left(longestLabel);
-    constexpr int widestCharacters = 32;
-    m_cause->setMaximumWidth(widestCharacters * fontMetrics().averageCharWidth());
-    m_cause->setCondition(label);
-    m_cause->setAccessibleName(tr("%1: remove from the filter").arg(label));
-    m_cause->setToolTip(PlainLabel::literalToolTip(tr("%1. Click to clear", "a filter").arg(chip.clause)));
-    m_cause->setVisible(!chip.clause.isEmpty());
+    const QString whole = text();
+    const bool wasTyped = m_isTyped;
+    const auto rest = wasTyped ? std::nullopt : searchline::without(whole, clause);
+    if (!rest && m_hidden.clause.isEmpty())
+        return;
+    m_hidden = rest ? HiddenTerm{.clause = clause, .whole = whole, .rest = *rest} : HiddenTerm();
+    m_line->setText(rest.value_or(whole));
+    m_isTyped = wasTyped;
 }
 
 void FilterBar::apply()

@@ -14,7 +14,6 @@ class QSettings;
 namespace dlo {
 
 class FailedChip;
-class FilterChip;
 class FilterMenu;
 class SearchHint;
 class SearchLine;
@@ -28,20 +27,18 @@ class FilterBar final : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a heading stands before the line; it becomes a child.
-    FilterBar(QWidget *heading, QSettings &settings, QWidget *parent = nullptr);
+    explicit FilterBar(QSettings &settings, QWidget *parent = nullptr);
 
     void setLetters(LetterTableModel *letters); //!< null: none
-    void addAfterHeading(QWidget *widget);
+    void prepend(QWidget *widget, int stretch); //!< also in the tab order
     void focusLine();
     void setFailedBetween(const LetterTableModel::FailedBetween &range);
     void setLine(const QString &line); //!< as if it was chosen in the menu: applied at once, and remembered
     void setText(const QString &line); //!< applied at once; the focus stays, and it is remembered only if it lasts
-    [[nodiscard]] QString text() const; //!< the whole filter, with the chip's term
-    //! Moves \a clause from the line into a chip that reads \a label. text() stays the same. Does nothing if the clause
-    //! is not a term of the filter, or if the user typed it.
-    void showAsChip(const QString &clause, const QString &label);
-    void removeChip(); //!< and its term
+    [[nodiscard]] QString text() const; //!< the whole filter, with the hidden term
+    //! Hides \a clause, which the cause drop-down stands for, in place of the term that was hidden before. text() stays
+    //! the same. A term that the user typed stays in the line.
+    void hideTerm(const QString &clause);
     [[nodiscard]] bool isTooLong() const; //!< what is typed may have been cut, so it is not used
     void apply(); //!< what is typed, at once
 
@@ -50,18 +47,16 @@ Q_SIGNALS:
     void left(); //!< the person is done here and goes to the letters
 
 private:
-    struct Chip
+    struct HiddenTerm
     {
         QString clause = {};
-        QString label = {};
         QString whole = {}; //!< the filter that it was taken from
         QString rest = {}; //!< what that left in the line
     };
 
     void replaceText(const QString &line);
-    void correctLine(const QString &line); //!< the chip stays
-    void setChip(const Chip &chip);
-    void build(QWidget *heading);
+    void correctLine(const QString &line); //!< the hidden term stays
+    void build();
     void buildLine();
     void enter();
     void searchAsPhrase();
@@ -71,13 +66,12 @@ private:
 
     QPointer<LetterTableModel> m_letters;
     FailedChip *m_failed;
-    FilterChip *m_cause;
     SearchLine *m_line;
     SearchMemory *m_memory;
     FilterMenu *m_menu;
     SearchSuggester *m_suggester;
     SearchHint *m_hint;
-    Chip m_chip;
+    HiddenTerm m_hidden;
     bool m_isTyped = false;
     QTimer m_delay;
     QTimer m_useDelay; //!< what stays so long was meant

@@ -5,36 +5,29 @@
 
 #include "brokers/values.h"
 
-#include <QElapsedTimer>
 #include <QPointer>
 #include <QTimer>
 #include <QWidget>
 
 #include <optional>
 
-class QAction;
-class QProgressBar;
 class QPushButton;
 class QSettings;
-class QToolButton;
 
 namespace dlo {
 
-class Banner;
 class ColumnSurveyor;
-class ExpiryNotice;
 class FilterBar;
-class FailureStrip;
 class LetterTableView;
+class ListNotices;
+class ListStatus;
 class PlainLabel;
 class RangeButton;
 class ReadNotice;
-class SelectionTally;
 class Session;
 class UntimedOffer;
 
-//! The dead letters of one session: what is shown of which queue, a filter line, the table, a summary, and errors where
-//! they arise.
+//! The message list of one session, with its filter, its notices and its line for the status bar.
 class LettersPane final : public QWidget
 {
     Q_OBJECT
@@ -43,8 +36,16 @@ public:
 
     void setSession(Session *session); //!< null: none
     [[nodiscard]] LetterTableView *table() { return m_table; }
-    [[nodiscard]] ReadNotice *readNotice() const { return m_reading; }
-    [[nodiscard]] QAction *rangeAction() const; //!< opens the choice of states and time range
+    [[nodiscard]] ReadNotice *readNotice() const;
+    [[nodiscard]] ListNotices *notices() const
+    {
+        return m_notices;
+    } //!< another pane may show them while this is hidden
+    [[nodiscard]] ListStatus *status() const { return m_status; }
+    [[nodiscard]] QWidget *statusWidget() const; //!< below the table until it is moved to the status bar
+    [[nodiscard]] QString emptyText() const; //!< why no message is shown
+    void setCauseChoice(QWidget *choice);
+    void openRangeChoices(); //!< the states and the time range to read
     void focusFilter();
     void focusList();
     void selectFirst(); //!< only the first message, without taking the focus
@@ -55,10 +56,9 @@ public:
     void clearFailedBetween();
     //! \a line as if it had been typed.
     void filterBy(const QString &line);
-    [[nodiscard]] QString filterText() const; //!< the whole filter with its chip, even if it is not applied yet
+    [[nodiscard]] QString filterText() const; //!< the whole filter with its hidden term, even if it is not applied yet
     void setFilterText(const QString &line); //!< applies it at once and leaves the focus where it is
-    void showAsChip(const QString &clause, const QString &label); //!< see FilterBar
-    void removeChip();
+    void hideFilterTerm(const QString &clause); //!< see FilterBar::hideTerm()
     void clearFilter(); //!< the filter text and the time range
 
 Q_SIGNALS:
@@ -70,50 +70,32 @@ Q_SIGNALS:
     void rebindRequested();
     void shownChanged(); //!< the rows or the selection, soon after
 
+protected:
+    void showEvent(QShowEvent *event) override;
+
 private:
     void build();
-    void reflectLoading();
-    void reflectError();
-    void reflectNews();
-    void reflectScope();
+    void updateColumns();
     void countSelection();
-    void reflectSummary();
-    void reflectEmptiness();
+    void updateEmptyText();
     void chooseLetter();
     void saveColumns();
-    [[nodiscard]] QString scope() const;
-    [[nodiscard]] QString emptyText() const;
 
     QSettings &m_settings;
     QPointer<Session> m_session;
-    PlainLabel *m_scope;
     FilterBar *m_filter;
     RangeButton *m_range;
-    Banner *m_banner;
-    Banner *m_news;
-    ExpiryNotice *m_expiry;
-    ReadNotice *m_reading;
-    SelectionTally *m_tally;
     ColumnSurveyor *m_surveyor;
-    FailureStrip *m_failures;
     LetterTableView *m_table;
     PlainLabel *m_empty;
     UntimedOffer *m_untimed;
     QPushButton *m_clear;
-    PlainLabel *m_summary;
-    QProgressBar *m_progress;
-    QToolButton *m_stop;
-    QToolButton *m_goOn;
-    QAction *m_retry;
-    QAction *m_rebind;
-    QAction *m_refresh; //!< for the news
+    ListNotices *m_notices;
+    ListStatus *m_status;
     QTimer m_summaryDelay;
-    QElapsedTimer m_loadingSince;
     std::optional<LetterKey> m_chosen;
     int m_selected = 0;
     bool m_selectionMoved = false; //!< since it was added up
-    qint64 m_newsTold = 0;
-    bool m_failedOffline = false; //!< the list has been in its failed state during an outage
 };
 
 } // namespace dlo

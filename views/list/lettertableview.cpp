@@ -45,7 +45,7 @@ LetterTableView::LetterTableView(QWidget *parent)
     setCornerButtonEnabled(false);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setMinimumSectionSize(1);
-    verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
+    verticalHeader()->setDefaultSectionSize(style::pageRowHeight(font()));
 
     // QTableView repaints every cell when the row count changes, which is most of the window's work during a long load.
     disconnect(verticalHeader(), &QHeaderView::sectionCountChanged, this, nullptr);
@@ -280,7 +280,7 @@ void LetterTableView::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange) {
-        verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
+        verticalHeader()->setDefaultSectionSize(style::pageRowHeight(font()));
         m_columns->fitHeaders();
     }
 }

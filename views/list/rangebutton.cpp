@@ -5,7 +5,6 @@
 
 #include "core/displaytime.h"
 #include "session/session.h"
-#include "views/common/icons.h"
 #include "views/text/timerange.h"
 #include "views/list/rangedialog.h"
 
@@ -21,7 +20,6 @@ namespace dlo {
 RangeButton::RangeButton(QWidget *parent)
     : QToolButton(parent)
     , m_states(new QActionGroup(this))
-    , m_open(new QAction(lineIcon(u"history"_s), tr("States and time ran&ge"), this))
 {
     setObjectName(u"lettersRange"_s);
     setToolTip(tr("Choose the states and the time range to read from the broker"));
@@ -31,10 +29,6 @@ RangeButton::RangeButton(QWidget *parent)
     choices->addSeparator();
     addTimes(choices);
     setMenu(choices);
-    m_open->setObjectName(u"actionReadRange"_s);
-    m_open->setShortcut(Qt::CTRL | Qt::ALT | Qt::Key_H);
-    m_open->setStatusTip(toolTip());
-    connect(m_open, &QAction::triggered, this, &RangeButton::openChoices);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &RangeButton::reflect);
     reflect();
 }
@@ -123,11 +117,7 @@ QString RangeButton::timeText() const
 
 void RangeButton::reflect()
 {
-    const bool offered = m_session && m_session->policy().listsHandled();
-    setVisible(offered);
-    m_open->setVisible(offered);
-    m_open->setToolTip(offered ? toolTip()
-                               : tr("%1\nUnavailable: %2").arg(toolTip(), tr("Not supported by this broker type.")));
+    setVisible(m_session && m_session->policy().listsHandled());
     QAction *state = m_states->actions().at(qsizetype(range().states));
     state->setChecked(true);
     const QString time = timeText();

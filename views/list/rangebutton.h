@@ -22,12 +22,11 @@ public:
     explicit RangeButton(QWidget *parent = nullptr);
 
     void setSession(Session *session); //!< null: none
-    [[nodiscard]] QAction *menuAction() const { return m_open; } //!< opens the choices, for the menu bar
+    void openChoices();
 
 private:
     void addStates(QMenu *menu);
     void addTimes(QMenu *menu);
-    void openChoices();
     void reflect();
     [[nodiscard]] ReadRange range() const;
     [[nodiscard]] QString timeText() const;
@@ -35,7 +34,6 @@ private:
 
     QPointer<Session> m_session;
     QActionGroup *m_states; //!< in the order of StateFilter
-    QAction *m_open;
 };
 
 } // namespace dlo

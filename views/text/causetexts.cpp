@@ -6,6 +6,7 @@
 #include "views/text/visibletext.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -20,6 +21,15 @@ struct CauseTexts
 };
 
 } // namespace
+
+QString title(const QString &cause)
+{
+    static const QRegularExpression exception(
+        QStringLiteral(R"(\A((?:[\w$]+(?:\.|::))*[A-Z][\w$]*(?:Exception|Error|Timeout|Fault)): (?=\S))"));
+    const auto match = exception.match(cause);
+    return match.hasMatch() ? QStringLiteral("%1 (%2)").arg(cause.sliced(match.capturedEnd()), match.captured(1))
+                            : cause;
+}
 
 QString status(CauseStatus status)
 {
@@ -55,7 +65,11 @@ QString untied()
 
 CauseNote combined(const NotesByQueue &notes)
 {
-    if (!notes.isEmpty() && std::count(notes.begin(), notes.end(), notes.first()) == notes.size())
+    const auto isLikeFirst = [&notes](CauseNote note) {
+        note.resolvedAt = notes.first().resolvedAt;
+        return note == notes.first();
+    };
+    if (!notes.isEmpty() && std::ranges::all_of(notes, isLikeFirst))
         return notes.first();
     QStringList tied;
     QStringList others;

@@ -7,9 +7,11 @@
 
 #include <QString>
 
-//! The text for a note on a failure cause. Translated plain text on one line, with hidden characters made visible.
+//! The text for a failure cause and its note. Translated plain text on one line, with hidden characters made visible.
 namespace dlo::causetexts {
 
+//! Puts the error's text before its class: "timed out (httpx.ReadTimeout)". Other causes are returned unchanged.
+[[nodiscard]] QString title(const QString &cause);
 //! "Investigating", "Fix ready"; "No status" for None.
 [[nodiscard]] QString status(CauseStatus status);
 //! "Fix ready · Owner: Ana · https://jira.example.com/PAY-7 · Deploys at noon", without the empty parts.

@@ -18,13 +18,12 @@ namespace dlo {
 namespace {
 
 constexpr quint32 noGroup = std::numeric_limits<quint32>::max();
-constexpr EpochMs noTime = std::numeric_limits<EpochMs>::min();
 constexpr size_t cancelEvery = 256; // letters
 
 //! What one thread found out about its letters.
 struct Part
 {
-    std::vector<LetterGroup> groups = {}; //!< by the reader's numbers; without what is over time
+    std::vector<LetterGroup> groups = {}; //!< by the reader's numbers
     std::vector<quint32> numberOf = {}; //!< in the whole, of each of them
     QHash<const ErrorSignatures *, quint32> aliased = {}; //!< the causes that have aliases, with the reader's numbers
 };
@@ -34,7 +33,6 @@ struct Part
 struct Seen
 {
     std::vector<quint32> group = {};
-    std::vector<EpochMs> failedAt = {};
     std::vector<const QString *> queue = {};
 };
 
@@ -70,7 +68,6 @@ Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &ch
         add(part.groups[number], letter);
         seen.group[row] = number;
         seen.queue[row] = &letter.queue();
-        seen.failedAt[row] = letter.failureTime().value_or(noTime);
     }
     for (size_t number = 0; number < part.groups.size(); ++number)
         part.groups[number].value = reader.groups()[number];
@@ -128,11 +125,6 @@ std::vector<quint32> arrange(std::vector<LetterGroup> groups, LetterGroups &resu
     for (const quint32 number : order) {
         LetterGroup &group = groups[number];
         result.letters += group.count;
-        if (group.first) {
-            result.time = result.time.value_or(std::pair(*group.first, *group.last));
-            result.time->first = std::min(result.time->first, *group.first);
-            result.time->second = std::max(result.time->second, *group.last);
-        }
         if (result.groups.size() == LetterGroups::mostGroups) {
             ++result.untoldGroups;
             result.untoldLetters += group.count;
@@ -142,28 +134,6 @@ std::vector<quint32> arrange(std::vector<LetterGroup> groups, LetterGroups &resu
         result.groups.push_back(std::move(group));
     }
     return place;
-}
-
-size_t bucketOf(EpochMs at, const std::pair<EpochMs, EpochMs> &time)
-{
-    // As double: the last bucket ends with the last failure, and no product is too large for an integer.
-    const double share = (double(at) - double(time.first)) / (double(time.second) - double(time.first) + 1);
-    return std::min(size_t(share * double(LetterGroup::buckets)), LetterGroup::buckets - 1);
-}
-
-void countOverTime(LetterGroups &result, const std::vector<Part> &parts, const std::vector<Chunk> &chunks,
-                   const std::vector<quint32> &place, const Seen &seen)
-{
-    for (const Chunk &chunk : chunks) {
-        const Part &part = parts[chunk.number];
-        for (size_t row = chunk.from; row < chunk.to; ++row) {
-            if (seen.group[row] == noGroup || seen.failedAt[row] == noTime)
-                continue;
-            const quint32 to = place[part.numberOf[seen.group[row]]];
-            if (to != noGroup)
-                ++result.groups[to].overTime[bucketOf(seen.failedAt[row], *result.time)];
-        }
-    }
 }
 
 void addQueues(LetterGroups &result, const std::vector<Part> &parts, const std::vector<Chunk> &chunks,
@@ -217,9 +187,7 @@ std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const G
     const size_t count = snapshot.letters->size();
     const auto chunks = chunksOf(count, pool);
     std::vector<Part> parts(chunks.size());
-    Seen seen{.group = std::vector<quint32>(count, noGroup),
-              .failedAt = std::vector<EpochMs>(count, noTime),
-              .queue = std::vector<const QString *>(count)};
+    Seen seen{.group = std::vector<quint32>(count, noGroup), .queue = std::vector<const QString *>(count)};
     forEachChunk(pool, chunks,
                  [&](const Chunk &chunk) { parts[chunk.number] = readPart(snapshot, by, chunk, seen, cancelled); });
     if (cancelled)
@@ -228,7 +196,6 @@ std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const G
     const auto place = arrange(joined(parts), result);
     addAliases(result, parts, place);
     addQueues(result, parts, chunks, place, seen);
-    countOverTime(result, parts, chunks, place, seen);
     return cancelled ? std::nullopt : std::optional(std::move(result));
 }
 

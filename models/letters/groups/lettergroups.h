@@ -9,10 +9,8 @@
 #include <QSet>
 #include <QThreadPool>
 
-#include <array>
 #include <atomic>
 #include <optional>
-#include <utility>
 #include <vector>
 
 namespace dlo {
@@ -20,16 +18,12 @@ namespace dlo {
 //! One group of letters.
 struct LetterGroup
 {
-    static constexpr size_t buckets = 32;
-
     GroupValue value = {};
     qint64 count = 0;
     qint64 bytes = 0; //!< of payloads, those that the broker told
     //! When they failed; empty where it is known of none.
     std::optional<EpochMs> first = std::nullopt;
     std::optional<EpochMs> last = std::nullopt;
-    //! Letters over the time of all groups (LetterGroups::time), in equal parts.
-    std::array<quint32, buckets> overTime = {};
     QString maskedText = {}; //!< if not empty, shown instead of the value; see maskGroups()
     //! Of a failure cause: a few of its aliases, and all that name another group. A filter matches them too.
     QSet<QString> aliases = {};
@@ -47,8 +41,6 @@ struct LetterGroups
     qint64 letters = 0; //!< in all groups, told or not
     qint64 untoldGroups = 0; //!< beyond mostGroups
     qint64 untoldLetters = 0;
-    //! First and last failure of all.
-    std::optional<std::pair<EpochMs, EpochMs>> time = std::nullopt;
 
     [[nodiscard]] const LetterGroup *find(const QByteArray &key) const;
     //! Letters that have a value several times over: then a test of one value finds more than its group.

@@ -30,8 +30,19 @@ void LetterGroupsModel::setLetters(LetterTableModel *letters)
 {
     if (letters == m_follower.letters())
         return;
-    clear();
+    if (m_follower.letters())
+        m_follower.letters()->disconnect(this);
     m_follower.setLetters(letters);
+    clear();
+    if (letters) {
+        // The groups of one queue must not be shown under the heading of the next.
+        connect(letters, &QAbstractItemModel::modelReset, this, [this, letters] {
+            if (letters->total() > 0)
+                return;
+            m_follower.request();
+            clear();
+        });
+    }
     Q_EMIT busyChanged();
 }
 
@@ -41,6 +52,7 @@ void LetterGroupsModel::setGroupBy(const GroupBy &by)
         return;
     m_by = by;
     clear(); // nobody reads queues for signatures meanwhile
+    Q_EMIT headerDataChanged(Qt::Horizontal, Value, Value);
     m_follower.request();
     Q_EMIT busyChanged();
 }
@@ -60,6 +72,12 @@ void LetterGroupsModel::setOf(LetterSnapshot::Of of)
 void LetterGroupsModel::setActive(bool active)
 {
     m_follower.setActive(active);
+}
+
+void LetterGroupsModel::setOrderHeld(bool held)
+{
+    if (std::exchange(m_isOrderHeld, held) && !held)
+        sort(m_sortColumn, m_sortOrder);
 }
 
 void LetterGroupsModel::clear()
@@ -129,7 +147,8 @@ void LetterGroupsModel::swapIn(LetterGroups groups)
     }
     groups.groups = std::move(m_groups.groups);
     m_groups = std::move(groups);
-    sort(m_sortColumn, m_sortOrder);
+    if (!m_isOrderHeld || kept == 0)
+        sort(m_sortColumn, m_sortOrder);
     if (rowCount() > 0)
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     Q_EMIT computed();

@@ -27,10 +27,10 @@ public:
     {
         Value,
         Count,
-        Share,
         FirstSeen,
         LastSeen,
-        OverTime,
+        Status,
+        Step,
         ColumnCount
     };
 
@@ -45,6 +45,8 @@ public:
     void setOf(LetterSnapshot::Of of);
     //! Nothing is computed while it is not; not active at first.
     void setActive(bool active);
+    //! While the order is held, rows keep their places and new ones are appended. sort() still takes effect.
+    void setOrderHeld(bool held);
 
     //! As last computed, which may have been by something else than groupBy().
     [[nodiscard]] const LetterGroups &groups() const { return m_groups; }
@@ -82,6 +84,7 @@ private:
     LetterGroups m_groups;
     int m_sortColumn = Count;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
+    bool m_isOrderHeld = false;
 };
 
 } // namespace dlo

@@ -24,7 +24,6 @@ struct LetterSnapshot
     {
         All,
         InRange, //!< those that failed in the chosen time range
-        Found, //!< those that fit the filter line, whenever they failed
         Shown, //!< those that are in the table
     };
 
