@@ -9,8 +9,6 @@ namespace dlo::platform {
 
 //! The file that a desktop starts to open this program's window.
 [[nodiscard]] QString windowProgram();
-//! The Qt style that the window builds on; empty for the desktop's own.
-[[nodiscard]] QString baseWidgetStyle();
 
 //! Lets \a program open links of \a scheme, unless an existing program does. On Linux, the desktop entry declares that.
 void claimLinks(const QString &scheme, const QString &program);

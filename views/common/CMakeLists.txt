@@ -15,10 +15,14 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         icons.h
         masknotice.cpp
         masknotice.h
+        pill.cpp
+        pill.h
         plainlabel.cpp
         plainlabel.h
         plaintextdelegate.cpp
         plaintextdelegate.h
+        pointerhold.cpp
+        pointerhold.h
         rowtable.h
         sessioncontroller.cpp
         sessioncontroller.h

@@ -3,6 +3,8 @@
 
 #include "views/common/badge.h"
 
+#include "views/common/style.h"
+
 #include <QPainter>
 
 namespace dlo {
@@ -18,7 +20,25 @@ Badge::Badge(QWidget *parent)
 
 void Badge::show(colours::State state, const QString &text)
 {
-    m_state = state;
+    m_subject = state;
+    showText(text);
+}
+
+void Badge::show(Environment environment, const QString &text)
+{
+    m_subject = environment;
+    showText(text);
+}
+
+colours::Pair Badge::colourPair() const
+{
+    const auto *environment = std::get_if<Environment>(&m_subject);
+    return environment ? colours::environment(*environment, palette())
+                       : colours::state(std::get<colours::State>(m_subject), palette());
+}
+
+void Badge::showText(const QString &text)
+{
     setText(text);
     update();
     QWidget::show();
@@ -26,14 +46,8 @@ void Badge::show(colours::State state, const QString &text)
 
 void Badge::paintEvent(QPaintEvent * /*event*/)
 {
-    const auto pair = colours::state(m_state, palette());
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(pair.background);
-    painter.drawRoundedRect(rect(), 4, 4);
-    painter.setPen(pair.text);
-    painter.drawText(contentsRect(), Qt::AlignCenter | Qt::TextSingleLine, text());
+    style::paintChip(painter, rect(), text(), colourPair());
 }
 
 } // namespace dlo

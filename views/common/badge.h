@@ -7,21 +7,27 @@
 
 #include <QLabel>
 
+#include <variant>
+
 namespace dlo {
 
-//! A word or two on a coloured ground. Plain text.
+//! A pill as a widget. Plain text.
 class Badge : public QLabel
 {
     Q_OBJECT
 public:
     explicit Badge(QWidget *parent = nullptr);
     void show(colours::State state, const QString &text);
+    void show(Environment environment, const QString &text);
+    [[nodiscard]] colours::Pair colourPair() const;
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    colours::State m_state = colours::State::Info;
+    void showText(const QString &text);
+
+    std::variant<colours::State, Environment> m_subject = colours::State::Info;
 };
 
 } // namespace dlo

@@ -71,7 +71,7 @@ Banner::Banner(QWidget *parent)
     row->setSpacing(style::gap);
     row->addLayout(words, 1);
     row->addWidget(m_close, 0, Qt::AlignTop);
-    setAutoFillBackground(true);
+    setBackgroundRole(QPalette::Window); // A page would pass on its own role.
     hide();
 }
 
@@ -127,8 +127,13 @@ void Banner::paintEvent(QPaintEvent *event)
 {
     QFrame::paintEvent(event);
     QPainter painter(this);
-    const QRect mark(layoutDirection() == Qt::RightToLeft ? width() - stripe : 0, 0, stripe, height());
-    painter.fillRect(mark, colours::accent(stateOf(m_kind), palette()));
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(palette().window());
+    painter.drawRoundedRect(rect(), style::radius, style::radius);
+    painter.setClipRect(isRightToLeft() ? width() - stripe : 0, 0, stripe, height());
+    painter.setBrush(colours::accent(stateOf(m_kind), palette()));
+    painter.drawRoundedRect(rect(), style::radius, style::radius);
 }
 
 void Banner::applyColours()
@@ -140,7 +145,6 @@ void Banner::applyColours()
     own.setColor(QPalette::WindowText, pair.text);
     own.setColor(QPalette::Text, pair.text);
     own.setColor(QPalette::ButtonText, pair.text);
-    own.setColor(QPalette::Button, pair.background);
     setPalette(own);
 }
 

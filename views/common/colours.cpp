@@ -51,7 +51,7 @@ Pair state(State state, const QPalette &palette)
     const bool dark = isDark(palette);
     switch (state) {
     case State::Info:
-        return dark ? Pair{QColor(0x1f3247), QColor(0xd6e8fa)} : Pair{QColor(0xe3eefa), QColor(0x12365c)};
+        return dark ? Pair{QColor(0x1f3247), QColor(0xd6e8fa)} : Pair{QColor(0xebf2fd), QColor(0x12365c)};
     case State::Success:
         return dark ? Pair{QColor(0x1c3a27), QColor(0xcff0d9)} : Pair{QColor(0xe0f4e6), QColor(0x11432a)};
     case State::Warning:
@@ -87,21 +87,45 @@ Pair neutral(const QPalette &palette)
 
 QColor divider(const QPalette &palette)
 {
-    return mixed(palette.color(QPalette::Window), palette.color(QPalette::Active, QPalette::WindowText), 0.14);
+    return mixed(palette.color(QPalette::Window), palette.color(QPalette::Active, QPalette::WindowText), 0.12);
+}
+
+QColor hairline(const QPalette &palette)
+{
+    return mixed(palette.color(QPalette::Active, QPalette::Base), palette.color(QPalette::Active, QPalette::Text),
+                 isDark(palette) ? 0.11 : 0.08);
+}
+
+QColor primary(const QPalette &palette)
+{
+    return isDark(palette) ? QColor(0x74aef5) : QColor(0x2163c9);
+}
+
+QColor problem(const QPalette &palette)
+{
+    return isDark(palette) ? QColor(0xffa39b) : QColor(0xa81a14);
+}
+
+QColor stripe(Environment environment, const QPalette &palette)
+{
+    switch (environment) {
+    case Environment::Development:
+        return divider(palette);
+    case Environment::Staging:
+        return box(palette);
+    case Environment::Production:
+        return isDark(palette) ? QColor(0xa183e6) : QColor(0x7a52c7);
+    }
+    return {};
 }
 
 Pair environment(Environment environment, const QPalette &palette)
 {
-    const bool dark = isDark(palette);
-    switch (environment) {
-    case Environment::Development:
-        return dark ? Pair{QColor(0x1f5137), QColor(0xf2fbf5)} : Pair{QColor(0xcfead9), QColor(0x0e3b24)};
-    case Environment::Staging:
-        return dark ? Pair{QColor(0x6a4a00), QColor(0xfff6e0)} : Pair{QColor(0xffe2a0), QColor(0x4a3300)};
-    case Environment::Production:
-        return dark ? Pair{QColor(0x8f1d24), QColor(0xffffff)} : Pair{QColor(0xb3202a), QColor(0xffffff)};
-    }
-    return {};
+    if (environment == Environment::Development)
+        return isDark(palette) ? state(State::Info, palette) : Pair{QColor(0xe1eaf6), QColor(0x2c4a70)};
+    if (environment == Environment::Staging)
+        return neutral(palette);
+    return isDark(palette) ? Pair{QColor(0x40305f), QColor(0xe0d2ff)} : Pair{QColor(0xebe2fa), QColor(0x552b9e)};
 }
 
 Pair added(const QPalette &palette)
@@ -130,9 +154,16 @@ QColor muted(const QPalette &palette)
     const auto text = palette.color(QPalette::WindowText);
     const auto window = palette.color(QPalette::Window);
     const auto base = palette.color(QPalette::Base);
+    const auto highlight = palette.color(QPalette::Active, QPalette::Highlight);
+    const bool isSoft = palette.color(QPalette::Active, QPalette::HighlightedText) == text;
+    const auto isLegible = [&](const QColor &colour) {
+        return contrast(colour, window) >= 4.5 && contrast(colour, base) >= 4.5
+            && (!isSoft || contrast(colour, highlight) >= 4.5);
+    };
+    if (const QColor slate = isDark(palette) ? QColor(0xa9b3c1) : QColor(0x586475); isLegible(slate))
+        return slate;
     for (const double share : {0.40, 0.35, 0.30, 0.25, 0.20, 0.10}) {
-        const auto colour = mixed(text, window, share);
-        if (contrast(colour, window) >= 4.5 && contrast(colour, base) >= 4.5)
+        if (const auto colour = mixed(text, window, share); isLegible(colour))
             return colour;
     }
     return text;

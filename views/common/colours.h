@@ -38,14 +38,22 @@ enum class State : std::uint8_t
 [[nodiscard]] Pair neutral(const QPalette &palette);
 //! A hairline between areas, and the border of a tile.
 [[nodiscard]] QColor divider(const QPalette &palette);
-//! The band that names a connection.
+//! The line between the rows of a table, and a chart's grid. Lighter than divider().
+[[nodiscard]] QColor hairline(const QPalette &palette);
+//! The strong blue of focus rings, primary buttons and plain curves. QPalette::Highlight is a soft tint.
+[[nodiscard]] QColor primary(const QPalette &palette);
+//! Text that states a problem, such as "+408". At least 4.5:1 on Window, Base and Highlight.
+[[nodiscard]] QColor problem(const QPalette &palette);
+//! The stripe below the top bar.
+[[nodiscard]] QColor stripe(Environment environment, const QPalette &palette);
+//! The label that names an environment. Never red or green, which are reserved for health.
 [[nodiscard]] Pair environment(Environment environment, const QPalette &palette);
 //! Lines of a comparison.
 [[nodiscard]] Pair added(const QPalette &palette);
 [[nodiscard]] Pair removed(const QPalette &palette);
 //! The edge of a check box, field or menu in a dark palette: 3:1 on Window.
 [[nodiscard]] QColor box(const QPalette &palette);
-//! Text that matters less than the palette's own, still at least 4.5:1 on Window and Base.
+//! Text that matters less than the palette's own, still at least 4.5:1 on Window, Base and a soft Highlight.
 [[nodiscard]] QColor muted(const QPalette &palette);
 
 //! WCAG contrast ratio, 1..21.

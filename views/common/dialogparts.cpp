@@ -117,6 +117,7 @@ void setTextColour(QWidget *widget, const QColor &colour)
 {
     QPalette palette = widget->palette();
     palette.setColor(QPalette::WindowText, colour);
+    palette.setColor(QPalette::Text, colour); // Labels on a page use this role.
     widget->setPalette(palette);
 }
 

@@ -19,8 +19,16 @@ inline void setUpRowTable(QTableView *table)
     table->setShowGrid(false);
     table->verticalHeader()->hide();
     table->verticalHeader()->setDefaultSectionSize(style::rowHeight(table->font()));
-    table->setAlternatingRowColors(true);
     table->horizontalHeader()->setHighlightSections(false);
+}
+
+//! The main table of a page: no frame and taller rows. WindowStyle draws the hairlines and the muted header.
+inline void setUpPageTable(QTableView *table)
+{
+    setUpRowTable(table);
+    table->setFrameShape(QFrame::NoFrame);
+    table->verticalHeader()->setDefaultSectionSize(style::pageRowHeight(table->font()));
+    table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
 }
 
 } // namespace dlo

@@ -66,6 +66,11 @@ int rowHeight(const QFont &font)
     return QFontMetrics(font).height() + 3 * smallGap;
 }
 
+int pageRowHeight(const QFont &font)
+{
+    return rowHeight(font) + smallGap;
+}
+
 int cellPadding(const QFont &font)
 {
     return std::clamp(QFontMetrics(font).height() * 3 / 7, smallGap, gap);
@@ -75,7 +80,7 @@ QFont font(Text role, const QFont &base)
 {
     if (role == Text::Caption)
         return scaledFont(base, 0.92);
-    QFont result = role == Text::PaneTitle ? base : scaledFont(base, role == Text::Headline ? 1.2 : 1.8);
+    QFont result = role == Text::PaneTitle ? base : scaledFont(base, role == Text::Headline ? 1.2 : 1.5);
     result.setWeight(QFont::DemiBold);
     return result;
 }
@@ -85,23 +90,15 @@ void setFont(QWidget *widget, Text role)
     new FontFollower(widget, role);
 }
 
-void paintShareBar(QPainter &painter, const QRect &rect, double share, const QColor &colour)
+void setPageBackground(QWidget *page)
 {
-    const double corner = std::min(rect.height() / 2.0, double(radius));
-    QColor track = colour;
-    track.setAlphaF(0.16F);
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(track);
-    painter.drawRoundedRect(rect, corner, corner);
-    if (share > 0) {
-        QRectF filled(rect);
-        filled.setWidth(std::min(filled.width(), std::max(2 * corner, filled.width() * share)));
-        painter.setBrush(colour);
-        painter.drawRoundedRect(filled, corner, corner);
-    }
-    painter.restore();
+    page->setBackgroundRole(QPalette::Base);
+    page->setAutoFillBackground(true);
+}
+
+void setMuted(QWidget *label)
+{
+    label->setForegroundRole(QPalette::PlaceholderText);
 }
 
 QSize chipSize(const QString &text, const QFont &font)

@@ -21,13 +21,17 @@ namespace dlo::style {
 inline constexpr int gap = 8; //!< between controls; every other distance is a multiple of half of it
 inline constexpr int smallGap = gap / 2; //!< between a caption and its value
 inline constexpr int largeGap = gap * 2; //!< between sections
-inline constexpr int radius = 4; //!< of tiles and cards
+inline constexpr int radius = 5; //!< of buttons, fields and cards
+inline constexpr int sidebarWidth = 236; //!< until the user changes it
+inline constexpr QMargins pageMargins(20, 12, 20, 12);
 inline constexpr QMargins paneMargins(gap, gap, gap, gap);
 inline constexpr QMargins barMargins(gap, smallGap, gap, smallGap); //!< of one row of controls
 inline constexpr QMargins dialogMargins(largeGap, largeGap, largeGap, largeGap);
 
 //! Of a one-line row in a table or tree: 26 at the default text size.
 [[nodiscard]] int rowHeight(const QFont &font);
+//! Of a one-line row in the main table of a page: 30 at the default text size.
+[[nodiscard]] int pageRowHeight(const QFont &font);
 //! On each side of a cell's text: 6 at the default text size.
 [[nodiscard]] int cellPadding(const QFont &font);
 
@@ -36,15 +40,17 @@ enum class Text : std::uint8_t
     Caption, //!< slightly smaller; usually in colours::muted()
     PaneTitle, //!< semibold; also for the title of a section
     Headline,
-    BigNumber
+    PageTitle //!< the heading of a page
 };
 
 [[nodiscard]] QFont font(Text role, const QFont &base);
 //! Gives \a widget the font of \a role, and keeps it in proportion when the user changes the text size.
 void setFont(QWidget *widget, Text role);
 
-//! A rounded track that fills \a rect, with \a share (0..1) of it in \a colour. Any share above 0 is visible.
-void paintShareBar(QPainter &painter, const QRect &rect, double share, const QColor &colour);
+//! Gives \a page the background of content, which is white in the light theme. Bars and the sidebar are grey.
+void setPageBackground(QWidget *page);
+//! Shows the text of \a label in the muted colour, in every theme.
+void setMuted(QWidget *label);
 
 //! A chip is a count or a few words on a rounded ground.
 [[nodiscard]] QSize chipSize(const QString &text, const QFont &font);

@@ -3,6 +3,8 @@
 
 #include "views/common/theme.h"
 
+#include "views/common/colours.h"
+
 #include <QApplication>
 #include <QPointer>
 #include <QStyleHints>
@@ -26,6 +28,36 @@ void announcePalette(QWidget *widget)
         if (child)
             announcePalette(child);
     }
+}
+
+struct Tones
+{
+    QColor bar;
+    QColor page;
+    QColor alternate;
+    QColor button;
+    QColor text;
+    QColor disabledText;
+    QColor selection;
+};
+
+QPalette paletteFrom(const Tones &tones)
+{
+    QPalette palette(tones.bar, tones.bar);
+    palette.setColor(QPalette::Base, tones.page);
+    palette.setColor(QPalette::AlternateBase, tones.alternate);
+    palette.setColor(QPalette::Button, tones.button);
+    palette.setColor(QPalette::ToolTipBase, tones.button);
+    palette.setColor(QPalette::ToolTipText, tones.text);
+    palette.setColor(QPalette::Highlight, tones.selection);
+    for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::HighlightedText}) {
+        palette.setColor(role, tones.text);
+        palette.setColor(QPalette::Disabled, role, tones.disabledText);
+    }
+    palette.setColor(QPalette::PlaceholderText, colours::muted(palette));
+    for (const auto role : {QPalette::Accent, QPalette::Link, QPalette::LinkVisited})
+        palette.setColor(role, colours::primary(palette));
+    return palette;
 }
 
 } // namespace
@@ -56,26 +88,24 @@ void apply(Choice choice)
 
 QPalette darkPalette()
 {
-    QPalette palette(QColor(0x35, 0x38, 0x3d), QColor(0x2b, 0x2d, 0x31));
-    palette.setColor(QPalette::Base, QColor(0x1e, 0x1f, 0x22));
-    palette.setColor(QPalette::AlternateBase, QColor(0x25, 0x26, 0x2a));
-    palette.setColor(QPalette::Highlight, QColor(0x2f, 0x6f, 0xb0));
-    palette.setColor(QPalette::HighlightedText, Qt::white);
-    palette.setColor(QPalette::PlaceholderText, QColor(0x9a, 0x9d, 0xa3));
-    palette.setColor(QPalette::Link, QColor(0x6c, 0xb2, 0xf0));
-    return palette;
+    return paletteFrom({.bar = QColor(0x25282e),
+                        .page = QColor(0x1b1d22),
+                        .alternate = QColor(0x212429),
+                        .button = QColor(0x2d3138),
+                        .text = QColor(0xe8ebf0),
+                        .disabledText = QColor(0x7b8390),
+                        .selection = QColor(0x27405f)});
 }
 
 QPalette lightPalette()
 {
-    QPalette palette(QColor(0xef, 0xef, 0xef), QColor(0xef, 0xef, 0xef));
-    palette.setColor(QPalette::Base, Qt::white);
-    palette.setColor(QPalette::AlternateBase, QColor(0xf5, 0xf5, 0xf5));
-    palette.setColor(QPalette::Highlight, QColor(0x30, 0x8c, 0xc6));
-    palette.setColor(QPalette::HighlightedText, Qt::white);
-    palette.setColor(QPalette::PlaceholderText, QColor(0x6e, 0x6e, 0x6e));
-    palette.setColor(QPalette::Link, QColor(0x1a, 0x5f, 0xb4));
-    return palette;
+    return paletteFrom({.bar = QColor(0xf3f4f6),
+                        .page = QColor(0xffffff),
+                        .alternate = QColor(0xf8f9fb),
+                        .button = QColor(0xffffff),
+                        .text = QColor(0x1b2230),
+                        .disabledText = QColor(0x939ba8),
+                        .selection = QColor(0xd9e7fb)});
 }
 
 } // namespace dlo::theme

@@ -153,8 +153,8 @@ void Finder::mark()
             mark.format.setBackground(colour.background);
             mark.format.setForeground(colour.text);
             if (first - m_found.matches.begin() + 1 == number) {
-                mark.format.setBackground(m_editor->palette().color(QPalette::Active, QPalette::Highlight));
-                mark.format.setForeground(m_editor->palette().color(QPalette::Active, QPalette::HighlightedText));
+                mark.format.setBackground(colours::primary(m_editor->palette()));
+                mark.format.setForeground(m_editor->palette().color(QPalette::Active, QPalette::Base));
                 selected.append(mark);
             } else {
                 marks.append(mark);

@@ -321,7 +321,7 @@ void TextEditor::paintLineNumbers(QWidget *area, QPaintEvent *event)
 {
     QPainter painter(area);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.fillRect(event->rect(), palette().color(QPalette::AlternateBase));
+    painter.fillRect(event->rect(), palette().base());
     for (const auto &[block, origin] : blocksIn(event->rect()))
         paintNumber(painter, block, QRectF(0, origin.y(), area->width(), fontMetrics().height()));
 }
@@ -335,7 +335,7 @@ void TextEditor::paintNumber(QPainter &painter, const QTextBlock &block, const Q
                      QString::number(block.blockNumber() + 1));
     painter.setPen(Qt::NoPen);
     if (isLineEdited(block.blockNumber()))
-        painter.fillRect(QRectF(row.right() - 3, row.top(), 3, row.height()), palette().highlight());
+        painter.fillRect(QRectF(row.right() - 3, row.top(), 3, row.height()), colours::primary(palette()));
     if (m_problems->isAt(block)) {
         // A shape, not a colour alone.
         painter.setBrush(colours::accent(colours::State::Error, palette()));

@@ -7,18 +7,22 @@
 #include "views/common/icons.h"
 #include "views/common/style.h"
 #include "views/common/theme.h"
+#include "views/window/flatcontrols.h"
 #include "views/window/flatscrollbar.h"
-#include "platform/desktop.h"
 
 #include <QAbstractButton>
+#include <QDialog>
 #include <QDialogButtonBox>
 #include <QDockWidget>
 #include <QEvent>
 #include <QHeaderView>
 #include <QPainter>
+#include <QPushButton>
 #include <QStyleOption>
 #include <QTableView>
+#include <QToolButton>
 #include <QTreeView>
+#include <qdrawutil.h>
 
 #include <algorithm>
 
@@ -37,6 +41,14 @@ bool isPrimary(const QWidget &button)
     return chosen.isValid() ? chosen.toBool() : accepting.size() == 1 && accepting.first() == &button;
 }
 
+bool showsFocusOnEdge(const QAbstractButton &button)
+{
+    if (const auto *tool = qobject_cast<const QToolButton *>(&button))
+        return !tool->autoRaise();
+    const auto *push = qobject_cast<const QPushButton *>(&button);
+    return push && !push->isFlat();
+}
+
 bool isDockButton(const QWidget *widget)
 {
     return qobject_cast<const QAbstractButton *>(widget) && qobject_cast<QDockWidget *>(widget->parentWidget());
@@ -52,20 +64,6 @@ QBrush backgroundBehind(const QWidget *scrollBar, const QPalette &palette)
     return palette.window();
 }
 
-void paintPrimaryButton(const QStyleOptionButton &button, QPainter &painter)
-{
-    const QColor fill = button.palette.color(QPalette::Active, QPalette::Highlight)
-                            .darker(button.state & QStyle::State_Sunken ? 150 : 120);
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(button.state & QStyle::State_HasFocus ? button.palette.windowText() : fill, 2));
-    painter.setBrush(fill);
-    painter.drawRoundedRect(button.rect.adjusted(1, 1, -1, -1), 3, 3);
-    painter.setPen(button.palette.color(QPalette::Active, QPalette::HighlightedText));
-    painter.drawText(button.rect, Qt::AlignCenter | Qt::TextShowMnemonic, button.text);
-    painter.restore();
-}
-
 void paintUnderline(QPainter &painter, const QRect &rect, int thickness, const QColor &colour)
 {
     painter.fillRect(rect.left(), rect.bottom() + 1 - thickness, rect.width(), thickness, colour);
@@ -75,21 +73,22 @@ void paintFlatHeader(const QStyleOption &option, QPainter &painter)
 {
     const QColor line = colours::divider(option.palette);
     painter.fillRect(option.rect, option.palette.base());
-    paintUnderline(painter, option.rect, 1, line);
+    paintUnderline(painter, option.rect, 1, colours::hairline(option.palette));
     const auto *section = qstyleoption_cast<const QStyleOptionHeader *>(&option);
-    if (section && section->position != QStyleOptionHeader::End
-        && section->position != QStyleOptionHeader::OnlyOneSection) { // where to drag
+    if (section && option.state & QStyle::State_MouseOver) { // Shows where to drag.
         const int inset = option.rect.height() / 4;
         painter.fillRect(option.rect.right(), option.rect.top() + inset, 1, option.rect.height() - 2 * inset, line);
     }
 }
 
-void paintFlatTab(const QStyleOptionTab &tab, QPainter &painter)
+void paintMenuBarItem(const QStyleOptionMenuItem &item, QPainter &painter)
 {
-    if (tab.state & QStyle::State_Selected)
-        paintUnderline(painter, tab.rect, 3, tab.palette.color(QPalette::Active, QPalette::Highlight));
-    else
-        paintUnderline(painter, tab.rect, tab.state & QStyle::State_MouseOver ? 3 : 1, colours::divider(tab.palette));
+    const bool isSelected = item.state & QStyle::State_Selected;
+    painter.fillRect(item.rect, isSelected ? item.palette.highlight() : item.palette.window());
+    painter.save();
+    painter.setPen(item.palette.color(isSelected ? QPalette::HighlightedText : QPalette::WindowText));
+    painter.drawText(item.rect, Qt::AlignCenter | Qt::TextShowMnemonic, item.text);
+    painter.restore();
 }
 
 void paintSeparator(const QStyleOption &option, QPainter &painter)
@@ -97,7 +96,7 @@ void paintSeparator(const QStyleOption &option, QPainter &painter)
     const QRect &rect = option.rect;
     painter.fillRect(rect.width() > rect.height() ? QRect(rect.left(), rect.center().y(), rect.width(), 1)
                                                   : QRect(rect.center().x(), rect.top(), 1, rect.height()),
-                     option.state & QStyle::State_MouseOver ? option.palette.color(QPalette::Highlight)
+                     option.state & QStyle::State_MouseOver ? colours::primary(option.palette)
                                                             : colours::divider(option.palette));
 }
 
@@ -112,37 +111,69 @@ void paintDockTitle(const QStyleOptionDockWidget &dock, QRect rect, QPainter &pa
     painter.restore();
 }
 
-//! Fusion draws outlines in a darker shade of the window colour, which is invisible in a dark palette.
+/*! Fusion derives focus outlines and progress bars from the selection colour, which is too soft for them. It draws
+   other outlines in a darker shade of the window colour, which is invisible in a dark palette. */
 template <typename Option>
-Option withOutline(Option option, const QColor &colour)
+Option withStrongColours(Option option)
 {
     constexpr int fusionShade = 140;
-    option.palette.setBrush(QPalette::Window, colour.lighter(fusionShade));
+    const QPalette original = option.palette;
+    option.palette.setBrush(QPalette::Highlight, colours::primary(original));
+    option.palette.setBrush(QPalette::HighlightedText, original.base());
+    if (colours::isDark(original))
+        option.palette.setBrush(QPalette::Window, colours::box(original).lighter(fusionShade));
     return option;
 }
 
-QColor fieldEdge(const QStyleOption &option)
+const QStyleOptionTab *asTopTab(const QStyleOption *option)
 {
-    return option.state & QStyle::State_Enabled ? colours::box(option.palette) : colours::divider(option.palette);
+    const auto *tab = qstyleoption_cast<const QStyleOptionTab *>(option);
+    return tab && tab->shape == QTabBar::RoundedNorth ? tab : nullptr;
+}
+
+bool hasTextAndMenu(const QStyleOptionToolButton &button)
+{
+    return button.features & QStyleOptionToolButton::HasMenu
+        && !(button.features & QStyleOptionToolButton::MenuButtonPopup)
+        && (button.toolButtonStyle != Qt::ToolButtonIconOnly || button.icon.isNull());
+}
+
+bool hasFieldFrame(const QStyleOption *option)
+{
+    const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
+    return frame && frame->lineWidth > 0;
+}
+
+//! High-contrast themes use one background everywhere.
+bool isHighContrast(const QPalette &palette)
+{
+    const QColor window = palette.color(QPalette::Window);
+    return window == palette.color(QPalette::Base) && window == palette.color(QPalette::Button)
+        && colours::contrast(window, palette.color(QPalette::WindowText)) >= 10;
 }
 
 } // namespace
 
 WindowStyle::WindowStyle()
-    : QProxyStyle(platform::baseWidgetStyle())
+    : QProxyStyle(u"Fusion"_s)
 { }
 
 QIcon WindowStyle::standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const
 {
     switch (which) {
     case SP_TitleBarCloseButton:
+    case SP_DockWidgetCloseButton:
     case SP_LineEditClearButton:
         return lineIcon(u"clear"_s);
     case SP_TitleBarNormalButton:
         return lineIcon(u"float"_s);
     case SP_ArrowUp:
         return lineIcon(u"up"_s);
+    case SP_CommandLink:
+        return lineIcon(u"run"_s);
     case SP_ArrowDown:
+    case SP_ToolBarHorizontalExtensionButton:
+    case SP_ToolBarVerticalExtensionButton:
         return lineIcon(u"down"_s);
     case SP_MessageBoxWarning:
         return lineIcon(u"warning"_s);
@@ -181,6 +212,14 @@ int WindowStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, con
         return style::gap;
     case PM_ScrollBarExtent:
         return flatscrollbar::extent;
+    case PM_DockWidgetSeparatorExtent:
+    case PM_SplitterWidth:
+        return 1; // Qt widens the area that can be dragged.
+    case PM_MenuBarHMargin:
+        return style::smallGap;
+    case PM_TabBarTabHSpace:
+        return style::gap;
+    case PM_TabBarBaseOverlap:
     case PM_TabBarTabShiftVertical:
         return 0;
     default:
@@ -193,14 +232,47 @@ QSize WindowStyle::sizeFromContents(ContentsType type, const QStyleOption *optio
                                     const QWidget *widget) const
 {
     const QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
-    if (type == CT_ItemViewItem
-        && (qobject_cast<const QTreeView *>(widget) || qobject_cast<const QTableView *>(widget)))
-        return result.expandedTo({0, style::rowHeight(widget->font())});
+    // Dialogs keep compact controls, so that long forms fit on a laptop's screen.
+    const bool isCompact = !widget || qobject_cast<const QDialog *>(widget->window());
+    const auto padded = [&](int width) {
+        return QSize(result.width() + width,
+                     std::max(result.height(), isCompact ? 0 : style::rowHeight(widget->font())));
+    };
+    switch (type) {
+    case CT_ItemViewItem:
+        if (qobject_cast<const QTreeView *>(widget) || qobject_cast<const QTableView *>(widget))
+            return result.expandedTo({0, style::rowHeight(widget->font())});
+        break;
+    case CT_PushButton:
+        return padded(0).expandedTo({size.width() + (isCompact ? 2 : 3) * style::gap, 0});
+    case CT_ComboBox:
+        if (const auto *box = qstyleoption_cast<const QStyleOptionComboBox *>(option); box && !box->frame)
+            return result + QSize(style::smallGap, 0);
+        return padded(style::smallGap);
+    case CT_LineEdit:
+        return hasFieldFrame(option) ? padded(style::gap) : result;
+    case CT_ToolButton:
+        if (const auto *button = qstyleoption_cast<const QStyleOptionToolButton *>(option)) {
+            const int arrow = hasTextAndMenu(*button) ? flatcontrols::arrowWidth : 0;
+            return button->state & State_AutoRaise ? result + QSize(arrow, 0) : padded(arrow + style::gap);
+        }
+        break;
+    case CT_TabBarTab:
+        if (const auto *tab = asTopTab(option); tab && widget)
+            return flatcontrols::tabSize(*tab, widget->font());
+        break;
+    case CT_MenuBarItem:
+        return result + QSize(0, style::smallGap);
+    default:
+        break;
+    }
     return result;
 }
 
 QRect WindowStyle::subElementRect(SubElement element, const QStyleOption *option, const QWidget *widget) const
 {
+    if (element == SE_LineEditContents && hasFieldFrame(option))
+        return QProxyStyle::subElementRect(element, option, widget).adjusted(style::smallGap, 0, -style::smallGap, 0);
     const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(option);
     if (!header || (element != SE_HeaderArrow && element != SE_HeaderLabel))
         return QProxyStyle::subElementRect(element, option, widget);
@@ -236,7 +308,38 @@ QRect WindowStyle::subControlRect(ComplexControl control, const QStyleOptionComp
 {
     if (const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option); bar && control == CC_ScrollBar)
         return flatscrollbar::partRect(*bar, part);
-    return QProxyStyle::subControlRect(control, option, part, widget);
+    const QRect rect = QProxyStyle::subControlRect(control, option, part, widget);
+    if (control == CC_ComboBox && part == SC_ComboBoxEditField)
+        return visualRect(option->direction, rect, rect.adjusted(style::smallGap, 0, 0, 0));
+    return rect;
+}
+
+void WindowStyle::drawSpinBox(const QStyleOptionSpinBox &box, QPainter *painter, const QWidget *widget) const
+{
+    flatcontrols::paintField(box, *painter);
+    if (box.buttonSymbols == QAbstractSpinBox::NoButtons)
+        return;
+    const auto drawStep = [&](SubControl part, Qt::ArrowType arrow, QAbstractSpinBox::StepEnabledFlag step) {
+        const bool isEnabled = box.state & State_Enabled && box.stepEnabled.testFlag(step);
+        flatcontrols::paintArrow(subControlRect(CC_SpinBox, &box, part, widget), arrow,
+                                 box.palette.color(isEnabled ? QPalette::Active : QPalette::Disabled, QPalette::Text),
+                                 *painter);
+    };
+    drawStep(SC_SpinBoxUp, Qt::UpArrow, QAbstractSpinBox::StepUpEnabled);
+    drawStep(SC_SpinBoxDown, Qt::DownArrow, QAbstractSpinBox::StepDownEnabled);
+}
+
+//! Fusion would put the arrow in the bottom corner.
+void WindowStyle::drawMenuButton(QStyleOptionToolButton button, QPainter *painter, const QWidget *widget) const
+{
+    if (!(button.state & State_AutoRaise) || button.state & (State_MouseOver | State_Sunken | State_HasFocus))
+        flatcontrols::paintButton(button, *painter);
+    const QRect inner = button.rect.adjusted(style::smallGap, 0, -style::smallGap, 0);
+    const QRect arrow
+        = alignedRect(button.direction, Qt::AlignTrailing, {flatcontrols::arrowWidth, inner.height()}, inner);
+    flatcontrols::paintArrow(arrow, Qt::DownArrow, button.palette.color(QPalette::ButtonText), *painter);
+    button.rect = visualRect(button.direction, inner, inner.adjusted(0, 0, -flatcontrols::arrowWidth, 0));
+    QProxyStyle::drawControl(CE_ToolButtonLabel, &button, painter, widget);
 }
 
 void WindowStyle::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
@@ -246,7 +349,7 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
     case CE_PushButton:
         if (const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
             button && widget && widget->isEnabled() && isPrimary(*widget))
-            return paintPrimaryButton(*button, *painter);
+            return flatcontrols::paintPrimaryButton(*button, *painter);
         break;
     case CE_HeaderEmptyArea:
         return paintFlatHeader(*option, *painter);
@@ -254,10 +357,24 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
         if (const auto *header = qstyleoption_cast<const QStyleOptionHeaderV2 *>(option))
             return drawHeader(*header, painter, widget);
         break;
-    case CE_TabBarTabShape:
-        if (const auto *tab = qstyleoption_cast<const QStyleOptionTab *>(option);
-            tab && tab->shape == QTabBar::RoundedNorth)
-            return paintFlatTab(*tab, *painter);
+    case CE_TabBarTab:
+        if (const auto *tab = asTopTab(option))
+            return flatcontrols::paintTab(*tab, *painter);
+        break;
+    case CE_MenuBarItem:
+        if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option))
+            return paintMenuBarItem(*item, *painter);
+        break;
+    case CE_MenuBarEmptyArea:
+    case CE_ToolBar:
+        return painter->fillRect(option->rect, option->palette.window());
+    case CE_Splitter:
+        return paintSeparator(*option, *painter);
+    case CE_ProgressBar:
+        if (const auto *bar = qstyleoption_cast<const QStyleOptionProgressBar *>(option)) {
+            const auto strong = withStrongColours(*bar);
+            return QProxyStyle::drawControl(element, &strong, painter, widget);
+        }
         break;
     case CE_DockWidgetTitle:
         if (const auto *dock = qstyleoption_cast<const QStyleOptionDockWidget *>(option))
@@ -272,41 +389,37 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
 void WindowStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter,
                                 const QWidget *widget) const
 {
-    const auto drawOutlined = [&](const auto *typed, const QColor &colour) {
-        const auto outlined = withOutline(*typed, colour);
-        QProxyStyle::drawPrimitive(element, &outlined, painter, widget);
-    };
-    const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
     switch (element) {
     case PE_IndicatorCheckBox:
     case PE_IndicatorRadioButton:
-        if (button && colours::isDark(option->palette))
-            return drawOutlined(button, colours::box(option->palette));
+        if (const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option)) {
+            const auto strong = withStrongColours(*button);
+            return QProxyStyle::drawPrimitive(element, &strong, painter, widget);
+        }
         break;
     case PE_PanelButtonCommand:
-        if (button && colours::isDark(option->palette))
-            return drawOutlined(button, fieldEdge(*option));
+        return flatcontrols::paintButton(*option, *painter);
+    case PE_PanelLineEdit:
+        if (hasFieldFrame(option))
+            return flatcontrols::paintField(*option, *painter);
         break;
-    case PE_FrameLineEdit:
-        if (frame && colours::isDark(option->palette))
-            return drawOutlined(frame, fieldEdge(*option));
-        break;
+    case PE_FrameFocusRect:
+        if (const auto *button = qobject_cast<const QAbstractButton *>(widget); button && showsFocusOnEdge(*button))
+            return;
+        return flatcontrols::paintFocusRing(*option, *painter);
     case PE_Frame:
-        if (frame && colours::isDark(option->palette))
-            return drawOutlined(frame, colours::divider(option->palette));
-        break;
+        return qDrawPlainRect(painter, option->rect, colours::divider(option->palette));
     case PE_FrameTabBarBase:
-        if (const auto *base = qstyleoption_cast<const QStyleOptionTabBarBase *>(option);
-            base && base->shape == QTabBar::RoundedNorth)
-            return paintUnderline(*painter, option->rect, 1, colours::divider(option->palette));
-        break;
-    case PE_FrameTabWidget: // the line under the tabs
-        if (const auto *tabs = qstyleoption_cast<const QStyleOptionTabWidgetFrame *>(option);
-            tabs && tabs->shape == QTabBar::RoundedNorth)
-            return paintUnderline(*painter, QRect(option->rect.topLeft(), QSize(option->rect.width(), 2)), 1,
-                                  colours::divider(option->palette));
-        break;
+    case PE_FrameTabWidget:
+        return;
+    case PE_PanelStatusBar:
+        return painter->fillRect(QRect(option->rect.topLeft(), QSize(option->rect.width(), 1)),
+                                 colours::divider(option->palette));
+    case PE_PanelItemViewRow:
+        QProxyStyle::drawPrimitive(element, option, painter, widget);
+        if (const auto *table = qobject_cast<const QTableView *>(widget); table && !table->showGrid())
+            paintUnderline(*painter, option->rect, 1, colours::hairline(option->palette));
+        return;
     case PE_IndicatorDockWidgetResizeHandle:
         return paintSeparator(*option, *painter);
     case PE_PanelMenu:
@@ -328,30 +441,35 @@ void WindowStyle::drawComplexControl(ComplexControl control, const QStyleOptionC
     if (control == CC_ToolButton && isDockButton(widget)) {
         const auto *dock = static_cast<const QDockWidget *>(widget->parentWidget());
         if (widget->hasFocus()) {
-            painter->setPen(option->palette.color(QPalette::Active, QPalette::Highlight));
+            painter->setPen(colours::primary(option->palette));
             painter->drawRect(widget->rect().adjusted(0, 0, -1, -1));
         } else if (!dock->underMouse() && !dock->isFloating()) {
             return;
         }
     }
-    if (const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
-        spinBox && colours::isDark(option->palette)) {
-        const auto outlined = withOutline(*spinBox, fieldEdge(*option));
-        return QProxyStyle::drawComplexControl(control, &outlined, painter, widget);
+    if (const auto *button = qstyleoption_cast<const QStyleOptionToolButton *>(option);
+        button && hasTextAndMenu(*button))
+        return drawMenuButton(*button, painter, widget);
+    if (const auto *box = qstyleoption_cast<const QStyleOptionSpinBox *>(option); box && box->frame)
+        return drawSpinBox(*box, painter, widget);
+    if (const auto *box = qstyleoption_cast<const QStyleOptionComboBox *>(option)) {
+        if (box->editable)
+            flatcontrols::paintField(*box, *painter);
+        else if (box->frame || box->state & (State_MouseOver | State_HasFocus))
+            flatcontrols::paintButton(*box, *painter);
+        return flatcontrols::paintArrow(subControlRect(control, box, SC_ComboBoxArrow, widget), Qt::DownArrow,
+                                        box->palette.color(QPalette::ButtonText), *painter);
     }
     QProxyStyle::drawComplexControl(control, option, painter, widget);
 }
 
-//! A palette that was made for another style may hide the selection of a list without the focus among strong stripes.
+//! The desktop's palette selects the light or the dark theme. A high-contrast palette is kept.
 void WindowStyle::polish(QPalette &palette)
 {
-    QProxyStyle::polish(palette);
-    if (platform::baseWidgetStyle().isEmpty())
-        return;
-    for (const auto role : {QPalette::Highlight, QPalette::HighlightedText})
-        palette.setBrush(QPalette::Inactive, role, palette.brush(QPalette::Active, role));
-    const QColor base = palette.color(QPalette::Active, QPalette::Base);
-    palette.setColor(QPalette::AlternateBase, base.lightness() > 127 ? base.darker(104) : base.lighter(120));
+    if (isHighContrast(palette))
+        palette.setColor(QPalette::PlaceholderText, colours::muted(palette));
+    else
+        palette = colours::isDark(palette) ? theme::darkPalette() : theme::lightPalette();
 }
 
 void WindowStyle::polish(QWidget *widget)
@@ -359,6 +477,8 @@ void WindowStyle::polish(QWidget *widget)
     QProxyStyle::polish(widget);
     if (qobject_cast<QDockWidget *>(widget))
         widget->installEventFilter(this);
+    else if (qobject_cast<QHeaderView *>(widget))
+        widget->setAttribute(Qt::WA_Hover);
     else if (isDockButton(widget))
         widget->setFocusPolicy(Qt::TabFocus);
 }

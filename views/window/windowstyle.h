@@ -6,13 +6,14 @@
 #include <QProxyStyle>
 
 class QStyleOptionHeaderV2;
+class QStyleOptionSpinBox;
+class QStyleOptionToolButton;
 
 namespace dlo {
 
-/*! The platform's style with the rows, padding and titles of style.h, flat headers and tabs, and edges that show in a
-    dark palette. The buttons of a dock appear under the pointer or with the keyboard focus. They and the buttons of
-   line edits have our line icons, which follow the palette and load much faster than the style's own. For
-   QApplication::setStyle(). GUI thread. */
+/*! Fusion with the palettes of theme.h, the spacing of style.h and flat controls. The buttons of a dock appear under
+   the pointer or with the keyboard focus. Standard icons are replaced by line icons, which follow the palette and do
+   not load the desktop's icon theme. For QApplication::setStyle(). GUI thread. */
 class WindowStyle : public QProxyStyle
 {
     Q_OBJECT
@@ -42,6 +43,8 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void drawSpinBox(const QStyleOptionSpinBox &box, QPainter *painter, const QWidget *widget) const;
+    void drawMenuButton(QStyleOptionToolButton button, QPainter *painter, const QWidget *widget) const;
     void drawHeader(const QStyleOptionHeaderV2 &header, QPainter *painter, const QWidget *widget) const;
 };
 

@@ -16,11 +16,6 @@ QString windowProgram()
                                                   : QCoreApplication::applicationFilePath();
 }
 
-QString baseWidgetStyle()
-{
-    return {};
-}
-
 void claimLinks(const QString &, const QString &) { }
 
 void yieldForeground() { }

@@ -17,12 +17,6 @@ QString windowProgram()
     return QCoreApplication::applicationDirPath() + u"/dead-letter-office-gui.exe"_s;
 }
 
-//! The native style of Windows 10 ignores a dark palette.
-QString baseWidgetStyle()
-{
-    return u"Fusion"_s;
-}
-
 //! packaging/windows/NSIS.template.in writes the same values.
 void claimLinks(const QString &scheme, const QString &program)
 {

@@ -3,8 +3,11 @@
 
 #include "views/common/banner.h"
 #include "views/common/colours.h"
+#include "views/common/pill.h"
 #include "views/common/plainlabel.h"
+#include "views/common/pointerhold.h"
 #include "views/common/style.h"
+#include "views/common/theme.h"
 
 #include <QAction>
 #include <QLabel>
@@ -84,22 +87,57 @@ private Q_SLOTS:
         QVERIFY(style::rowHeight(large) > QFontMetrics(large).height());
     }
 
-    void aShareBarShowsEvenTheSmallestShare()
+    void themesHaveEnoughContrast()
     {
-        const auto filled = [](double share) {
-            QImage image(200, 6, QImage::Format_RGB32);
-            image.fill(Qt::white);
-            QPainter painter(&image);
-            style::paintShareBar(painter, QRect(0, 0, 100, 6), share, Qt::black);
-            int count = 0;
-            for (int x = 0; x < image.width(); ++x)
-                count += qGray(image.pixel(x, 3)) < 128 ? 1 : 0;
-            return count;
+        for (const QPalette &palette : {theme::lightPalette(), theme::darkPalette()}) {
+            for (const auto role : {QPalette::Window, QPalette::Base, QPalette::Button, QPalette::Highlight}) {
+                for (const QColor &text :
+                     {palette.text().color(), palette.placeholderText().color(), colours::muted(palette),
+                      colours::problem(palette), colours::primary(palette)})
+                    QCOMPARE_GE(colours::contrast(text, palette.color(role)), 4.5);
+            }
+            for (const auto tone :
+                 {pill::Tone::Neutral, pill::Tone::Problem, pill::Tone::Warning, pill::Tone::Healthy}) {
+                const colours::Pair pair = pill::colours(tone, palette);
+                QCOMPARE_GE(colours::contrast(pair.text, pair.background), 4.5);
+            }
+        }
+    }
+
+    void environmentsAreNeitherRedNorGreen()
+    {
+        for (const QPalette &palette : {theme::lightPalette(), theme::darkPalette()}) {
+            for (const auto environment : {Environment::Development, Environment::Staging, Environment::Production}) {
+                const colours::Pair pair = colours::environment(environment, palette);
+                for (const QColor &colour : {pair.background, pair.text, colours::stripe(environment, palette)})
+                    QCOMPARE_GE(colour.blue(), qMax(colour.red(), colour.green()));
+            }
+        }
+    }
+
+    void aPillReturnsTheRemainingArea()
+    {
+        QImage image(200, 30, QImage::Format_RGB32);
+        QPainter painter(&image);
+        const auto rest = [&](const QString &text) {
+            return pill::paint(painter, image.rect(), text, pill::Tone::Neutral, QPalette());
         };
-        QCOMPARE(filled(0), 0);
-        QVERIFY(filled(0.0001) > 0);
-        QCOMPARE(filled(0.5), 50);
-        QCOMPARE(filled(7), 100);
+        const int width = pill::size(u"New"_s, painter.font()).width();
+        QCOMPARE(rest({}), image.rect());
+        QCOMPARE_GT(rest(u"New"_s).left(), width);
+        QCOMPARE(rest(QString(100, u'x')).width(), 0);
+        painter.setLayoutDirection(Qt::RightToLeft);
+        QCOMPARE_LT(rest(u"New"_s).right(), image.width() - width);
+    }
+
+    void aRestingPointerEndsItsHold()
+    {
+        QWidget widget;
+        const auto *hold = new PointerHold(&widget, std::chrono::milliseconds(0));
+        QMouseEvent move(QEvent::MouseMove, QPointF(), QPointF(), Qt::NoButton, {}, {});
+        QCoreApplication::sendEvent(&widget, &move);
+        QVERIFY(hold->isHeld());
+        QTRY_VERIFY(!hold->isHeld());
     }
 
     void labelsShowMarkupLiterally()
