@@ -34,7 +34,6 @@ struct QueueTreeModel::Wanted
     QString key = {}; //!< profile id, queue or group
     QString name = {};
     std::optional<qint64> depth = std::nullopt;
-    std::optional<qint64> growth = std::nullopt;
     bool stale = false; //!< of depth
     int environment = 0;
     int state = 0;
@@ -108,6 +107,15 @@ QueueTreeModel::QueueTreeModel(Workspace &workspace, QObject *parent)
 
 QueueTreeModel::~QueueTreeModel() = default;
 
+void QueueTreeModel::setOrderHeld(bool held)
+{
+    m_isOrderHeld = held;
+    if (held)
+        return;
+    for (const QString &profileId : m_open.values())
+        updateSession(profileId);
+}
+
 void QueueTreeModel::watch(Session *session)
 {
     m_open.insert(session->profile().id);
@@ -138,8 +146,6 @@ void QueueTreeModel::updateConnections()
                 if (queue->shown.depth)
                     row.depth = row.depth.value_or(0) + *queue->shown.depth;
                 row.stale = row.stale || queue->shown.stale;
-                if (queue->shown.growth)
-                    row.growth = row.growth.value_or(0) + *queue->shown.growth;
             }
         }
         wanted.push_back(std::move(row));
@@ -240,10 +246,12 @@ void QueueTreeModel::reparentRows(Node *from, Node *to, const std::vector<Wanted
 
 //! The rows \a names below \a parent, with their counts and in order.
 std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session, const std::set<QString> &names,
-                                                                const Node &parent)
+                                                                const Node &parent) const
 {
     QHash<QString, qint64> shown;
+    QHash<QString, int> positions;
     for (const auto &node : parent.children) {
+        positions.insert(node->shown.key, node->row);
         if (node->shown.depth)
             shown.insert(node->shown.key, *node->shown.depth);
     }
@@ -252,7 +260,7 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
     std::vector<Wanted> rows;
     for (const QString &name : names) {
         const auto [queue, group] = areQueues ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
-        Wanted row{name, name, counts.of(queue, group), counts.growth(queue, group)};
+        Wanted row{name, name, counts.of(queue, group)};
         row.level = areQueues ? TreeLevel::Queue : TreeLevel::Group;
         // After a failed poll, the count comes from the queue list, which may be older than the row.
         const bool hasPollFailed = session.depth().error() && session.depth().series(queue, group) != nullptr;
@@ -264,6 +272,9 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
         rows.push_back(std::move(row));
     }
     std::ranges::stable_sort(rows, std::greater(), [](const Wanted &row) { return row.depth.value_or(-1); });
+    if (m_isOrderHeld)
+        std::ranges::stable_sort(rows, {},
+                                 [&](const Wanted &row) { return positions.value(row.key, int(positions.size())); });
     return rows;
 }
 
@@ -416,12 +427,9 @@ QVariant QueueTreeModel::text(const Node &node, int column) const
     if (column == Name)
         return row.name;
     if (row.level == TreeLevel::OtherQueues)
-        return column == DeadLetters ? QLocale().toString(row.queues) : tr("queue(s)", "follows a number", row.queues);
-    if (!row.depth && row.notes.backlog())
-        return column == DeadLetters ? QLocale().toString(*row.notes.backlog()) : tr("waiting", "follows a number");
-    if (column == DeadLetters)
-        return row.depth ? QLocale().toString(*row.depth) : u"–"_s;
-    return row.growth ? (row.growth > 0 ? u"+"_s : QString()) + QLocale().toString(*row.growth) : QString();
+        return QLocale().toString(row.queues);
+    const std::optional<qint64> count = row.depth ? row.depth : row.notes.backlog();
+    return count ? QLocale().toString(*count) : u"–"_s;
 }
 
 QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
@@ -447,8 +455,10 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
         return level == TreeLevel::Group ? node.shown.key : QVariant();
     case DepthRole:
         return number(node.shown.depth);
-    case GrowthRole:
-        return number(node.shown.growth);
+    case UnitRole:
+        if (level == TreeLevel::OtherQueues)
+            return tr("queue(s)", "follows a number", node.shown.queues);
+        return !node.shown.depth && node.shown.notes.backlog() ? tr("waiting", "follows a number") : QString();
     case EnvironmentRole:
         return level == TreeLevel::Connection ? QVariant(node.shown.environment) : QVariant();
     case StateRole:
@@ -478,7 +488,7 @@ QVariant QueueTreeModel::headerData(int section, Qt::Orientation orientation, in
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    const QStringList titles{tr("Queue"), tr("DLQ"), tr("Last 5 min")};
+    const QStringList titles{tr("Queue"), tr("DLQ")};
     return section >= 0 && section < ColumnCount ? titles[section] : QVariant();
 }
 

@@ -29,7 +29,6 @@ public:
     {
         Name,
         DeadLetters,
-        Growth,
         ColumnCount
     };
     enum Role
@@ -39,7 +38,7 @@ public:
         QueueRole, //!< name
         GroupRole, //!< name
         DepthRole, //!< qint64, or invalid when unknown
-        GrowthRole, //!< change in the last 5 minutes, qint64, or invalid
+        UnitRole, //!< what the number counts, such as "waiting"; empty for dead letters
         EnvironmentRole, //!< int(Environment), for connections
         StateRole, //!< int(Session::State), for connections; Closed when not open
         OfflineRole, //!< bool: the broker does not answer; figures and order are the last known ones
@@ -63,6 +62,8 @@ public:
 
     [[nodiscard]] QModelIndex find(const QString &profileId, const QString &queue = {},
                                    const QString &group = {}) const;
+    //! While \a held, counts change but queues and groups keep their order, and new ones are added at the end.
+    void setOrderHeld(bool held);
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &index) const override;
@@ -76,8 +77,8 @@ private:
     struct Wanted;
     void updateConnections();
     void updateSession(const QString &profileId);
-    [[nodiscard]] static std::vector<Wanted> countedRows(Session &session, const std::set<QString> &names,
-                                                         const Node &parent);
+    [[nodiscard]] std::vector<Wanted> countedRows(Session &session, const std::set<QString> &names,
+                                                  const Node &parent) const;
     void watch(Session *session);
     void syncQueues(Node *connection, std::vector<Wanted> rows);
     void reparentRows(Node *from, Node *to, const std::vector<Wanted> &wanted);
@@ -93,6 +94,7 @@ private:
     Workspace &m_workspace;
     std::unique_ptr<Node> m_root;
     QSet<QString> m_open; //!< profiles whose session is watched
+    bool m_isOrderHeld = false;
 };
 
 } // namespace dlo

@@ -18,6 +18,8 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         connectiontreeproxy.h
         credentialdialog.cpp
         credentialdialog.h
+        environmentlabel.cpp
+        environmentlabel.h
         failureoptionsform.cpp
         failureoptionsform.h
         firststepnotice.cpp
@@ -36,12 +38,14 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         retrytimedialog.h
         secretfields.cpp
         secretfields.h
+        sidebarwidgets.cpp
+        sidebarwidgets.h
         signinform.cpp
         signinform.h
         startpage.cpp
         startpage.h
         treerowdelegate.cpp
         treerowdelegate.h
-        treerowdepths.cpp
-        treerowdepths.h
+        updatedlabel.cpp
+        updatedlabel.h
     LINK dlo_views_send dlo_views_depth)

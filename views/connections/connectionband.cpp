@@ -6,8 +6,11 @@
 #include "core/displaytime.h"
 #include "session/fileconnection.h"
 #include "session/session.h"
+#include "views/common/badge.h"
+#include "views/common/pill.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
+#include "views/connections/environmentlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/common/dialogparts.h"
@@ -16,10 +19,10 @@
 #include <QAction>
 #include <QDateTime>
 #include <QEvent>
-#include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLocale>
+#include <QStyleOption>
+#include <QStylePainter>
 #include <QToolButton>
 
 namespace dlo {
@@ -28,79 +31,163 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-QToolButton *button(QAction *action, const QString &name, Qt::ToolButtonStyle style, QWidget *parent)
-{
-    auto *made = new QToolButton(parent);
-    made->setObjectName(name);
-    made->setDefaultAction(action);
-    made->setToolButtonStyle(style);
-    made->setAutoRaise(true);
-    made->setAccessibleName(action->text().remove(u'&'));
-    return made;
-}
-
 constexpr EpochMs recoveryShownFor = 30'000;
+constexpr int stripeHeight = 3;
+constexpr int bandMargin = 12;
+constexpr int maxNameWidth = 260;
+constexpr int maxSearchWidth = 560;
 
-void paintIn(QWidget *widget, const colours::Pair &pair)
+QToolButton *bandButton(QAction *action, const QString &name, QWidget *parent)
 {
-    QPalette palette = QGuiApplication::palette();
-    for (const auto role : {QPalette::Window, QPalette::Button})
-        palette.setColor(role, pair.background);
-    for (const auto group : {QPalette::Active, QPalette::Inactive}) {
-        for (const auto role : {QPalette::WindowText, QPalette::ButtonText, QPalette::Text})
-            palette.setColor(group, role, pair.text);
-    }
-    widget->setPalette(palette);
+    auto *button = new QToolButton(parent);
+    button->setObjectName(name);
+    button->setDefaultAction(action);
+    button->setToolButtonStyle(Qt::ToolButtonTextOnly);
+    button->setAccessibleName(action->text().remove(u'&'));
+    return button;
 }
+
+//! A button that looks like an empty search field.
+class SearchButton final : public QToolButton
+{
+public:
+    using QToolButton::QToolButton;
+
+protected:
+    void paintEvent(QPaintEvent * /*event*/) override
+    {
+        QStylePainter painter(this);
+        QStyleOptionFrame field;
+        field.initFrom(this);
+        field.lineWidth = 1;
+        painter.drawPrimitive(QStyle::PE_PanelLineEdit, field);
+        const QRect inner = rect().adjusted(bandMargin, 0, -bandMargin, 0);
+        painter.setPen(colours::muted(palette()));
+        painter.drawText(inner, Qt::AlignLeading | Qt::AlignVCenter,
+                         fontMetrics().elidedText(text(), Qt::ElideRight, inner.width()));
+    }
+};
+
+class AlertsButton final : public QToolButton
+{
+public:
+    using QToolButton::QToolButton;
+
+    QSize sizeHint() const override
+    {
+        return pill::size(text(), font()).expandedTo({0, style::rowHeight(font())}) + QSize(style::smallGap, 0);
+    }
+
+protected:
+    void paintEvent(QPaintEvent * /*event*/) override
+    {
+        QStylePainter painter(this);
+        pill::paint(painter,
+                    QStyle::alignedRect(layoutDirection(), Qt::AlignCenter, pill::size(text(), font()), rect()), text(),
+                    pill::Tone::Problem, palette());
+        if (hasFocus()) {
+            QStyleOptionFocusRect focus;
+            focus.initFrom(this);
+            painter.drawPrimitive(QStyle::PE_FrameFocusRect, focus);
+        }
+    }
+};
 
 } // namespace
 
-ConnectionBand::ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent)
+ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock, QWidget *parent)
     : QWidget(parent)
-    , m_environment(new QLabel(this))
-    , m_text(elidedLabel("bandText", this))
-    , m_status(new QLabel(this))
-    , m_alerts(new QToolButton(this))
-    , m_readAt(new QLabel(this))
-    , m_unlock(button(unlock, u"bandUnlock"_s, Qt::ToolButtonTextOnly, this))
-    , m_lock(button(lock, u"bandLock"_s, Qt::ToolButtonTextOnly, this))
+    , m_identity(new QWidget(this))
+    , m_name(elidedLabel("bandName", m_identity))
+    , m_environment(new Badge(m_identity))
+    , m_search(new SearchButton(this))
+    , m_stateArea(new QWidget(this))
+    , m_details(elidedLabel("bandText", m_stateArea))
+    , m_status(new Badge(m_stateArea))
+    , m_alerts(new AlertsButton(m_stateArea))
+    , m_unlock(bandButton(unlock, u"bandUnlock"_s, m_stateArea))
+    , m_lock(bandButton(lock, u"bandLock"_s, m_stateArea))
+    , m_refresh(bandButton(refresh, u"bandRefresh"_s, this))
 {
     setObjectName(u"connectionBand"_s);
     setAutoFillBackground(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_text->setAccessibleDescription(tr("Connection"));
-    m_readAt->setTextFormat(Qt::PlainText);
-    m_readAt->setObjectName(u"bandReadAt"_s);
-    m_readAt->setAccessibleDescription(tr("Last updated"));
+    m_name->setAccessibleDescription(tr("Connection"));
+    style::setFont(m_name, style::Text::PaneTitle);
     m_environment->setObjectName(u"bandEnvironment"_s);
+    style::setFont(m_environment, style::Text::Caption);
+    m_search->setObjectName(u"bandSearch"_s);
+    m_search->setText(
+        tr("Find a queue or command (%1)").arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText)));
+    m_search->setAccessibleName(m_search->text());
+    m_search->setCursor(Qt::IBeamCursor);
+    style::setMuted(m_details);
     m_status->setObjectName(u"bandStatus"_s);
-    for (QLabel *label : {m_environment, m_status}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setAutoFillBackground(true);
-        label->setContentsMargins(8, 0, 8, 0);
-    }
     m_alerts->setObjectName(u"bandAlerts"_s);
+    m_alerts->setAutoRaise(true);
     m_alerts->setToolTip(tr("Show the alerts that are firing"));
-    setFiringAlerts(0);
-    connect(m_alerts, &QToolButton::clicked, this, &ConnectionBand::alertsRequested);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_environment, m_text, m_status, m_alerts})
-        style::setFont(widget, style::Text::PaneTitle);
-    m_tick.setInterval(250); // often enough that the countdown skips no second
-    connect(&m_tick, &QTimer::timeout, this, &ConnectionBand::reflectStatus);
-    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &ConnectionBand::reflect);
+    m_tick.setInterval(250); // The countdown must not skip a second.
+    buildLayout();
 
+    connect(m_search, &QToolButton::clicked, this, &ConnectionBand::searchRequested);
+    connect(m_alerts, &QToolButton::clicked, this, &ConnectionBand::alertsRequested);
+    connect(&m_tick, &QTimer::timeout, this, &ConnectionBand::updateStatus);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &ConnectionBand::updateConnection);
+    setFiringAlerts(0);
+    updateConnection();
+}
+
+void ConnectionBand::buildLayout()
+{
+    auto *identity = new QHBoxLayout(m_identity);
+    identity->setContentsMargins({});
+    identity->setSpacing(style::smallGap);
+    identity->addWidget(m_name, 1);
+    identity->addWidget(m_environment);
+    identity->addStretch();
+
+    QSizePolicy reserved = m_alerts->sizePolicy();
+    reserved.setRetainSizeWhenHidden(true);
+    m_alerts->setSizePolicy(reserved);
+    m_status->setMinimumWidth(1); // In a narrow window, it shrinks before the buttons do.
+    auto *state = new QHBoxLayout(m_stateArea);
+    state->setContentsMargins(style::smallGap, 0, 0, 0);
+    state->addWidget(m_details, 1);
+    state->addWidget(m_status);
+    state->addStretch();
+    for (QToolButton *button : {m_alerts, m_unlock, m_lock})
+        state->addWidget(button);
+
+    // These two share the free width in a fixed ratio, whatever they contain.
+    m_search->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_search->setMaximumWidth(maxSearchWidth);
+    m_stateArea->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(style::barMargins);
-    row->addStrut(m_alerts->sizeHint().height()); // so that the panes stay in place when a button appears
-    row->addWidget(m_environment);
-    row->addWidget(m_text, 1);
-    row->addWidget(m_status);
-    row->addWidget(m_alerts);
-    row->addWidget(m_unlock);
-    row->addWidget(m_lock);
-    row->addSpacing(style::gap);
-    row->addWidget(m_readAt);
-    reflect();
+    row->setContentsMargins(bandMargin, style::smallGap, style::pageMargins.right(), style::gap + stripeHeight);
+    row->setSpacing(style::gap);
+    row->addWidget(m_identity);
+    row->addWidget(m_search, 2);
+    row->addWidget(m_stateArea, 3);
+    row->addWidget(m_refresh);
+}
+
+//! The search box starts where the page's content does, unless the connection's name needs more space.
+void ConnectionBand::reserveWidths()
+{
+    const QFontMetrics bold(style::font(style::Text::PaneTitle, font()));
+    const int name = qMin(maxNameWidth, bold.horizontalAdvance(m_name->fullText()) + style::smallGap);
+    const QString widestLabel = m_session ? tr("%1 · locked").arg(environmentLabel(m_session->profile())) : QString();
+    m_name->setMaximumWidth(name);
+    m_identity->setFixedWidth(qMax(style::sidebarWidth + style::pageMargins.left() - bandMargin - style::gap,
+                                   name + style::gap + pill::size(widestLabel, font()).width()));
+    m_alerts->setMinimumWidth(pill::size(tr("%Ln alert(s)", nullptr, 99), font()).width() + style::smallGap);
+    for (QToolButton *button : {m_unlock, m_lock})
+        button->setMinimumWidth(qMax(m_unlock->sizeHint().width(), m_lock->sizeHint().width()));
+}
+
+QWidget *ConnectionBand::searchBox() const
+{
+    return m_search;
 }
 
 void ConnectionBand::setSession(Session *session)
@@ -109,25 +196,23 @@ void ConnectionBand::setSession(Session *session)
         m_session->disconnect(this);
     m_session = session;
     if (session) {
-        connect(session, &Session::stateChanged, this, &ConnectionBand::reflect);
-        connect(session, &Session::permissionsChanged, this, &ConnectionBand::reflect);
-        connect(session, &Session::dataChanged, this, &ConnectionBand::reflectReading);
-        connect(&session->loader(), &LetterLoader::changed, this, &ConnectionBand::reflectReading);
+        connect(session, &Session::stateChanged, this, &ConnectionBand::updateConnection);
+        connect(session, &Session::permissionsChanged, this, &ConnectionBand::updateConnection);
     }
-    reflect();
+    updateConnection();
 }
 
 void ConnectionBand::addIndicator(QWidget *indicator)
 {
-    auto *row = qobject_cast<QBoxLayout *>(layout());
+    auto *row = qobject_cast<QBoxLayout *>(m_stateArea->layout());
     row->insertWidget(row->indexOf(m_alerts), indicator);
     style::setFont(indicator, style::Text::PaneTitle);
-    setTabOrder(m_text, indicator);
+    setTabOrder(m_search, indicator);
 }
 
 void ConnectionBand::setFiringAlerts(int count)
 {
-    m_alerts->setText(tr("Alerts (%1)").arg(QLocale().toString(count)));
+    m_alerts->setText(tr("%Ln alert(s)", nullptr, count));
     m_alerts->setAccessibleName(m_alerts->text());
     m_alerts->setVisible(count > 0);
 }
@@ -148,16 +233,15 @@ QString ConnectionBand::status() const
                     : tr("Offline since %1, retrying…").arg(when);
 }
 
-QString ConnectionBand::text() const
+QString ConnectionBand::details() const
 {
     if (!m_session)
-        return tr("Not connected");
+        return {};
     if (isFileConnection(m_session->profile()))
-        return tr("FILE · %1 · read-only").arg(visible(m_session->profile().name));
+        return tr("read-only");
     QStringList parts;
-    if (!m_session->isUnreachable())
-        parts << sentences::environment(m_session->profile().environment).toUpper();
-    parts << visible(m_session->profile().name);
+    if (const auto left = m_session->writeLock().unlockedFor(); left.count() > 0)
+        parts << tr("unlocked until %1").arg(DisplayTime::minute(QDateTime::currentMSecsSinceEpoch() + left.count()));
     switch (m_session->state()) {
     case Session::State::Connecting:
         parts << tr("connecting…");
@@ -179,79 +263,63 @@ QString ConnectionBand::text() const
             parts << visible(source);
         break;
     }
-    if (m_session->writeLock().isLocked())
-        parts << tr("read-only");
-    else if (const auto left = m_session->writeLock().unlockedFor(); left.count() > 0)
-        parts << tr("unlocked until %1").arg(DisplayTime::minute(QDateTime::currentMSecsSinceEpoch() + left.count()));
     return parts.join(u" · "_s);
 }
 
-void ConnectionBand::reflect()
+void ConnectionBand::updateConnection()
 {
-    m_text->setText(text());
-    m_unlock->setVisible(m_session && m_session->writeLock().isLocked());
-    m_lock->setVisible(m_session && !m_session->writeLock().isLocked()
-                       && m_session->writeLock().unlockedFor().count() > 0);
-    reflectReading();
-    const bool offline = m_session && m_session->isUnreachable();
-    const bool wasOffline = !m_environment->isHidden();
-    m_environment->setText(offline ? sentences::environment(m_session->profile().environment).toUpper() : QString());
-    m_environment->setVisible(offline);
-    setAccessibleName(offline ? QString(m_environment->text() + u" · "_s + m_text->fullText()) : m_text->fullText());
-    reflectStatus();
-    reflectColours();
-    if (offline != wasOffline && !m_status->isHidden()) {
+    const bool isLocked = m_session && m_session->writeLock().isLocked();
+    m_name->setText(m_session ? visible(m_session->profile().name) : tr("Not connected"));
+    if (m_session) {
+        const QString label = environmentLabel(m_session->profile());
+        m_environment->show(m_session->profile().environment, isLocked ? tr("%1 · locked").arg(label) : label);
+    } else {
+        m_environment->clear();
+        m_environment->hide();
+    }
+    m_details->setText(details());
+    m_unlock->setVisible(isLocked);
+    m_lock->setVisible(m_session && !isLocked && m_session->writeLock().unlockedFor().count() > 0);
+    QStringList parts{m_name->fullText(), m_environment->text(), m_details->fullText()};
+    parts.removeAll(QString());
+    setAccessibleName(parts.join(u" · "_s));
+    reserveWidths();
+    updateStatus();
+    update();
+    const bool isOffline = m_session && m_session->isUnreachable();
+    if (std::exchange(m_wasOffline, isOffline) != isOffline && !m_status->isHidden()) {
         QAccessibleAnnouncementEvent announcement(this, m_status->text());
         QAccessible::updateAccessibility(&announcement);
     }
 }
 
-void ConnectionBand::reflectStatus()
+void ConnectionBand::updateStatus()
 {
-    const QString shown = status();
-    m_status->setText(shown);
-    m_status->setVisible(!shown.isEmpty());
-    if (shown.isEmpty())
+    const QString text = status();
+    m_details->setVisible(text.isEmpty());
+    if (text.isEmpty()) {
+        m_status->clear();
+        m_status->hide();
         m_tick.stop();
-    else if (!m_tick.isActive())
+        return;
+    }
+    m_status->show(m_session->isUnreachable() ? colours::State::Warning : colours::State::Success, text);
+    if (!m_tick.isActive())
         m_tick.start();
 }
 
-void ConnectionBand::reflectColours()
+void ConnectionBand::changeEvent(QEvent *event)
 {
-    const QPalette base = QGuiApplication::palette();
-    const bool offline = m_session && m_session->isUnreachable();
-    const colours::Pair usual
-        = m_session && m_session->state() != Session::State::Closed && m_session->state() != Session::State::Failed
-        ? isFileConnection(m_session->profile()) ? colours::state(colours::State::Info, base)
-                                                 : colours::environment(m_session->profile().environment, base)
-        : colours::Pair{.background = base.color(QPalette::Window), .text = base.color(QPalette::WindowText)};
-    const colours::Pair notice = colours::state(offline ? colours::State::Warning : colours::State::Success, base);
-    paintIn(this, offline ? notice : usual);
-    paintIn(m_environment, usual);
-    // Inverted: the pale warning colour alone is too close to that of staging.
-    paintIn(m_status, offline ? colours::Pair{.background = notice.text, .text = notice.background} : notice);
-    paintIn(m_alerts, colours::state(colours::State::Error, base));
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange)
+        reserveWidths();
 }
 
-void ConnectionBand::reflectReading()
+void ConnectionBand::paintEvent(QPaintEvent * /*event*/)
 {
-    const EpochMs at = m_session ? qMax(m_session->catalogue().readAt(), m_session->loader().readAt()) : 0;
-    const bool reading = m_session && m_session->loader().state() == LetterLoader::State::Loading;
-    m_readAt->setVisible(m_session && !isFileConnection(m_session->profile()));
-    if (reading)
-        m_readAt->setText(tr("loading…"));
-    else if (at == 0)
-        m_readAt->setText(tr("not loaded yet"));
-    else
-        m_readAt->setText(tr("updated %1").arg(DisplayTime::time(at)));
-}
-
-bool ConnectionBand::event(QEvent *event)
-{
-    if (event->type() == QEvent::ApplicationPaletteChange)
-        reflect();
-    return QWidget::event(event);
+    const Environment environment = m_session ? m_session->profile().environment : Environment::Development;
+    const int thickness = environment == Environment::Development ? 1 : stripeHeight;
+    QPainter(this).fillRect(0, height() - thickness, width(), thickness, colours::stripe(environment, palette()));
 }
 
 } // namespace dlo

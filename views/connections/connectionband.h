@@ -10,50 +10,56 @@
 #include <QWidget>
 
 class QAction;
-class QLabel;
 class QToolButton;
 
 namespace dlo {
 
+class Badge;
 class PlainLabel;
 class Session;
 
-/*! The coloured line that names the connection, "PRODUCTION · payments · Queen 1.6 · read-only", and says when it was
-   last read. During an outage it takes the warning colour, and a label keeps the environment's. objectName
-   "connectionBand"; its parts are "bandEnvironment", "bandText", "bandStatus", "bandAlerts" and "bandReadAt". */
+/*! The window's top bar: the connection's name and environment, the search box, the state of the connection and its
+    buttons, above a stripe in the environment's colour. Every control keeps its place when the state changes. */
 class ConnectionBand final : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a unlock and \a lock are offered as buttons.
-    ConnectionBand(QAction *unlock, QAction *lock, QWidget *parent = nullptr);
+    ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock, QWidget *parent = nullptr);
 
     void setSession(Session *session);
     void addIndicator(QWidget *indicator); //!< before the alerts button; takes ownership and does not show it
     void setFiringAlerts(int count); //!< of all connections; 0 hides the button
+    [[nodiscard]] QWidget *searchBox() const;
 
 Q_SIGNALS:
+    void searchRequested();
     void alertsRequested();
 
 protected:
-    bool event(QEvent *event) override;
+    void changeEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
 
 private:
-    void reflect();
-    void reflectReading();
-    [[nodiscard]] QString text() const;
-    void reflectStatus();
-    void reflectColours();
+    void buildLayout();
+    void reserveWidths();
+    void updateConnection();
+    void updateStatus();
+    [[nodiscard]] QString details() const;
     [[nodiscard]] QString status() const;
 
     QPointer<Session> m_session;
-    QLabel *m_environment;
-    PlainLabel *m_text;
-    QLabel *m_status;
+    QWidget *m_identity;
+    PlainLabel *m_name;
+    Badge *m_environment;
+    QToolButton *m_search;
+    QWidget *m_stateArea;
+    PlainLabel *m_details;
+    Badge *m_status;
     QToolButton *m_alerts;
-    QLabel *m_readAt;
     QToolButton *m_unlock;
     QToolButton *m_lock;
+    QToolButton *m_refresh;
+    bool m_wasOffline = false;
     QTimer m_tick; //!< runs while a status is shown
 };
 

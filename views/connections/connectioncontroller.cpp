@@ -89,8 +89,8 @@ void ConnectionController::watch(Session *session)
     connect(session, &Session::stateChanged, this, [this, session] {
         if (session->state() == Session::State::Connecting && !session->error())
             forgetSecretNeeded(session->profile().id); // opened anew, perhaps with another credential
-        if (session->isReady() && session->profile().id == m_unasked)
-            m_unasked.clear();
+        if (session->isReady())
+            m_unasked.remove(session->profile().id);
     });
     reflect();
 }
@@ -136,7 +136,7 @@ void ConnectionController::connectTo(const QString &profileId)
 
 void ConnectionController::connectWithoutAsking(const QString &profileId)
 {
-    m_unasked = profileId;
+    m_unasked.insert(profileId);
     m_workspace.open(profileId);
 }
 
@@ -285,8 +285,8 @@ void ConnectionController::askRemoval(const ConnectionProfile &profile, const Re
 
 void ConnectionController::noteSecretNeeded(const QString &profileId, const std::optional<Error> &reason)
 {
-    if (profileId == m_unasked) {
-        Q_EMIT secretNotAsked();
+    if (m_unasked.contains(profileId)) {
+        Q_EMIT secretNotAsked(profileId);
         return;
     }
     if (m_credentialDialog && m_credentialDialog->profileId() == profileId)

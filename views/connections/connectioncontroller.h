@@ -10,6 +10,7 @@
 #include <QList>
 #include <QObject>
 #include <QPointer>
+#include <QSet>
 
 #include <optional>
 
@@ -47,7 +48,7 @@ Q_SIGNALS:
     void failed(const dlo::Error &error);
     //! Something is tried anew: what was said of an earlier attempt is over.
     void attempted();
-    void secretNotAsked(); //!< after connectWithoutAsking()
+    void secretNotAsked(const QString &profileId); //!< after connectWithoutAsking()
 
 private:
     void openDialog(const QString &profileId);
@@ -69,7 +70,7 @@ private:
     WindowActions &m_actions;
     QWidget *m_window;
     QString m_selected;
-    QString m_unasked; //!< of connectWithoutAsking(), until it is ready or the user connects
+    QSet<QString> m_unasked; //!< of connectWithoutAsking(), until they are ready or the user connects
     //! A secret still to be asked for, and why.
     struct Needed
     {

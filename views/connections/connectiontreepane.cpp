@@ -3,10 +3,14 @@
 
 #include "views/connections/connectiontreepane.h"
 
+#include "session/blockagewatch.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/icons.h"
+#include "views/common/pointerhold.h"
 #include "views/common/style.h"
+#include "views/connections/sidebarwidgets.h"
 #include "views/connections/treerowdelegate.h"
 #include "views/common/dialogparts.h"
 
@@ -18,6 +22,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QStackedLayout>
 #include <QToolButton>
@@ -30,15 +35,12 @@ namespace {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-constexpr int leastName = 12; //!< characters of a name that are to be seen before the growth is
-
 qint64 largestCount(const QueueTreeModel &model, const QModelIndex &parent)
 {
     qint64 largest = 0;
     for (int row = 0; row < model.rowCount(parent); ++row) {
         const QModelIndex index = model.index(row, QueueTreeModel::Name, parent);
         largest = qMax(largest, qMax(index.data(QueueTreeModel::DepthRole).toLongLong(), largestCount(model, index)));
-        largest = qMax(largest, index.data(QueueTreeModel::BacklogRole).toLongLong());
     }
     return largest;
 }
@@ -69,42 +71,48 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     : QWidget(parent)
     , m_workspace(workspace)
     , m_model(workspace)
-    , m_depths(workspace)
-    , m_proxy(m_depths)
-    , m_find(new QLineEdit(this))
-    , m_tree(new QTreeView(this))
+    , m_proxy(workspace)
+    , m_overview(new SidebarButton(this))
+    , m_tree(new SidebarTree(this))
     , m_stack(new QStackedLayout)
     , m_unlisted(new QWidget(this))
+    , m_find(new QLineEdit(this))
+    , m_newConnection(new SidebarButton(this))
+    , m_showFind(new QToolButton(this))
 {
-    m_find->setObjectName(u"findConnection"_s);
-    m_find->setPlaceholderText(tr("Find by name…"));
-    m_find->setAccessibleName(tr("Find a connection, queue or consumer group"));
-    m_find->setClearButtonEnabled(true);
-    fieldlimit::guard(m_find);
-    m_find->installEventFilter(this);
-    connect(m_find, &QLineEdit::textChanged, this, &ConnectionTreePane::filter);
+    setBackgroundRole(QPalette::Window);
+    setAutoFillBackground(true);
+    m_overview->setObjectName(u"sidebarOverview"_s);
+    m_overview->setText(tr("Overview"));
+    m_overview->setAccessibleName(m_overview->text());
+    m_overview->setCheckable(true);
+    connect(m_overview, &QToolButton::clicked, this, &ConnectionTreePane::overviewRequested);
+    connect(m_overview, &QToolButton::toggled, m_tree, [this](bool checked) { m_tree->setSelectionShown(!checked); });
     buildTree();
     followSelectedPlace();
 
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(style::gap, 0, style::smallGap, 0);
+    column->setContentsMargins(style::gap, style::pageMargins.top(), style::gap, style::gap);
     column->setSpacing(style::smallGap);
-    column->addWidget(m_find);
+    column->addWidget(m_overview);
     column->addLayout(m_stack, 1);
     m_stack->addWidget(m_tree);
     buildUnlistedHint();
     column->addWidget(m_unlisted);
+    buildFooter();
 
     workspace.forEachSession(this, &ConnectionTreePane::watch);
-    connect(&workspace, &Workspace::sessionOpened, this,
-            [this](const Session *session) { selectConnection(session->profile().id); });
+    connect(&workspace, &Workspace::sessionOpened, this, [this](const Session *session) {
+        if (!m_openingInBackground.remove(session->profile().id))
+            selectConnection(session->profile().id);
+    });
     connect(&workspace, &Workspace::currentChanged, this, [this](const Session *session) {
         if (session && session->profile().id != currentProfileId())
             selectConnection(session->profile().id);
     });
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ConnectionTreePane::reflectEmptiness);
-    connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &ConnectionTreePane::reflectEmptiness);
-    connect(&m_model, &QAbstractItemModel::modelReset, this, &ConnectionTreePane::reflectEmptiness);
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ConnectionTreePane::updateEmptyState);
+    connect(&m_model, &QAbstractItemModel::rowsRemoved, this, &ConnectionTreePane::updateEmptyState);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &ConnectionTreePane::updateEmptyState);
     setUpDelay(m_sizing, 0ms, this, &ConnectionTreePane::sizeColumns); // many rows change together
     for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
         connect(&m_model, changed, &m_sizing, qOverload<>(&QTimer::start));
@@ -112,6 +120,64 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     connect(&m_model, &QAbstractItemModel::modelReset, &m_sizing, qOverload<>(&QTimer::start));
     expandReady();
     sizeColumns();
+}
+
+//! The filter opens below the tree, so that no row moves when it appears.
+void ConnectionTreePane::buildFooter()
+{
+    m_find->setObjectName(u"findConnection"_s);
+    m_find->setPlaceholderText(tr("Find by name…"));
+    m_find->setAccessibleName(tr("Find a connection, queue or consumer group"));
+    m_find->setClearButtonEnabled(true);
+    m_find->hide();
+    fieldlimit::guard(m_find);
+    m_find->installEventFilter(this);
+    connect(m_find, &QLineEdit::textChanged, this, &ConnectionTreePane::filter);
+    m_newConnection->setObjectName(u"sidebarNewConnection"_s);
+    m_newConnection->hide();
+    m_showFind->setObjectName(u"sidebarFilter"_s);
+    m_showFind->setIcon(lineIcon(u"find"_s));
+    m_showFind->setAutoRaise(true);
+    m_showFind->setToolTip(tr("Filter the sidebar by name"));
+    m_showFind->setAccessibleName(m_showFind->toolTip());
+    connect(m_showFind, &QToolButton::clicked, this, &ConnectionTreePane::focusFind);
+
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(m_newConnection, 1);
+    buttons->addWidget(m_showFind, 0, Qt::AlignTrailing);
+    auto *column = qobject_cast<QBoxLayout *>(layout());
+    column->addWidget(m_find);
+    column->addLayout(buttons);
+}
+
+void ConnectionTreePane::setNewConnectionAction(QAction *action)
+{
+    m_newConnection->setDefaultAction(action);
+    m_newConnection->setAccessibleName(action->text().remove(u'&'));
+    m_newConnection->show();
+}
+
+void ConnectionTreePane::setOverviewShown(bool shown)
+{
+    if (shown && !m_overview->isChecked())
+        m_awaited.reset();
+    m_overview->setChecked(shown);
+}
+
+void ConnectionTreePane::keepSelectionWhenOpened(const QString &profileId)
+{
+    m_openingInBackground.insert(profileId);
+}
+
+QSize ConnectionTreePane::sizeHint() const
+{
+    return {style::sidebarWidth, QWidget::sizeHint().height()};
+}
+
+void ConnectionTreePane::activateCurrent()
+{
+    if (m_workspace.session(currentProfileId()))
+        Q_EMIT placeActivated();
 }
 
 void ConnectionTreePane::buildTree()
@@ -130,21 +196,21 @@ void ConnectionTreePane::buildTree()
     m_tree->setObjectName(u"connectionTree"_s);
     m_tree->setAccessibleName(tr("Connections, queues and consumer groups"));
     m_tree->setModel(&m_proxy);
-    m_tree->setItemDelegate(new TreeRowDelegate(m_depths, m_tree));
-    m_tree->setUniformRowHeights(true);
+    m_tree->setItemDelegate(new TreeRowDelegate(m_tree));
     m_tree->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
-    m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setTextElideMode(Qt::ElideRight);
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_tree->setExpandsOnDoubleClick(true);
-    m_tree->setIndentation(11);
     m_tree->header()->setStretchLastSection(false);
     m_tree->header()->setSectionResizeMode(QueueTreeModel::Name, QHeaderView::Stretch);
     m_tree->header()->setSectionResizeMode(QueueTreeModel::DeadLetters, QHeaderView::Fixed);
-    m_tree->header()->setSectionResizeMode(QueueTreeModel::Growth, QHeaderView::Fixed);
     m_tree->header()->setMinimumSectionSize(30);
-    m_tree->setHeaderHidden(true);
+    connect(new PointerHold(m_tree), &PointerHold::heldChanged, &m_model, &QueueTreeModel::setOrderHeld);
+    connect(m_tree, &QTreeView::entered, &m_proxy, &ConnectionTreeProxy::prefetchTrend);
+    connect(m_tree, &QTreeView::pressed, this, &ConnectionTreePane::activateCurrent);
+    for (const auto toggled : {&QTreeView::expanded, &QTreeView::collapsed})
+        connect(m_tree, toggled, &m_sizing, qOverload<>(&QTimer::start));
     connect(m_tree, &QWidget::customContextMenuRequested, this, &ConnectionTreePane::showMenu);
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, [this] {
         if (m_awaited && (m_awaited->profileId != currentProfileId() || !currentQueue().isEmpty()))
@@ -152,6 +218,10 @@ void ConnectionTreePane::buildTree()
         showCurrent();
         showSelectedDepths(); // again, now that the chart shows this row's connection
         Q_EMIT currentProfileChanged();
+        m_proxy.prefetchTrend(m_tree->currentIndex());
+        // The view also makes a row current, without selecting it, when it receives the focus.
+        if (!m_isSelecting && m_tree->selectionModel()->isSelected(m_tree->currentIndex()))
+            activateCurrent();
     });
     connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConnectionTreePane::showSelectedDepths);
@@ -160,6 +230,8 @@ void ConnectionTreePane::buildTree()
         const Session *session = m_workspace.session(id);
         if (!session || session->state() == Session::State::Failed)
             Q_EMIT connectRequested(id);
+        else
+            activateCurrent();
     });
 }
 
@@ -189,17 +261,12 @@ void ConnectionTreePane::sizeColumns()
 {
     m_tree->setColumnWidth(QueueTreeModel::DeadLetters,
                            TreeRowDelegate::countWidth(m_tree, qMax<qint64>(999, largestCount(m_model, {}))));
-    const int growth = TreeRowDelegate::growthWidth(m_tree->fontMetrics());
-    m_tree->setColumnWidth(QueueTreeModel::Growth, growth);
-    // Where there is no room for names, the growth goes first.
-    const int left = m_tree->viewport()->width() - m_tree->columnWidth(QueueTreeModel::DeadLetters) - growth;
-    m_tree->setColumnHidden(QueueTreeModel::Growth, left < m_tree->fontMetrics().averageCharWidth() * leastName);
-}
-
-void ConnectionTreePane::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    m_sizing.start(); // when the tree has its size too
+    for (int row = 0; row < m_proxy.rowCount(); ++row) { // Only a collapsed connection shows its total.
+        const QModelIndex connection = m_proxy.index(row, QueueTreeModel::Name);
+        const bool spans = m_tree->isExpanded(connection) || !connection.data(QueueTreeModel::DepthRole).isValid();
+        if (spans != m_tree->isFirstColumnSpanned(row, {}))
+            m_tree->setFirstColumnSpanned(row, {}, spans);
+    }
 }
 
 void ConnectionTreePane::changeEvent(QEvent *event)
@@ -213,7 +280,7 @@ void ConnectionTreePane::setActions(const QList<QAction *> &contextMenu)
 {
     m_connectionActions = contextMenu;
     m_stack->addWidget(buildEmptyState());
-    reflectEmptiness();
+    updateEmptyState();
 }
 
 void ConnectionTreePane::addTreeAction(QAction *action)
@@ -267,7 +334,9 @@ QWidget *ConnectionTreePane::buildEmptyState()
     auto *words = new QLabel(tr("No connections yet. Add a broker or try practice mode."), page);
     words->setTextFormat(Qt::PlainText);
     words->setWordWrap(true);
+    style::setMuted(words);
     auto *column = new QVBoxLayout(page);
+    column->setContentsMargins(style::dialogMargins);
     column->addWidget(words);
     column->addStretch(1);
     return page;
@@ -286,22 +355,24 @@ void ConnectionTreePane::buildUnlistedHint()
     column->addWidget(words);
     column->addWidget(add, 0, Qt::AlignLeading);
     m_unlisted->hide();
-    connect(this, &ConnectionTreePane::currentProfileChanged, this, &ConnectionTreePane::reflectUnlisted);
-    connect(&m_workspace, &Workspace::sessionClosing, this, &ConnectionTreePane::reflectUnlisted, Qt::QueuedConnection);
+    connect(this, &ConnectionTreePane::currentProfileChanged, this, &ConnectionTreePane::updateUnlistedHint);
+    connect(&m_workspace, &Workspace::sessionClosing, this, &ConnectionTreePane::updateUnlistedHint,
+            Qt::QueuedConnection);
 }
 
-void ConnectionTreePane::reflectUnlisted()
+void ConnectionTreePane::updateUnlistedHint()
 {
     const Session *session = m_workspace.session(currentProfileId());
     m_unlisted->setVisible(session && session->state() == Session::State::Ready && session->policy().hasDlqs()
                            && !session->info().capabilities.can(Ability::ListQueues));
 }
 
-void ConnectionTreePane::reflectEmptiness()
+void ConnectionTreePane::updateEmptyState()
 {
     if (m_stack->count() > 1)
         m_stack->setCurrentIndex(m_model.rowCount() == 0 ? 1 : 0);
-    m_find->setEnabled(m_model.rowCount() > 0);
+    for (QWidget *control : std::initializer_list<QWidget *>{m_overview, m_find, m_showFind})
+        control->setEnabled(m_model.rowCount() > 0);
 }
 
 void ConnectionTreePane::watch(Session *session)
@@ -313,12 +384,12 @@ void ConnectionTreePane::watch(Session *session)
         if (currentProfileId() == session->profile().id)
             showCurrent();
     });
-    connect(session, &Session::stateChanged, this, &ConnectionTreePane::reflectUnlisted);
+    connect(session, &Session::stateChanged, this, &ConnectionTreePane::updateUnlistedHint);
     connect(session, &Session::dataChanged, this, &ConnectionTreePane::expandReady);
     for (const auto changed : {&Session::stateChanged, &Session::dataChanged})
         connect(session, changed, this, &ConnectionTreePane::selectAwaited);
     connect(&session->depth(), &DepthSampler::sampled, this, &ConnectionTreePane::expandReady);
-    connect(&session->depth(), &DepthSampler::sampled, m_tree->viewport(), qOverload<>(&QWidget::update));
+    connect(&session->blockages(), &BlockageWatch::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
 }
 
 void ConnectionTreePane::expandReady()
@@ -336,7 +407,7 @@ void ConnectionTreePane::expandReady()
         }
         expandDeepestQueue(index);
     }
-    reflectEmptiness();
+    updateEmptyState();
 }
 
 //! Once, as soon as its depth and its groups are known. The model lists that queue first.
@@ -354,6 +425,7 @@ void ConnectionTreePane::expandDeepestQueue(const QModelIndex &connection)
 //! QTreeView::setCurrentIndex() would extend or toggle the selection while a modifier key is held.
 void ConnectionTreePane::select(const QModelIndex &index)
 {
+    const QScopedValueRollback selecting(m_isSelecting, true);
     m_tree->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
@@ -375,6 +447,7 @@ void ConnectionTreePane::acceptMatch()
     const QString group = match.data(QueueTreeModel::GroupRole).toString();
     m_find->clear();
     selectPlace(id, queue, group);
+    activateCurrent();
     const Session *session = m_workspace.session(id);
     if (!session || session->state() == Session::State::Failed)
         Q_EMIT connectRequested(id);
@@ -408,6 +481,7 @@ bool ConnectionTreePane::selectPlace(const QString &profileId, const QString &qu
     m_followsPlace = true;
     m_tree->scrollTo(m_tree->currentIndex());
     showCurrent();
+    Q_EMIT placeSelected();
     return true;
 }
 
@@ -457,8 +531,14 @@ void ConnectionTreePane::selectDeepestQueue(const QString &profileId)
 
 void ConnectionTreePane::focusFind()
 {
+    m_find->show();
     m_find->setFocus(Qt::ShortcutFocusReason);
     m_find->selectAll();
+}
+
+void ConnectionTreePane::updateFindVisibility()
+{
+    m_find->setVisible(!m_find->text().isEmpty() || window()->focusWidget() == m_find);
 }
 
 void ConnectionTreePane::showCurrent()
@@ -481,6 +561,11 @@ void ConnectionTreePane::showCurrent()
 
 void ConnectionTreePane::showSelectedDepths()
 {
+    Q_EMIT depthOf(selectedKeys());
+}
+
+QList<DepthSampler::SeriesKey> ConnectionTreePane::selectedKeys() const
+{
     QList<DepthSampler::SeriesKey> keys;
     const Session *session = m_workspace.session(currentProfileId());
     for (const QModelIndex &index : m_tree->selectionModel()->selectedRows()) {
@@ -489,11 +574,13 @@ void ConnectionTreePane::showSelectedDepths()
             keys.append({session ? session->catalogue().listedFor(queue) : queue,
                          index.data(QueueTreeModel::GroupRole).toString()});
     }
-    Q_EMIT depthOf(keys);
+    return keys;
 }
 
 void ConnectionTreePane::filter(const QString &words)
 {
+    updateFindVisibility();
+    m_sizing.start();
     if (!m_expandedBeforeFind) {
         m_expandedBeforeFind.emplace();
         rememberExpanded({}, *m_expandedBeforeFind);
@@ -526,18 +613,21 @@ bool ConnectionTreePane::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::MouseButtonPress)
         m_followsPlace = false;
+    if (watched == m_find && event->type() == QEvent::FocusOut)
+        QMetaObject::invokeMethod(this, &ConnectionTreePane::updateFindVisibility, Qt::QueuedConnection);
     if (watched == m_find && event->type() == QEvent::KeyPress) {
         const auto *key = static_cast<QKeyEvent *>(event);
         if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {
             acceptMatch();
             return true;
         }
-        if (key->key() == Qt::Key_Down) {
+        if (key->key() == Qt::Key_Down || key->key() == Qt::Key_Up) {
             m_tree->setFocus(Qt::OtherFocusReason);
             return true;
         }
-        if (key->key() == Qt::Key_Escape && !m_find->text().isEmpty()) {
+        if (key->key() == Qt::Key_Escape) {
             m_find->clear();
+            m_tree->setFocus(Qt::OtherFocusReason);
             return true;
         }
     }

@@ -6,7 +6,6 @@
 #include "depth/depthsampler.h"
 #include "session/queuetreemodel.h"
 #include "views/connections/connectiontreeproxy.h"
-#include "views/connections/treerowdepths.h"
 
 #include <QSet>
 #include <QTimer>
@@ -18,15 +17,17 @@
 class QAction;
 class QLineEdit;
 class QStackedLayout;
-class QTreeView;
+class QToolButton;
 
 namespace dlo {
 
 class Session;
+class SidebarTree;
 class Workspace;
 
-/*! Connections → queues → consumer groups, with counts and growth. Selecting a queue or a group shows its letters,
-   selecting a connection shows all of its letters; Enter or a double click on a closed connection opens it. */
+/*! The sidebar: the Overview entry, then connections → queues → consumer groups with their counts. Selecting a queue or
+   a group shows its letters, selecting a connection shows all of its letters; Enter or a double click on a closed
+   connection opens it. */
 class ConnectionTreePane final : public QWidget
 {
     Q_OBJECT
@@ -54,11 +55,21 @@ public:
         Selecting another row first, or calling this again, cancels it. */
     void selectWhenListed(const QString &profileId, const QString &queue, const QString &group,
                           std::function<void(bool found)> done = {});
+    //! The next time this connection opens, it is not selected.
+    void keepSelectionWhenOpened(const QString &profileId);
+    [[nodiscard]] QList<DepthSampler::SeriesKey> selectedKeys() const; //!< see depthOf()
     void selectDeepestQueue(const QString &profileId);
-    void setColourSlots(TreeRowDepths::ColourSlots colourSlots) { m_depths.setColourSlots(std::move(colourSlots)); }
-    void focusFind();
+    void focusFind(); //!< shows the name filter, which hides again when it is empty and loses the focus
+    //! True highlights the Overview entry instead of the tree's selection, and cancels selectWhenListed().
+    void setOverviewShown(bool shown);
+    void setNewConnectionAction(QAction *action);
+
+    QSize sizeHint() const override;
 
 Q_SIGNALS:
+    void overviewRequested();
+    void placeActivated(); //!< the user chose a row of an open connection, which may already have been current
+    void placeSelected(); //!< selectPlace() found its row
     void currentProfileChanged();
     void listFocusRequested(); //!< Enter in the find field has selected a row
     void connectRequested(const QString &profileId);
@@ -69,7 +80,6 @@ Q_SIGNALS:
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     struct Awaited
@@ -83,14 +93,17 @@ private:
     void keepCurrentInView();
     void followSelectedPlace();
     void buildTree();
+    void buildFooter();
+    void updateFindVisibility();
+    void activateCurrent();
     void sizeColumns();
     QWidget *buildEmptyState();
     void buildUnlistedHint();
-    void reflectUnlisted();
+    void updateUnlistedHint();
     void showCurrent();
     void showSelectedDepths();
     void watch(Session *session);
-    void reflectEmptiness();
+    void updateEmptyState();
     void expandReady();
     void expandDeepestQueue(const QModelIndex &connection);
     void filter(const QString &words);
@@ -101,15 +114,19 @@ private:
 
     Workspace &m_workspace;
     QueueTreeModel m_model;
-    TreeRowDepths m_depths;
     ConnectionTreeProxy m_proxy;
-    QLineEdit *m_find;
-    QTreeView *m_tree;
+    QToolButton *m_overview;
+    SidebarTree *m_tree;
     QStackedLayout *m_stack;
     QWidget *m_unlisted; //!< shown for a connection that cannot list its queues
+    QLineEdit *m_find;
+    QToolButton *m_newConnection;
+    QToolButton *m_showFind;
     QTimer m_sizing;
     std::optional<Awaited> m_awaited;
+    bool m_isSelecting = false; //!< inside select()
     bool m_followsPlace = false; //!< from selectPlace() until the user scrolls or clicks
+    QSet<QString> m_openingInBackground;
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
     QSet<QString> m_deepestOpened; //!< profile ids whose queue with the most dead letters was
     std::optional<QList<QPersistentModelIndex>> m_expandedBeforeFind; //!< of m_model; set while the tree is filtered

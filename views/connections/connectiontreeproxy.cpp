@@ -3,18 +3,26 @@
 
 #include "views/connections/connectiontreeproxy.h"
 
+#include "depth/forecastcache.h"
+#include "session/blockagewatch.h"
+#include "session/profilestore.h"
 #include "session/queuetreemodel.h"
-#include "views/connections/treerowdepths.h"
+#include "session/workspace.h"
+#include "views/connections/environmentlabel.h"
+#include "views/depth/forecasttexts.h"
+#include "views/text/blockagetexts.h"
 
 namespace dlo {
 
-ConnectionTreeProxy::ConnectionTreeProxy(TreeRowDepths &depths, QObject *parent)
+ConnectionTreeProxy::ConnectionTreeProxy(Workspace &workspace, QObject *parent)
     : QSortFilterProxyModel(parent)
-    , m_depths(depths)
+    , m_workspace(workspace)
 {
     setRecursiveFilteringEnabled(true);
     setFilterCaseSensitivity(Qt::CaseInsensitive);
 }
+
+ConnectionTreeProxy::~ConnectionTreeProxy() = default;
 
 bool ConnectionTreeProxy::isOtherQueues(const QModelIndex &index)
 {
@@ -46,13 +54,58 @@ QString ConnectionTreeProxy::alertsOf(const QModelIndex &index) const
     return lines.join(u'\n');
 }
 
+QString ConnectionTreeProxy::blockagesOf(const QModelIndex &index) const
+{
+    const QString connection = index.data(QueueTreeModel::ProfileIdRole).toString();
+    Session *session = m_workspace.session(connection);
+    if (!session)
+        return {};
+    const auto *tree = qobject_cast<const QueueTreeModel *>(sourceModel());
+    const QString queue = index.data(QueueTreeModel::QueueRole).toString();
+    const QString group = index.data(QueueTreeModel::GroupRole).toString();
+    QStringList lines;
+    for (const Blockage &blockage : session->blockages().blockages()) {
+        const bool isInRow = isOtherQueues(index)
+            ? isOtherQueues(tree->find(connection, blockage.queue).parent())
+            : (queue.isEmpty() || queue == blockage.queue) && (group.isEmpty() || group == blockage.group);
+        if (isInRow)
+            lines.append(blockagetexts::withGroup(blockage, session->depth().now()));
+    }
+    return lines.join(u'\n');
+}
+
+QString ConnectionTreeProxy::trendOf(const QModelIndex &index) const
+{
+    Session *session = m_workspace.session(index.data(QueueTreeModel::ProfileIdRole).toString());
+    if (!session || !index.data(QueueTreeModel::DepthRole).isValid())
+        return {};
+    if (!m_forecasts)
+        m_forecasts = std::make_unique<ForecastCache>(m_workspace.depths());
+    const DepthKey key(index.data(QueueTreeModel::QueueRole).toString(),
+                       index.data(QueueTreeModel::GroupRole).toString());
+    return forecasttexts::sentence(m_forecasts->of(session->addressKey(), key, session->depth().now()));
+}
+
+void ConnectionTreeProxy::prefetchTrend(const QModelIndex &index) const
+{
+    std::ignore = trendOf(index);
+}
+
 QVariant ConnectionTreeProxy::data(const QModelIndex &index, int role) const
 {
     if (role == AlertsRole)
         return alertsOf(index);
+    if (role == BlockedRole)
+        return blockagesOf(index);
+    if (role == TrendRole)
+        return trendOf(index);
+    if (role == LabelRole) {
+        const auto profile = m_workspace.profiles().find(index.data(QueueTreeModel::ProfileIdRole).toString());
+        return profile && !index.parent().isValid() ? environmentLabel(*profile) : QString();
+    }
     if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Name) {
         QStringList notes{index.data(QueueTreeModel::MarkRole).toString(),
-                          index.data(QueueTreeModel::NotesRole).toString(), alertsOf(index)};
+                          index.data(QueueTreeModel::NotesRole).toString(), alertsOf(index), blockagesOf(index)};
         notes.removeAll(QString());
         if (!notes.isEmpty())
             return QString(index.data().toString() + u'\n' + notes.join(u'\n'));
@@ -63,12 +116,8 @@ QVariant ConnectionTreeProxy::data(const QModelIndex &index, int role) const
         return tr("Messages that were waiting for a consumer at the last refresh. They are not dead letters.");
     if (role == Qt::AccessibleDescriptionRole && index.data(QueueTreeModel::StaleRole).toBool())
         return tr("Last known value");
-    // Asked for by screen readers only, of the row that they are at.
-    if (role == Qt::AccessibleTextRole && index.isValid() && index.column() == QueueTreeModel::Growth
-        && !isOtherQueues(index)) {
-        if (const QString words = m_depths.words(index); !words.isEmpty())
-            return words;
-    }
+    if (role == Qt::AccessibleDescriptionRole && index.isValid())
+        return index.data(index.column() == QueueTreeModel::Name ? LabelRole : TrendRole);
     return QSortFilterProxyModel::data(index, role);
 }
 

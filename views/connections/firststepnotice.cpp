@@ -21,6 +21,7 @@ FirstStepNotice::FirstStepNotice(ConnectionTreePane &tree, QWidget *parent)
     m_open->setToolTip(tr("Select the queue with the most dead letters"));
     connect(m_open, &QAction::triggered, this, [this] { m_tree.selectDeepestQueue(m_profileId); });
     connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &Banner::dismiss);
+    connect(&tree, &ConnectionTreePane::overviewRequested, this, &Banner::dismiss);
 }
 
 void FirstStepNotice::suggest(const QString &profileId)
@@ -29,7 +30,7 @@ void FirstStepNotice::suggest(const QString &profileId)
     if (m_tree.currentQueue().isEmpty())
         show(Kind::Info,
              {tr("Start with the queue that has the most dead letters."),
-              tr("Pick its top failure cause, review the suggested fix, and wait for “Held”.")},
+              tr("Click its top failure cause below the chart, review the suggested fix, and wait for “Held”.")},
              m_open);
 }
 

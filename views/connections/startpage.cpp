@@ -48,6 +48,7 @@ StartPage::StartPage(ProfileStore &profiles, QAction *newConnection, QAction *pr
     , m_list(new QVBoxLayout(m_connections))
 {
     setObjectName(u"startPage"_s);
+    style::setPageBackground(this);
     build(newConnection, practice);
     listConnections();
     connect(&profiles, &ProfileStore::changed, this, &StartPage::listConnections);
@@ -66,7 +67,7 @@ void StartPage::build(QAction *newConnection, QAction *practice)
         QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s).pixmap(QSize(72, 72), devicePixelRatio()));
     picture->setAccessibleName(tr("Dead Letter Office"));
     auto *title = new PlainLabel(tr("Dead Letter Office"), PlainLabel::Fit::Wrap, this);
-    style::setFont(title, style::Text::BigNumber);
+    style::setFont(title, style::Text::PageTitle);
     auto *words
         = new PlainLabel(tr("See which queues and consumer groups are failing, find the cause, then repair and redrive "
                             "their messages. A redrive deletes nothing until its replacement is accepted."),

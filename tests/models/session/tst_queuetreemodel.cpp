@@ -142,8 +142,7 @@ void QueueTreeModelTest::unknownIsNotZero()
     QTRY_COMPARE(drawing(), u"connection 1 –\n a –\n"_s);
     const QModelIndex queue = m_model->find(u"1"_s, u"a"_s);
     QVERIFY(!queue.data(QueueTreeModel::DepthRole).isValid());
-    QVERIFY(!queue.data(QueueTreeModel::GrowthRole).isValid());
-    QCOMPARE(queue.siblingAtColumn(QueueTreeModel::Growth).data().toString(), QString());
+    QCOMPARE(queue.data(QueueTreeModel::UnitRole).toString(), QString());
 }
 
 void QueueTreeModelTest::unknownCountsKeepTheirValueAndPlace()

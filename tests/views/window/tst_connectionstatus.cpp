@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "core/displaytime.h"
-#include "views/common/colours.h"
+#include "views/common/badge.h"
+#include "views/connections/connectionband.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectiontreepane.h"
 #include "windowfixture.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -27,7 +29,17 @@ class TestConnectionStatus : public QObject
     QTreeView *tree() { return m_fixture->find<QTreeView>("connectionTree"); }
     QModelIndex queueRow(int row) { return tree()->model()->index(row, 0, tree()->model()->index(0, 0)); }
     QString status() { return m_fixture->find<QLabel>("bandStatus")->text(); }
-    QColor ground(const char *name) { return m_fixture->find<QWidget>(name)->palette().color(QPalette::Window); }
+    QColor ground(const char *name) { return m_fixture->find<Badge>(name)->colourPair().background; }
+    QRect placeOf(const char *name)
+    {
+        QCoreApplication::sendPostedEvents();
+        const auto *widget = m_fixture->find<QWidget>(name);
+        return {widget->mapTo(m_fixture->window.get(), QPoint()), widget->size()};
+    }
+    QList<QRect> barPlaces()
+    {
+        return {placeOf("connectionBand"), placeOf("bandName"), placeOf("bandSearch"), placeOf("bandRefresh")};
+    }
     void open(const QString &name = u"payments"_s)
     {
         auto letters = test::sampleLetters(3);
@@ -58,6 +70,7 @@ private Q_SLOTS:
         DisplayTime::setZone(DisplayTime::Zone::Utc);
         m_now = QDateTime(QDate::currentDate().addDays(2), QTime(9, 27), QTimeZone::UTC).toMSecsSinceEpoch();
         m_session->depth().setClock([this] { return m_now; });
+        const QList<QRect> places = barPlaces();
         const Error down{.kind = ErrorKind::Network};
         m_fixture->broker->depths.failNext(down);
         m_fixture->broker->queueLists.failNext(down);
@@ -69,9 +82,10 @@ private Q_SLOTS:
         QTRY_COMPARE(status(), u"Offline since 09:27, retrying in 13 s"_s);
         const QPalette palette = QApplication::palette();
         const QColor production = colours::environment(Environment::Production, palette).background;
-        QCOMPARE(ground("connectionBand"), colours::state(colours::State::Warning, palette).background);
+        QCOMPARE(ground("bandStatus"), colours::state(colours::State::Warning, palette).background);
         QCOMPARE(ground("bandEnvironment"), production);
-        QCOMPARE(m_fixture->find<QLabel>("bandEnvironment")->text(), u"PRODUCTION"_s);
+        QCOMPARE(m_fixture->find<QLabel>("bandEnvironment")->text(), u"production · locked"_s);
+        QCOMPARE(barPlaces(), places);
         QCOMPARE(queueRow(0).data().toString(), u"orders"_s);
         QCOMPARE(tree()->model()->index(0, 0, queueRow(0)).data().toString(), u"billing"_s);
         QCOMPARE(queueRow(0).data(QueueTreeModel::DepthRole).toInt(), 4);
@@ -80,7 +94,7 @@ private Q_SLOTS:
         m_now += 120'000;
         m_session->depth().sampleNow();
         QTRY_COMPARE(status(), u"Reconnected at 09:29"_s);
-        QCOMPARE(ground("connectionBand"), production);
+        QCOMPARE(ground("bandEnvironment"), production);
         QVERIFY(!queueRow(0).data(QueueTreeModel::OfflineRole).toBool());
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
         QTRY_VERIFY(!m_session->error());
@@ -88,20 +102,70 @@ private Q_SLOTS:
         QTRY_VERIFY(!m_fixture->find<QLabel>("bandStatus")->isVisible());
     }
 
+    void alertsAndUnlockingMoveNothing()
+    {
+        open();
+        auto *band = m_fixture->find<ConnectionBand>("connectionBand");
+        const QList<QRect> places = barPlaces();
+        const QRect unlock = placeOf("bandUnlock");
+        band->setFiringAlerts(1);
+        const QRect alerts = placeOf("bandAlerts");
+        QCOMPARE(placeOf("bandUnlock"), unlock);
+        band->setFiringAlerts(12);
+        QVERIFY(m_session->writeLock().unlock(u"payments"_s));
+        QCOMPARE(m_fixture->find<QLabel>("bandEnvironment")->text(), u"production"_s);
+        QTRY_COMPARE(placeOf("bandLock"), unlock);
+        QCOMPARE(placeOf("bandAlerts"), alerts);
+        QCOMPARE(barPlaces(), places);
+        QCOMPARE(band->grab().toImage().pixelColor(0, band->height() - 2),
+                 colours::stripe(Environment::Production, band->palette()));
+    }
+
+    void theSearchBoxOpensThePalette()
+    {
+        QTest::mouseClick(m_fixture->find<QWidget>("bandSearch"), Qt::LeftButton);
+        QTRY_VERIFY(m_fixture->find<QWidget>("paletteSearch")->isVisible());
+    }
+
+    void theCurrentQueueLeavesTheOverview()
+    {
+        open();
+        auto *overview = m_fixture->find<QAbstractButton>("sidebarOverview");
+        const QRect row = tree()->visualRect(queueRow(0));
+        const auto looksSelected = [&] {
+            return tree()->viewport()->grab().toImage().pixelColor(row.right(), row.top() + 2)
+                == tree()->palette().highlight().color();
+        };
+        QTest::mouseClick(tree()->viewport(), Qt::LeftButton, {}, row.center());
+        for (const bool byKeyboard : {false, true}) {
+            overview->click();
+            overview->click();
+            tree()->setFocus();
+            QVERIFY(m_fixture->find<QWidget>("overviewPage")->isVisible());
+            QVERIFY(overview->isChecked() && !looksSelected());
+            if (byKeyboard)
+                QTest::keyClick(tree(), Qt::Key_Return);
+            else
+                QTest::mouseClick(tree()->viewport(), Qt::LeftButton, {}, row.center());
+            QVERIFY(m_fixture->find<QWidget>("queuePage")->isVisible());
+            QVERIFY(!overview->isChecked() && looksSelected());
+        }
+    }
+
     void aLongNameIsElided()
     {
         open(u"payments-eu-central-1 "_s.repeated(9).trimmed());
-        const auto *text = m_fixture->find<PlainLabel>("bandText");
+        const auto *text = m_fixture->find<PlainLabel>("bandName");
         QTRY_VERIFY(text->text().endsWith(u'…'));
         QVERIFY(text->fontMetrics().horizontalAdvance(text->text()) <= text->width());
-        QVERIFY(text->toolTip().contains(u"read-only"_s));
+        QVERIFY(text->toolTip().contains(m_session->profile().name));
         const QString name = m_fixture->find<QWidget>("connectionBand")->accessibleName();
-        QCOMPARE(text->accessibleName(), name);
-        for (const QString &part : {u"PRODUCTION"_s, m_session->profile().name, u"read-only"_s})
+        QCOMPARE(text->accessibleName(), m_session->profile().name);
+        for (const QString &part : {u"production"_s, m_session->profile().name, u"locked"_s})
             QVERIFY2(name.contains(part), qPrintable(name));
-        const auto *updated = m_fixture->find<QWidget>("bandReadAt");
+        const auto *refresh = m_fixture->find<QWidget>("bandRefresh");
         QVERIFY(
-            m_fixture->window->rect().contains(updated->mapTo(m_fixture->window.get(), updated->rect().bottomRight())));
+            m_fixture->window->rect().contains(refresh->mapTo(m_fixture->window.get(), refresh->rect().bottomRight())));
     }
 
     void theDeepestQueueIsExpandedOnce()
@@ -122,7 +186,8 @@ private Q_SLOTS:
         auto *pane = m_fixture->window->findChild<ConnectionTreePane *>();
         const QSignalSpy charted(pane, &ConnectionTreePane::depthOf);
         auto *find = m_fixture->find<QLineEdit>("findConnection");
-        QTest::keyClick(m_fixture->window.get(), Qt::Key_K, Qt::ControlModifier);
+        QVERIFY(!find->isVisible());
+        m_fixture->find<QAbstractButton>("sidebarFilter")->click();
         QVERIFY(find->hasFocus());
         QTest::keyClicks(find, u"no such queue"_s);
         QTest::keyClick(find, Qt::Key_Return);
@@ -136,6 +201,7 @@ private Q_SLOTS:
         const QList<DepthSampler::SeriesKey> keys{{u"emails"_s, {}}};
         QCOMPARE(charted.last().first().value<QList<DepthSampler::SeriesKey>>(), keys);
         QTRY_VERIFY(QApplication::focusWidget() && QApplication::focusWidget()->inherits("dlo::LetterTableView"));
+        QTRY_VERIFY(!find->isVisible());
     }
 
     void aDeletedQueueOpensNoOtherQueue()

@@ -5,8 +5,9 @@
 #include "brokers/descriptor.h"
 #include "views/common/icons.h"
 #include "views/connections/connectiontreepane.h"
-#include "views/connections/treerowdelegate.h"
-#include "views/connections/treerowdepths.h"
+#include "depth/depthkeeper.h"
+#include "support/fakeblockages.h"
+#include "views/common/pill.h"
 #include "windowfixture.h"
 
 #include <QAbstractItemModelTester>
@@ -14,7 +15,6 @@
 #include <QDateTime>
 #include <QImage>
 #include <QLineEdit>
-#include <QPainter>
 #include <QSignalSpy>
 #include <QTreeView>
 
@@ -24,7 +24,6 @@ using namespace dlo;
 namespace {
 
 constexpr EpochMs pace = 10'000;
-constexpr QSizeF area(30, 12);
 
 std::vector<DepthReading> readings(qint64 orders, qint64 mail)
 {
@@ -33,34 +32,49 @@ std::vector<DepthReading> readings(qint64 orders, qint64 mail)
 
 } // namespace
 
-//! What rows of the connection tree tell of depth over time.
+//! The counts, marks and order of the rows in the sidebar.
 class TestTreeRows : public QObject
 {
     Q_OBJECT
 
     std::unique_ptr<test::WindowFixture> m_fixture;
     std::unique_ptr<QueueTreeModel> m_model;
-    std::unique_ptr<TreeRowDepths> m_depths;
     Session *m_session = nullptr;
     QString m_id;
     EpochMs m_now = 0;
 
-    //! One sampling, 10 s later; without readings it fails.
-    void sample(std::vector<DepthReading> told)
+    //! Takes the next sample, 10 s later.
+    void sample(std::vector<DepthReading> depths)
     {
-        if (told.empty())
-            m_fixture->broker->depths.failNext({.kind = ErrorKind::Network});
-        else
-            m_fixture->broker->depths.answer(std::move(told));
+        m_fixture->broker->depths.answer(std::move(depths));
         QSignalSpy sampled(&m_session->depth(), &DepthSampler::sampled);
         m_now += pace;
         m_session->depth().sampleNow();
         QTRY_COMPARE(sampled.size(), 1);
     }
 
+    QTreeView *sidebar() { return m_fixture->find<QTreeView>("connectionTree"); }
+
     QModelIndex row(const QString &queue = {}, const QString &group = {})
     {
-        return m_model->find(m_id, queue, group).siblingAtColumn(QueueTreeModel::Growth);
+        const auto *proxy = qobject_cast<ConnectionTreeProxy *>(sidebar()->model());
+        return proxy->mapFromSource(qobject_cast<QueueTreeModel *>(proxy->sourceModel())->find(m_id, queue, group));
+    }
+
+    QString trend(const QString &queue)
+    {
+        return row(queue).siblingAtColumn(QueueTreeModel::DeadLetters).data(Qt::AccessibleDescriptionRole).toString();
+    }
+
+    bool hasProblemPill(const QModelIndex &index)
+    {
+        const QImage image = sidebar()->viewport()->grab(sidebar()->visualRect(index)).toImage();
+        const QColor background = pill::colours(pill::Tone::Problem, sidebar()->palette()).background;
+        for (int x = 0; x < image.width(); ++x) {
+            if (image.pixelColor(x, image.height() / 2) == background)
+                return true;
+        }
+        return false;
     }
 
 private Q_SLOTS:
@@ -71,7 +85,6 @@ private Q_SLOTS:
         m_fixture = std::make_unique<test::WindowFixture>();
         m_id = m_fixture->addProfile(u"payments"_s);
         m_model = std::make_unique<QueueTreeModel>(m_fixture->workspace);
-        m_depths = std::make_unique<TreeRowDepths>(m_fixture->workspace);
         auto letters = test::sampleLetters(3);
         letters.push_back(test::sampleLetter(1, u"mail"_s, u"postman"_s));
         m_session = m_fixture->open(m_id, letters);
@@ -87,73 +100,65 @@ private Q_SLOTS:
 
     void cleanup()
     {
-        m_depths.reset();
         m_model.reset();
         m_fixture.reset();
     }
 
-    void everyRowHasALine()
+    void theTrendComesFromTheDepthHistory()
     {
-        sample(readings(5, 7));
-        sample(readings(6, 7));
-        QCOMPARE(m_depths->sparkline(row(u"orders"_s), area).largest, 6);
-        QCOMPARE(m_depths->sparkline(row(u"orders"_s, u"billing"_s), area).largest, 6);
-        QCOMPARE(m_depths->sparkline(row(u"mail"_s), area).largest, 7);
-        QCOMPARE(m_depths->sparkline(row(), area).largest, 13); // the connection: all of them together
-        QCOMPARE(m_depths->sparkline(row(), area).lines.size(), 1);
-        for (const QPointF &point : m_depths->sparkline(row(), area).lines.first())
-            QVERIFY(QRectF(QPointF(), area).adjusted(0, 0, 1, 1).contains(point));
-        QVERIFY(m_depths->sparkline({}, area).lines.isEmpty());
-    }
-
-    void aGapIsAGap()
-    {
-        sample(readings(5, 7));
-        sample({});
-        sample(readings(6, 7));
-        for (const QModelIndex &index : {row(u"orders"_s), row(u"orders"_s, u"billing"_s), row()})
-            QCOMPARE(m_depths->sparkline(index, area).lines.size(), 2);
-    }
-
-    void eachLineIsMadeOnce()
-    {
-        sample(readings(5, 7));
-        const int before = m_depths->made();
-        for (int i = 0; i < 3; ++i) {
-            QCOMPARE(m_depths->sparkline(row(u"orders"_s), area).largest, 5);
-            QCOMPARE(m_depths->sparkline(row(u"mail"_s), area).largest, 7);
+        for (int i = 0; i < 36; ++i) {
+            m_now += pace;
+            m_fixture->workspace.depths().keep(
+                m_session->addressKey(), m_now,
+                {{.key = {u"orders"_s, {}}, .depth = 100 + 2 * i}, {.key = {u"mail"_s, {}}, .depth = 7}});
         }
-        QCOMPARE(m_depths->made(), before + 2);
-        QCOMPARE(m_depths->sparkline(row(u"mail"_s), area * 2).largest, 7); // larger letters
-        QCOMPARE(m_depths->made(), before + 3);
-        sample(readings(6, 7));
-        QCOMPARE(m_depths->sparkline(row(u"orders"_s), area).largest, 6);
-        QCOMPARE(m_depths->made(), before + 4);
+        QTRY_VERIFY2(trend(u"orders"_s).contains(u"growing by about 720/h, doubles in about"_s),
+                     qPrintable(trend(u"orders"_s)));
+        QTRY_VERIFY(trend(u"mail"_s).contains(u"steady"_s));
+        QTRY_VERIFY(trend({}).contains(u"growing"_s));
+        QVERIFY(m_fixture->workspace.close(m_id));
+        QCOMPARE(trend({}), QString());
     }
 
-    void tellsWhereItIsGoing()
+    void rowsKeepTheirOrderUnderThePointer()
     {
-        for (int i = 0; i < 36; ++i)
-            sample(readings(100 + 2 * i, 7));
-        m_session->depth().setClock(&QDateTime::currentMSecsSinceEpoch);
-        const QString orders = m_depths->words(row(u"orders"_s));
-        QVERIFY2(orders.contains(u"growing by about 720/h, doubles in about"_s), qPrintable(orders));
-        QCOMPARE(m_depths->forecast(row(u"mail"_s)).kind, Forecast::Kind::Steady);
-        QVERIFY(m_depths->words(row(u"mail"_s)).contains(u"steady"_s));
-        QCOMPARE(m_depths->forecast(row()).kind, Forecast::Kind::Growing); // the connection
-        // In the tree, for those who do not see it.
-        auto *tree = m_fixture->find<QTreeView>("connectionTree");
-        const QAbstractItemModelTester tester(tree->model());
-        bool found = false;
-        const QModelIndex connection = tree->model()->index(0, 0);
-        for (int i = 0; i < tree->model()->rowCount(connection); ++i) {
-            const QModelIndex growth = tree->model()->index(i, QueueTreeModel::Growth, connection);
-            if (growth.data(QueueTreeModel::QueueRole) == u"orders"_s) {
-                found = true;
-                QVERIFY(growth.data(Qt::AccessibleTextRole).toString().contains(u"doubles in about"_s));
-            }
+        const QAbstractItemModelTester tester(sidebar()->model());
+        sample(readings(9, 7));
+        QMouseEvent move(QEvent::MouseMove, QPointF(), QPointF(), Qt::NoButton, {}, {});
+        QCoreApplication::sendEvent(sidebar()->viewport(), &move);
+        sample(readings(9, 70));
+        QCOMPARE(row(u"mail"_s).data(QueueTreeModel::DepthRole).toInt(), 70);
+        QCOMPARE(row(u"mail"_s).row(), 1);
+        QEvent leave(QEvent::Leave);
+        QCoreApplication::sendEvent(sidebar()->viewport(), &leave);
+        QCOMPARE(row(u"mail"_s).row(), 0);
+    }
+
+    void aBlockedGroupIsMarked()
+    {
+        m_fixture->window->show();
+        sidebar()->expandAll();
+        QVERIFY(!hasProblemPill(row(u"orders"_s)));
+        test::showBlockages(
+            *m_session,
+            {{.queue = u"orders"_s, .group = u"billing"_s, .partition = u"berlin"_s, .since = m_now - 840'000}});
+        for (const auto direction : {Qt::LeftToRight, Qt::RightToLeft}) {
+            sidebar()->setLayoutDirection(direction);
+            QTRY_VERIFY(hasProblemPill(row(u"orders"_s)));
+            QVERIFY(hasProblemPill(row(u"orders"_s, u"billing"_s)));
+            QVERIFY(!hasProblemPill(row(u"mail"_s)));
         }
-        QVERIFY(found);
+        QCOMPARE(row(u"orders"_s).data(Qt::AccessibleTextRole).toString(),
+                 u"orders\nbilling: Blocked for 14 min in partition berlin"_s);
+    }
+
+    void onlyACollapsedConnectionShowsItsTotal()
+    {
+        sample(readings(5, 7));
+        QTRY_VERIFY(sidebar()->isFirstColumnSpanned(0, {}));
+        sidebar()->collapse(row());
+        QTRY_VERIFY(!sidebar()->isFirstColumnSpanned(0, {}));
+        QCOMPARE(row().siblingAtColumn(QueueTreeModel::DeadLetters).data().toString(), u"12"_s);
     }
 
     void otherQueuesAreFolded()
@@ -187,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(!tree->isExpanded(folder()));
         const QModelIndex waiting = shown->index(1, QueueTreeModel::DeadLetters, folder());
         QCOMPARE(waiting.data().toString(), u"4"_s);
-        QCOMPARE(waiting.siblingAtColumn(QueueTreeModel::Growth).data().toString(), u"waiting"_s);
+        QCOMPARE(waiting.data(QueueTreeModel::UnitRole).toString(), u"waiting"_s);
         QVERIFY(waiting.data(Qt::AccessibleDescriptionRole).toString().contains(u"not dead letters"_s));
 
         auto *find = m_fixture->find<QLineEdit>("findConnection");
@@ -214,17 +219,9 @@ private Q_SLOTS:
         QVERIFY(!brokerIcon(u"unknown"_s).isNull());
     }
 
-    void forgetsWithTheConnection()
+    void aReopenedQueueIsScrolledIntoView()
     {
-        sample(readings(5, 7));
-        QCOMPARE(m_depths->sparkline(row(u"orders"_s), area).largest, 5);
-        QVERIFY(m_fixture->workspace.close(m_id));
-        QVERIFY(m_depths->sparkline(row(), area).lines.isEmpty());
-        QCOMPARE(m_depths->words(row()), QString());
-    }
-
-    void hundredsOfRowsCostWhatIsSeen()
-    {
+        auto *pane = m_fixture->window->findChild<ConnectionTreePane *>();
         std::vector<DepthReading> many;
         std::vector<Queue> queues;
         for (int i = 0; i < 500; ++i) {
@@ -235,66 +232,10 @@ private Q_SLOTS:
         m_session->refresh();
         sample(many);
         QTRY_COMPARE(m_model->rowCount(m_model->find(m_id)), 500);
-        QTreeView tree;
-        tree.setModel(m_model.get());
-        tree.setItemDelegate(new TreeRowDelegate(*m_depths, &tree));
-        tree.setUniformRowHeights(true);
-        tree.resize(400, 600);
-        tree.expandAll();
-        const int before = m_depths->made();
-        QVERIFY(!tree.grab().isNull());
-        const int once = m_depths->made() - before;
-        QVERIFY2(once > 10 && once < 60, qPrintable(QString::number(once)));
-        QVERIFY(!tree.grab().isNull());
-        QCOMPARE(m_depths->made() - before, once);
-    }
-
-    //! Which columns of the cell are painted on, as those that differ from a cell without a line.
-    void isMirroredAndGrows_data()
-    {
-        QTest::addColumn<Qt::LayoutDirection>("direction");
-        QTest::addColumn<int>("pixels");
-        QTest::newRow("left to right") << Qt::LeftToRight << 13;
-        QTest::newRow("right to left") << Qt::RightToLeft << 13;
-        QTest::newRow("200 %") << Qt::LeftToRight << 26;
-        QTest::newRow("200 %, right to left") << Qt::RightToLeft << 26;
-    }
-
-    void isMirroredAndGrows()
-    {
-        QFETCH(Qt::LayoutDirection, direction);
-        QFETCH(int, pixels);
-        for (int i = 0; i < 36; ++i)
-            sample(readings(100, 7));
-        QFont font;
-        font.setPixelSize(pixels);
-        const QFontMetrics metrics(font);
-        QStyleOptionViewItem option;
-        option.font = font;
-        option.fontMetrics = metrics;
-        option.direction = direction;
-        option.rect = QRect(0, 0, TreeRowDelegate::growthWidth(metrics), metrics.height() + 8);
-        option.state = QStyle::State_Enabled | QStyle::State_Active;
-        TreeRowDelegate delegate(*m_depths);
-        QImage image(option.rect.size(), QImage::Format_RGB32);
-        image.fill(option.palette.color(QPalette::Base));
-        QPainter painter(&image);
-        delegate.paint(&painter, option, row(u"orders"_s));
-        painter.end();
-        int first = -1;
-        int last = -1;
-        for (int x = 0; x < image.width(); ++x) {
-            if (image.pixelColor(x, 4) != option.palette.color(QPalette::Base)
-                || image.pixelColor(x, 5) != option.palette.color(QPalette::Base)) {
-                first = first < 0 ? x : first;
-                last = x;
-            }
-        }
-        QVERIFY(first >= 0);
-        QVERIFY2(last - first > metrics.height() / 2, qPrintable(QString::number(last - first)));
-        // Of the 15 minutes the last six are known, and they fill the width.
-        const int lineLeft = direction == Qt::LeftToRight ? 4 : metrics.horizontalAdvance(u'↗') + 4;
-        QVERIFY2(first <= lineLeft + metrics.height() * 2 / 5, qPrintable(QString::number(first)));
+        pane->selectWhenListed(m_id, u"queue-3"_s, {});
+        m_fixture->window->show();
+        QTRY_COMPARE(pane->currentQueue(), u"queue-3"_s);
+        QTRY_VERIFY(sidebar()->viewport()->rect().contains(sidebar()->visualRect(row(u"queue-3"_s))));
     }
 };
 
