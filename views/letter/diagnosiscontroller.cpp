@@ -8,8 +8,6 @@
 #include "masking/maskedmessage.h"
 #include "session/healthysamples.h"
 #include "session/session.h"
-#include "views/common/icons.h"
-#include "views/common/windowactions.h"
 #include "views/letter/currentletter.h"
 #include "views/letter/letterheading.h"
 #include "views/letter/letternotice.h"
@@ -57,13 +55,8 @@ DiagnosisController::DiagnosisController(const CurrentLetter &current, LetterHea
     , m_masked(masked)
     , m_notice(notice)
     , m_marker(*payload.editor(), payload.views()->controller())
-    , m_healthyFile(new QAction(lineIcon(u"open"_s), tr("Compare with &healthy messages…"), &heading))
 {
-    m_healthyFile->setObjectName("actionHealthyFile"_L1);
-    m_healthyFile->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_B);
-    m_healthyFile->setStatusTip(tr("Open a file of messages that the consumer accepts"));
-    connect(m_healthyFile, &QAction::triggered, this, &DiagnosisController::chooseHealthyFile);
-    connect(&heading, &LetterHeading::healthyFileRequested, m_healthyFile, &QAction::trigger);
+    connect(&heading, &LetterHeading::healthyFileRequested, this, &DiagnosisController::chooseHealthyFile);
     connect(&current, &CurrentLetter::shownChanged, this, &DiagnosisController::update);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &DiagnosisController::restart);
 }
@@ -73,7 +66,6 @@ void DiagnosisController::restart()
     show({});
     m_heading.offerHealthyFile(false);
     Session *session = m_current.shown() ? m_current.session() : nullptr;
-    WindowActions::permit(m_healthyFile, session ? QString() : tr("Select a message."));
     if (session) {
         HealthySamples &samples = session->healthySamples();
         connect(&samples, &HealthySamples::changed, this, &DiagnosisController::update, Qt::UniqueConnection);

@@ -8,8 +8,6 @@
 
 #include <QCoroTask>
 
-class QAction;
-
 namespace dlo {
 
 class CurrentLetter;
@@ -27,13 +25,12 @@ public:
                         LetterNotice &notice);
 
     void restart(); //!< after CurrentLetter::select()
-    [[nodiscard]] QAction *healthyFileAction() const { return m_healthyFile; }
+    void chooseHealthyFile();
 
 private:
     void update();
     void show(const Diagnosis &diagnosis);
     [[nodiscard]] bool lacksEvidence(const Diagnosis &diagnosis) const;
-    void chooseHealthyFile();
     QCoro::Task<void> takeHealthyFile(QString queue, QString path);
 
     const CurrentLetter &m_current;
@@ -41,7 +38,6 @@ private:
     MaskedTabs &m_masked;
     LetterNotice &m_notice;
     FaultMarker m_marker;
-    QAction *m_healthyFile;
     LatestJob<Diagnosis> m_job;
 };
 

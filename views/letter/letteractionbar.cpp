@@ -5,7 +5,7 @@
 
 #include "views/common/plainlabel.h"
 #include "views/letter/letteractions.h"
-#include "views/common/theme.h"
+#include "views/common/style.h"
 #include "views/common/dialogparts.h"
 
 #include <QAction>
@@ -44,6 +44,7 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     , m_reason(wrappedLabel("actionReason", this))
     , m_unlock(new QPushButton(tr("&Unlock…"), this))
 {
+    style::setMuted(m_reason);
     m_progress->setRange(0, 0);
     m_progress->setMaximumHeight(4);
     m_unlock->setObjectName("letterUnlock"_L1);
@@ -51,7 +52,6 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(6);
     auto *redrive = buttonFor(actions->redrive(), u"buttonRedrive"_s, this);
-    redrive->setProperty(theme::primary, true);
     buttons->addWidget(redrive);
     buttons->addStretch(1);
     auto *remove = buttonFor(actions->remove(), u"buttonDelete"_s, this);
@@ -63,8 +63,8 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     reasons->addWidget(m_unlock, 0, Qt::AlignTop);
     auto *column = innerColumn(this, 4);
     column->addWidget(m_progress);
-    column->addLayout(buttons);
     column->addLayout(reasons);
+    column->addLayout(buttons);
 
     connect(m_unlock, &QPushButton::clicked, this, &LetterActionBar::unlockRequested);
     connect(actions, &LetterActions::changed, this, &LetterActionBar::updateReasons);

@@ -58,6 +58,8 @@ LetterActions::LetterActions(QObject *parent)
                      tr("Copy a request as a curl command, without the token"), u"Ctrl+Shift+U"_s))
     , m_copyAddress(add("actionCopyAddress", "address", tr("Copy &address"),
                         tr("Copy the queue, partition, consumer group and IDs"), u"Ctrl+Shift+A"_s))
+    , m_healthyFile(add("actionHealthyFile", "open", tr("Compare with &healthy messages…"),
+                        tr("Open a file of messages that the consumer accepts"), u"Ctrl+Shift+B"_s))
     , m_curlMenu(std::make_unique<QMenu>())
 {
     m_republish->setShortcuts({QKeySequence(u"Ctrl+Return"_s), QKeySequence(u"Ctrl+Enter"_s)});
@@ -224,6 +226,7 @@ void LetterActions::updateCopying()
         : m_state.letter        ? QString()
                                 : sentences::whyNot(Reason::NothingSelected);
     setReason(m_edit, none);
+    setReason(m_healthyFile, none);
     setReason(m_copyAddress, none);
     const Reason noCurl = m_session && m_session->client() ? Reason::NotOfThisBroker : Reason::NotProbed;
     setReason(m_copyCurl,

@@ -43,6 +43,7 @@ public:
     [[nodiscard]] QAction *copyAddress() const { return m_copyAddress; }
     [[nodiscard]] QAction *revert() const { return m_revert; }
     [[nodiscard]] QAction *resolve() const { return m_resolve; }
+    [[nodiscard]] QAction *healthyFile() const { return m_healthyFile; }
     [[nodiscard]] QList<QAction *> all() const;
     //! Offers the actions in \a widget's context menu, and single keys while it has the focus: r, e, x, Delete, u.
     void addTo(QWidget *widget);
@@ -97,6 +98,7 @@ private:
     QAction *m_copyPayload;
     QAction *m_copyCurl;
     QAction *m_copyAddress;
+    QAction *m_healthyFile;
     std::unique_ptr<QMenu> m_curlMenu;
     QPointer<Session> m_session;
     State m_state;

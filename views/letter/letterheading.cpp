@@ -10,7 +10,6 @@
 #include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
-#include "views/letter/sentbefore.h"
 #include "views/common/dialogparts.h"
 
 #include <QDateTime>
@@ -61,6 +60,7 @@ QString shortName(const QString &name, qsizetype longest = 40)
 LetterHeading::LetterHeading(QWidget *parent)
     : QWidget(parent)
     , m_top(new QWidget(this))
+    , m_name(elidedLabel("letterName", this))
     , m_error(wrappedLabel("letterError", this))
     , m_whole(new QPlainTextEdit(this))
     , m_more(new QToolButton(this))
@@ -68,10 +68,12 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_hint(elidedLabel("letterHint", this))
     , m_facts(wrappedLabel("letterFacts", this))
     , m_siblings(new Badge(this))
-    , m_sentBefore(new SentBefore(this))
 {
     m_error->setAccessibleDescription(tr("Error message"));
-    style::setFont(m_error, style::Text::Headline);
+    m_name->setAccessibleDescription(tr("Message"));
+    style::setFont(m_name, style::Text::PageTitle);
+    style::setFont(m_error, style::Text::PaneTitle);
+    style::setMuted(m_facts);
     m_facts->setWordWrap(false);
     for (PlainLabel *label : {m_error, m_facts}) {
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -94,26 +96,28 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_hint->hide();
     m_facts->setAccessibleDescription(tr("Failure time, retries, queue, partition and consumer group"));
     m_siblings->setObjectName("letterSiblings"_L1);
-    m_siblings->setContentsMargins(6, 0, 6, 0);
+    style::setFont(m_siblings, style::Text::Caption);
 
-    auto *top = new QHBoxLayout;
-    top->setSpacing(style::gap);
-    top->addWidget(m_error, 1);
-    top->addWidget(m_more, 0, Qt::AlignTop);
-    top->addWidget(m_healthyFile, 0, Qt::AlignTop);
-    auto *facts = new QHBoxLayout;
-    facts->setSpacing(style::smallGap);
-    facts->addWidget(m_facts, 1);
-    facts->addWidget(m_siblings, 0, Qt::AlignTop);
+    auto *title = new QHBoxLayout;
+    title->setSpacing(style::gap);
+    title->addWidget(m_name, 1);
+    title->addWidget(m_facts, 1);
+    auto *errorLines = new QVBoxLayout;
+    errorLines->setSpacing(0);
+    errorLines->addWidget(m_error);
+    errorLines->addWidget(m_hint);
+    errorLines->addStretch(1);
+    auto *error = new QHBoxLayout;
+    error->setSpacing(style::smallGap);
+    error->addLayout(errorLines, 1);
+    for (QWidget *trailing : std::initializer_list<QWidget *>{m_siblings, m_more, m_healthyFile})
+        error->addWidget(trailing, 0, Qt::AlignTop);
     auto *lines = innerColumn(m_top, 0);
-    lines->addLayout(top);
-    lines->addWidget(m_hint);
-    lines->addLayout(facts);
-    lines->addStretch(1);
+    lines->addLayout(title);
+    lines->addLayout(error, 1);
     auto *column = innerColumn(this, 0);
     column->addWidget(m_top);
     column->addWidget(m_whole);
-    column->addWidget(m_sentBefore);
 
     connect(m_more, &QToolButton::toggled, this, [this](bool open) { fold(!open); });
     connect(m_healthyFile, &QToolButton::clicked, this, &LetterHeading::healthyFileRequested);
@@ -121,7 +125,7 @@ LetterHeading::LetterHeading(QWidget *parent)
     connect(&m_clock, &QTimer::timeout, this, &LetterHeading::updateFacts);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &LetterHeading::updateFacts);
     m_clock.start();
-    applyStyle();
+    updateSizes();
     fold(true);
 }
 
@@ -129,6 +133,8 @@ void LetterHeading::showLetter(const DeadLetter &letter)
 {
     const auto error = letter.error.trimmed();
     const bool same = error == m_errorText;
+    m_name->setText(visible(letter.name()));
+    updateSizes();
     m_errorText = error;
     m_failedAt = letter.failureTime();
     m_retries = letter.retries;
@@ -223,11 +229,13 @@ void LetterHeading::updateFacts()
     m_facts->setToolTip(shown == all ? time : PlainLabel::literalToolTip(QString(all + u'\n' + time).trimmed()));
 }
 
-void LetterHeading::applyStyle()
+void LetterHeading::updateSizes()
 {
-    const QFontMetrics title(style::font(style::Text::Headline, font()));
-    m_top->setFixedHeight(2 * title.lineSpacing() + style::smallGap + fontMetrics().lineSpacing());
-    setTextColour(m_facts, colours::muted(palette()));
+    const QFontMetrics title(style::font(style::Text::PageTitle, font()));
+    const QFontMetrics error(style::font(style::Text::PaneTitle, font()));
+    m_name->setMaximumWidth(title.horizontalAdvance(m_name->fullText().left(foldedLength)) + style::smallGap);
+    m_name->setFixedHeight(title.height() + style::smallGap);
+    m_top->setFixedHeight(title.height() + 2 * error.lineSpacing() + style::gap);
 }
 
 bool LetterHeading::eventFilter(QObject *watched, QEvent *event)
@@ -249,8 +257,8 @@ void LetterHeading::showEvent(QShowEvent *event)
 void LetterHeading::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
-        applyStyle();
+    if (event->type() == QEvent::FontChange)
+        updateSizes();
 }
 
 } // namespace dlo

@@ -15,9 +15,8 @@ namespace dlo {
 
 class Badge;
 class PlainLabel;
-class SentBefore;
 
-//! The top of the message pane: the diagnosis or the error, then one line that says when and where the message failed.
+//! The top of the message pane: the name of the message, when and where it failed, and the diagnosis or the error.
 //! Together they have the same height for every message, so that the tabs below stay in place.
 class LetterHeading : public QWidget
 {
@@ -30,7 +29,6 @@ public:
     void offerHealthyFile(bool offered);
     void setCountsReceives(bool counts) { m_countsReceives = counts; } //!< instead of retries
     void showSiblings(const QStringList &groups); //!< other consumer groups in which the message failed
-    [[nodiscard]] SentBefore *sentBefore() const { return m_sentBefore; }
 
 Q_SIGNALS:
     void healthyFileRequested();
@@ -44,7 +42,7 @@ private:
     void fold(bool folded);
     void updateTitle();
     void updateFacts();
-    void applyStyle();
+    void updateSizes();
 
     QString m_errorText;
     QString m_diagnosis;
@@ -53,6 +51,7 @@ private:
     std::optional<int> m_retries;
     bool m_countsReceives = false;
     QWidget *m_top;
+    PlainLabel *m_name;
     PlainLabel *m_error;
     QPlainTextEdit *m_whole;
     QToolButton *m_more;
@@ -60,7 +59,6 @@ private:
     PlainLabel *m_hint;
     PlainLabel *m_facts;
     Badge *m_siblings;
-    SentBefore *m_sentBefore;
     QTimer m_clock;
 };
 

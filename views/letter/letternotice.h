@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! The banner above the message. It knows what it is about, so that a notice can be withdrawn when its cause ends.
+//! The banner below the message. It knows what it is about, so that a notice can be withdrawn when its cause ends.
 class LetterNotice : public Banner
 {
     Q_OBJECT

@@ -8,6 +8,7 @@
 #include "session/schemastore.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/letter/decryptioncontroller.h"
 #include "views/letter/detailsview.h"
 #include "views/letter/diagnosiscontroller.h"
@@ -47,17 +48,17 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 LetterPane::LetterPane(QWidget *parent)
+    : LetterPane(nullptr, parent)
+{ }
+
+LetterPane::LetterPane(LetterActions *actions, QWidget *parent)
     : QWidget(parent)
-    , m_actions(new LetterActions(this))
+    , m_actions(actions ? actions : new LetterActions(this))
     , m_flow(new RedriveController(this))
-    , m_verdictBanner(new VerdictBanner(this))
     , m_pages(new QStackedWidget(this))
     , m_empty(wrappedLabel("letterEmpty", m_pages))
     , m_page(new QWidget(m_pages))
     , m_heading(new LetterHeading(m_page))
-    , m_notice(new LetterNotice(m_page))
-    , m_keysBanner(hiddenBanner("letterKeysNotice", m_page))
-    , m_draftBanner(hiddenBanner("letterDraftNotice", m_page))
     , m_tabs(new QTabWidget(m_page))
     , m_payload(new PayloadPanel(m_tabs))
     , m_schema(new SchemaView(m_payload->editor(), m_payload))
@@ -68,7 +69,12 @@ LetterPane::LetterPane(QWidget *parent)
     , m_unwrapped(wrappedLabel("letterUnwrapped", m_payload))
     , m_masked(new MaskedTabs(*m_tabs, *m_payload, *m_headers))
     , m_links(new LinkBar(m_page))
+    , m_sentBefore(new SentBefore(m_page))
+    , m_notice(new LetterNotice(m_page))
+    , m_keysBanner(hiddenBanner("letterKeysNotice", m_page))
+    , m_draftBanner(hiddenBanner("letterDraftNotice", m_page))
     , m_draftWarning(wrappedLabel("letterDraftStatus", m_page))
+    , m_verdictBanner(new VerdictBanner(this))
     , m_actionBar(new LetterActionBar(m_actions, this))
     , m_current(std::make_unique<CurrentLetter>([this] { return m_payload->isEdited(); }))
     , m_siblings(std::make_unique<SiblingLookup>())
@@ -122,28 +128,28 @@ void LetterPane::buildLayout()
     m_empty->setMargin(24);
     m_notice->setObjectName("letterNotice"_L1);
 
-    auto *page = new QVBoxLayout(m_page);
-    page->setContentsMargins(8, 4, 8, 0);
-    page->setSpacing(4);
+    style::setMuted(m_empty);
+    style::setPageBackground(this);
+
+    // Notices and results take their space from the bottom of the editor, so the tabs and the buttons stay in place.
+    auto *page = innerColumn(m_page, style::smallGap);
     page->addWidget(m_heading);
+    page->addWidget(m_tabs, 1);
+    page->addWidget(m_links);
+    page->addWidget(m_sentBefore);
     page->addWidget(m_notice);
     page->addWidget(m_keysBanner);
     page->addWidget(m_draftBanner);
-    page->addWidget(m_tabs, 1);
-    page->addWidget(m_links);
     page->addWidget(m_draftWarning);
-    auto *overview = new QVBoxLayout(new QWidget(m_pages));
-    overview->setContentsMargins(0, 0, 0, 0);
-    overview->addWidget(m_empty);
-    m_pages->addWidget(overview->parentWidget());
+    m_pages->addWidget(m_empty);
     m_pages->addWidget(m_page);
     m_footer = new QVBoxLayout;
-    m_footer->setContentsMargins(8, 2, 8, 4);
-    m_footer->setSpacing(2);
+    m_footer->setSpacing(style::gap);
     m_footer->addWidget(m_actionBar);
-    auto *column = innerColumn(this, 0);
-    column->addWidget(m_verdictBanner);
+    auto *column = innerColumn(this, style::smallGap);
+    column->setContentsMargins(style::pageMargins - QMargins(0, 0, 0, style::smallGap));
     column->addWidget(m_pages, 1);
+    column->addWidget(m_verdictBanner);
     column->addLayout(m_footer);
 }
 
@@ -181,6 +187,7 @@ void LetterPane::connectWidgets()
 {
     addActions(m_actions->all());
     connect(m_actions->edit(), &QAction::triggered, this, &LetterPane::focusEditor);
+    connect(m_actions->healthyFile(), &QAction::triggered, m_diagnosis.get(), &DiagnosisController::chooseHealthyFile);
     connect(m_actions->revert(), &QAction::triggered, m_payload->views(), &PayloadViews::revert);
     connect(m_actionBar, &LetterActionBar::unlockRequested, this, [this] {
         if (auto *session = m_current->session())
@@ -271,7 +278,7 @@ void LetterPane::setSchemaStore(SchemaStore *schemas)
 void LetterPane::setArchive(JournalArchive *archive)
 {
     m_history->setArchive(archive);
-    m_heading->sentBefore()->setArchive(archive);
+    m_sentBefore->setArchive(archive);
 }
 
 void LetterPane::setDraftStore(DraftStore *store)
@@ -325,10 +332,7 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
                                  : tr("Open a connection and select a message to see its error and payload."));
     }
     m_drafts->load();
-    m_empty->setVisible(!session || !m_summary);
-    if (m_summary)
-        m_summary->setVisible(session != nullptr);
-    m_pages->setCurrentWidget(letter ? m_page : m_empty->parentWidget());
+    m_pages->setCurrentWidget(letter ? m_page : m_empty);
     m_actionBar->setVisible(letter.has_value());
     m_decryption->decrypt();
     m_schema->setQueue(session, letter ? letter->address.queue : QString());
@@ -340,7 +344,6 @@ void LetterPane::showSeveral(qsizetype count)
 {
     showLetter(std::nullopt);
     m_empty->setText(tr("%Ln message(s) selected", nullptr, int(count)));
-    m_empty->show();
     m_actions->setSeveral(true);
     m_actionBar->show();
 }
@@ -348,11 +351,6 @@ void LetterPane::showSeveral(qsizetype count)
 std::optional<DeadLetter> LetterPane::letter() const
 {
     return m_current->shown() ? std::optional(m_current->whole()) : std::nullopt;
-}
-
-QAction *LetterPane::healthyFileAction() const
-{
-    return m_diagnosis->healthyFileAction();
 }
 
 bool LetterPane::isEdited() const
@@ -437,7 +435,7 @@ void LetterPane::updateFacts()
                                     && m_current->session()->policy().partitionKind() == PartitionKind::Number);
     m_details->showLetter(letter);
     if (const auto *session = m_current->session()) {
-        m_heading->sentBefore()->showLetter(session->broker(), *m_current->key());
+        m_sentBefore->showLetter(session->broker(), *m_current->key());
         m_history->showLetter(session->broker(), letter);
     }
 }
@@ -556,13 +554,6 @@ void LetterPane::leaveEditor()
         m_focusBeforeEditor->setFocus(Qt::OtherFocusReason);
     else
         m_tabs->setFocus(Qt::OtherFocusReason);
-}
-
-void LetterPane::setSummary(QWidget *summary)
-{
-    m_summary = summary;
-    summary->hide();
-    qobject_cast<QVBoxLayout *>(m_empty->parentWidget()->layout())->addWidget(summary, 1);
 }
 
 } // namespace dlo

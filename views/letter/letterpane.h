@@ -48,6 +48,7 @@ class RedriveController;
 class SchemaStore;
 class SchemaView;
 class SendController;
+class SentBefore;
 class Session;
 class SiblingLookup;
 class VerdictBanner;
@@ -61,6 +62,8 @@ class LetterPane : public QWidget
     Q_OBJECT
 public:
     explicit LetterPane(QWidget *parent = nullptr);
+    //! Uses \a actions, which can exist in menus before the pane does. Null: it creates its own.
+    LetterPane(LetterActions *actions, QWidget *parent);
     ~LetterPane() override;
 
     void setSession(Session *session);
@@ -78,7 +81,6 @@ public:
     void showSeveral(qsizetype count); //!< until the next showLetter()
     [[nodiscard]] std::optional<DeadLetter> letter() const; //!< as shown, with its details
     [[nodiscard]] LetterActions *actions() const { return m_actions; }
-    [[nodiscard]] QAction *healthyFileAction() const;
     [[nodiscard]] FixApplier &fixApplier() const { return *m_fixApplier; }
 
     [[nodiscard]] bool isEdited() const; //!< the payload or the headers
@@ -89,8 +91,6 @@ public:
     void deleteDraft(const QString &connection, const LetterKey &key); //!< from memory and disk
     [[nodiscard]] bool hasUnsentEdits() const; //!< of any message
     [[nodiscard]] bool hasUnsavedEdits() const; //!< that would be lost on exit
-
-    void setSummary(QWidget *summary); //!< shown while no message is selected
 
 Q_SIGNALS:
     void editChanged(); //!< edit() may have changed, also because another message is shown; debounced
@@ -123,15 +123,10 @@ private:
 
     LetterActions *m_actions;
     RedriveController *m_flow;
-    VerdictBanner *m_verdictBanner;
     QStackedWidget *m_pages;
     PlainLabel *m_empty;
-    QWidget *m_summary = nullptr;
     QWidget *m_page;
     LetterHeading *m_heading;
-    LetterNotice *m_notice;
-    Banner *m_keysBanner;
-    Banner *m_draftBanner;
     QTabWidget *m_tabs;
     PayloadPanel *m_payload;
     SchemaView *m_schema;
@@ -142,7 +137,12 @@ private:
     PlainLabel *m_unwrapped;
     MaskedTabs *m_masked;
     LinkBar *m_links;
+    SentBefore *m_sentBefore;
+    LetterNotice *m_notice;
+    Banner *m_keysBanner;
+    Banner *m_draftBanner;
     PlainLabel *m_draftWarning;
+    VerdictBanner *m_verdictBanner;
     LetterActionBar *m_actionBar;
     QVBoxLayout *m_footer = nullptr;
     QPointer<QWidget> m_focusBeforeEditor;

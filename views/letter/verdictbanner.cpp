@@ -5,12 +5,14 @@
 
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 
 #include <QAction>
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QPainter>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -25,10 +27,10 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     , m_action(new QToolButton(m_line))
     , m_details(new QToolButton(m_line))
     , m_full(new Banner(this))
-    , m_verification(elidedLabel("verdictVerification"_L1, this))
+    , m_verification(wrappedLabel("verdictVerification"_L1, this))
 {
     setObjectName("verdictBanner"_L1);
-    m_line->setAutoFillBackground(true);
+    setBackgroundRole(QPalette::Window); // A page would pass on its own role.
     m_action->setObjectName("verdictAction"_L1);
     m_action->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_details->setObjectName("verdictDetails"_L1);
@@ -52,8 +54,7 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     auto *column = innerColumn(this, 0);
     column->addWidget(m_line);
     column->addWidget(m_full);
-    m_verification->setAutoFillBackground(true);
-    m_verification->setContentsMargins(8, 0, 8, 2);
+    m_verification->setContentsMargins(8, 0, 8, 4);
     column->addWidget(m_verification);
 
     connect(m_details, &QToolButton::toggled, m_full, &QWidget::setVisible);
@@ -109,6 +110,17 @@ void VerdictBanner::changeEvent(QEvent *event)
         applyColours();
 }
 
+void VerdictBanner::paintEvent(QPaintEvent * /*event*/)
+{
+    if (m_line->isHidden() && m_verification->isHidden())
+        return;
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(m_line->palette().window());
+    painter.drawRoundedRect(rect(), style::radius, style::radius);
+}
+
 void VerdictBanner::applyColours()
 {
     const auto state = m_state == Verification::State::Held ? colours::State::Success
@@ -122,6 +134,7 @@ void VerdictBanner::applyColours()
         own.setColor(role, pair.text);
     m_line->setPalette(own);
     m_verification->setPalette(own);
+    update();
 }
 
 } // namespace dlo

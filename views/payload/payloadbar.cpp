@@ -36,6 +36,7 @@ PayloadBar::PayloadBar(QWidget *parent)
     m_view->setObjectName("payloadView"_L1);
     m_view->setAccessibleName(tr("Payload view"));
     m_view->setToolTip(m_view->accessibleName());
+    m_view->setFrame(false);
     m_view->addItem(tr("JSON"), int(PayloadView::Json));
     m_view->addItem(tr("Text"), int(PayloadView::Text));
     m_view->addItem(tr("Hex"), int(PayloadView::Hex));
@@ -52,6 +53,7 @@ PayloadBar::PayloadBar(QWidget *parent)
     m_decode->setText(tr("Decode"));
     m_decode->setToolTip(tr("View the payload through a decoder without changing it"));
     m_decode->setPopupMode(QToolButton::InstantPopup);
+    m_decode->setAutoRaise(true);
     m_decode->setFocusPolicy(Qt::TabFocus);
     m_menu->setObjectName("payloadDecodeMenu"_L1);
     m_decode->setMenu(m_menu);

@@ -51,6 +51,7 @@ PayloadEditor::PayloadEditor(QWidget *parent)
 {
     setObjectName("payloadEditor"_L1);
     setAccessibleName(tr("Payload"));
+    setFrameShape(QFrame::NoFrame);
     m_loadTimer.setInterval(0ms);
     connect(&m_loadTimer, &QTimer::timeout, this, &PayloadEditor::insertPiece);
     setUpDelay(m_validateTimer, 200ms, this, &PayloadEditor::validate);

@@ -275,11 +275,11 @@ void PayloadPanel::updateBadge()
             m_badge->setToolTip(tr("The queue's encryption setting could not be read, so the payload is treated as "
                                    "decrypted and is not written to disk."));
         } else {
-            m_badge->show(State::Success, sentences::protection(m_protection));
+            m_badge->show(State::Info, sentences::protection(m_protection));
         }
         break;
     case Protection::DecryptedHere:
-        m_badge->show(State::Success,
+        m_badge->show(State::Info,
                       sentences::protection(m_protection,
                                             m_keyName.size() > longest ? m_keyName.left(longest) + u'…' : m_keyName));
         m_badge->setToolTip(PlainLabel::literalToolTip(sentences::protection(m_protection, m_keyName)));

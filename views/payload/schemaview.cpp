@@ -297,6 +297,7 @@ void SchemaView::buildMenu()
     m_button->setText(tr("&Schema"));
     m_button->setToolTip(tr("JSON Schema for this queue's payloads"));
     m_button->setPopupMode(QToolButton::InstantPopup);
+    m_button->setAutoRaise(true);
     m_button->setMenu(menu);
     auto *fromFile = addAction("schemaAttach", tr("&Attach from file…"),
                                tr("Validate this queue's payloads against a JSON Schema"));

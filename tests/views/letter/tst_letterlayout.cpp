@@ -117,6 +117,29 @@ private Q_SLOTS:
         QTRY_COMPARE(line->fullText(), u"Failed again: 1 message"_s);
     }
 
+    void aResultMovesNeitherTabsNorButtons()
+    {
+        open();
+        m_pane->resize(460, 660);
+        show(1);
+        const auto positions = [this] {
+            QCoreApplication::sendPostedEvents();
+            return QList{find<QWidget>(u"letterTabs"_s)->mapTo(m_pane.get(), QPoint()),
+                         find<QWidget>(u"buttonRedrive"_s)->mapTo(m_pane.get(), QPoint())};
+        };
+        const QList<QPoint> before = positions();
+        QCOMPARE(find<PlainLabel>(u"letterName"_s)->fullText(), u"tx-1"_s);
+        republish();
+        auto *line = find<PlainLabel>(u"verdictVerification"_s);
+        QTRY_VERIFY(line->isVisible());
+        QTRY_COMPARE(positions(), before);
+
+        line->setText(u"Cannot tell: "_s + u"a long reason "_s.repeated(12));
+        QCOMPARE(line->text(), line->fullText());
+        QTRY_COMPARE_GE(line->height(), line->heightForWidth(line->width()));
+        QCOMPARE(positions(), before);
+    }
+
     void onlyAPlainSuccessIsCollapsed()
     {
         open();
