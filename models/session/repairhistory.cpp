@@ -73,8 +73,12 @@ Result<std::vector<SavedFix>> heldFixes(JournalFile &file, const QString &broker
             return fail(state.error());
         if (*state == Verification::State::Held || *state == Verification::State::FailedAgain)
             decided.insert(fix);
-        if (*state == Verification::State::Held)
-            held.push_back({.queue = row.queue, .cause = row.cause, .change = *change});
+        if (*state != Verification::State::Held)
+            continue;
+        const auto record = verificationstore::read(file, {row.run, row.entry});
+        if (!record)
+            return fail(record.error());
+        held.push_back({.queue = row.queue, .cause = row.cause, .change = *change, .heldAt = record->covers});
     }
     std::ranges::reverse(held);
     return held;

@@ -21,6 +21,7 @@ struct SavedFix
     QString queue = {}; //!< DeadLetter::address.queue
     QString cause = {}; //!< errorSignature() of the message's error
     Change change = {};
+    std::optional<qint64> heldAt = std::nullopt; //!< only in HeldFixes: when it was last sent, in ms since the epoch
 
     bool operator==(const SavedFix &) const = default;
 };

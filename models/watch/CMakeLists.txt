@@ -9,12 +9,22 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         alertwatch.h
         arrivalrate.cpp
         arrivalrate.h
+        changetracker.cpp
+        changetracker.h
+        overview.cpp
+        overview.h
+        overviewsource.cpp
+        overviewsource.h
+        queuechange.cpp
+        queuechange.h
+        visit.cpp
+        visit.h
+        visitstore.cpp
+        visitstore.h
         commandrunner.cpp
         commandrunner.h
         depthrecorder.cpp
         depthrecorder.h
-        lettersummary.cpp
-        lettersummary.h
         oldestletters.cpp
         oldestletters.h
         arrivalinputs.cpp

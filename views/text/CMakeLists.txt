@@ -3,11 +3,15 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         alertsentences.cpp
         alertsentences.h
+        blockagetexts.cpp
+        blockagetexts.h
         brokersentences.cpp
         causetexts.cpp
         causetexts.h
         changesentences.cpp
         changesentences.h
+        changetexts.cpp
+        changetexts.h
         componentsentences.cpp
         componentsentences.h
         decodersentences.cpp
