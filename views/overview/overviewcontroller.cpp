@@ -3,11 +3,11 @@
 
 #include "views/overview/overviewcontroller.h"
 
-#include "views/overview/overviewpast.h"
+#include "session/workspace.h"
+#include "views/overview/overviewpage.h"
 #include "views/overview/overviewwindow.h"
-#include "views/connections/connectiontreepane.h"
+#include "watch/overviewsource.h"
 
-#include <QAction>
 #include <QSettings>
 
 using namespace Qt::StringLiterals;
@@ -15,63 +15,82 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
-constexpr auto placeKey = "overview/geometry"_L1;
+constexpr auto geometryKey = "overview/geometry"_L1;
 }
 
-OverviewController::OverviewController(QAction *open, Workspace &workspace, ConnectionTreePane &tree,
-                                       QSettings &settings, QWidget *window)
-    : QObject(window)
-    , m_workspace(workspace)
-    , m_tree(tree)
+OverviewController::OverviewController(ChangeTracker &changes, QSettings &settings, QWidget *mainWindow)
+    : QObject(mainWindow)
     , m_settings(settings)
-    , m_main(window)
-{
-    connect(open, &QAction::triggered, this, &OverviewController::show);
-}
+    , m_mainWindow(mainWindow)
+    , m_source(new OverviewSource(changes, this))
+{ }
 
 OverviewController::~OverviewController()
 {
-    if (m_overview)
-        m_settings.setValue(placeKey, m_overview->saveGeometry());
+    if (m_window)
+        m_settings.setValue(geometryKey, m_window->saveGeometry());
 }
 
-void OverviewController::show()
+void OverviewController::setAlerts(AlertWatch &alerts)
 {
-    if (!m_overview)
-        make();
-    m_overview->show();
-    m_overview->raise();
-    m_overview->activateWindow();
+    m_source->setAlerts(alerts);
 }
 
-void OverviewController::make()
+QWidget *OverviewController::page()
 {
-    m_overview = std::make_unique<OverviewWindow>(m_workspace);
-    m_overview->setWindowIcon(m_main->windowIcon());
-    m_overview->setAttribute(Qt::WA_QuitOnClose, false);
-    m_overview->restoreGeometry(m_settings.value(placeKey).toByteArray());
-    for (auto alerting = m_alerting.cbegin(); alerting != m_alerting.cend(); ++alerting)
-        m_overview->model().setAlerting(alerting.key(), alerting.value());
-    connect(m_overview.get(), &OverviewWindow::queueChosen, this, &OverviewController::choose);
-    if (m_keeper != nullptr)
-        new OverviewPast(m_workspace, *m_keeper, m_overview->model());
+    if (!m_page) {
+        m_page = createPage();
+        m_page->setParent(m_mainWindow);
+    }
+    return m_page;
 }
 
-void OverviewController::setAlerting(const QString &profileId, const QSet<DepthKey> &keys)
+QWidget *OverviewController::window() const
 {
-    m_alerting.insert(profileId, keys);
-    if (m_overview)
-        m_overview->model().setAlerting(profileId, keys);
+    return m_window.get();
 }
 
-void OverviewController::choose(const QString &profileId, const QString &queue, const QString &group)
+void OverviewController::showWindow()
 {
-    m_tree.selectNearest(profileId, queue, group);
-    if (m_main->isMinimized())
-        m_main->showNormal();
-    m_main->show();
-    m_main->raise();
-    m_main->activateWindow();
+    if (!m_window) {
+        m_window = std::make_unique<OverviewWindow>(createPage());
+        m_window->setWindowIcon(m_mainWindow->windowIcon());
+        m_window->restoreGeometry(m_settings.value(geometryKey).toByteArray());
+    }
+    m_window->show();
+    m_window->raise();
+    m_window->activateWindow();
+}
+
+OverviewPage *OverviewController::createPage()
+{
+    auto *page = new OverviewPage(*m_source);
+    Workspace &workspace = m_source->changes().workspace();
+    connect(page, &OverviewPage::queueRequested, this, [this](const QString &profileId, const QString &queue) {
+        raiseMainWindow();
+        Q_EMIT queueRequested(profileId, queue);
+    });
+    connect(page, &OverviewPage::connectRequested, this, [this, &workspace](const QString &profileId) {
+        raiseMainWindow();
+        if (Session *session = workspace.session(profileId); session && session->isReady())
+            session->refresh();
+        Q_EMIT connectRequested(profileId);
+    });
+    connect(page, &OverviewPage::blockingMessageRequested, this,
+            [this, &workspace](const QString &profileId, const Blockage &blockage) {
+                raiseMainWindow();
+                if (Session *session = workspace.session(profileId))
+                    Q_EMIT blockingMessageRequested(session, blockage);
+            });
+    return page;
+}
+
+void OverviewController::raiseMainWindow()
+{
+    m_mainWindow->setWindowState(m_mainWindow->windowState() & ~Qt::WindowMinimized);
+    m_mainWindow->show();
+    m_mainWindow->raise();
+    m_mainWindow->activateWindow();
 }
 
 } // namespace dlo

@@ -3,55 +3,52 @@
 
 #pragma once
 
-#include "depth/depthpoint.h"
+#include "brokers/progress/blockage.h"
 
-#include <QHash>
 #include <QObject>
-#include <QSet>
 
 #include <memory>
 
-class QAction;
 class QSettings;
 class QWidget;
 
 namespace dlo {
 
-class ConnectionTreePane;
-class DepthKeeper;
+class AlertWatch;
+class ChangeTracker;
+class OverviewPage;
+class OverviewSource;
 class OverviewWindow;
-class Workspace;
+class Session;
 
-/*! The overview beside the main window: made when it is first asked for, a window of its own that neither keeps the
-   program running nor stands above the main window. What is chosen in it is selected in the tree, and the main window
-   comes to the front. It remembers where it was. */
+//! Provides the overview as a page of the main window and as a separate window. Each is built when first needed.
 class OverviewController final : public QObject
 {
     Q_OBJECT
 public:
-    //! \a open: the action that shows it. Lives in \a window, the main one.
-    OverviewController(QAction *open, Workspace &workspace, ConnectionTreePane &tree, QSettings &settings,
-                       QWidget *window);
+    OverviewController(ChangeTracker &changes, QSettings &settings, QWidget *mainWindow);
     ~OverviewController() override;
 
-    void show();
-    //! See OverviewModel::setAlerting(); kept for when there is a window.
-    void setAlerting(const QString &profileId, const QSet<DepthKey> &keys);
-    //! Where the charts of what was before come from; null: from nowhere. It outlives the window. Before show().
-    void setKeeper(DepthKeeper *keeper) { m_keeper = keeper; }
-    [[nodiscard]] OverviewWindow *window() const { return m_overview.get(); } //!< null: it was not shown yet
+    void setAlerts(AlertWatch &alerts);
+    [[nodiscard]] QWidget *page();
+    void showWindow();
+    [[nodiscard]] QWidget *window() const; //!< null before showWindow()
+
+Q_SIGNALS:
+    // The main window is in front when these are emitted.
+    void queueRequested(const QString &profileId, const QString &queue); //!< an empty queue stands for the connection
+    void connectRequested(const QString &profileId);
+    void blockingMessageRequested(dlo::Session *session, const dlo::Blockage &blockage);
 
 private:
-    void make();
-    void choose(const QString &profileId, const QString &queue, const QString &group);
+    OverviewPage *createPage();
+    void raiseMainWindow();
 
-    Workspace &m_workspace;
-    ConnectionTreePane &m_tree;
     QSettings &m_settings;
-    QWidget *m_main;
-    DepthKeeper *m_keeper = nullptr;
-    std::unique_ptr<OverviewWindow> m_overview;
-    QHash<QString, QSet<DepthKey>> m_alerting;
+    QWidget *m_mainWindow;
+    OverviewSource *m_source;
+    OverviewPage *m_page = nullptr;
+    std::unique_ptr<OverviewWindow> m_window;
 };
 
 } // namespace dlo

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/depth/picturefile.h"
+#include "views/overview/picturefile.h"
 
 #include "core/savefile.h"
 

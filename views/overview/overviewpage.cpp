@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/overview/overviewpage.h"
+
+#include "core/displaytime.h"
+#include "masking/displaymask.h"
+#include "views/common/dialogparts.h"
+#include "views/common/pointerhold.h"
+#include "views/common/style.h"
+#include "views/overview/overviewtable.h"
+#include "watch/overviewsource.h"
+
+#include <QComboBox>
+#include <QEvent>
+#include <QGridLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
+    : QWidget(parent)
+    , m_source(source)
+    , m_headline(elidedLabel("overviewHeadline"_L1, this))
+    , m_details(elidedLabel("overviewDetails"_L1, this))
+    , m_period(new QComboBox(this))
+    , m_model(new OverviewModel(this))
+    , m_table(new OverviewTable(*m_model, source, this))
+    , m_hold(new PointerHold(m_table))
+{
+    setObjectName(u"overviewPage"_s);
+    setAccessibleName(tr("Overview"));
+    setFocusProxy(m_table);
+    style::setPageBackground(this);
+    style::setFont(m_headline, style::Text::PageTitle);
+    style::setMuted(m_details);
+    m_period->setObjectName(u"overviewPeriod"_s);
+    m_period->setAccessibleName(tr("Period"));
+    m_period->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    // In the order of ChangeTracker::Period.
+    m_period->addItems({tr("Since I last looked"), tr("Last hour"), tr("Last 24 hours"), tr("Last 7 days")});
+
+    auto *layout = new QGridLayout(this);
+    layout->setContentsMargins(style::pageMargins);
+    layout->setVerticalSpacing(0);
+    layout->setColumnStretch(0, 1);
+    layout->addWidget(m_headline, 0, 0);
+    layout->addWidget(m_period, 0, 1);
+    layout->addWidget(m_details, 1, 0, 1, 2);
+    layout->setRowMinimumHeight(2, style::gap);
+    layout->addWidget(m_table, 3, 0, 1, 2);
+
+    connect(m_period, &QComboBox::currentIndexChanged, this,
+            [this](int index) { m_source.changes().setPeriod(ChangeTracker::Period(index)); });
+    connect(m_table, &OverviewTable::rowOpened, this, &OverviewPage::openRow);
+    connect(m_table, &OverviewTable::linkActivated, this, &OverviewPage::followLink);
+    connect(m_hold, &PointerHold::heldChanged, this, &OverviewPage::refresh);
+    connect(&source, &OverviewSource::changed, this, &OverviewPage::refresh);
+    connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &OverviewPage::refresh);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &OverviewPage::refresh);
+}
+
+bool OverviewPage::event(QEvent *event)
+{
+    if (event->type() == QEvent::Show || (event->type() == QEvent::FontChange && isVisible()))
+        showOverview(false);
+    return QWidget::event(event);
+}
+
+void OverviewPage::refresh()
+{
+    if (isVisible() && !window()->isMinimized())
+        showOverview(m_hold->isHeld());
+}
+
+void OverviewPage::showOverview(bool keepOrder)
+{
+    Overview overview = m_source.overview();
+    m_headline->setText(overviewtexts::headline(overview));
+    m_details->setText(overviewtexts::details(overview));
+    m_period->setCurrentIndex(int(m_source.changes().period()));
+    if (!m_model->setOverview(std::move(overview), keepOrder))
+        m_table->fitToContents();
+    // Until the user selects a row, Enter opens the most urgent one.
+    if (QItemSelectionModel *selection = m_table->selectionModel(); !selection->hasSelection()) {
+        m_table->setAutoScroll(false);
+        selection->setCurrentIndex(m_model->index(0, 0), QItemSelectionModel::NoUpdate);
+        m_table->setAutoScroll(true);
+    }
+}
+
+void OverviewPage::openRow(int number)
+{
+    const OverviewRow row = m_model->at(number);
+    if (m_model->isFold(number)) {
+        m_model->toggleEmptyQueues();
+        showOverview(false);
+    } else if (row.state == OverviewRow::State::Closed) {
+        Q_EMIT connectRequested(row.profileId);
+    } else {
+        Q_EMIT queueRequested(row.profileId, row.queue);
+    }
+}
+
+void OverviewPage::followLink(int number, int item)
+{
+    const OverviewRow row = m_model->at(number);
+    if (row.queue.isEmpty())
+        Q_EMIT connectRequested(row.profileId);
+    else
+        Q_EMIT blockingMessageRequested(row.profileId, row.blockages[size_t(item)]);
+}
+
+} // namespace dlo
