@@ -7,9 +7,7 @@
 #include "brokers/descriptor.h"
 #include "command/connectionchoice.h"
 #include "command/environmentcredential.h"
-#include "depth/depthkeeper.h"
 #include "practice/practicebroker.h"
-#include "practicehistory.h"
 #include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
@@ -86,21 +84,15 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
     m_profiles = std::make_unique<ProfileStore>(folders.config + u"/connections.json"_s);
     const auto loaded = m_profiles->load();
     m_journal = std::make_unique<Journal>(folders.data + u"/journal.sqlite"_s);
-    m_depths = std::make_unique<DepthKeeper>(folders.data + u"/depth.sqlite"_s);
     m_workspace = std::make_unique<Workspace>(*m_profiles, *m_secrets, *m_journal, m_pool.get());
     m_alertRules = std::make_unique<AlertRuleStore>(folders.config + u"/alerts.json"_s);
     const auto rules = m_alertRules->load();
     m_alerts = std::make_unique<AlertWatch>(*m_workspace, *m_alertRules);
-    m_recorder = std::make_unique<DepthRecorder>(*m_workspace, *m_depths);
-    connect(m_workspace.get(), &Workspace::sessionOpened, this, [this](Session *session) {
-        if (m_practice && session->profile().id == practiceId)
-            new PracticeHistory(*session, *m_depths, *m_practice);
-    });
+    m_recorder = std::make_unique<DepthRecorder>(*m_workspace, m_workspace->depths());
     m_diedAgain = std::make_unique<RepeatFailureMonitor>(*m_workspace, followPace);
     connect(m_diedAgain.get(), &RepeatFailureMonitor::diedAgain, m_alerts.get(),
             [this](Session *session, const RepeatedFailure &what) { m_alerts->takeDiedAgain(session, what.letter); });
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);
-    m_window->setDepthKeeper(*m_depths);
     m_window->setAlerts(*m_alerts);
     m_window->setRepeatFailureMonitor(*m_diedAgain);
     connect(&m_alerts->webhookSecrets(), &WebhookSecrets::problemChanged, m_window.get(), [this] {

@@ -19,7 +19,6 @@ namespace dlo {
 
 class AlertRuleStore;
 class AlertWatch;
-class DepthKeeper;
 class DepthRecorder;
 class RepeatFailureMonitor;
 class EnvironmentCredential;
@@ -77,8 +76,7 @@ private:
     std::unique_ptr<ProfileStore> m_profiles;
     std::unique_ptr<SecretStore> m_secrets;
     std::unique_ptr<Journal> m_journal;
-    std::unique_ptr<practice::PracticeBroker> m_practice; //!< outlives m_depths, whose worker reads from it
-    std::unique_ptr<DepthKeeper> m_depths;
+    std::unique_ptr<practice::PracticeBroker> m_practice;
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<AlertRuleStore> m_alertRules;
     std::unique_ptr<AlertWatch> m_alerts;

@@ -170,12 +170,9 @@ private Q_SLOTS:
         window.show();
         office.openPractice();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
-        const std::array docks{
-            std::pair(u"dockConnections"_s, Qt::LeftDockWidgetArea), std::pair(u"dockGroups"_s, Qt::TopDockWidgetArea),
-            std::pair(u"dockLetter"_s, Qt::RightDockWidgetArea), std::pair(u"dockDepth"_s, Qt::BottomDockWidgetArea),
-            std::pair(u"dockActivity"_s, Qt::BottomDockWidgetArea)};
-        for (const auto &[name, area] : docks)
-            QCOMPARE(window.dockWidgetArea(window.findChild<QDockWidget *>(name)), area);
+        for (const QString &name : {u"sidebar"_s, u"summaryPage"_s, u"dockActivity"_s})
+            QTRY_VERIFY(window.findChild<QWidget *>(name)->isVisible());
+        QCOMPARE(window.dockWidgetArea(window.findChild<QDockWidget *>(u"dockActivity"_s)), Qt::BottomDockWidgetArea);
         // What the window saves is of the same layout version.
         window.close();
         QCOMPARE(settings.value("window/layout").toByteArray().first(8), layout.first(8));

@@ -219,8 +219,9 @@ private Q_SLOTS:
             window.show();
             QVERIFY(QTest::qWaitForWindowExposed(&window));
             QVERIFY(window.isMaximized());
-            QTRY_VERIFY(window.findChild<QDockWidget *>(u"dockDepth"_s)->isVisible());
-            QVERIFY(window.findChild<QDockWidget *>(u"dockLetter"_s)->isVisible());
+            QTRY_VERIFY(window.findChild<QWidget *>(u"depthPane"_s)->isVisible());
+            window.showPane(Pane::Messages);
+            QVERIFY(window.findChild<QWidget *>(u"letterPane"_s)->isVisible());
             QVERIFY(window.findChild<QDockWidget *>(u"dockAlerts"_s)->isHidden());
             QVERIFY(window.close());
         }

@@ -223,6 +223,7 @@ struct Window
             std::fputs("bench_letters: no profiles\n", stderr);
         window = std::make_unique<MainWindow>(workspace, settings);
         window->resize(1400, 900);
+        window->showPane(Pane::Messages);
         window->show();
     }
     Session *open(const QString &url)

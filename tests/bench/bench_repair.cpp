@@ -213,6 +213,7 @@ void measureSuggestion(int count)
     double slowest = 0;
     double slowestCount = 0;
     for (const QString &field : {u"/placedAt"_s, u"/quantity"_s}) {
+        office.window().showPane(Pane::Causes);
         const QModelIndex cause = Driver::rowWith(causes, field, {});
         require(cause.isValid(), "finding the cause");
         const double shown = secondsOf([&] {

@@ -14,12 +14,13 @@
 
 #include <QMainWindow>
 
+#include <algorithm>
 #include <utility>
 
 namespace dlo {
 
 AlertsController::AlertsController(AlertWatch &watch, WindowActions &actions, ConnectionTreePane &tree,
-                                   AlertsPane &pane, QMainWindow *window)
+                                   QMainWindow *window)
     : QObject(window)
     , m_watch(watch)
     , m_actions(actions)
@@ -29,6 +30,14 @@ AlertsController::AlertsController(AlertWatch &watch, WindowActions &actions, Co
     connect(actions.alertRules, &QAction::triggered, this, &AlertsController::openRules);
     connect(actions.alertForQueue, &QAction::triggered, this, &AlertsController::openRuleForSelection);
     connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &AlertsController::reflect);
+    connect(&watch, &AlertWatch::changed, this, &AlertsController::reflectFiring);
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &AlertsController::reflectFiring);
+    QMetaObject::invokeMethod(this, &AlertsController::reflectFiring, Qt::QueuedConnection);
+    reflect();
+}
+
+void AlertsController::setPane(AlertsPane &pane)
+{
     connect(&pane, &AlertsPane::rulesRequested, this, &AlertsController::openRules);
     connect(&pane, &AlertsPane::lettersRequested, this, &AlertsController::showLetters);
     connect(&pane, &AlertsPane::chartRequested, this,
@@ -36,10 +45,6 @@ AlertsController::AlertsController(AlertWatch &watch, WindowActions &actions, Co
                 showLetters(connection, queue, group);
                 Q_EMIT chartRequested();
             });
-    connect(&watch, &AlertWatch::changed, this, &AlertsController::reflectFiring);
-    connect(&DisplayMask::instance(), &DisplayMask::changed, this, &AlertsController::reflectFiring);
-    QMetaObject::invokeMethod(this, &AlertsController::reflectFiring, Qt::QueuedConnection);
-    reflect();
 }
 
 void AlertsController::reflectFiring()
@@ -83,6 +88,14 @@ void AlertsController::showLetters(const QString &connection, const QString &que
     m_tree.selectWhenListed(connection, queue, group);
     if (!m_watch.workspace().session(connection))
         Q_EMIT connectRequested(connection);
+    const auto isBlockage = [&](const AlertRecord &alert) {
+        return alert.kind == AlertKind::Blocked && !alert.endedAt && alert.connection == connection
+            && alert.queue == queue && alert.group == group;
+    };
+    if (std::ranges::any_of(m_watch.alerts(), isBlockage))
+        Q_EMIT groupsRequested();
+    else
+        Q_EMIT messagesRequested();
 }
 
 } // namespace dlo

@@ -23,9 +23,9 @@ class AlertsController final : public QObject
 {
     Q_OBJECT
 public:
-    AlertsController(AlertWatch &watch, WindowActions &actions, ConnectionTreePane &tree, AlertsPane &pane,
-                     QMainWindow *window);
+    AlertsController(AlertWatch &watch, WindowActions &actions, ConnectionTreePane &tree, QMainWindow *window);
 
+    void setPane(AlertsPane &pane);
     AlertRulesDialog *openRules();
     void openRuleForSelection();
     //! The queue, or one group of it, is selected, and its letters listed.
@@ -35,6 +35,8 @@ Q_SIGNALS:
     //! Of alerts that have neither recovered nor been acknowledged. Also sent soon after construction, unless it is 0.
     void firingCountChanged(int count);
     void connectRequested(const QString &connection);
+    void messagesRequested(); //!< of what is selected now
+    void groupsRequested(); //!< instead of the messages, for a group that is blocked
     void chartRequested(); //!< of what is selected now
 
 private:

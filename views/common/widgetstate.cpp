@@ -27,10 +27,12 @@ public:
         require(byte() == docksMarker);
         for (int areas = number(0, lastArea + 1), area = -1; areas > 0; --areas) {
             area = number(area + 1, lastArea);
-            sizes(2);
+            const int areaWidth = width();
+            m_sideWidth = area <= rightArea ? areaWidth : 0;
             group(0);
         }
-        sizes(2); // of the central widget
+        m_sideWidth = 0;
+        m_widths.centre = width();
         for (int corner = 0; corner < 4; ++corner)
             number(Qt::LeftDockWidgetArea, Qt::BottomDockWidgetArea);
         require(byte() == toolBarsMarker);
@@ -78,10 +80,13 @@ public:
         return isGood();
     }
 
+    [[nodiscard]] const DockWidths &widths() const { return m_widths; }
+
 private:
     static constexpr int stateMarker = 0xff, docksMarker = 0xfd, toolBarsMarker = 0xfc;
     static constexpr int splitMarker = 0xfc, widgetMarker = 0xfb, tabsMarker = 0xfa;
-    static constexpr int lastArea = 3, maxCount = 100, maxDefaultWidth = 1000;
+    static constexpr int rightArea = 1, lastArea = 3, openAndDocked = 1;
+    static constexpr int maxCount = 100, maxDefaultWidth = 1000;
 
     [[nodiscard]] bool isGood() const { return m_in.status() == QDataStream::Ok; }
 
@@ -113,6 +118,14 @@ private:
             number(-QWIDGETSIZE_MAX, 2 * QWIDGETSIZE_MAX); // Qt adds the tab bar to the maximum size of a group
     }
 
+    //! Reads a QSize.
+    int width()
+    {
+        const int value = number(-QWIDGETSIZE_MAX, 2 * QWIDGETSIZE_MAX);
+        sizes(1);
+        return value;
+    }
+
     QList<int> indexes()
     {
         QList<int> list(number(0, maxCount));
@@ -127,7 +140,8 @@ private:
         m_in >> name;
         require(!name.isEmpty() && !m_names.contains(name));
         m_names.insert(name);
-        byte(); // visible, floating
+        if (byte() == openAndDocked && m_sideWidth > 0)
+            m_widths.sides.insert(name, m_sideWidth);
     }
 
     void group(int depth)
@@ -151,6 +165,8 @@ private:
 
     QDataStream m_in;
     QSet<QString> m_names;
+    DockWidths m_widths;
+    int m_sideWidth = 0; //!< of the area that is being read
 };
 
 } // namespace
@@ -158,6 +174,12 @@ private:
 bool isValidDockState(const QByteArray &state)
 {
     return WidgetStateReader(state).readDocks();
+}
+
+DockWidths dockWidths(const QByteArray &state)
+{
+    WidgetStateReader reader(state);
+    return reader.readDocks() ? reader.widths() : DockWidths();
 }
 
 bool isValidHeaderState(const QByteArray &state)

@@ -35,6 +35,16 @@ WindowActions::WindowActions(QObject *parent)
                         tr("Copy the selected messages, or all shown, with their metadata")))
     , copyAsTable(add("actionCopyAsTable", "copy", tr("Copy as C&SV"), keys("Ctrl+Alt+S"),
                       tr("Copy the selected messages, or all shown, as spreadsheet rows")))
+    , copyLink(add("actionCopyLink", "link", tr("Copy &link"), keys("Ctrl+Alt+B"),
+                   tr("Copy a link to the selected message, or else to this list and its filter")))
+    , copyCauseLink(add("actionCopyCauseLink", "link", tr("Copy lin&k to failure cause"), keys("Ctrl+Alt+Shift+L"),
+                        tr("Copy a link that shows a colleague the messages with this failure cause")))
+    , copyForTicket(add("actionCopyForTicket", "copy", tr("Copy for t&icket"), keys("Ctrl+Alt+K"),
+                        tr("Copy the failure cause, counts, a masked sample and the actions taken as Markdown")))
+    , saveIncident(add("actionSaveIncident", "export", tr("Save i&ncident file…"), QKeySequence::Save,
+                       tr("Save masked messages with their notes, fixes and runs for a colleague")))
+    , readRange(add("actionReadRange", "history", tr("States and time ran&ge"), keys("Ctrl+Alt+H"),
+                    tr("Choose the states and the time range to read from the broker")))
     , exportLetters(add("actionExport", "export", tr("E&xport…"), keys("Ctrl+Shift+S"),
                         tr("Export the selected messages, or all shown, to a file")))
     , preferences(add("actionPreferences", "preferences", tr("Prefere&nces…"), keys("Ctrl+,"),
@@ -78,7 +88,7 @@ WindowActions::WindowActions(QObject *parent)
     , findLetters(add("actionFindLetters", "find", tr("&Find"), QKeySequence::Find,
                       tr("Filter the messages, or find text in the payload editor")))
     , findQueue(add("actionFindQueue", "tree", tr("Find &queue"), keys("Ctrl+K"),
-                    tr("Go to the search field of the Connections pane")))
+                    tr("Find a queue or consumer group in all connections")))
     , unlock(add("actionUnlock", "unlock", tr("Unloc&k…"), keys("Ctrl+L"),
                  tr("Allow sending and deleting on this connection for 15 minutes")))
     , lock(add("actionLock", "lock", tr("&Lock"), keys("Ctrl+Shift+L"), tr("Make this connection read-only again")))
@@ -86,7 +96,7 @@ WindowActions::WindowActions(QObject *parent)
                      tr("Set alert conditions and notifications")))
     , alertForQueue(add("actionAlertForQueue", "alert", tr("New &alert for this queue…"), keys("Ctrl+Alt+N"),
                         tr("Create an alert rule for the selected queue or consumer group")))
-    , overview(add("actionOverview", "overview", tr("&Overview"), keys("Ctrl+Shift+W"),
+    , overview(add("actionOverview", "overview", tr("&Overview in a separate window"), keys("Ctrl+Shift+W"),
                    tr("Show all connections and the most urgent problems in a separate window")))
     , zoomIn(add("actionZoomIn", "zoom-in", tr("Zoom &in"), QKeySequence::ZoomIn, tr("Increase the text size")))
     , zoomOut(add("actionZoomOut", "zoom-out", tr("Zoom ou&t"), QKeySequence::ZoomOut, tr("Decrease the text size")))

@@ -25,6 +25,11 @@ public:
     QAction *drafts;
     QAction *copyAsLetters;
     QAction *copyAsTable;
+    QAction *copyLink;
+    QAction *copyCauseLink;
+    QAction *copyForTicket;
+    QAction *saveIncident;
+    QAction *readRange;
     QAction *exportLetters;
     QAction *preferences;
     QAction *practice;

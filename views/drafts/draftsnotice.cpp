@@ -114,6 +114,7 @@ void DraftsNotice::openLetter(const QString &connection, const LetterKey &letter
 {
     m_wanted = {connection, letter};
     m_asked = false;
+    Q_EMIT messageRequested();
     if (auto *session = m_workspace.session(connection))
         m_workspace.setCurrent(session);
     else

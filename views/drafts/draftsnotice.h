@@ -33,6 +33,7 @@ public:
 
 Q_SIGNALS:
     void connectRequested(const QString &connection);
+    void messageRequested(); //!< the user has opened a draft, so its message must come into view
 
 private:
     void connectStore();

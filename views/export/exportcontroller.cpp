@@ -20,15 +20,20 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-ExportController::ExportController(QAction *action, LettersPane &pane, QSettings &settings, QWidget *window)
+ExportController::ExportController(QAction *action, QSettings &settings, QWidget *window)
     : SessionController(window)
     , m_action(action)
-    , m_pane(pane)
     , m_settings(settings)
     , m_window(window)
 {
-    connect(action, &QAction::triggered, this,
-            [this] { open(m_pane.table()->selectedLetters(), m_pane.table()->shownLetters(), {}); });
+    updateUi();
+}
+
+void ExportController::setList(LettersPane &pane)
+{
+    m_pane = &pane;
+    connect(m_action, &QAction::triggered, this,
+            [this] { open(m_pane->table()->selectedLetters(), m_pane->table()->shownLetters(), {}); });
     connect(&pane, &LettersPane::shownChanged, this, &ExportController::updateUi);
     updateUi();
 }
@@ -45,7 +50,8 @@ void ExportController::updateUi()
 
 void ExportController::openForAll()
 {
-    open({}, m_pane.table()->shownLetters(), {});
+    if (m_pane)
+        open({}, m_pane->table()->shownLetters(), {});
 }
 
 void ExportController::openForPlace(const QString &place, const LetterList &letters)
@@ -61,7 +67,7 @@ void ExportController::open(const LetterList &selected, const LetterList &all, c
         return;
     }
     delete m_dialog;
-    if (!m_session || all.empty())
+    if (!m_session || !m_pane || all.empty())
         return;
     const LetterLoader &loader = m_session->loader();
     ExportDialog::Offer offer{
@@ -69,7 +75,7 @@ void ExportController::open(const LetterList &selected, const LetterList &all, c
         .selected = selected,
         .shown = all,
         .head = headOf(*m_session),
-        .columns = columnsOf(m_pane, *m_session),
+        .columns = columnsOf(*m_pane, *m_session),
         .decoder = m_session->letters().decoder(),
         .isComplete = loader.state() == LetterLoader::State::Complete && loader.unseen().value_or(0) == 0,
         .unreadable = loader.unreadable(),

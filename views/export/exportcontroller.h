@@ -23,7 +23,9 @@ class ExportController final : public SessionController
 {
     Q_OBJECT
 public:
-    ExportController(QAction *action, LettersPane &pane, QSettings &settings, QWidget *window);
+    ExportController(QAction *action, QSettings &settings, QWidget *window);
+
+    void setList(LettersPane &pane); //!< nothing is exported without it
 
     [[nodiscard]] bool isExporting() const;
     [[nodiscard]] int percent() const; //!< of what is being written
@@ -46,7 +48,7 @@ private:
     void open(const LetterList &selected, const LetterList &all, const QString &place);
 
     QAction *m_action;
-    LettersPane &m_pane;
+    LettersPane *m_pane = nullptr;
     QSettings &m_settings;
     QWidget *m_window;
     QPointer<ExportDialog> m_dialog;

@@ -12,7 +12,6 @@
 #include "session/groupnotes.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
-#include "views/common/icons.h"
 #include "views/letter/letterpane.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
@@ -31,8 +30,9 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-TicketController::TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter,
-                                   const GroupNotes &notes, const QSettings &settings, QWidget *window)
+TicketController::TicketController(const WindowActions &actions, Workspace &workspace, LettersPane &letters,
+                                   const LetterPane &letter, const GroupNotes &notes, const QSettings &settings,
+                                   QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_letters(letters)
@@ -40,17 +40,10 @@ TicketController::TicketController(Workspace &workspace, LettersPane &letters, c
     , m_notes(notes)
     , m_settings(settings)
     , m_window(window)
-    , m_action(new QAction(lineIcon(u"copy"_s), tr("Copy for t&icket"), this))
-    , m_causeLink(new QAction(lineIcon(u"link"_s), tr("Copy lin&k to failure cause"), this))
+    , m_action(actions.copyForTicket)
+    , m_causeLink(actions.copyCauseLink)
 {
-    m_causeLink->setObjectName("actionCopyCauseLink"_L1);
-    m_causeLink->setShortcut(QKeySequence(u"Ctrl+Alt+Shift+L"_s));
-    WindowActions::describe(m_causeLink, tr("Copy a link that shows a colleague the messages with this failure cause"));
     connect(m_causeLink, &QAction::triggered, this, &TicketController::copyCauseLink);
-    m_action->setObjectName("actionCopyForTicket"_L1);
-    m_action->setShortcut(QKeySequence(u"Ctrl+Alt+K"_s));
-    WindowActions::describe(m_action,
-                            tr("Copy the failure cause, counts, a masked sample and the actions taken as Markdown"));
     connect(m_action, &QAction::triggered, this, &TicketController::start);
     connect(&letters, &LettersPane::letterChosen, this, &TicketController::rememberSample);
     connect(&letters, &LettersPane::severalChosen, this, &TicketController::rememberSample);

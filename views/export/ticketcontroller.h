@@ -15,6 +15,7 @@ namespace dlo {
 class GroupNotes;
 class LetterPane;
 class LettersPane;
+class WindowActions;
 class Workspace;
 
 /*! "Copy for ticket": copies ticketText() for the failure cause of the selected message. Without a selection it uses
@@ -23,11 +24,8 @@ class TicketController final : public QObject
 {
     Q_OBJECT
 public:
-    TicketController(Workspace &workspace, LettersPane &letters, const LetterPane &letter, const GroupNotes &notes,
-                     const QSettings &settings, QWidget *window);
-
-    [[nodiscard]] QAction *action() const { return m_action; }
-    [[nodiscard]] QAction *causeLinkAction() const { return m_causeLink; } //!< copies only the link
+    TicketController(const WindowActions &actions, Workspace &workspace, LettersPane &letters, const LetterPane &letter,
+                     const GroupNotes &notes, const QSettings &settings, QWidget *window);
 
 Q_SIGNALS:
     void told(const QString &sentence); //!< the outcome, as plain text

@@ -19,12 +19,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-MaskingController::MaskingController(Workspace &workspace, QSettings &settings, const LetterPane &letter,
-                                     QWidget *window)
+MaskingController::MaskingController(Workspace &workspace, QSettings &settings, QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_settings(settings)
-    , m_letter(letter)
     , m_window(window)
     , m_rules(new QAction(lineIcon(u"masked"_s), tr("&Masking rules…"), this))
     , m_reveal(new QAction(lineIcon(u"revealed"_s), tr("Revea&l masked data"), this))
@@ -84,8 +82,8 @@ void MaskingController::editRules()
         return;
     const auto &mask = DisplayMask::instance();
     const ConnectionProfile &profile = session->profile();
-    auto *dialog
-        = new MaskRulesDialog(profile.name, mask.rules(profile.id), m_letter.letter(), !mask.isRevealed(), m_window);
+    auto *dialog = new MaskRulesDialog(profile.name, mask.rules(profile.id),
+                                       m_letter ? m_letter->letter() : std::nullopt, !mask.isRevealed(), m_window);
     if (!session->policy().hasHeaders())
         dialog->hideHeaders();
     connect(dialog, &QDialog::accepted, this, [this, dialog, connection = profile.id] {

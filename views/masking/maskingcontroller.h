@@ -19,7 +19,9 @@ class MaskingController final : public QObject
 {
     Q_OBJECT
 public:
-    MaskingController(Workspace &workspace, QSettings &settings, const LetterPane &letter, QWidget *window);
+    MaskingController(Workspace &workspace, QSettings &settings, QWidget *window);
+
+    void setLetterPane(const LetterPane &letter) { m_letter = &letter; } //!< its message is the sample for the rules
 
     [[nodiscard]] QAction *rulesAction() const { return m_rules; }
     [[nodiscard]] QAction *revealAction() const { return m_reveal; }
@@ -33,7 +35,7 @@ private:
 
     Workspace &m_workspace;
     QSettings &m_settings;
-    const LetterPane &m_letter;
+    const LetterPane *m_letter = nullptr;
     QWidget *m_window;
     QAction *m_rules;
     QAction *m_reveal;

@@ -145,6 +145,11 @@ void RunCard::setUnfinishedAction(QAction *action)
     refresh();
 }
 
+bool RunCard::reports(const RedriveId &redrive) const
+{
+    return !shownPane() && m_latest->summary() && m_latest->summary()->id() == redrive;
+}
+
 RepeatFailureTracker *RunCard::follower() const
 {
     return m_watch && m_flow ? m_watch->follower(m_flow->session()) : nullptr;

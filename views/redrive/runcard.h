@@ -39,6 +39,7 @@ public:
     //! Offered as "Resolve…" while outcomes are unknown. Not owned.
     void setUnfinishedAction(QAction *action);
     [[nodiscard]] const RunStatus &status() const { return m_status; }
+    [[nodiscard]] bool reports(const RedriveId &redrive) const;
 
     QSize sizeHint() const override;
 

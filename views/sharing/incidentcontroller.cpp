@@ -11,7 +11,6 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
-#include "views/common/icons.h"
 #include "views/common/windowactions.h"
 #include "views/export/exportcontroller.h"
 #include "views/export/exportdialog.h"
@@ -37,16 +36,12 @@ IncidentController::IncidentController(Workspace &workspace, const Parts &parts,
     , m_workspace(workspace)
     , m_parts(parts)
     , m_window(window)
-    , m_save(new QAction(lineIcon(u"export"_s), tr("Save i&ncident file…"), this))
     , m_indicator(new QToolButton(window))
 {
-    m_save->setObjectName("actionSaveIncident"_L1);
-    m_save->setShortcut(QKeySequence::Save);
-    WindowActions::describe(m_save, tr("Save masked messages with their notes, fixes and runs for a colleague"));
     m_indicator->setObjectName("bandIncident"_L1);
     m_indicator->setText(tr("Notes, fixes and runs…"));
     m_indicator->setAccessibleName(m_indicator->text());
-    connect(m_save, &QAction::triggered, this, &IncidentController::save);
+    connect(&parts.saveAction, &QAction::triggered, this, &IncidentController::save);
     connect(m_indicator, &QToolButton::clicked, this, &IncidentController::showIncident);
     connect(&parts.exportAction, &QAction::changed, this, &IncidentController::updateUi);
     connect(&parts.exports, &ExportController::opening, this, [this](ExportDialog *dialog) { supply(dialog); });
@@ -63,7 +58,8 @@ QWidget *IncidentController::indicator() const
 
 void IncidentController::updateUi()
 {
-    WindowActions::permit(m_save, m_parts.exportAction.isEnabled() ? QString() : tr("The message list is empty."));
+    WindowActions::permit(&m_parts.saveAction,
+                          m_parts.exportAction.isEnabled() ? QString() : tr("The message list is empty."));
     const FileBroker *file = FileBroker::of(m_session);
     m_indicator->setVisible(file && file->summary().isIncident);
 }

@@ -32,11 +32,11 @@ public:
         FixController &fixes;
         LinkController &links;
         ExportController &exports;
+        QAction &saveAction;
         QAction &exportAction;
     };
     IncidentController(Workspace &workspace, const Parts &parts, QWidget *window);
 
-    [[nodiscard]] QAction *saveAction() const { return m_save; }
     [[nodiscard]] QWidget *indicator() const; //!< for the connection band
     void showNotesOf(Session *file); //!< that has just been opened
     //! Notes or fixes that were made in an open file are in no incident file yet.
@@ -65,7 +65,6 @@ private:
     Workspace &m_workspace;
     Parts m_parts;
     QWidget *m_window;
-    QAction *m_save;
     QToolButton *m_indicator;
     QHash<QString, Work> m_work; //!< by profile ID
     bool m_isSaving = false; //!< the dialog that is opening is for an incident file

@@ -10,7 +10,6 @@
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
 #include "views/common/dialogparts.h"
-#include "views/common/icons.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/list/letterspane.h"
@@ -59,17 +58,15 @@ QString linkedBroker(const DeepLink &link)
 
 } // namespace
 
-LinkController::LinkController(Workspace &workspace, ConnectionTreePane &tree, LettersPane &letters, QWidget *window)
+LinkController::LinkController(QAction *copyAction, Workspace &workspace, ConnectionTreePane &tree,
+                               std::function<LettersPane &()> letters, QWidget *window)
     : SessionController(window)
     , m_workspace(workspace)
     , m_tree(tree)
-    , m_letters(letters)
+    , m_letters(std::move(letters))
     , m_window(window)
-    , m_copy(new QAction(lineIcon(u"link"_s), tr("Copy &link"), this))
+    , m_copy(copyAction)
 {
-    m_copy->setObjectName("actionCopyLink"_L1);
-    m_copy->setShortcut(QKeySequence(u"Ctrl+Alt+B"_s));
-    WindowActions::describe(m_copy, tr("Copy a link to the selected message, or else to this list and its filter"));
     connect(m_copy, &QAction::triggered, this, &LinkController::copy);
     setUpDelay(m_soon, 0ms, this, &LinkController::proceed);
     workspace.forEachSession(this, &LinkController::watch);
@@ -97,12 +94,14 @@ void LinkController::copy()
     DeepLink link = linkToList(*m_session);
     QString sentence = tr("Link to the list copied.");
     const LetterTableModel &list = m_session->letters();
-    if (m_letters.table()->selectedCount() == 1) {
-        const LetterEntry entry = m_letters.table()->selectedLetters().front();
+    const bool isListShown = m_letters().isVisibleTo(m_window);
+    if (isListShown && m_letters().table()->selectedCount() == 1) {
+        const LetterEntry entry = m_letters().table()->selectedLetters().front();
         link.queue = entry.queue();
         link.message = entry.rowId();
         sentence = tr("Link to the message copied.");
-    } else if (const QString filter = list.filter().trimmed(); !filter.isEmpty() || list.failedBetween()) {
+    } else if (const QString filter = list.filter().trimmed();
+               isListShown && (!filter.isEmpty() || list.failedBetween())) {
         const bool mayBePrivate
             = list.decoder().hasDecrypted() || !DisplayMask::instance().rules(m_session->profile().id).isEmpty();
         QStringList terms;
@@ -231,20 +230,20 @@ void LinkController::proceed()
         return;
     if (const auto key = m_pending->message) {
         m_pending.reset();
-        m_letters.showLetter(*key);
-        m_letters.focusList();
+        m_letters().showLetter(*key);
+        m_letters().focusList();
     } else if (!link.message.isEmpty()) {
         findMessage(*session);
     } else if (link.cause.isEmpty()) {
         m_pending.reset();
     } else if (list.rowCount() > 0) {
         m_pending.reset();
-        if (m_letters.table()->selectedCount() == 0) // the user may have been quicker
-            m_letters.selectFirst();
+        if (m_letters().table()->selectedCount() == 0) // the user may have been quicker
+            m_letters().selectFirst();
     } else if (loader.hasWholeRange()) {
         giveUp({tr("%1 has no open messages with the linked failure cause.").arg(visible(link.queue)),
                 tr("They may have been redriven or deleted.")});
-        m_letters.clearFilter();
+        m_letters().clearFilter();
     }
 }
 
@@ -271,9 +270,9 @@ bool LinkController::selectList(Session &session)
     if (!m_pending)
         return false;
     m_pending->list = session.loader().query();
-    m_letters.table()->clearSelection();
-    m_letters.clearFilter();
-    m_letters.setFilterText(link.filterLine());
+    m_letters().table()->clearSelection();
+    m_letters().clearFilter();
+    m_letters().setFilterText(link.filterLine());
     Q_EMIT listRequested();
     return true;
 }

@@ -24,9 +24,10 @@ class LinkController final : public SessionController
 {
     Q_OBJECT
 public:
-    LinkController(Workspace &workspace, ConnectionTreePane &tree, LettersPane &letters, QWidget *window);
+    //! \a letters is called when a link needs the list, which may be built only then.
+    LinkController(QAction *copyAction, Workspace &workspace, ConnectionTreePane &tree,
+                   std::function<LettersPane &()> letters, QWidget *window);
 
-    [[nodiscard]] QAction *copyAction() const { return m_copy; }
     //! \a field opens a link that is pasted or entered, instead of searching for it.
     void acceptLinksIn(QLineEdit *field);
     void openText(const QString &text);
@@ -63,7 +64,7 @@ private:
 
     Workspace &m_workspace;
     ConnectionTreePane &m_tree;
-    LettersPane &m_letters;
+    std::function<LettersPane &()> m_letters;
     QWidget *m_window;
     QAction *m_copy;
     std::optional<Pending> m_pending;

@@ -6,7 +6,6 @@
 #include "journal/trash/journalarchive.h"
 #include "journal/trash/trashkeeper.h"
 #include "session/workspace.h"
-#include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/planreview.h"
 #include "views/send/reviewdialog.h"
@@ -17,8 +16,8 @@
 
 namespace dlo {
 
-TrashController::TrashController(Workspace &workspace, QSettings &settings, LetterPane &letter,
-                                 BulkRedriveController &many, QWidget *window)
+TrashController::TrashController(Workspace &workspace, QSettings &settings, BulkRedriveController &many,
+                                 QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_many(many)
@@ -26,8 +25,6 @@ TrashController::TrashController(Workspace &workspace, QSettings &settings, Lett
     , m_archive(new JournalArchive(workspace.journal(), this))
     , m_keeper(new TrashKeeper(*m_archive, settings, this))
 {
-    letter.setArchive(m_archive);
-    connect(&letter, &LetterPane::keptRequested, this, &TrashController::openAt);
     connect(&many, &BulkRedriveController::trashRequested, this, [this] { openAt(0); });
     connect(&many, &BulkRedriveController::runStarted, this, [this](RedriveRunner *run) {
         if (m_dialog && run->plan().action == RedriveAction::Push)

@@ -15,7 +15,6 @@ class QWidget;
 namespace dlo {
 
 class JournalArchive;
-class LetterPane;
 class BulkRedriveController;
 class TrashKeeper;
 class TrashWindow;
@@ -27,9 +26,7 @@ class TrashController final : public QObject
 {
     Q_OBJECT
 public:
-    //! \a letter shows histories, and asks for the copies that are kept. All live longer.
-    TrashController(Workspace &workspace, QSettings &settings, LetterPane &letter, BulkRedriveController &many,
-                    QWidget *window);
+    TrashController(Workspace &workspace, QSettings &settings, BulkRedriveController &many, QWidget *window);
 
     void open();
     void openAt(qint64 entry); //!< and shows the letter of this entry of the journal; 0: the newest entries

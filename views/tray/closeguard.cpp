@@ -19,10 +19,9 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CloseGuard::CloseGuard(Workspace &workspace, LetterPane &letter, ClosingController &runs, QMainWindow *window)
+CloseGuard::CloseGuard(Workspace &workspace, ClosingController &runs, QMainWindow *window)
     : QObject(window)
     , m_workspace(workspace)
-    , m_letter(letter)
     , m_runs(runs)
     , m_window(window)
 {
@@ -34,7 +33,8 @@ CloseGuard::CloseGuard(Workspace &workspace, LetterPane &letter, ClosingControll
 
 bool CloseGuard::allowsClosing()
 {
-    m_letter.keepDrafts(); // written while the program ends
+    if (m_letter)
+        m_letter->keepDrafts(); // written while the program ends
     if (m_runs.holdsBack())
         return false;
     const bool busy = m_workspace.isBusy() && !std::exchange(m_mayCutShort, false);
@@ -66,7 +66,7 @@ void CloseGuard::askWhileBusy()
 QStringList CloseGuard::losses() const
 {
     QStringList sentences;
-    if (m_letter.hasUnsavedEdits())
+    if (m_letter && m_letter->hasUnsavedEdits())
         sentences << tr("A payload has unsent edits. They are lost if you close the window.");
     if (m_hasUnsavedIncident())
         sentences << tr("An opened file has new notes or fixes. They are lost unless you save an incident file.");

@@ -22,10 +22,11 @@ class CloseGuard final : public QObject
 {
     Q_OBJECT
 public:
-    CloseGuard(Workspace &workspace, LetterPane &letter, ClosingController &runs, QMainWindow *window);
+    CloseGuard(Workspace &workspace, ClosingController &runs, QMainWindow *window);
 
     //! False: the user is being asked, and the answer may close the window again.
     [[nodiscard]] bool allowsClosing();
+    void setLetterPane(LetterPane &letter) { m_letter = &letter; }
     //! \a check tells whether an opened file has notes or fixes that are not saved.
     void setUnsavedIncidentCheck(std::function<bool()> check) { m_hasUnsavedIncident = std::move(check); }
 
@@ -35,7 +36,7 @@ private:
     [[nodiscard]] QStringList losses() const;
 
     Workspace &m_workspace;
-    LetterPane &m_letter;
+    LetterPane *m_letter = nullptr;
     ClosingController &m_runs;
     QMainWindow *m_window;
     std::function<bool()> m_hasUnsavedIncident = [] { return false; };

@@ -2,18 +2,18 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         aboutdialog.cpp
         aboutdialog.h
+        actiongate.cpp
+        actiongate.h
         activitypane.cpp
         activitypane.h
-        causebar.cpp
-        causebar.h
         commandpalette.cpp
         commandpalette.h
-        consumertable.cpp
-        consumertable.h
         depthcontroller.cpp
         depthcontroller.h
         editcommands.cpp
         editcommands.h
+        flatcontrols.cpp
+        flatcontrols.h
         flatscrollbar.cpp
         flatscrollbar.h
         journalnotice.cpp
@@ -28,27 +28,34 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         menus.h
         noticeoverlay.cpp
         noticeoverlay.h
-        numbertile.cpp
-        numbertile.h
+        pane.h
         panenavigator.cpp
         panenavigator.h
+        panesizes.cpp
+        panesizes.h
         preferences.cpp
         preferences.h
         preferencesdialog.cpp
         preferencesdialog.h
-        queuesummary.cpp
-        queuesummary.h
+        queueheading.cpp
+        queueheading.h
+        queuepage.cpp
+        queuepage.h
+        queuepanes.cpp
+        queuepanes.h
         statusline.cpp
         statusline.h
+        summaryfooter.cpp
+        summaryfooter.h
         textzoom.cpp
         textzoom.h
-        trendchart.cpp
-        trendchart.h
+        treelayoutguard.h
         windowlayout.cpp
         windowlayout.h
         windownotice.cpp
         windownotice.h
+        windowservices.cpp
+        windowservices.h
         windowstyle.cpp
         windowstyle.h
-        treelayoutguard.h
     LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_drafts dlo_views_export dlo_views_help dlo_views_trash dlo_views_overview dlo_views_fixes dlo_views_sharing dlo_views_masking dlo_views_tray)

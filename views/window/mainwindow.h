@@ -3,6 +3,9 @@
 
 #pragma once
 
+#include "views/window/pane.h"
+#include "views/window/windowservices.h"
+
 #include <QMainWindow>
 
 class QSettings;
@@ -12,54 +15,31 @@ namespace dlo {
 class ActivityPane;
 class AlertTray;
 class AlertWatch;
-class CausesController;
-class CloseGuard;
-class ClosingController;
-class ConnectionBand;
-class ConnectionController;
-class ConnectionTreePane;
-class DecryptionKeys;
-class DepthController;
-class DepthKeeper;
-class DepthPane;
-class RepeatFailureMonitor;
+class ConsumerGroupsController;
 class EditCommands;
-struct Error;
-class ExportController;
 class FileController;
-class FixController;
 class FirstStepNotice;
 class LastPlace;
-class GroupNotes;
-class IncidentController;
-class LinkController;
 class LetterPane;
-class BulkRedriveController;
-class MaskingController;
-class RunsController;
-class LetterCopy;
-class LettersPane;
-class OverviewController;
-class MoveController;
-class PaneNavigator;
-class PurgeController;
-class RepeatBadges;
-class RunCard;
-class Session;
-class TicketController;
-class TrashController;
-class WindowActions;
-class WindowLayout;
 class LimitationNotice;
-class WindowNotice;
-class Workspace;
+class LinkController;
+class OverviewController;
+class PaneNavigator;
+class PresenceMonitor;
+class QueueMarkController;
+class QueuePanes;
+class RepeatBadges;
+class RepeatFailureMonitor;
+class TextZoom;
+class UpdatedLabel;
+struct Error;
 
 namespace sentences {
 struct Message;
 }
 
-/*! Creates the panes and the classes behind the menus, and connects them with one another. WindowLayout places the
-    panes. objectName "mainWindow". */
+/*! Decides which page and tab each request leads to. WindowServices has what exists from the start, QueuePanes is
+    created on first need, and WindowLayout places both. objectName "mainWindow". */
 class MainWindow final : public QMainWindow
 {
     Q_OBJECT
@@ -68,15 +48,14 @@ public:
     ~MainWindow() override;
 
     void showStartPage();
+    void showPane(Pane pane); //!< with its page and tab
     //! Comes to the front and opens a dlo:// link or a file, if any, once no dialog is waiting for an answer.
     void openLinkOrFile(const QString &target);
     //! The desktop may end the process without closing the window. False: work would be lost, and the user is asked.
     [[nodiscard]] bool prepareForSignOut();
-    //! Alerts get a pane beside depth and activity, their actions, and the tray. At most once, before the window is
+    //! Alerts get a pane beside Activity, their actions, and the tray. At most once, before the window is
     //! shown; \a watch outlives the window.
     void setAlerts(AlertWatch &watch);
-    //! Where the chart and the overview have the past from; outlives the window.
-    void setDepthKeeper(DepthKeeper &keeper);
     //! Tells the verification card whether redriven messages failed again.
     void setRepeatFailureMonitor(RepeatFailureMonitor &watch);
     [[nodiscard]] AlertTray *alertTray() const { return m_alertTray; } //!< null: no alerts were set
@@ -86,8 +65,8 @@ public:
     void showWarning(const sentences::Message &message);
     void suggestFirstStep(const QString &practiceId);
     [[nodiscard]] LastPlace &lastPlace() { return *m_lastPlace; }
-    [[nodiscard]] DecryptionKeys &decryptionKeys() { return *m_keys; }
-    [[nodiscard]] LetterPane *letterPane() const { return m_letter; }
+    [[nodiscard]] DecryptionKeys &decryptionKeys() { return *m_services.keys; }
+    [[nodiscard]] LetterPane *letterPane(); //!< builds the queue page if necessary
     [[nodiscard]] OverviewController *overview() const { return m_overview; }
 
 Q_SIGNALS:
@@ -98,60 +77,48 @@ protected:
     void closeEvent(QCloseEvent *event) override;
 
 private:
-    [[nodiscard]] QString dataFile(const QString &name) const;
+    void addPages();
+    void addNotices();
+    void addBars();
+    void gateActions();
+    void connectTree();
+    void connectOverview();
+    void connectLinksAndFiles();
+    void connectQueueActions();
+    void connectWindowActions();
+    void connectPalette();
+    void connectPreferences();
+    [[nodiscard]] QWidget *createQueuePage();
+    QueuePanes &queuePanes(); //!< builds them if necessary
+    void showQueuePage(); //!< on its current tab
+    void focusQueuePage();
+    void openPlace(const QString &profileId, const QString &queue, const QString &group);
+    void showSession(Session *session);
+    void showBrokerFeatures();
     void bringToFront();
     void saveSettings();
-    void addConnectionPanes();
-    void addMessagePanes();
-    void addCausesAndConsumerGroups();
-    void addStatusLine();
-    void addSharing();
-    void addMenusAndBars();
-    void connectRuns();
-    void showBrokerFeatures();
-    void connectWindowActions();
-    void connectPreferences();
-    void showSession(Session *session);
 
+    WindowServices m_services;
     Workspace &m_workspace;
-    QSettings &m_settings;
-    DecryptionKeys *m_keys;
-    GroupNotes *m_notes;
+    WindowLayout *m_layout;
     WindowActions *m_actions;
     EditCommands *m_edit;
-    WindowLayout *m_layout;
     PaneNavigator *m_navigator;
-    ConnectionTreePane *m_tree;
-    LettersPane *m_letters;
-    LetterPane *m_letter;
-    DepthPane *m_depth;
-    ActivityPane *m_activity;
-    ConnectionBand *m_band;
-    ConnectionController *m_controller;
-    BulkRedriveController *m_many;
-    RunsController *m_runs;
-    RunCard *m_runCard;
-    WindowNotice *m_notice;
-    LimitationNotice *m_limitation = nullptr;
-    FirstStepNotice *m_firstStep = nullptr;
-    LastPlace *m_lastPlace = nullptr;
-    CausesController *m_causes = nullptr;
-    RepeatBadges *m_badges = nullptr;
-    ExportController *m_export;
-    LetterCopy *m_copy;
-    MaskingController *m_masking;
-    TicketController *m_ticket = nullptr;
-    ClosingController *m_closing;
-    CloseGuard *m_closeGuard;
-    PurgeController *m_purge;
-    MoveController *m_moves;
-    TrashController *m_trash;
+    TextZoom *m_zoom;
     OverviewController *m_overview;
-    DepthController *m_depthFlow;
-    FixController *m_fixes = nullptr;
-    LinkController *m_links = nullptr;
-    FileController *m_files = nullptr;
-    IncidentController *m_incidents = nullptr;
+    PresenceMonitor *m_presence;
+    LastPlace *m_lastPlace;
+    QueueMarkController *m_marks;
+    ConsumerGroupsController *m_consumers;
+    LinkController *m_links;
+    FileController *m_files;
+    RepeatBadges *m_badges;
+    FirstStepNotice *m_firstStep;
+    LimitationNotice *m_limitation;
+    UpdatedLabel *m_updated;
+    QueuePanes *m_queuePanes = nullptr;
+    ActivityPane *m_activity = nullptr;
+    AlertWatch *m_alerts = nullptr;
     AlertTray *m_alertTray = nullptr;
 };
 

@@ -3,6 +3,7 @@
 
 #include "views/window/menus.h"
 
+#include "views/fixes/fixactions.h"
 #include "views/letter/letteractions.h"
 #include "views/window/editcommands.h"
 #include "views/common/windowactions.h"
@@ -12,8 +13,6 @@
 #include <QMainWindow>
 #include <QMenu>
 #include <QMenuBar>
-#include <QToolBar>
-#include <QToolButton>
 
 namespace dlo {
 
@@ -61,10 +60,13 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
                                {actions.addQueue, actions.removeQueue}});
     QAction *copy = sub(Menus::tr("&Copy"), u"menuCopy"_s,
                         {{letter.copyPayload(), letter.copyCurl(), letter.copyAddress()},
-                         parts.sharing,
+                         {actions.copyLink, actions.copyCauseLink, actions.copyForTicket},
                          {actions.copyAsLetters, actions.copyAsTable}});
     QAction *method = sub(Menus::tr("&Redrive by"), u"menuMethod"_s,
                           {{letter.replay(), letter.replayElsewhere(), letter.republish(), actions.moveAll}});
+    QAction *fix = sub(Menus::tr("&Fix"), u"menuFix"_s,
+                       {{parts.fixes.review, parts.fixes.applyHere, parts.fixes.choose, parts.fixes.lookUp,
+                         parts.fixes.dismiss, letter.healthyFile(), parts.fixes.manage}});
     QAction *history
         = sub(Menus::tr("&History"), u"menuHistory"_s,
               {{actions.listRuns, letter.unfinished(), actions.trash}, {actions.showProgress, letter.resolve()}});
@@ -79,47 +81,20 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
              {actions.quit}}),
         edit,
         sub(Menus::tr("&Message"), u"menuLetter"_s,
-            {{actions.refresh, actions.autoRefresh, parts.range},
+            {{actions.refresh, actions.autoRefresh, actions.readRange},
              {letter.edit(), letter.revert(), actions.drafts},
-             {copy, parts.saveIncident, actions.exportLetters,
+             {copy, actions.saveIncident, actions.exportLetters,
               sub(Menus::tr("&Masking"), u"menuMasking"_s, {parts.masking})}}),
         sub(Menus::tr("&Redrive"), u"menuRedrive"_s,
-            {{letter.redrive(), method, letter.remove(), actions.reopen},
-             {sub(Menus::tr("&Fix"), u"menuFix"_s, {parts.fixes})},
-             {history, queue},
-             {actions.unlock}}),
+            {{letter.redrive(), method, letter.remove(), actions.reopen}, {fix}, {history, queue}, {actions.unlock}}),
         sub(Menus::tr("&View"), u"menuView"_s,
             {{sub(Menus::tr("&Go to"), u"menuGoTo"_s, {parts.goTo, {actions.startPage}}),
-              sub(Menus::tr("&Panes"), u"menuPanes"_s, {parts.docks, {actions.resetLayout}}),
+              sub(Menus::tr("&Panes"), u"menuPanes"_s, {parts.panes, {actions.resetLayout}}),
               sub(Menus::tr("&Zoom"), u"menuZoom"_s, {{actions.zoomIn, actions.zoomOut, actions.zoomReset}})},
              {actions.overview},
              {actions.alertRules, actions.alertForQueue}}),
         sub(Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}}),
     });
-}
-
-QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const LetterActions &letter)
-{
-    QToolBar *bar = window.addToolBar(Menus::tr("Main toolbar"));
-    bar->setObjectName(u"mainToolBar"_s);
-    bar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    bar->setIconSize({18, 18});
-    bar->setMovable(false);
-    bar->addActions({actions.newConnection, actions.connectNow});
-    bar->addSeparator();
-    bar->addAction(actions.refresh);
-    bar->addSeparator();
-    bar->addActions({letter.redrive(), letter.remove()});
-    bar->addSeparator();
-    bar->addActions({letter.copyPayload(), actions.exportLetters});
-    for (QAction *action : bar->actions()) {
-        if (auto *button = qobject_cast<QToolButton *>(bar->widgetForAction(action))) {
-            const auto name = [button, action] { button->setAccessibleName(action->text().remove(u'&').remove(u'…')); };
-            QObject::connect(action, &QAction::changed, button, name);
-            name();
-        }
-    }
-    return bar;
 }
 
 } // namespace dlo

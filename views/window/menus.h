@@ -7,11 +7,11 @@
 
 class QAction;
 class QMainWindow;
-class QToolBar;
 
 namespace dlo {
 
 class EditCommands;
+struct FixActions;
 class LetterActions;
 class WindowActions;
 
@@ -19,19 +19,14 @@ class WindowActions;
 struct MenuParts
 {
     EditCommands &edit;
-    QList<QAction *> docks; //!< show or hide one
+    QList<QAction *> panes; //!< show or hide one
     QList<QAction *> goTo;
-    QList<QAction *> fixes;
-    QList<QAction *> sharing; //!< copy a link or a summary
+    const FixActions &fixes;
     QAction *openFile;
-    QAction *saveIncident;
     QList<QAction *> masking;
-    QAction *range;
 };
 
 //! The menus File, Edit, Message, Redrive, View and Help of \a window.
 void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts);
-//! The main actions as a toolbar, objectName "mainToolBar".
-QToolBar *buildToolBar(QMainWindow &window, const WindowActions &actions, const LetterActions &letter);
 
 } // namespace dlo

@@ -20,10 +20,9 @@ using namespace std::chrono_literals;
 
 namespace dlo {
 
-NoticeOverlay::NoticeOverlay(QBoxLayout &column, QWidget &centre)
+NoticeOverlay::NoticeOverlay(QBoxLayout &column)
     : QWidget(column.parentWidget())
-    , m_column(column)
-    , m_centre(centre)
+    , m_column(&column)
 {
     setObjectName(u"noticeOverlay"_s);
     setAttribute(Qt::WA_NoMousePropagation);
@@ -31,6 +30,22 @@ NoticeOverlay::NoticeOverlay(QBoxLayout &column, QWidget &centre)
     setUpDelay(m_placing, 0ms, this, &NoticeOverlay::place);
     parentWidget()->installEventFilter(this);
     resize(0, 0);
+}
+
+void NoticeOverlay::setColumn(QBoxLayout &column)
+{
+    m_staysBelow = false;
+    if (&column != m_column) {
+        setFloating(true);
+        parentWidget()->removeEventFilter(this);
+        m_column = &column;
+        setParent(column.parentWidget());
+        parentWidget()->installEventFilter(this);
+        resize(0, 0);
+        show();
+    }
+    raise();
+    placeSoon();
 }
 
 void NoticeOverlay::add(QWidget *notice)
@@ -75,13 +90,12 @@ void NoticeOverlay::place()
     if (m_staysBelow || !isVisible())
         return;
     const QAbstractItemView *view = watchViews();
-    if (!view)
-        return setFloating(false);
+    const QWidget &area = view ? *view->viewport() : *parentWidget();
     setFloating(true);
-    const QRect rect = rectOver(*view);
-    if (coversControls(*view, rect))
+    const QRect rect = rectOver(area);
+    if (coversControls(area, rect))
         return setFloating(false);
-    m_staysBelow = hidesRows(*view, rect);
+    m_staysBelow = view && hidesRows(*view, rect);
     if (m_staysBelow)
         return setFloating(false);
     setGeometry(rect);
@@ -92,16 +106,16 @@ void NoticeOverlay::setFloating(bool floating)
     if (std::exchange(m_isFloating, floating) == floating)
         return;
     if (floating)
-        m_column.removeWidget(this);
+        m_column->removeWidget(this);
     else
-        m_column.addWidget(this);
-    m_column.activate();
+        m_column->addWidget(this);
+    m_column->activate();
 }
 
 //! Returns the largest visible one, or null.
 QAbstractItemView *NoticeOverlay::watchViews()
 {
-    auto views = m_centre.findChildren<QAbstractItemView *>();
+    auto views = parentWidget()->findChildren<QAbstractItemView *>();
     for (const QAbstractItemView *view : std::as_const(views))
         view->viewport()->installEventFilter(this);
     views.removeIf([this](const QAbstractItemView *view) {
@@ -111,10 +125,9 @@ QAbstractItemView *NoticeOverlay::watchViews()
 }
 
 //! In the parent's coordinates.
-QRect NoticeOverlay::rectOver(const QAbstractItemView &view) const
+QRect NoticeOverlay::rectOver(const QWidget &area) const
 {
-    const QWidget *viewport = view.viewport();
-    QRect rect = QRect(viewport->mapTo(parentWidget(), QPoint()), viewport->size()).marginsRemoved(style::paneMargins);
+    QRect rect = QRect(area.mapTo(parentWidget(), QPoint()), area.size()).marginsRemoved(style::paneMargins);
     rect.setTop(rect.bottom() + 1 - (hasHeightForWidth() ? heightForWidth(rect.width()) : sizeHint().height()));
     return rect;
 }
@@ -129,15 +142,14 @@ bool NoticeOverlay::hidesRows(const QAbstractItemView &view, const QRect &rect) 
     return current.bottom() >= top && current.top() < view.viewport()->height();
 }
 
-//! Or more than half of \a view.
-bool NoticeOverlay::coversControls(const QAbstractItemView &view, const QRect &rect) const
+//! Or more than half of \a area.
+bool NoticeOverlay::coversControls(const QWidget &area, const QRect &rect) const
 {
-    const QWidget *viewport = view.viewport();
-    if (rect.height() > viewport->height() / 2)
+    if (rect.height() > area.height() / 2)
         return true;
-    return std::ranges::any_of(m_centre.findChildren<QWidget *>(), [&](const QWidget *other) {
+    return std::ranges::any_of(parentWidget()->findChildren<QWidget *>(), [&](const QWidget *other) {
         return other->isVisible() && other->focusPolicy() & Qt::TabFocus && other->window() == window()
-            && other != viewport && !other->isAncestorOf(viewport)
+            && !other->isAncestorOf(&area) && !isAncestorOf(other)
             && rect.intersects({other->mapTo(parentWidget(), QPoint()), other->size()});
     });
 }

@@ -11,19 +11,20 @@ class QBoxLayout;
 
 namespace dlo {
 
-/*! The window's notices. They float over the bottom of the table in the centre, so that nothing moves when one appears.
-    While there is no such room, or they would cover a control, they are below the centre. They also move there, until
-    all are gone, before they would hide the current row or the last ones. objectName "noticeOverlay". */
+/*! The window's notices. They float over the bottom of the page, inside its table if it has one, so that nothing moves
+    when one appears. While there is no such room, or they would cover a control, they are below the page. They also
+   move there, until all are gone, before they would hide the current row or the last ones. objectName "noticeOverlay".
+ */
 class NoticeOverlay final : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a centre is the last item of \a column, whose widget owns this.
-    NoticeOverlay(QBoxLayout &column, QWidget &centre);
+    explicit NoticeOverlay(QBoxLayout &column);
 
+    void setColumn(QBoxLayout &column); //!< the layout that holds the page; its widget owns this
     void add(QWidget *notice); //!< below those added earlier; it shows and hides itself
     [[nodiscard]] bool isFloating() const { return m_isFloating; }
-    void placeSoon(); //!< the centre shows another page
+    void placeSoon(); //!< another page or tab is shown
 
 protected:
     bool event(QEvent *event) override;
@@ -33,12 +34,11 @@ private:
     void place();
     void setFloating(bool floating);
     [[nodiscard]] QAbstractItemView *watchViews();
-    [[nodiscard]] QRect rectOver(const QAbstractItemView &view) const;
-    [[nodiscard]] bool coversControls(const QAbstractItemView &view, const QRect &rect) const;
+    [[nodiscard]] QRect rectOver(const QWidget &area) const;
+    [[nodiscard]] bool coversControls(const QWidget &area, const QRect &rect) const;
     [[nodiscard]] bool hidesRows(const QAbstractItemView &view, const QRect &rect) const;
 
-    QBoxLayout &m_column;
-    QWidget &m_centre;
+    QBoxLayout *m_column;
     QTimer m_placing;
     bool m_isFloating = true;
     bool m_staysBelow = false;

@@ -11,13 +11,18 @@
 #include <QMainWindow>
 #include <QScrollArea>
 
+#include <array>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
 namespace {
 
-constexpr int paneCount = int(Pane::Alerts) + 1;
+//! From left to right and from top to bottom.
+constexpr std::array paneOrder{Pane::Connections,    Pane::Overview, Pane::Depth,    Pane::Causes, Pane::Messages,
+                               Pane::ConsumerGroups, Pane::Message,  Pane::Activity, Pane::Alerts};
+constexpr int paneCount = int(paneOrder.size());
 
 //! The largest table, tree or editor of \a pane, or else its first control. Null if nothing takes the focus.
 QWidget *mainWidgetOf(const QWidget &pane)
@@ -55,7 +60,7 @@ PaneNavigator::PaneNavigator(WindowLayout &layout, QMainWindow &window)
         QAction *action = add(u"actionGoToPane%1"_s.arg(number), WindowLayout::icon(pane), title,
                               u"Ctrl+%1"_s.arg(number), tr("Go to the “%1” pane").arg(title));
         connect(action, &QAction::triggered, this, [this, pane] { goTo(pane); });
-        const auto offer = [this, action, pane] { action->setVisible(m_layout.content(pane) != nullptr); };
+        const auto offer = [this, action, pane] { action->setVisible(m_layout.has(pane)); };
         connect(&layout, &WindowLayout::changed, this, offer);
         offer();
     }
@@ -78,16 +83,24 @@ void PaneNavigator::goTo(Pane pane)
     focus(pane);
 }
 
+void PaneNavigator::focusPage()
+{
+    for (const Pane pane : {Pane::Overview, Pane::Causes, Pane::Messages, Pane::ConsumerGroups}) {
+        if (m_layout.isShown(pane) && focus(pane))
+            return;
+    }
+}
+
 void PaneNavigator::step(int direction)
 {
     int current = direction > 0 ? -1 : paneCount;
     for (int i = 0; i < paneCount; ++i) {
-        if (const QWidget *content = m_layout.content(Pane(i));
+        if (const QWidget *content = m_layout.content(paneOrder.at(size_t(i)));
             content && content->isAncestorOf(QApplication::focusWidget()))
             current = i;
     }
     for (int distance = 1; distance <= paneCount; ++distance) {
-        const auto pane = Pane((current + direction * distance + paneCount) % paneCount);
+        const auto pane = paneOrder.at(size_t((current + direction * distance + paneCount) % paneCount));
         if (m_layout.isShown(pane) && focus(pane))
             return;
     }

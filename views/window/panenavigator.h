@@ -20,6 +20,7 @@ public:
     [[nodiscard]] QList<QAction *> actions() const { return m_actions; }
     //! Shows \a pane and focuses its table, tree or editor.
     void goTo(Pane pane);
+    void focusPage(); //!< the table of the page or tab that is shown
 
 private:
     QAction *add(const QString &name, const QIcon &icon, const QString &text, const QString &keys, const QString &tip);

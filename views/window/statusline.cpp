@@ -4,6 +4,7 @@
 #include "views/window/statusline.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/style.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,6 +16,7 @@ StatusLine::StatusLine(QWidget *parent)
     : QStatusBar(parent)
     , m_message(elidedLabel("statusMessage"_L1, this))
 {
+    setContentsMargins(style::gap, 0, 0, 0);
     setSizeGripEnabled(false);
     m_message->setFocusPolicy(Qt::NoFocus);
     addPermanentWidget(m_message, 1);
@@ -24,9 +26,9 @@ StatusLine::StatusLine(QWidget *parent)
     });
 }
 
-void StatusLine::setLeading(QWidget *widget)
+void StatusLine::addLeading(QWidget *widget, int stretch)
 {
-    insertPermanentWidget(0, widget);
+    insertPermanentWidget(m_leadingCount++, widget, stretch);
 }
 
 void StatusLine::setTrailing(QWidget *widget)

@@ -3,10 +3,12 @@
 
 #include "views/window/windowlayout.h"
 
+#include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/common/widgetstate.h"
 #include "views/common/windowactions.h"
 #include "views/window/noticeoverlay.h"
+#include "views/window/queuepage.h"
 
 #include <QDockWidget>
 #include <QEvent>
@@ -14,13 +16,10 @@
 #include <QMainWindow>
 #include <QScreen>
 #include <QSettings>
-#include <QStackedWidget>
-#include <QTabBar>
-#include <QTabWidget>
+#include <QSplitter>
 #include <QVBoxLayout>
 #include <QWindow>
 
-#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -30,7 +29,7 @@ namespace dlo {
 
 namespace {
 
-// Raising it discards every stored layout. Adding a dock does not need that.
+// Raising it discards every stored layout. Adding or removing a dock does not need that.
 constexpr int layoutVersion = 2;
 constexpr auto geometryKey = "window/geometry"_L1;
 constexpr auto layoutKey = "window/layout"_L1;
@@ -39,61 +38,51 @@ constexpr QSize preferredWindowSize(1440, 900);
 constexpr QSize minimumWaylandSize(480, 320);
 constexpr QSize frameAllowance(16, 48); // the real frame is known only once the window is shown
 
-Qt::DockWidgetArea defaultArea(Pane pane)
-{
-    if (pane == Pane::Connections || pane == Pane::Causes)
-        return Qt::LeftDockWidgetArea;
-    return pane == Pane::Message ? Qt::RightDockWidgetArea : Qt::BottomDockWidgetArea;
-}
-
 } // namespace
 
 WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
     : QObject(&window)
     , m_window(window)
     , m_settings(settings)
-    , m_centre(new QStackedWidget(&window))
-    , m_tabs(new QTabWidget(&window))
+    , m_splitter(new QSplitter(&window))
+    , m_sidebar(new QWidget(m_splitter))
+    , m_pageColumn(innerColumn(new QWidget(m_splitter), 0))
+    , m_notices(new NoticeOverlay(*m_pageColumn))
 {
-    m_tabs->setObjectName(u"centreTabs"_s);
-    m_tabs->setDocumentMode(true);
-    m_tabs->tabBar()->setAccessibleName(tr("Messages and consumer groups"));
-    m_centre->addWidget(m_tabs);
-    auto *column = new QVBoxLayout(new QWidget(&window));
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_centre, 1);
-    m_notices = new NoticeOverlay(*column, *m_centre);
+    m_sidebar->setObjectName(u"sidebar"_s);
+    m_sidebar->setAccessibleName(title(Pane::Connections));
+    m_pageColumn->parentWidget()->setObjectName(u"pages"_s);
+    style::setPageBackground(m_pageColumn->parentWidget());
+    m_splitter->setObjectName(u"sidebarSplitter"_s);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setStretchFactor(1, 1);
+    connect(m_splitter, &QSplitter::splitterMoved, this, [this] { m_sizes.sidebarWidth = m_sidebar->width(); });
     connect(this, &WindowLayout::changed, m_notices, &NoticeOverlay::placeSoon);
-    window.setCentralWidget(column->parentWidget());
+    window.setCentralWidget(m_splitter);
     // A compositor may disconnect a program whose maximised window is larger than the screen, as its panes can make it.
     if (QGuiApplication::platformName().startsWith("wayland"_L1))
         window.setMinimumSize(minimumWaylandSize);
     window.setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
     window.setTabPosition(Qt::BottomDockWidgetArea, QTabWidget::North);
-    window.setCorner(Qt::TopLeftCorner, Qt::LeftDockWidgetArea);
-    window.setCorner(Qt::TopRightCorner, Qt::RightDockWidgetArea);
-    addDock(Pane::Connections, u"dockConnections"_s);
-    addDock(Pane::Causes, u"dockGroups"_s);
-    addDock(Pane::Message, u"dockLetter"_s);
-    addDock(Pane::Depth, u"dockDepth"_s);
+    addToggle(Pane::Connections, new QAction(title(Pane::Connections), this), u"dockConnections"_s);
+    addToggle(Pane::Message, new QAction(title(Pane::Message), this), u"dockLetter"_s);
     addDock(Pane::Activity, u"dockActivity"_s);
     addDock(Pane::Alerts, u"dockAlerts"_s);
-    connect(m_tabs, &QTabWidget::currentChanged, this, &WindowLayout::changed);
     window.installEventFilter(this);
 }
 
 QString WindowLayout::title(Pane pane)
 {
-    const std::array titles{tr("Connections"), tr("Failure causes"), tr("Messages"), tr("Consumer groups"),
-                            tr("Message"),     tr("DLQ depth"),      tr("Activity"), tr("Alerts")};
+    const std::array titles{tr("Connections"),     tr("Failure causes"), tr("Messages"),
+                            tr("Consumer groups"), tr("Message"),        tr("DLQ depth"),
+                            tr("Activity"),        tr("Alerts"),         tr("Overview")};
     return titles.at(size_t(pane));
 }
 
 QIcon WindowLayout::icon(Pane pane)
 {
-    constexpr std::array names{"tree"_L1,   "warning"_L1, "queue"_L1,    "group"_L1,
-                               "letter"_L1, "depth"_L1,   "activity"_L1, "alert"_L1};
+    constexpr std::array names{"tree"_L1,  "warning"_L1,  "queue"_L1, "group"_L1,   "letter"_L1,
+                               "depth"_L1, "activity"_L1, "alert"_L1, "overview"_L1};
     return lineIcon(names.at(size_t(pane)));
 }
 
@@ -102,44 +91,49 @@ void WindowLayout::addDock(Pane pane, const QString &name)
     auto *dock = new QDockWidget(title(pane), &m_window);
     dock->setObjectName(name);
     dock->setAccessibleName(title(pane));
+    dock->hide();
     // Queued, because a dock also reports this while the window is being destroyed.
     connect(dock, &QDockWidget::visibilityChanged, this, &WindowLayout::changed, Qt::QueuedConnection);
-    QAction *toggle = dock->toggleViewAction();
-    toggle->setObjectName(u"toggle"_s + name);
-    toggle->setIcon(icon(pane));
-    toggle->setShortcut(QKeySequence(u"Alt+%1"_s.arg(int(pane) + 1)));
-    toggle->setVisible(false);
-    WindowActions::describe(toggle, tr("Show or hide the “%1” pane").arg(title(pane)));
-    connect(toggle, &QAction::triggered, this, [this, pane](bool open) {
-        if (open)
-            show(pane);
-    });
-    m_window.addDockWidget(defaultArea(pane), dock);
+    addToggle(pane, dock->toggleViewAction(), name);
+    dock->toggleViewAction()->setVisible(false);
+    m_window.addDockWidget(Qt::BottomDockWidgetArea, dock);
     m_docks.insert(pane, dock);
 }
 
-void WindowLayout::setPane(Pane pane, QWidget *content)
+void WindowLayout::addToggle(Pane pane, QAction *toggle, const QString &name)
 {
-    m_contents.insert(pane, content);
-    if (QDockWidget *dock = m_docks.value(pane)) {
-        dock->setWidget(content);
-        dock->toggleViewAction()->setVisible(true);
-    } else {
-        m_tabs->addTab(content, title(pane));
-    }
-    Q_EMIT changed();
+    toggle->setObjectName(u"toggle"_s + name);
+    toggle->setCheckable(true);
+    toggle->setIcon(icon(pane));
+    toggle->setShortcut(QKeySequence(u"Alt+%1"_s.arg(int(pane) + 1)));
+    WindowActions::describe(toggle, tr("Show or hide the “%1” pane").arg(title(pane)));
+    connect(toggle, &QAction::triggered, this, [this, pane](bool open) {
+        if (open)
+            return show(pane);
+        if (pane == Pane::Connections)
+            m_sizes.isSidebarOpen = false;
+        else if (pane == Pane::Message)
+            m_sizes.isMessageOpen = false;
+        applySizes();
+    });
+    m_toggles.insert(pane, toggle);
 }
 
-void WindowLayout::setHasConsumerGroups(bool has)
+void WindowLayout::setSidebar(QWidget *content)
 {
-    m_contents.insert(Pane::ConsumerGroups, has ? m_tabs->widget(1) : nullptr);
-    m_tabs->setTabVisible(1, has);
-    Q_EMIT changed();
+    innerColumn(m_sidebar, 0)->addWidget(content);
 }
 
-void WindowLayout::setStartPage(QWidget *page)
+void WindowLayout::setPage(Page page, Factory factory)
 {
-    m_centre->addWidget(page);
+    m_pageFactories[page] = std::move(factory);
+}
+
+void WindowLayout::setDock(Pane pane, Factory factory)
+{
+    m_dockFactories[pane] = std::move(factory);
+    m_toggles[pane]->setVisible(true);
+    Q_EMIT changed();
 }
 
 void WindowLayout::addNotice(QWidget *notice)
@@ -147,141 +141,156 @@ void WindowLayout::addNotice(QWidget *notice)
     m_notices->add(notice);
 }
 
-void WindowLayout::setShowsSummary(bool shows)
-{
-    QDockWidget *dock = m_docks[Pane::Message];
-    dock->setWindowTitle(shows ? tr("Queue summary") : title(Pane::Message));
-    dock->setAccessibleName(dock->windowTitle());
-    dock->toggleViewAction()->setText(title(Pane::Message));
-}
-
 void WindowLayout::setAlertCount(int firing)
 {
     m_docks[Pane::Alerts]->setWindowTitle(firing > 0 ? tr("Alerts (%L1)").arg(firing) : title(Pane::Alerts));
 }
 
-QList<QAction *> WindowLayout::toggleActions() const
+void WindowLayout::setHasConsumerGroups(bool has)
 {
-    QList<QAction *> actions;
-    for (const QDockWidget *dock : m_docks)
-        actions.append(dock->toggleViewAction());
-    return actions;
+    m_hasConsumerGroups = has;
+    if (queuePage())
+        queuePage()->setHasConsumerGroups(has);
+    Q_EMIT changed();
+}
+
+QueuePage *WindowLayout::queuePage() const
+{
+    return qobject_cast<QueuePage *>(m_pages.value(Page::Queue));
+}
+
+bool WindowLayout::has(Pane pane) const
+{
+    if (m_docks.contains(pane))
+        return m_dockFactories.contains(pane);
+    return pane != Pane::ConsumerGroups || m_hasConsumerGroups;
+}
+
+QWidget *WindowLayout::content(Pane pane) const
+{
+    if (const QDockWidget *dock = m_docks.value(pane))
+        return dock->widget();
+    if (pane == Pane::Connections)
+        return m_sidebar;
+    if (pane == Pane::Overview)
+        return m_pages.value(Page::Overview);
+    return queuePage() ? queuePage()->content(pane) : nullptr;
 }
 
 void WindowLayout::show(Pane pane)
 {
-    if (pane != Pane::Connections)
-        leaveStartPage();
-    if (QDockWidget *dock = m_docks.value(pane)) {
-        if (m_deferred && !onStartPage())
-            m_requested.append(pane);
-        dock->show();
-        dock->raise();
-    } else {
-        m_tabs->setCurrentWidget(content(pane));
+    if (m_docks.contains(pane))
+        return showDock(pane);
+    if (pane == Pane::Overview)
+        return showPage(Page::Overview);
+    if (pane == Pane::Connections) {
+        m_sizes.isSidebarOpen = true;
+        return applySizes();
     }
+    buildPage(Page::Queue);
+    if (pane == Pane::Message && !std::exchange(m_sizes.isMessageOpen, true))
+        applySizes();
+    queuePage()->showTabOf(pane);
+    showPage(Page::Queue);
+}
+
+void WindowLayout::showDock(Pane pane)
+{
+    if (!has(pane))
+        return;
+    fillDock(pane);
+    if (m_deferred)
+        return m_requested.append(pane);
+    arrangeDocks();
+    m_docks[pane]->show();
+    m_docks[pane]->raise();
     Q_EMIT changed();
 }
 
-void WindowLayout::hide(Pane pane)
+void WindowLayout::fillDock(Pane pane)
 {
-    if (QDockWidget *dock = m_docks.value(pane))
-        dock->hide();
-    Q_EMIT changed();
+    if (QDockWidget *dock = m_docks[pane]; !dock->widget()) {
+        dock->setWidget(m_dockFactories[pane]());
+        dock->widget()->show();
+    }
 }
 
 bool WindowLayout::isShown(Pane pane) const
 {
-    const QDockWidget *dock = m_docks.value(pane);
-    if (!dock)
-        return !onStartPage() && content(pane) && m_tabs->currentWidget() == content(pane);
     // Qt does not hide a dock behind another tab, but moves it out of the window.
-    return !dock->isHidden() && (dock->isFloating() || dock->geometry().right() >= 0);
+    if (const QDockWidget *dock = m_docks.value(pane))
+        return !dock->isHidden() && (dock->isFloating() || dock->geometry().right() >= 0);
+    return content(pane) && content(pane)->isVisibleTo(&m_window);
 }
 
-bool WindowLayout::onStartPage() const
+QWidget *WindowLayout::buildPage(Page page)
 {
-    return m_centre->currentWidget() != m_tabs;
+    if (QWidget *built = m_pages.value(page))
+        return built;
+    QWidget *widget = m_pageFactories[page]();
+    widget->hide();
+    m_pageColumn->insertWidget(0, widget, 1);
+    m_pages.insert(page, widget);
+    if (page == Page::Queue) {
+        queuePage()->setHasConsumerGroups(m_hasConsumerGroups);
+        connect(queuePage(), &QueuePage::tabChanged, this, &WindowLayout::changed);
+    }
+    return widget;
 }
 
-void WindowLayout::showStartPage()
+void WindowLayout::showPage(Page page)
 {
-    if (onStartPage())
+    QWidget *widget = buildPage(page);
+    if (!widget->isHidden())
         return;
-    if (!m_deferred)
-        m_deferred = m_window.saveState(layoutVersion);
-    m_requested.clear();
-    m_centre->setCurrentIndex(1);
-    hideWorkDocks();
-    m_centre->currentWidget()->setFocus();
+    if (QWidget *previous = m_pages.value(std::exchange(m_page, page)))
+        previous->hide();
+    widget->show();
+    m_notices->setColumn(page == Page::Queue ? queuePage()->column() : *m_pageColumn);
+    if (page == Page::Start)
+        widget->setFocus();
     Q_EMIT changed();
 }
 
-void WindowLayout::hideWorkDocks()
+void WindowLayout::applySizes()
 {
-    for (const auto &[pane, dock] : m_docks.asKeyValueRange()) {
-        if (pane != Pane::Connections)
-            dock->hide();
-    }
-}
-
-void WindowLayout::leaveStartPage()
-{
-    if (!onStartPage())
-        return;
-    m_centre->setCurrentWidget(m_tabs);
-    m_isApplied = false;
-    applyDeferred();
+    m_toggles[Pane::Connections]->setChecked(m_sizes.isSidebarOpen);
+    m_toggles[Pane::Message]->setChecked(m_sizes.isMessageOpen);
+    m_sidebar->setVisible(m_sizes.isSidebarOpen);
+    m_splitter->setSizes({m_sizes.sidebarWidth, 1});
+    if (queuePage())
+        queuePage()->arrange();
     Q_EMIT changed();
 }
 
 /* If a hidden, maximised window restores a state, Qt keeps a copy of it for later, with pointers that the next change
    of the docks leaves dangling. So docks are arranged only in a visible window. A maximised one has its size only once
-   it is exposed. */
+   it is exposed. Docks that the window no longer has take no space. */
 void WindowLayout::applyDeferred()
 {
-    if (!m_deferred || m_isApplied || !m_window.isVisible())
+    if (!m_deferred || !m_window.isVisible())
         return;
     if ((m_window.isMaximized() || m_window.isFullScreen()) && !m_window.windowHandle()->isExposed())
         return;
-    m_isApplied = true;
-    if (!m_window.restoreState(*m_deferred, layoutVersion))
-        arrangeDocks();
-    for (QDockWidget *dock : std::as_const(m_docks)) {
-        if (!dock->widget())
+    m_areDocksArranged = m_window.restoreState(*std::exchange(m_deferred, std::nullopt), layoutVersion);
+    for (const auto &[pane, dock] : m_docks.asKeyValueRange()) {
+        if (!has(pane))
             dock->hide();
+        else if (!dock->isHidden())
+            fillDock(pane);
     }
-    if (onStartPage())
-        hideWorkDocks();
-    else
-        m_deferred.reset();
     for (const Pane pane : std::exchange(m_requested, {}))
-        show(pane);
+        showDock(pane);
     Q_EMIT changed();
 }
 
 void WindowLayout::arrangeDocks()
 {
-    for (const auto &[pane, dock] : m_docks.asKeyValueRange()) {
-        if (dock->isFloating())
-            dock->setFloating(false);
-        m_window.addDockWidget(defaultArea(pane), dock);
-        dock->setVisible(defaultArea(pane) != Qt::BottomDockWidgetArea);
-    }
-    m_window.tabifyDockWidget(m_docks[Pane::Depth], m_docks[Pane::Activity]);
+    if (std::exchange(m_areDocksArranged, true))
+        return;
     m_window.tabifyDockWidget(m_docks[Pane::Activity], m_docks[Pane::Alerts]);
-    sizeDocks();
-}
-
-void WindowLayout::sizeDocks()
-{
-    const int width = m_window.width();
-    const int height = m_window.height();
-    m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Message]},
-                         {std::min(width * 22 / 100, 400), std::min(width * 22 / 100, 400), width * 365 / 1000},
-                         Qt::Horizontal);
-    m_window.resizeDocks({m_docks[Pane::Connections], m_docks[Pane::Causes], m_docks[Pane::Depth]},
-                         {height * 45 / 100, height * 40 / 100, height * 34 / 100}, Qt::Vertical);
+    const int height = m_window.height() * 3 / 10;
+    m_window.resizeDocks(m_docks.values(), {height, height}, Qt::Vertical);
 }
 
 void WindowLayout::restore()
@@ -289,9 +298,8 @@ void WindowLayout::restore()
     m_deferred = m_settings.value(layoutKey).toByteArray();
     if (!isValidDockState(*m_deferred))
         m_deferred->clear();
-    arrangeDocks();
-    if (!m_deferred->isEmpty())
-        hideWorkDocks(); // else the window would grow to the minimum size of panes that the user has closed
+    m_sizes = PaneSizes::load(m_settings, *m_deferred);
+    applySizes();
     if (m_window.restoreGeometry(m_settings.value(geometryKey).toByteArray()))
         return;
     const QSize size = preferredWindowSize.boundedTo(m_window.screen()->availableSize() - frameAllowance);
@@ -303,18 +311,28 @@ void WindowLayout::restore()
 void WindowLayout::reset()
 {
     m_settings.remove(layoutKey);
-    m_tabs->setCurrentIndex(0);
-    m_deferred.emplace();
-    m_isApplied = false;
-    applyDeferred();
+    if (m_deferred)
+        m_deferred->clear();
+    for (QDockWidget *dock : std::as_const(m_docks)) {
+        if (dock->isFloating())
+            dock->setFloating(false);
+        m_window.addDockWidget(Qt::BottomDockWidgetArea, dock);
+        dock->hide();
+    }
+    m_areDocksArranged = false;
+    m_sizes = {};
+    applySizes();
 }
 
 void WindowLayout::save()
 {
     if (!m_wasShown)
         return;
+    if (!m_deferred)
+        arrangeDocks();
     m_settings.setValue(geometryKey, m_window.saveGeometry());
     m_settings.setValue(layoutKey, m_deferred ? *m_deferred : m_window.saveState(layoutVersion));
+    m_sizes.save(m_settings);
 }
 
 bool WindowLayout::eventFilter(QObject *watched, QEvent *event)
@@ -323,14 +341,9 @@ bool WindowLayout::eventFilter(QObject *watched, QEvent *event)
         m_wasShown = true;
         m_window.windowHandle()->installEventFilter(this);
         applyDeferred();
-        const QSize fitted = std::exchange(m_maximiseAt, {});
-        m_isMaximising = fitted.height() == m_window.height(); // the width may have grown to the minimum of the panes
-        if (m_isMaximising)
+        // The width may have grown to the minimum of the panes.
+        if (std::exchange(m_maximiseAt, {}).height() == m_window.height())
             m_window.setWindowState(m_window.windowState() | Qt::WindowMaximized);
-    } else if (watched == &m_window && event->type() == QEvent::Resize) {
-        // The window manager may show the window before it maximises it.
-        if (std::exchange(m_isMaximising, false) && m_window.isMaximized() && !m_settings.contains(layoutKey))
-            sizeDocks();
     } else if (event->type() == QEvent::Expose) {
         applyDeferred();
     }

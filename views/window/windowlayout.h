@@ -3,101 +3,102 @@
 
 #pragma once
 
+#include "views/window/pane.h"
+#include "views/window/panesizes.h"
+
 #include <QMap>
 #include <QObject>
 #include <QSize>
 
-#include <cstdint>
+#include <functional>
 #include <optional>
 
 class QAction;
+class QBoxLayout;
 class QDockWidget;
 class QMainWindow;
 class QSettings;
-class QStackedWidget;
-class QTabWidget;
+class QSplitter;
 
 namespace dlo {
 
 class NoticeOverlay;
+class QueuePage;
 
-//! In the order of their shortcuts, from 1. Messages and ConsumerGroups are tabs in the centre; the others are docks.
-enum class Pane : std::uint8_t
-{
-    Connections,
-    Causes,
-    Messages,
-    ConsumerGroups,
-    Message,
-    Depth,
-    Activity,
-    Alerts
-};
-
-/*! Where the panes of the main window are: the default arrangement, the start page that replaces it, and the
-    arrangement and geometry that the user left. The object names of the docks are part of stored layouts. */
+/*! Arranges the main window: the sidebar, one page beside it, and the docks. It builds each page and the content of
+   each dock when that is first shown, and stores the arrangement. The object names of the docks are part of stored
+   layouts. */
 class WindowLayout final : public QObject
 {
     Q_OBJECT
 public:
+    using Factory = std::function<QWidget *()>;
+
     //! \a settings outlives \a window, which owns this.
     WindowLayout(QMainWindow &window, QSettings &settings);
 
-    void setPane(Pane pane, QWidget *content);
-    void setStartPage(QWidget *page);
+    void setSidebar(QWidget *content);
+    void setPage(Page page, Factory factory); //!< the one for Page::Queue returns a QueuePage
+    void setDock(Pane pane, Factory factory);
     void addNotice(QWidget *notice); //!< see NoticeOverlay
-    [[nodiscard]] QWidget *content(Pane pane) const { return m_contents.value(pane); } //!< null: not set
+    void setAlertCount(int firing);
+    void setHasConsumerGroups(bool has); //!< shows or hides their tab
+
     [[nodiscard]] static QString title(Pane pane);
     [[nodiscard]] static QIcon icon(Pane pane);
-    void setAlertCount(int firing);
-    void setShowsSummary(bool shows); //!< titles the Message pane by what it shows
-    //! Show and hide the docks. The action of a dock without content is invisible.
-    [[nodiscard]] QList<QAction *> toggleActions() const;
+    [[nodiscard]] PaneSizes &sizes() { return m_sizes; }
+    [[nodiscard]] QList<QAction *> toggleActions() const { return m_toggles.values(); } //!< open and close a pane
 
-    //! Opens \a pane and brings it to the front, leaving the start page if that covers it.
+    [[nodiscard]] bool has(Pane pane) const;
+    [[nodiscard]] QWidget *content(Pane pane) const; //!< null: not built yet
+    //! Opens \a pane and brings it to the front, with its page and tab.
     void show(Pane pane);
-    void hide(Pane pane);
-    //! Open, and not behind another tab.
-    [[nodiscard]] bool isShown(Pane pane) const;
+    [[nodiscard]] bool isShown(Pane pane) const; //!< open, and not behind another page or tab
 
-    void showStartPage();
-    void leaveStartPage();
-    [[nodiscard]] bool onStartPage() const;
+    [[nodiscard]] Page page() const { return m_page; }
+    void showPage(Page page);
+    QWidget *buildPage(Page page); //!< unless it exists; does not show it
 
-    /*! Once, before the window is shown; the panes take their places when it is. Without a stored geometry the window
+    /*! Once, before the window is shown; the docks take their places when it is. Without a stored geometry the window
         fits the screen, and opens maximised on a small one. */
     void restore();
     void reset();
     void save();
 
-    void setHasConsumerGroups(bool has); //!< shows or hides their tab
-
 Q_SIGNALS:
-    void changed(); //!< isShown() or onStartPage()
+    void changed(); //!< has(), isShown() or page()
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void addDock(Pane pane, const QString &name);
+    void addToggle(Pane pane, QAction *toggle, const QString &name);
+    [[nodiscard]] QueuePage *queuePage() const;
+    void showDock(Pane pane);
+    void fillDock(Pane pane);
     void arrangeDocks();
-    void sizeDocks();
+    void applySizes();
     void applyDeferred();
-    void hideWorkDocks();
 
     QMainWindow &m_window;
     QSettings &m_settings;
-    QStackedWidget *m_centre;
-    QTabWidget *m_tabs;
-    NoticeOverlay *m_notices = nullptr;
+    PaneSizes m_sizes;
+    QSplitter *m_splitter;
+    QWidget *m_sidebar;
+    QBoxLayout *m_pageColumn;
+    NoticeOverlay *m_notices;
+    Page m_page = Page::Start;
+    QMap<Page, Factory> m_pageFactories;
+    QMap<Page, QWidget *> m_pages;
+    QMap<Pane, Factory> m_dockFactories;
     QMap<Pane, QDockWidget *> m_docks;
-    QMap<Pane, QWidget *> m_contents;
-    //! The arrangement of the docks while the start page hides it or the window cannot take it yet. Empty: the default.
-    std::optional<QByteArray> m_deferred;
-    bool m_isApplied = false; //!< m_deferred has placed the dock that the start page shows
+    QMap<Pane, QAction *> m_toggles;
+    std::optional<QByteArray> m_deferred; //!< the stored state of the docks, until the window can take it
     QList<Pane> m_requested; //!< to be opened on top of m_deferred
     QSize m_maximiseAt; //!< maximise on the first show, unless the window no longer has this size
-    bool m_isMaximising = false; //!< at the first start, until the window has its new size
+    bool m_areDocksArranged = false; //!< the default arrangement waits for its first use, to shorten the start
+    bool m_hasConsumerGroups = true;
     bool m_wasShown = false;
 };
 

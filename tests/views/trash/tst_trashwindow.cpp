@@ -5,7 +5,6 @@
 
 #include "trashfixture.h"
 #include "support/preflightwait.h"
-#include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/send/reviewdialog.h"
 #include "views/redrive/runpane.h"
@@ -72,7 +71,7 @@ private:
         m_workspace->setCurrent(session());
         auto *many = new BulkRedriveController(*m_journal, m_window.get());
         many->setSession(session());
-        new TrashController(*m_workspace, *m_settings, *new LetterPane(m_window.get()), *many, m_window.get());
+        new TrashController(*m_workspace, *m_settings, *many, m_window.get());
         Q_EMIT many->trashRequested();
         QTRY_VERIFY(find<QPushButton>("trashPutBack")->isEnabled());
     }

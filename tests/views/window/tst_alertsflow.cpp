@@ -53,16 +53,15 @@ private Q_SLOTS:
     void paneStandsBesideTheOthers()
     {
         auto *dock = m_fixture->find<QDockWidget>("dockAlerts");
-        QVERIFY(!dock->isVisible()); // on the start page there is nothing to show
+        QVERIFY(!dock->isVisible());
         m_fixture->open(m_fixture->addProfile(u"payments"_s), test::sampleLetters(3));
         QVERIFY(dock->isHidden()); // until it is asked for
         auto *toggle = m_fixture->find<QAction>("toggledockAlerts");
         QVERIFY(!toggle->shortcut().isEmpty());
         toggle->trigger();
         QTRY_VERIFY(dock->isVisible());
-        auto *depth = m_fixture->find<QDockWidget>("dockDepth");
-        depth->show();
-        QTRY_VERIFY(window().tabifiedDockWidgets(dock).contains(depth));
+        window().showPane(Pane::Activity);
+        QTRY_VERIFY(window().tabifiedDockWidgets(dock).contains(m_fixture->find<QDockWidget>("dockActivity")));
         toggle->trigger();
         QVERIFY(dock->isHidden());
     }
@@ -95,6 +94,8 @@ private Q_SLOTS:
             letters.push_back(letter);
         auto *session = m_fixture->open(id, letters);
         m_fixture->find<QLineEdit>("findConnection")->setText(u"orders"_s); // mail is filtered out
+        window().showPane(Pane::Overview);
+        window().showPane(Pane::Alerts);
         auto *pane = window().findChild<AlertsPane *>();
         Q_EMIT pane->lettersRequested(id, u"mail"_s, {});
         QTRY_COMPARE(session->letters().total(), 2);
@@ -102,15 +103,17 @@ private Q_SLOTS:
         Q_EMIT pane->lettersRequested(id, u"orders"_s, u"billing"_s);
         QTRY_COMPARE(tree().currentGroup(), u"billing"_s);
         QCOMPARE(session->loader().query().group, u"billing"_s);
-        m_fixture->find<QDockWidget>("dockDepth")->hide();
+        QVERIFY(m_fixture->find<QWidget>("letterTable")->isVisible());
         Q_EMIT pane->chartRequested(id, u"mail"_s, {});
-        QVERIFY(!m_fixture->find<QDockWidget>("dockDepth")->isHidden());
+        QVERIFY(m_fixture->find<QWidget>("summaryPage")->isVisible());
         QTRY_COMPARE(tree().currentQueue(), u"mail"_s);
     }
 
     void opensAClosedConnectionFirst()
     {
         const auto id = m_fixture->addProfile(u"payments"_s);
+        window().showPane(Pane::Overview);
+        window().showPane(Pane::Alerts);
         auto *pane = window().findChild<AlertsPane *>();
         Q_EMIT pane->lettersRequested(id, u"orders"_s, {});
         QTRY_VERIFY(m_fixture->workspace.session(id)); // nobody listens there
@@ -134,7 +137,7 @@ private Q_SLOTS:
         QTRY_VERIFY(m_watch->isReady());
         session->depth().sampleNow();
         QTRY_VERIFY(button->isVisible());
-        QCOMPARE(button->text(), u"Alerts (1)"_s);
+        QCOMPARE(button->text(), u"1 alert"_s);
         const QAbstractItemModel *model = m_fixture->find<QTreeView>("connectionTree")->model();
         const QPersistentModelIndex orders = model->index(0, 0, model->index(0, 0));
         QCOMPARE(orders.data(Qt::AccessibleTextRole).toString(), u"orders\nAlert firing: DLQ depth 3 exceeds 2"_s);

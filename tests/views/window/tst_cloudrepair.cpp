@@ -67,7 +67,6 @@ private Q_SLOTS:
         QVERIFY(confirm());
         QVERIFY(label("details_partition")->isHidden() && label("details_group")->isHidden());
         QCOMPARE(label("details_retries")->accessibleDescription(), u"Receives"_s);
-        QCOMPARE(m_fixture->find<QAbstractButton>("failureToggle")->text(), u"Messages by send time"_s);
         QCOMPARE(label("sendWhyNot")->text(), QString());
         confirm()->click();
         QTRY_VERIFY(sqs.stub.queue(u"orders-dlq"_s).messages.empty());

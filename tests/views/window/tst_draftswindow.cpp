@@ -58,6 +58,7 @@ class DraftsWindowTest : public QObject
     {
         (void)m_fixture->workspace.close(m_id);
         m_fixture->makeWindow();
+        window().showPane(Pane::Messages);
         window().show();
         QTRY_VERIFY(store().isListed());
     }
@@ -206,6 +207,7 @@ private Q_SLOTS:
         file.write(QByteArray(3000, 'x'));
         file.close();
         m_fixture->makeWindow();
+        window().showPane(Pane::Messages);
         window().show();
         auto *notice = m_fixture->find<QWidget>("draftsNotice");
         QTRY_VERIFY(!notice->isHidden());

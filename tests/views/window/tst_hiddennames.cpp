@@ -88,7 +88,6 @@ private Q_SLOTS:
     void nothingTurnsTheText()
     {
         open(turned, 3);
-        m_fixture->find<QAction>("toggledockDepth")->trigger();
         tree()->setCurrentIndex(queueRow());
         auto *table = m_fixture->find<LetterTableView>("letterTable");
         QTRY_COMPARE(table->model()->rowCount(), 1);
@@ -104,16 +103,13 @@ private Q_SLOTS:
                 view && view->isVisible() && !view->inherits("QHeaderView"))
                 lookAtCells(*view, view->rootIndex());
         }
-        QTRY_COMPARE(m_fixture->find<PlainLabel>("lettersScope")->fullText(), turnedShown);
+        QTRY_COMPARE(m_fixture->find<PlainLabel>("queueTitle")->fullText(), turnedShown);
         QCOMPARE(Drawn::of(*tree(), queueRow()).text, turnedShown);
         for (int column = 0; column < LetterTableModel::ColumnCount; ++column)
             table->setColumnHidden(column, false);
         for (const int column : {LetterTableModel::Queue, LetterTableModel::Group, LetterTableModel::Partition,
                                  LetterTableModel::TransactionId, LetterTableModel::MessageId, LetterTableModel::RowId})
             QCOMPARE(Drawn::of(*table, table->model()->index(0, column)).text, turnedShown);
-        const auto *legend = m_fixture->find<QTreeView>("depthLegend");
-        QTRY_VERIFY(legend->model()->rowCount() > 0);
-        QCOMPARE(legend->model()->index(0, 0).data().toString(), turnedShown);
     }
 
     void namesGiveWayAndCountsDoNot_data()
@@ -142,16 +138,6 @@ private Q_SLOTS:
         QVERIFY(tree()->viewport()->rect().contains(tree()->visualRect(countCell)));
         QVERIFY(!fits(row));
         QCOMPARE(tree()->textElideMode(), Qt::ElideRight);
-
-        // Where there is no room for a name, the growth goes first, and comes back.
-        auto *pane = tree()->parentWidget();
-        pane->resize(400, pane->height()); // whatever the screen gave the window
-        QTRY_VERIFY(!tree()->isColumnHidden(QueueTreeModel::Growth));
-        const int wide = pane->width();
-        pane->resize(tree()->columnWidth(QueueTreeModel::DeadLetters) + 80, pane->height());
-        QTRY_VERIFY(tree()->isColumnHidden(QueueTreeModel::Growth));
-        pane->resize(wide, pane->height());
-        QTRY_VERIFY(!tree()->isColumnHidden(QueueTreeModel::Growth));
 
         QHelpEvent help(QEvent::ToolTip, tree()->visualRect(row).center(),
                         tree()->viewport()->mapToGlobal(tree()->visualRect(row).center()));

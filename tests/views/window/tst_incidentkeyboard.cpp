@@ -135,7 +135,7 @@ private Q_SLOTS:
         const QString offered = u"Review for all %1…"_s;
 
         press(Qt::CTRL | Qt::Key_K);
-        QCOMPARE(focusName(), u"findConnection"_s);
+        QCOMPARE(focusName(), u"paletteSearch"_s);
         QTest::keyClicks(QApplication::focusWidget(), u"billing"_s);
         press(Qt::Key_Return);
         QTRY_COMPARE(text("groupsAmount"), u"4 causes, %1 messages"_s.arg(listed));

@@ -43,6 +43,7 @@ class TestKafkaLiveWindow : public QObject
                                         .user = endpoint.credential.user,
                                         .caFile = endpoint.tls.caFile,
                                         .options = endpoint.options}));
+        m_window->window->showPane(Pane::Messages);
         m_window->workspace.open(u"kafka"_s, endpoint.credential, false);
         m_session = m_window->workspace.session(u"kafka"_s);
         QTRY_VERIFY(!m_session->queues().empty());

@@ -110,27 +110,37 @@ private Q_SLOTS:
             return visited;
         };
         QWidget *tree = m_fixture->find<QWidget>("connectionTree");
+        QWidget *table = m_fixture->table();
+        QCOMPARE(cycle({}), (QList<QWidget *>{tree, table, m_fixture->editor(), tree}));
+        QCOMPARE(cycle(Qt::ShiftModifier), (QList<QWidget *>{m_fixture->editor(), table, tree, m_fixture->editor()}));
+        table->setFocus();
+        m_fixture->trigger("toggledockLetter");
+        QCOMPARE(cycle({}), (QList<QWidget *>{tree, table, tree, table}));
+
+        press(Qt::Key_6, Qt::ControlModifier);
+        QWidget *chart = QApplication::focusWidget();
         QWidget *causes = m_fixture->find<QWidget>("groupsTable");
         QTRY_VERIFY(causes->isVisible());
-        QCOMPARE(cycle({}), (QList<QWidget *>{tree, causes, m_fixture->table(), m_fixture->editor()}));
-        QCOMPARE(cycle(Qt::ShiftModifier), (QList<QWidget *>{m_fixture->table(), causes, tree, m_fixture->editor()}));
-        m_fixture->trigger("toggledockGroups");
-        QCOMPARE(cycle({}), (QList<QWidget *>{tree, m_fixture->table(), m_fixture->editor(), tree}));
+        QCOMPARE(cycle({}), (QList<QWidget *>{causes, tree, chart, causes}));
     }
 
     void everyPaneHasAShortcut()
     {
-        const std::array panes{"dockConnections", "dockGroups", "centreTabs",   "centreTabs",
-                               "dockLetter",      "dockDepth",  "dockActivity", "dockAlerts"};
+        const std::array panes{"sidebar",   "summaryPage",  "lettersPane", "centreTabs",  "letterPane",
+                               "depthPane", "dockActivity", "dockAlerts",  "overviewPage"};
+        const std::array tabs{1, 0, 1, 2, 1, 0, 0, 0, 0};
         for (size_t i = 0; i < panes.size(); ++i) {
             press(Qt::Key(Qt::Key_1 + i), Qt::ControlModifier);
             QVERIFY2(focusIsIn(panes.at(i)), panes.at(i));
             QTRY_VERIFY2(window().rect().contains(QApplication::focusWidget()->mapTo(&window(), QPoint(1, 1))),
                          panes.at(i));
-            QCOMPARE(m_fixture->find<QTabWidget>("centreTabs")->currentIndex(), i < 3 ? 0 : 1);
+            QCOMPARE(m_fixture->find<QTabWidget>("centreTabs")->currentIndex(), tabs.at(i));
         }
         press(Qt::Key_F, Qt::ControlModifier);
-        QCOMPARE(m_fixture->find<QTabWidget>("centreTabs")->currentIndex(), 0);
+        QVERIFY(m_fixture->find<QWidget>("findConnection")->hasFocus());
+        press(Qt::Key_2, Qt::ControlModifier);
+        press(Qt::Key_F, Qt::ControlModifier);
+        QCOMPARE(m_fixture->find<QTabWidget>("centreTabs")->currentIndex(), 1);
         QVERIFY(focusIsIn("centreTabs") && qobject_cast<QLineEdit *>(QApplication::focusWidget()));
     }
 
@@ -211,10 +221,11 @@ private Q_SLOTS:
         }
         QTest::keyClicks(m_fixture->editor(), u"x"_s); // shows the controls for an edit
         QTRY_VERIFY(window().letterPane()->hasUnsentEdits());
-        for (int number = 1; number <= 8; ++number) {
+        for (int number = 1; number <= 9; ++number) {
             m_fixture->trigger(qPrintable(u"actionGoToPane%1"_s.arg(number)));
             clashes += mnemonicClashes(visibleTexts(window()));
         }
+        window().showPane(Pane::Message);
         auto *tabs = window().letterPane()->findChild<QTabWidget *>();
         for (int i = 0; i < tabs->count(); ++i) {
             tabs->setCurrentIndex(i);
@@ -244,7 +255,7 @@ private Q_SLOTS:
         QVERIFY(chooseInEditMenu("actionPaste"));
         QCOMPARE(editor->toPlainText(), original);
         QVERIFY(chooseInEditMenu("actionFindLetters"));
-        QVERIFY(focusIsIn("dockLetter") && qobject_cast<QLineEdit *>(QApplication::focusWidget()));
+        QVERIFY(focusIsIn("letterPane") && qobject_cast<QLineEdit *>(QApplication::focusWidget()));
 
         m_fixture->table()->setFocus();
         QVERIFY(!chooseInEditMenu("actionPaste"));
@@ -301,7 +312,7 @@ private Q_SLOTS:
         searchPalette(u"next pane"_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY(!palette());
-        QVERIFY(focusIsIn("dockConnections"));
+        QVERIFY(focusIsIn("sidebar"));
     }
 
     void thePaletteSaysWhyACommandIsUnavailable()
@@ -312,7 +323,7 @@ private Q_SLOTS:
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QVERIFY(palette()->isVisible());
         QTest::keyClicks(QApplication::focusWidget(), u" xyzzy"_s);
-        QCOMPARE(detail->fullText(), u"No matching command."_s);
+        QCOMPARE(detail->fullText(), u"No matching command, and no such queue in the open connections."_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QVERIFY(palette()->isVisible());
     }

@@ -49,6 +49,7 @@ struct Practice : test::WindowFixture
         profile.name = u"practice"_s;
         profile.url = practiced.url();
         [&] { QVERIFY(profiles.put(profile)); }();
+        window->showPane(Pane::Messages);
         workspace.open(profile.id, Credential{}, false);
         session = workspace.session(profile.id);
         [this] { QTRY_COMPARE(session->loader().state(), LetterLoader::State::Complete); }();

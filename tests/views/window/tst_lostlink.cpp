@@ -122,6 +122,7 @@ private Q_SLOTS:
                      .environment = Environment::Staging,
                      .samplePace = 1};
         QVERIFY(m_fixture->profiles.put(m_profile));
+        m_fixture->window->showPane(Pane::Messages);
         m_fixture->workspace.open(m_profile.id);
         QTRY_VERIFY(session() && session()->letters().total() == messages);
     }

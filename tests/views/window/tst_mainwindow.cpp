@@ -31,7 +31,7 @@ class TestMainWindow : public QObject
     std::unique_ptr<test::WindowFixture> m_fixture;
 
     MainWindow &window() { return *m_fixture->window; }
-    QString band() { return m_fixture->find<PlainLabel>("bandText")->fullText(); }
+    QString band() { return m_fixture->find<QWidget>("connectionBand")->accessibleName(); }
     QTreeView *tree() { return m_fixture->find<QTreeView>("connectionTree"); }
     //! The row with these names from the top; invalid when there is none.
     QModelIndex row(const QStringList &names)
@@ -99,7 +99,7 @@ private Q_SLOTS:
         tree()->expand(row({u"payments"_s, u"orders"_s}));
         tree()->setCurrentIndex(row({u"payments"_s, u"orders"_s, u"audit"_s}));
         QTRY_COMPARE(session->letters().total(), 3);
-        QTRY_VERIFY(m_fixture->find<PlainLabel>("lettersScope")->fullText().contains(u"audit"_s));
+        QTRY_VERIFY(m_fixture->find<PlainLabel>("queueTitle")->fullText().contains(u"audit"_s));
         tree()->setCurrentIndex(row({u"payments"_s}));
         QTRY_COMPARE(session->letters().total(), 10);
     }
@@ -210,26 +210,26 @@ private Q_SLOTS:
     {
         QVERIFY(band().contains(u"Not connected"_s));
         m_fixture->open(m_fixture->addProfile(u"<b>pay</b>"_s, Environment::Production), test::sampleLetters(1));
-        QVERIFY2(band().startsWith(u"PRODUCTION"_s), qPrintable(band()));
+        QVERIFY2(band().contains(u"production"_s), qPrintable(band()));
         QVERIFY(band().contains(u"<b>pay</b>"_s));
         QVERIFY(band().contains(u"Queen 1.6"_s));
-        QVERIFY(band().contains(u"read-only"_s));
+        QVERIFY(band().contains(u" locked"_s));
         QVERIFY(m_fixture->find<QToolButton>("bandUnlock")->isVisible());
-        QCOMPARE(m_fixture->find<QLabel>("bandText")->textFormat(), Qt::PlainText);
-        QTRY_VERIFY(m_fixture->find<QLabel>("bandReadAt")->text().startsWith(u"updated "_s));
+        QCOMPARE(m_fixture->find<QLabel>("bandName")->textFormat(), Qt::PlainText);
+        QTRY_VERIFY(m_fixture->find<QLabel>("bandReadAt")->text().startsWith(u"Updated "_s));
     }
 
     void unlockingIsSeenInTheBand()
     {
         Session *session
             = m_fixture->open(m_fixture->addProfile(u"pay"_s, Environment::Development, true), test::sampleLetters(1));
-        QVERIFY(band().contains(u"read-only"_s));
+        QVERIFY(band().contains(u" locked"_s));
         QVERIFY(!session->writeLock().unlock(u"wrong"_s));
         QVERIFY(session->writeLock().unlock(u"pay"_s));
-        QTRY_VERIFY(!band().contains(u"read-only"_s));
+        QTRY_VERIFY(!band().contains(u" locked"_s));
         QVERIFY(m_fixture->find<QToolButton>("bandLock")->isVisible());
         m_fixture->find<QAction>("actionLock")->trigger();
-        QTRY_VERIFY(band().contains(u"read-only"_s));
+        QTRY_VERIFY(band().contains(u" locked"_s));
     }
 
     void closingWithUnsentEditsAsks()

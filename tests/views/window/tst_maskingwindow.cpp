@@ -161,6 +161,7 @@ class TestMaskingWindow : public QObject
         m_fixture->window->resize(1366, 740);
         m_fixture->window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get()));
+        m_fixture->window->showPane(Pane::Messages);
         m_fixture->workspace.open(profile.id, Credential{}, false);
         m_session = m_fixture->workspace.session(profile.id);
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
@@ -199,7 +200,7 @@ private Q_SLOTS:
     {
         m_session->letters().setPayloadPaths({*FieldPath::parse(u"/name"_s), *FieldPath::parse(u"$"_s)});
         selectFirst();
-        find<QWidget>("dockActivity")->show();
+        m_fixture->window->showPane(Pane::Activity);
         auto *activity = find<QTableView>("activityTable");
         for (int row = 0; row < activity->model()->rowCount(); ++row) {
             if (m_session->activity().exchange(row)->receivedPreview.contains("Quenby"))
@@ -207,8 +208,10 @@ private Q_SLOTS:
         }
         auto *tabs = find<QTabWidget>("letterTabs");
         const auto expectAllVisible = [&] {
-            for (const auto place :
-                 {"payloadEditor"_L1, "letterTable"_L1, "groupsTable"_L1, "letterError"_L1, "activityDetail"_L1})
+            m_fixture->window->showPane(Pane::Causes);
+            QTRY_VERIFY(showing(name).contains("groupsTable"_L1));
+            m_fixture->window->showPane(Pane::Messages);
+            for (const auto place : {"payloadEditor"_L1, "letterTable"_L1, "letterError"_L1, "activityDetail"_L1})
                 QTRY_VERIFY2(showing(name).contains(place), place.data());
             tabs->setCurrentIndex(1);
             QVERIFY(!showing(token).isEmpty());
@@ -218,8 +221,12 @@ private Q_SLOTS:
 
         setRules(u"/name"_s);
         QCOMPARE(leaksInTabs(tabs), QString());
-        for (const auto place : {"maskedPayload"_L1, "letterTable"_L1, "groupsTable"_L1, "letterError"_L1})
+        for (const auto place : {"maskedPayload"_L1, "letterTable"_L1, "letterError"_L1})
             QTRY_VERIFY2(showing(marker).contains(place), place.data());
+        m_fixture->window->showPane(Pane::Causes);
+        QTRY_VERIFY(showing(marker).contains("groupsTable"_L1));
+        QCOMPARE(leaks(), QString());
+        m_fixture->window->showPane(Pane::Messages);
         QVERIFY(plainText("maskedPayload").contains("\"total\": 1.10"_L1));
         QCOMPARE(find<QToolButton>("bandMasking")->text(), u"Data masked"_s);
         QVERIFY(find<QToolButton>("bandMasking")->isVisible());
@@ -257,6 +264,7 @@ private Q_SLOTS:
                                 u"no account for RAVENSCROFT"_s);
         m_session->refresh();
         setRules(u"/name"_s);
+        m_fixture->window->showPane(Pane::Causes);
         find<GroupByChoice>("groupBy")->restore(by);
         auto *causes = find<QTableView>("groupsTable");
         const auto chooseFirst = [causes] {
@@ -286,6 +294,7 @@ private Q_SLOTS:
         letters[2].error = u"no account for Quenby"_s;
         letters[0].payload = letters[2].payload = Slice();
         m_fixture->workspace.setCurrent(m_fixture->open(m_fixture->addProfile(u"other"_s), letters));
+        m_fixture->window->showPane(Pane::Causes);
         setRules(u"/name"_s);
         QTRY_VERIFY(showing(marker).contains("groupsTable"_L1));
         QVERIFY(showing("out of stock"_L1).contains("groupsTable"_L1));
@@ -385,7 +394,6 @@ private Q_SLOTS:
 
         table()->selectAll();
         QTRY_VERIFY(find<QWidget>("letterEmpty")->isVisible());
-        QVERIFY(find<QWidget>("queueSummary")->isVisible());
         trigger("actionRepublish");
         QTRY_VERIFY(find<QPushButton>("stepAdd"));
         find<QPushButton>("stepAdd")->menu()->actions().at(8)->trigger(); // merge patch

@@ -119,6 +119,7 @@ private Q_SLOTS:
         QCOMPARE(std::get<0>(broker().moveStarts.calls().front()).destination, std::nullopt);
         QTRY_COMPARE(text("moveProgressText"), u"Done: 3 of about 3 redriven, 2 skipped"_s);
         QVERIFY(text("moveProgressNote").contains(u"Skipped messages"_s));
+        m_fixture->window->showPane(Pane::Causes);
         QTRY_VERIFY(text("summaryRedrive").endsWith(u"Server-side redrive"_s));
         QVERIFY(!m_fixture->find<QPushButton>("moveProgressStop")->isEnabled());
     }

@@ -3,6 +3,7 @@
 
 #include "refreshchecks.h"
 #include "support/rabbitserver.h"
+#include "views/causes/grouprows.h"
 #include "views/letter/letterpane.h"
 #include "views/payload/payloadeditor.h"
 #include "windowfixture.h"
@@ -44,6 +45,7 @@ class TestRabbitLiveRepair : public QObject
                                          .credentialKind = endpoint.credential.kind,
                                          .user = endpoint.credential.user,
                                          .options = endpoint.options}));
+        m_fixture->window->showPane(Pane::Messages);
         m_fixture->workspace.open(u"rabbit"_s, endpoint.credential, false);
         m_session = m_fixture->workspace.session(u"rabbit"_s);
         QTRY_VERIFY(!m_session->queues().empty());
@@ -114,6 +116,18 @@ private Q_SLOTS:
         QCOMPARE(m_server->bodies(m_source), QByteArrayList{chosen.replace("\"v\":7", "\"v\":3")});
         QCOMPARE(m_server->bodies(m_dlq), bodies);
         expectRefreshToCheck(*m_session, 4);
+    }
+
+    void theNextStepRepairsOnlyItsCause()
+    {
+        openDlq(RabbitServer::QueueType::Classic, RabbitServer::withBodies({"{\"n\":1,}", "{\"n\":2}", "{\"n\":3,}"}));
+        m_fixture->window->showPane(Pane::Causes);
+        QTRY_COMPARE(find<QTableView>("groupsTable")->model()->index(0, GroupRows::Step).data(),
+                     u"Review fix: Remove trailing commas"_s);
+        confirm("groupsNextStep", "planConfirm");
+        expectLeft(1);
+        QCOMPARE(m_server->bodies(m_source), (QByteArrayList{"{\"n\":1}", "{\"n\":3}"}));
+        QCOMPARE(m_server->bodies(m_dlq), QByteArrayList{"{\"n\":2}"});
     }
 
     void rowsAppearBeforeTheReadEnds()

@@ -40,6 +40,7 @@ class TestRegistryRepair : public QObject
                                         .kind = endpoint.kind,
                                         .url = endpoint.url,
                                         .options = endpoint.options}));
+        m_window->window->showPane(Pane::Messages);
         m_window->workspace.open(u"id"_s, endpoint.credential, false);
         m_session = m_window->workspace.session(u"id"_s);
         QTRY_VERIFY(!m_session->queues().empty());

@@ -68,13 +68,29 @@ private Q_SLOTS:
         QTRY_VERIFY(!notices()->isFloating());
     }
 
-    void aNoticeDoesNotCoverTheStartPage()
+    void aNoticeFollowsThePageAndMovesNothing()
     {
+        m_fixture->window->resize(1366, 740);
         m_fixture->show();
-        showNotice();
-        QTRY_VERIFY(!placeOf(m_fixture->find<QWidget>("startPage")).intersects(placeOf(notices())));
+        const auto verifyNoticeAvoids = [this](const char *name) {
+            QCoreApplication::sendPostedEvents();
+            const auto *widget = m_fixture->find<QWidget>(name);
+            const QRect before = placeOf(widget);
+            showNotice();
+            QVERIFY2(notices()->isVisible() && notices()->isFloating(), name);
+            QVERIFY(notices()->isAncestorOf(m_fixture->window->childAt(placeOf(notices()).center())));
+            QVERIFY(!before.intersects(placeOf(notices())));
+            QCOMPARE(placeOf(widget).topLeft(), before.topLeft());
+            m_fixture->find<Banner>("windowNotice")->dismiss();
+            QTRY_COMPARE(notices()->height(), 0);
+        };
+        verifyNoticeAvoids("startPractice");
         m_fixture->showMessages();
-        QTRY_VERIFY(notices()->isFloating());
+        verifyNoticeAvoids("buttonRedrive");
+        m_fixture->window->showPane(Pane::Causes);
+        verifyNoticeAvoids("depthPane");
+        m_fixture->window->showPane(Pane::Overview);
+        verifyNoticeAvoids("overviewHeadline");
     }
 
     void theMessageTabsStayInPlace()
@@ -128,7 +144,8 @@ private Q_SLOTS:
     void aDockButtonAppearsWithTheFocus()
     {
         m_fixture->showMessages();
-        auto *dock = m_fixture->find<QDockWidget>("dockLetter");
+        m_fixture->window->showPane(Pane::Activity);
+        auto *dock = m_fixture->find<QDockWidget>("dockActivity");
         auto *close = dock->findChild<QAbstractButton *>(u"qt_dockwidget_closebutton"_s);
         const auto isBlank = [close] {
             const QImage image = close->grab().toImage();

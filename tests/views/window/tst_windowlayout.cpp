@@ -5,12 +5,14 @@
 #include "session/activitymodel.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectionband.h"
-#include "views/depth/depthstrip.h"
+#include "views/common/style.h"
+#include "views/common/widgetstate.h"
 #include "views/alerts/alertscontroller.h"
 
 #include <QDockWidget>
 #include <QHeaderView>
 #include <QScreen>
+#include <QSplitter>
 #include <QStatusBar>
 
 using namespace Qt::StringLiterals;
@@ -24,14 +26,38 @@ class TestWindowLayout : public QObject
 
     MainWindow &window() { return *m_fixture->window; }
     QDockWidget *dock(const char *name) { return m_fixture->find<QDockWidget>(name); }
+    QWidget *widget(const char *name) { return m_fixture->find<QWidget>(name); }
+    int messagePercent() { return qRound(100.0 * widget("letterPane")->width() / widget("queuePage")->width()); }
     void verifyDefaultLayout()
     {
-        QTRY_COMPARE(dock("dockGroups")->x(), 0);
-        QTRY_VERIFY(dock("dockGroups")->y() > dock("dockConnections")->geometry().bottom());
-        QCOMPARE(window().dockWidgetArea(dock("dockLetter")), Qt::RightDockWidgetArea);
-        QTRY_COMPARE(dock("dockLetter")->height(), window().centralWidget()->height());
-        for (const char *name : {"dockDepth", "dockActivity", "dockAlerts"})
-            QVERIFY2(dock(name)->isHidden(), name);
+        QVERIFY(widget("sidebar")->isVisible() && widget("letterPane")->isVisible());
+        QTRY_COMPARE(widget("sidebar")->width(), style::sidebarWidth);
+        QTRY_COMPARE(messagePercent(), 50);
+        QTRY_COMPARE(widget("letterPane")->height(), window().centralWidget()->height());
+        QVERIFY(dock("dockActivity")->isHidden() && dock("dockAlerts")->isHidden());
+    }
+    void drag(const char *splitter, QPoint distance)
+    {
+        QSplitterHandle *handle = m_fixture->find<QSplitter>(splitter)->handle(1);
+        const QPoint start = handle->rect().center();
+        QTest::mousePress(handle, Qt::LeftButton, {}, start);
+        QTest::mouseMove(handle, start + distance);
+        QTest::mouseRelease(handle, Qt::LeftButton, {}, start);
+    }
+    void restartWith(const QString &fixture)
+    {
+        const QString copy = m_fixture->dir.filePath(u"stored.ini"_s);
+        QVERIFY(QFile::copy(QStringLiteral(DLO_TEST_DATA "/") + fixture, copy));
+        const QSettings stored(copy, QSettings::IniFormat);
+        for (const QString &key : stored.allKeys())
+            m_fixture->settings.setValue(key, stored.value(key));
+        m_fixture->restart();
+    }
+    void closeAndRestart()
+    {
+        QVERIFY(window().close());
+        QVERIFY(isValidDockState(m_fixture->settings.value("window/layout").toByteArray()));
+        m_fixture->restart();
     }
 
 private Q_SLOTS:
@@ -54,30 +80,22 @@ private Q_SLOTS:
         m_fixture->showMessages();
         verifyDefaultLayout();
         QCOMPARE(window().size(), QSize(1366, 740));
-        QCOMPARE_LE(qAbs(dock("dockConnections")->width() - 300), 20);
-        QCOMPARE_LE(qAbs(dock("dockLetter")->width() - 500), 20);
         QCOMPARE_GE(m_fixture->table()->viewport()->height() / m_fixture->table()->rowHeight(0), 15);
         QCOMPARE_GE(m_fixture->editor()->viewport()->height() / m_fixture->editor()->fontMetrics().lineSpacing(), 25);
     }
 
-    void theStripOpensAndClosesTheChart()
+    void docksShareTheBottomOnEveryTab()
     {
         m_fixture->showMessages();
-        auto *strip = window().findChild<DepthStrip *>();
-        QTest::mouseClick(strip, Qt::LeftButton);
-        QTRY_VERIFY(dock("dockDepth")->isVisible());
-        QCOMPARE(window().dockWidgetArea(dock("dockDepth")), Qt::BottomDockWidgetArea);
-        QTest::mouseClick(strip, Qt::LeftButton);
-        QVERIFY(dock("dockDepth")->isHidden());
-
-        // Behind another tab, the chart counts as closed.
-        m_fixture->trigger("toggledockDepth");
+        m_fixture->trigger("toggledockAlerts");
         m_fixture->trigger("toggledockActivity");
-        QTRY_VERIFY(dock("dockDepth")->visibleRegion().isEmpty());
-        QCoreApplication::sendPostedEvents();
-        QTest::mouseClick(strip, Qt::LeftButton);
-        QTRY_VERIFY(!dock("dockDepth")->visibleRegion().isEmpty());
-        QCOMPARE(window().height(), 740);
+        QTRY_VERIFY(dock("dockAlerts")->visibleRegion().isEmpty());
+        QCOMPARE_GT(dock("dockActivity")->height(), 150);
+        for (const Pane pane : {Pane::Causes, Pane::ConsumerGroups, Pane::Overview, Pane::Messages}) {
+            window().showPane(pane);
+            QCoreApplication::sendPostedEvents();
+            QCOMPARE(window().size(), QSize(1366, 740));
+        }
     }
 
     void firingAlertsAreCountedAndOpened()
@@ -99,9 +117,9 @@ private Q_SLOTS:
         window().statusBar()->showMessage(u"<b>Copied</b>"_s);
         const auto *label = m_fixture->find<PlainLabel>("statusMessage");
         QCOMPARE(label->fullText(), u"<b>Copied</b>"_s);
-        const auto *strip = window().findChild<DepthStrip *>();
-        QVERIFY(strip->isVisible() && label->isVisible());
-        QCOMPARE_GT(label->x(), strip->geometry().right());
+        const QWidget *count = widget("lettersSummary");
+        QVERIFY(count->isVisible() && label->isVisible());
+        QTRY_COMPARE_GT(label->x(), count->mapTo(window().statusBar(), count->rect().topRight()).x());
         QCOMPARE(window().statusBar()->height(), height);
 
         auto *card = m_fixture->find<QWidget>("runCard");
@@ -115,17 +133,25 @@ private Q_SLOTS:
     {
         m_fixture->showMessages();
         m_fixture->trigger("toggledockAlerts");
-        m_fixture->trigger("toggledockGroups");
+        drag("sidebarSplitter", {40, 0});
+        drag("messageSplitter", {-60, 0});
+        const int percent = messagePercent();
+        QCOMPARE_GT(percent, 53);
+        m_fixture->trigger("toggledockConnections");
+        m_fixture->trigger("toggledockLetter");
         m_fixture->trigger("actionZoomIn");
         const QFont font = window().font();
-        m_fixture->trigger("actionStartPage"); // hides the panes, which is not what gets stored
-        QVERIFY(dock("dockLetter")->isHidden());
-        QVERIFY(window().close());
-        m_fixture->restart();
+        m_fixture->trigger("actionStartPage");
+        closeAndRestart();
+        window().resize(1366, 740); // The test screen is smaller.
         m_fixture->show();
-        QVERIFY(!dock("dockAlerts")->isHidden());
-        QVERIFY(dock("dockGroups")->isHidden());
-        QVERIFY(!dock("dockLetter")->isHidden());
+        window().showPane(Pane::Messages);
+        QVERIFY(widget("alertsTable") && dock("dockAlerts")->isVisible());
+        QVERIFY(widget("sidebar")->isHidden() && widget("letterPane")->isHidden());
+        m_fixture->trigger("toggledockConnections");
+        m_fixture->trigger("toggledockLetter");
+        QTRY_COMPARE(widget("sidebar")->width(), style::sidebarWidth + 40);
+        QTRY_COMPARE(messagePercent(), percent);
         QCOMPARE(window().font(), font);
         m_fixture->trigger("actionResetLayout");
         verifyDefaultLayout();
@@ -148,21 +174,43 @@ private Q_SLOTS:
 
     void theLayoutOfTheFirstReleaseOpens()
     {
-        const QString copy = m_fixture->dir.filePath(u"stored.ini"_s);
-        QVERIFY(QFile::copy(
-            QStringLiteral(DLO_TEST_DATA "/stored-0.1.0/config/dead-letter-office/dead-letter-office/window.ini"),
-            copy));
-        const QSettings stored(copy, QSettings::IniFormat);
-        for (const QString &key : stored.allKeys())
-            m_fixture->settings.setValue(key, stored.value(key));
-        m_fixture->restart();
+        restartWith(u"stored-0.1.0/config/dead-letter-office/dead-letter-office/window.ini"_s);
         m_fixture->showMessages();
-        QCOMPARE(window().dockWidgetArea(dock("dockGroups")), Qt::TopDockWidgetArea);
-        for (const char *name :
-             {"dockConnections", "dockGroups", "dockLetter", "dockDepth", "dockActivity", "dockAlerts"})
-            QVERIFY2(dock(name)->isVisible(), name);
-        QVERIFY(window().tabifiedDockWidgets(dock("dockDepth")).contains(dock("dockAlerts")));
+        for (const char *name : {"sidebar", "letterPane", "dockActivity", "dockAlerts"})
+            QVERIFY2(widget(name)->isVisible(), name);
+        QCOMPARE(window().centralWidget()->geometry().topLeft(),
+                 widget("bandBar")->geometry().bottomLeft() + QPoint(0, 1));
+        QVERIFY(window().tabifiedDockWidgets(dock("dockActivity")).contains(dock("dockAlerts")));
         m_fixture->trigger("actionResetLayout");
+        verifyDefaultLayout();
+    }
+
+    void formerDocksKeepTheirWidths()
+    {
+        restartWith(u"stored-46b18198/window-docked.ini"_s);
+        QCOMPARE(window().height(), 700);
+        for (int start = 0; start < 2; ++start) {
+            m_fixture->showMessages();
+            QCOMPARE(window().centralWidget()->width(), window().width());
+            QCOMPARE(widget("bandBar")->y(), window().menuWidget()->height());
+            QTRY_COMPARE(widget("sidebar")->width(), 340);
+            QTRY_COMPARE(messagePercent(), 46);
+            QTRY_VERIFY(!dock("dockAlerts")->widget()->visibleRegion().isEmpty());
+            QVERIFY(dock("dockActivity")->isHidden());
+            closeAndRestart();
+        }
+    }
+
+    void formerDocksThatFloatedOrWereClosedReturn()
+    {
+        restartWith(u"stored-46b18198/window-floating.ini"_s);
+        window().resize(1366, 740);
+        window().show();
+        window().showPane(Pane::Causes);
+        QVERIFY(widget("depthPane")->isVisible());
+        QVERIFY(dock("dockActivity")->isFloating() && widget("activityTable")->isVisible());
+        dock("dockActivity")->close();
+        window().showPane(Pane::Messages);
         verifyDefaultLayout();
     }
 
@@ -174,27 +222,30 @@ private Q_SLOTS:
         Q_EMIT window().findChild<ConnectionBand *>()->alertsRequested();
         m_fixture->show();
         QTRY_VERIFY(!dock("dockAlerts")->visibleRegion().isEmpty());
-        QVERIFY(dock("dockLetter")->isVisible());
+        QVERIFY(widget("summaryPage")->isVisible());
     }
 
     void aWindowThatWasNeverShownKeepsTheStoredLayout()
     {
         m_fixture->showMessages();
         m_fixture->trigger("toggledockAlerts");
-        dock("dockLetter")->setFloating(true);
+        m_fixture->trigger("toggledockActivity");
+        dock("dockActivity")->setFloating(true);
         QVERIFY(window().close());
         m_fixture->restart();
-        QVERIFY(!dock("dockLetter")->isVisible()); // nothing floats on the desktop while the window is in the tray
+        QVERIFY(!dock("dockActivity")->isVisible()); // nothing floats on the desktop while the window is in the tray
         QVERIFY(window().close());
         m_fixture->restart();
         m_fixture->show();
         QTRY_VERIFY(dock("dockAlerts")->isVisible());
-        QVERIFY(dock("dockLetter")->isFloating() && dock("dockLetter")->isVisible());
+        QVERIFY(dock("dockActivity")->isFloating() && dock("dockActivity")->isVisible());
     }
 
     void aDamagedLayoutGivesTheDefault()
     {
         m_fixture->settings.setValue("window/layout", "nonsense"_ba);
+        m_fixture->settings.setValue("window/sidebarWidth", 1e30);
+        m_fixture->settings.setValue("window/messageShare", u"nan"_s);
         m_fixture->settings.setValue("window/geometry", "nonsense"_ba);
         m_fixture->restart();
         m_fixture->showMessages();

@@ -51,8 +51,15 @@ public:
         return profile.id;
     }
 
-    //! Opens the connection with a fake broker that has these letters; waits until they are listed.
+    //! Opens the connection with a fake broker that has these letters; waits until the Messages tab lists them.
     Session *open(const QString &id, const std::vector<DeadLetter> &letters)
+    {
+        window->showPane(Pane::Messages);
+        return openInBackground(id, letters);
+    }
+
+    //! Like open(), but leaves the choice of the page to the window.
+    Session *openInBackground(const QString &id, const std::vector<DeadLetter> &letters)
     {
         workspace.open(id, Credential{}, false);
         Session *session = workspace.session(id);

@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <cstdint>
+
+namespace dlo {
+
+//! The parts of the main window that the user can go to, in the order of their shortcuts from Ctrl+1.
+enum class Pane : std::uint8_t
+{
+    Connections,
+    Causes,
+    Messages,
+    ConsumerGroups,
+    Message,
+    Depth,
+    Activity,
+    Alerts,
+    Overview
+};
+
+//! What the main window shows beside the sidebar.
+enum class Page : std::uint8_t
+{
+    Start,
+    Overview,
+    Queue
+};
+
+} // namespace dlo

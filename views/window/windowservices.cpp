@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/window/windowservices.h"
+
+#include "session/decryptionkeys.h"
+#include "session/groupnotes.h"
+#include "session/workspace.h"
+#include "views/common/windowactions.h"
+#include "views/connections/connectionband.h"
+#include "views/connections/connectioncontroller.h"
+#include "views/connections/connectiontreepane.h"
+#include "views/export/exportcontroller.h"
+#include "views/letter/letteractions.h"
+#include "views/list/autorefreshcontroller.h"
+#include "views/masking/maskingcontroller.h"
+#include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/movecontroller.h"
+#include "views/redrive/purgecontroller.h"
+#include "views/redrive/runactions.h"
+#include "views/redrive/runcard.h"
+#include "views/redrive/runscontroller.h"
+#include "views/send/historywindow.h"
+#include "views/text/componentsentences.h"
+#include "views/trash/trashcontroller.h"
+#include "views/tray/closeguard.h"
+#include "views/tray/closingcontroller.h"
+#include "views/window/statusline.h"
+#include "views/window/windowlayout.h"
+#include "views/window/windownotice.h"
+#include "watch/changetracker.h"
+
+#include <QFileInfo>
+#include <QMainWindow>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSettings &windowSettings)
+    : window(owner)
+    , workspace(openWorkspace)
+    , settings(windowSettings)
+    , layout(new WindowLayout(window, settings))
+    , keys(new DecryptionKeys(settings, workspace.secrets(), &window))
+    , notes(new GroupNotes(dataFile(u"group-notes.json"_s), &window))
+    , changes(new ChangeTracker(workspace, *notes, dataFile(u"visits.json"_s), &window))
+    , actions(new WindowActions(&window))
+    , letterActions(new LetterActions(&window))
+    , fixActions(&window)
+    , band(new ConnectionBand(actions->refresh, actions->unlock, actions->lock, &window))
+    , tree(new ConnectionTreePane(workspace, &window))
+    , statusLine(new StatusLine(&window))
+    , connections(new ConnectionController(workspace, *actions, &window))
+    , redrives(new BulkRedriveController(workspace.journal(), &window))
+    , runs(new RunsController(workspace.journal(), &window))
+    , runCard(new RunCard(workspace, *redrives, &window))
+    , notice(new WindowNotice(*runs, letterActions->unfinished(), actions->listRuns, &window))
+    , exports(new ExportController(actions->exportLetters, settings, &window))
+    , masking(new MaskingController(workspace, settings, &window))
+    , closing(new ClosingController(workspace, *exports, &window))
+    , closeGuard(new CloseGuard(workspace, *closing, &window))
+    , purge(new PurgeController(actions->purge, *exports, &window))
+    , moves(new MoveController(*actions, &window))
+    , trash(new TrashController(workspace, settings, *redrives, &window))
+{
+    connectTree();
+    connectRuns();
+}
+
+QString WindowServices::dataFile(const QString &name) const
+{
+    return QFileInfo(workspace.journal().file()).absolutePath() + u'/' + name;
+}
+
+void WindowServices::connectTree() const
+{
+    tree->setActions({actions->connectNow, actions->disconnectNow, actions->editConnection, actions->removeConnection,
+                      actions->refresh});
+    tree->setNewConnectionAction(actions->newConnection);
+    new AutoRefreshController(actions->autoRefresh, workspace, &window);
+    QObject::connect(tree, &ConnectionTreePane::currentProfileChanged, connections,
+                     [controller = connections, pane = tree] { controller->setSelected(pane->currentProfileId()); });
+    QObject::connect(tree, &ConnectionTreePane::connectRequested, connections, &ConnectionController::connectTo);
+    QObject::connect(connections, &ConnectionController::failed, notice, &WindowNotice::showError);
+    QObject::connect(connections, &ConnectionController::attempted, notice, &WindowNotice::forgetError);
+    QObject::connect(&workspace, &Workspace::keychainFailed, notice,
+                     [banner = notice](SecretOperation operation, const Error &error) {
+                         banner->showOutcome(Banner::Kind::Warning, sentences::ofPassword(operation, error));
+                     });
+}
+
+void WindowServices::connectRuns() const
+{
+    new HistoryWindow({actions->listRuns, letterActions->unfinished(), actions->trash}, &window);
+    new RunActions(*actions, *redrives, *runs, &window);
+    redrives->setNotes(notes);
+    runCard->setUnfinishedAction(letterActions->unfinished());
+    QObject::connect(actions->trash, &QAction::triggered, trash, &TrashController::open);
+    QObject::connect(purge, &PurgeController::notified, notice, &WindowNotice::showOutcome);
+    QObject::connect(moves, &MoveController::notified, notice, &WindowNotice::showOutcome);
+    QObject::connect(moves, &MoveController::exportRequested, exports, &ExportController::openForAll);
+    QObject::connect(moves, &MoveController::progressRequested, redrives, &BulkRedriveController::showMove);
+    QObject::connect(moves, &MoveController::progressRequested, notice, &WindowNotice::forgetError);
+    QObject::connect(moves, &MoveController::started, notice, &WindowNotice::forgetError);
+}
+
+void WindowServices::setSession(Session *session) const
+{
+    if (session) {
+        session->runs().setKeySource([source = QPointer(keys)] { return DecryptionKeys::values(source); });
+        session->setKeyRing(keys->ring());
+        QObject::connect(keys, &DecryptionKeys::changed, session, &Session::reloadDecoders, Qt::UniqueConnection);
+    }
+    band->setSession(session);
+    letterActions->setSession(session);
+    redrives->setSession(session);
+    runs->setSession(session);
+    exports->setSession(session);
+    purge->setSession(session);
+    moves->setSession(session);
+    notice->setSession(session);
+}
+
+} // namespace dlo
