@@ -32,6 +32,7 @@ std::optional<qint64> valueOf(AlertKind kind, const AlertEngine::Reading &readin
     case AlertKind::NewSignature:
     case AlertKind::DiedAgain:
     case AlertKind::Unreachable:
+    case AlertKind::Blocked:
         break;
     }
     return std::nullopt;
@@ -96,7 +97,9 @@ AlertEngine::Outcome AlertEngine::restore(const std::vector<AlertRecord> &record
         const auto *rule = this->rule(record.rule);
         const bool asks = rule != nullptr && rule->enabled && rule->kind == record.kind
             && (!alertrules::hasLimit(record.kind) || rule->limit == record.limit)
-            && alertrules::matches(*rule, record.connection, record.queue, record.group);
+            && (record.kind == AlertKind::Blocked
+                    ? alertrules::monitors(*rule, record.connection)
+                    : alertrules::matches(*rule, record.connection, record.queue, record.group));
         const Key key{record.rule, record.broker, record.queue, record.group};
         if (!asks) {
             if (!record.endedAt) {
@@ -134,18 +137,53 @@ AlertEngine::Outcome AlertEngine::take(const Place &place, EpochMs now, const st
     for (const auto &reading : readings) {
         qint64 news = 0;
         QString last;
-        if (reading.errors || reading.depth == 0) {
+        if (reading.errors) {
             auto &known = m_known[{place.broker, reading.key}];
-            if (!reading.errors) {
-                known.takeNone();
-            } else if (const auto fresh = known.take(*reading.errors); !fresh.empty()) {
+            if (const auto fresh = known.take(*reading.errors); !fresh.empty()) {
                 news = qint64(fresh.size());
                 last = fresh.front().signature;
             }
         }
         for (const auto &rule : m_rules) {
-            if (rule.enabled && alertrules::matches(rule, place.connection, reading.key.first, reading.key.second))
+            if (rule.enabled && rule.kind != AlertKind::Blocked
+                && alertrules::matches(rule, place.connection, reading.key.first, reading.key.second))
                 look(rule, {place, reading, now, gapLimit}, news, last, outcome);
+        }
+    }
+    tellDue(place.broker, now, outcome);
+    return outcome;
+}
+
+AlertEngine::Outcome AlertEngine::takeBlockages(const Place &place, EpochMs now, const BlockageReport &report,
+                                                const std::function<QSet<QString>(const QString &)> &queuesOf)
+{
+    Outcome outcome;
+    for (const AlertRule &rule : m_rules) {
+        if (rule.kind != AlertKind::Blocked || !alertrules::monitors(rule, place.connection))
+            continue;
+        const QSet<QString> queues = queuesOf(rule.queue);
+        std::set<DepthKey> lasting;
+        for (const Blockage &blockage : report.undecided)
+            lasting.emplace(blockage.queue, blockage.group);
+        for (const Blockage &blockage : report.blocked) {
+            const Reading reading{.key = {blockage.queue, blockage.group}};
+            lasting.insert(reading.key);
+            if ((!rule.queue.isEmpty() && !queues.contains(blockage.queue))
+                || (!rule.group.isEmpty() && rule.group != blockage.group))
+                continue;
+            const Key key{rule.id, place.broker, blockage.queue, blockage.group};
+            State &state = m_states[key];
+            const EpochMs duration = now - blockage.since;
+            if (!state.alert && duration >= milliseconds(rule.holdFor) && !isQuiet(rule, state, now))
+                raise(rule, key, {place, reading, now, usualGapLimit}, duration / 1000, blockage.partition, outcome);
+        }
+        for (auto &[key, state] : m_states) {
+            if (!state.alert || key.rule != rule.id || key.broker != place.broker
+                || lasting.contains({key.queue, key.group}))
+                continue;
+            end(key, state, now, outcome);
+            outcome.recovered.push_back(outcome.ended.back());
+            state.quietSince = now;
         }
     }
     tellDue(place.broker, now, outcome);
@@ -277,7 +315,7 @@ AlertEngine::Outcome AlertEngine::acknowledge(qint64 id, EpochMs now)
         if (!state.alert || state.alert->id != id)
             continue;
         state.alert->acknowledgedAt = now;
-        if (!alertrules::hasLimit(state.alert->kind))
+        if (!alertrules::hasLimit(state.alert->kind) && state.alert->kind != AlertKind::Blocked)
             end(key, state, now, outcome);
         break;
     }

@@ -5,12 +5,15 @@
 
 #include "alerts/alertrule.h"
 #include "alerts/knownerrors.h"
+#include "brokers/progress/blockagetracker.h"
 #include "depth/depthpoint.h"
 
+#include <QSet>
 #include <QString>
 #include <QTimeZone>
 
 #include <compare>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -50,7 +53,7 @@ public:
         bool mayBeMoreArrivals = false; //!< the rate can raise an alert, but end none
         std::optional<EpochMs> oldest = std::nullopt; //!< failed at
         bool mayBeOlder = false; //!< \c oldest is of a part of the list: it can raise an alert, but end none
-        std::optional<std::vector<SeenError>> errors = std::nullopt;
+        std::optional<std::vector<SeenError>> errors = std::nullopt; //!< the new ones, latest first
         qint64 diedAgain = 0; //!< letters that did since the last reading
         QString diedAgainLetter = {}; //!< the last of them
     };
@@ -74,6 +77,10 @@ public:
     //! \a gapLimit: readings further apart tell nothing of the time between (ms).
     Outcome take(const Place &place, EpochMs now, const std::vector<Reading> &readings,
                  EpochMs gapLimit = usualGapLimit);
+    /*! Raises one alert for each blocked group, and ends those of groups that are neither blocked nor undecided.
+        \a queuesOf returns the queues that a rule's queue stands for: a DLQ includes its sources. */
+    Outcome takeBlockages(const Place &place, EpochMs now, const BlockageReport &report,
+                          const std::function<QSet<QString>(const QString &)> &queuesOf);
     //! It is not told any more. An event ends with it; what has a limit lasts, unrepeated, until it is below.
     Outcome acknowledge(qint64 id, EpochMs now);
     void keptAs(qint64 id, qint64 journalId);

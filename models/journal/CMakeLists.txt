@@ -8,6 +8,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         repeatedfailure.h
         entries/priorremoval.cpp
         entries/priorremoval.h
+        entries/removalcursor.cpp
+        entries/removalcursor.h
         entries/sentids.cpp
         entries/sentids.h
         entries/recordorigin.h

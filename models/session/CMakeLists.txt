@@ -4,6 +4,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         activitymodel.h
         autorefresh.cpp
         autorefresh.h
+        blockagewatch.cpp
+        blockagewatch.h
         brokerkey.cpp
         brokerkey.h
         brokermatcher.cpp
@@ -92,6 +94,27 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         queueselection.h
         notelookup.cpp
         notelookup.h
+        failures/arrivalcount.cpp
+        failures/arrivalcount.h
+        failures/dlqscan.cpp
+        failures/dlqscan.h
+        failures/dlqtimeline.cpp
+        failures/dlqtimeline.h
+        failures/failurerecords.cpp
+        failures/failurerecords.h
+        failures/historystore.cpp
+        failures/historystore.h
+        failures/knowncauses.cpp
+        failures/knowncauses.h
+        failures/listclassifier.cpp
+        failures/listclassifier.h
+        failures/maskedcauses.h
+        failures/removallog.cpp
+        failures/removallog.h
+        failures/scanscheduler.cpp
+        failures/scanscheduler.h
+        failuresurvey.cpp
+        failuresurvey.h
         healthysamples.cpp
         healthysamples.h
         heldfixes.cpp
@@ -100,4 +123,5 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         repairhistory.h
         sampleloader.cpp
         sampleloader.h
+    OPTIMISE failures/dlqtimeline.cpp failures/failurerecords.cpp
     LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)

@@ -50,6 +50,11 @@ bool HealthySamples::isLoading(const QString &queue) const
     return m_queues.contains(queue) && m_queues.value(queue)->isLoading;
 }
 
+bool HealthySamples::isDue(const QString &queue) const
+{
+    return !m_queues.contains(queue) || m_queues.value(queue)->isDue;
+}
+
 std::shared_ptr<HealthySamples::Sampled> HealthySamples::stateOf(const QString &queue)
 {
     auto &state = m_queues[queue];
@@ -82,13 +87,13 @@ void HealthySamples::request(const QString &queue)
     // Another list may give what the last one did not.
     const bool isNewList = std::exchange(state->listedAt, list.startedAt()) != list.startedAt();
     state->isDue |= isNewList && (of(queue).isEmpty() || state->broker != m_session.client());
-    load(queue);
+    prepare(queue, {});
 }
 
 void HealthySamples::reload(const QString &queue)
 {
     stateOf(queue)->isDue = true;
-    load(queue);
+    prepare(queue, {});
 }
 
 QCoro::Task<SampleLoader::Messages> HealthySamples::firstLetters(QString queue)
@@ -104,16 +109,20 @@ QCoro::Task<SampleLoader::Messages> HealthySamples::firstLetters(QString queue)
     co_return co_await qCoro(finding).takeResult();
 }
 
-QCoro::Task<> HealthySamples::load(QString queue)
+QCoro::Task<> HealthySamples::prepare(QString queue, SampleLoader::Messages letters)
 {
     const QPointer<HealthySamples> self(this);
     const auto state = stateOf(queue);
+    if (!state->isDue)
+        co_return;
     while (self && state->isDue && !state->isLoading && m_session.isReady()) {
         state->isLoading = true;
-        const auto letters = co_await firstLetters(queue);
+        auto listed = co_await firstLetters(queue);
+        if (!listed.empty())
+            letters = std::move(listed);
         if (!self || letters.empty() || !m_session.isReady()) {
             state->isLoading = false;
-            co_return; // it stays due
+            break; // it stays due
         }
         state->isDue = false;
         if (std::exchange(state->broker, m_session.client()) != m_session.client())
@@ -124,6 +133,8 @@ QCoro::Task<> HealthySamples::load(QString queue)
         if (self && !state->isDue)
             publish(queue, found);
     }
+    if (self && !state->isLoading)
+        Q_EMIT loaded();
 }
 
 void HealthySamples::publish(const QString &queue, const Expectations &found)

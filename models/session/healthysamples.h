@@ -22,11 +22,14 @@ public:
     [[nodiscard]] const std::shared_ptr<QueueExpectations> &expectations() const { return m_expectations; }
     [[nodiscard]] Expectations of(const QString &queue) const;
     [[nodiscard]] bool isLoading(const QString &queue) const;
+    [[nodiscard]] bool isDue(const QString &queue) const; //!< not sampled yet, or out of date
 
     //! From now on, each queue is sampled when its dead letters are listed.
     void followList();
     //! For a message in the list of all queues. Does nothing if \a queue has been sampled.
     void request(const QString &queue);
+    //! Samples \a queue if it isDue(). \a letters, its first dead letters, are used if the list has none.
+    QCoro::Task<> prepare(QString queue, SampleLoader::Messages letters);
     //! After its schema was attached or detached. The broker is not asked again.
     void reload(const QString &queue);
     //! Uses the messages in \a path until the connection is closed. After a fault, the samples stay as they were.
@@ -34,6 +37,7 @@ public:
 
 Q_SIGNALS:
     void changed(const QString &queue);
+    void loaded(); //!< a queue is no longer loading, whatever the result
 
 private:
     struct Sampled;
@@ -41,7 +45,6 @@ private:
     [[nodiscard]] std::shared_ptr<Sampled> stateOf(const QString &queue);
     void onListChanged();
     QCoro::Task<SampleLoader::Messages> firstLetters(QString queue);
-    QCoro::Task<> load(QString queue);
     void publish(const QString &queue, const Expectations &found);
 
     Session &m_session;

@@ -10,6 +10,8 @@
 #include "session/brokerkey.h"
 #include "content/chain/queuedecoders.h"
 #include "session/brokermatcher.h"
+#include "session/blockagewatch.h"
+#include "session/failuresurvey.h"
 #include "session/healthysamples.h"
 #include "session/heldfixes.h"
 #include "session/profilestore.h"
@@ -57,6 +59,8 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     , m_writeLock(m_profile, unlockFor)
     , m_heldFixes(std::make_unique<HeldFixes>(*this))
     , m_healthySamples(std::make_unique<HealthySamples>(*this))
+    , m_failures(std::make_unique<FailureSurvey>(*this))
+    , m_blockages(std::make_unique<BlockageWatch>(*this))
 {
     connect(&m_writeLock, &WriteLock::changed, this, &Session::permissionsChanged);
     connect(&m_moves, &MoveWatch::changed, this, &Session::permissionsChanged);

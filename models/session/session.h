@@ -26,7 +26,9 @@ class QThreadPool;
 
 namespace dlo {
 
+class BlockageWatch;
 class BrokerMatcher;
+class FailureSurvey;
 class HealthySamples;
 class HeldFixes;
 class KeyRing;
@@ -118,6 +120,8 @@ public:
     [[nodiscard]] auto &siblings(this auto &self) { return self.m_siblings; }
     [[nodiscard]] auto &listUpdater(this auto &self) { return self.m_listUpdater; }
     [[nodiscard]] auto &runs(this auto &self) { return self.m_runs; }
+    [[nodiscard]] FailureSurvey &failures() const { return *m_failures; }
+    [[nodiscard]] BlockageWatch &blockages() const { return *m_blockages; }
     [[nodiscard]] HeldFixes &heldFixes() const { return *m_heldFixes; }
     [[nodiscard]] HealthySamples &healthySamples() const { return *m_healthySamples; }
 
@@ -184,6 +188,8 @@ private:
     RunRegistry m_runs{*this};
     std::unique_ptr<HeldFixes> m_heldFixes;
     std::unique_ptr<HealthySamples> m_healthySamples;
+    std::unique_ptr<FailureSurvey> m_failures;
+    std::unique_ptr<BlockageWatch> m_blockages;
     std::unique_ptr<Broker> m_broker;
     std::optional<Result<std::unique_ptr<Broker>>> m_waiting; //!< to be opened when nothing is under way
 };

@@ -3,9 +3,11 @@
 
 #include "watch/alertwatch.h"
 
+#include "session/blockagewatch.h"
 #include "session/brokerkey.h"
 #include "session/fileconnection.h"
 #include "session/profilestore.h"
+#include "session/queueselection.h"
 #include "session/workspace.h"
 
 #include <QCryptographicHash>
@@ -23,11 +25,16 @@ namespace dlo {
 
 namespace {
 
+//! Makes \a session poll what its rules need.
 void favourRuleQueues(Session &session, const std::vector<AlertRule> &rules)
 {
     QStringList queues;
     for (const auto &rule : rules) {
-        if (alertrules::monitors(rule, session.profile().id) && !rule.queue.isEmpty())
+        if (!alertrules::monitors(rule, session.profile().id))
+            continue;
+        if (rule.kind == AlertKind::Blocked)
+            session.blockages().start();
+        else if (!rule.queue.isEmpty())
             queues.append(rule.queue);
     }
     session.depth().setFavoured(DepthSampler::Interest::Rules, queues);
@@ -145,6 +152,8 @@ void AlertWatch::follow(Session *session)
     connect(
         reader.get(), &AlertReader::read, this,
         [this, reader = reader.get()](const std::vector<AlertEngine::Reading> &readings) { take(*reader, readings); });
+    connect(&session->blockages(), &BlockageWatch::checked, reader.get(),
+            [this, session, reader = reader.get()] { takeBlockages(*session, reader->place()); });
     reader->setPace(m_pace);
     reader->setRules(m_rules.rules());
     favourRuleQueues(*session, m_rules.rules());
@@ -193,8 +202,16 @@ void AlertWatch::take(const AlertReader &reader, const std::vector<AlertEngine::
         return;
     if (m_isReady)
         process(m_engine.take(place, m_clock(), readings, reader.gapLimit()));
-    else if (diedAgain)
+    else if (diedAgain || std::ranges::any_of(readings, [](const auto &each) { return each.errors.has_value(); }))
         m_early.emplace_back(place, readings); // that is told once; depths come again
+}
+
+void AlertWatch::takeBlockages(Session &session, const AlertEngine::Place &place)
+{
+    if (!m_isReady || !isOurs(place.broker, m_locks, "alerts"_L1))
+        return;
+    const auto queuesOf = [&session](const QString &queue) { return queuesFeeding(session.queues(), queue); };
+    process(m_engine.takeBlockages(place, m_clock(), session.blockages().report(), queuesOf));
 }
 
 //! Until the other process ends it is asked anew with each reading.
@@ -286,6 +303,10 @@ void AlertWatch::tryOut(const AlertRule &rule)
     alert.kind = rule.kind;
     alert.limit = alertrules::hasLimit(rule.kind) ? rule.limit : 0;
     alert.value = alert.limit + 1;
+    if (rule.kind == AlertKind::Blocked) {
+        alert.value = std::max<qint64>(blockedAfterMs / 1000, rule.holdFor.count());
+        alert.detail = u"0"_s;
+    }
     tell(rule, alert, true);
 }
 

@@ -90,6 +90,11 @@ GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter, co
                                            : valueOfText(by, textOf(by, letter, decoder));
 }
 
+GroupValue GroupReader::valueOfCause(const QString &cause)
+{
+    return valueOfText({.kind = GroupBy::Kind::Signature}, cause);
+}
+
 quint32 GroupReader::numberOfText(const QString &text)
 {
     const auto known = m_texts.constFind(text);

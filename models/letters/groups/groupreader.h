@@ -28,6 +28,7 @@ public:
     //! The same of one letter alone.
     [[nodiscard]] static GroupValue valueOf(const GroupBy &by, const LetterEntry &letter,
                                             const MessageDecoder &decoder = {});
+    [[nodiscard]] static GroupValue valueOfCause(const QString &cause);
 
 private:
     [[nodiscard]] quint32 numberOf(const GroupValue &value);

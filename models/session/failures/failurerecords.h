@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/blocks/letterentry.h"
+
+#include <QHash>
+
+#include <map>
+
+namespace dlo {
+
+//! What a history needs of one dead letter.
+struct FailureRecord
+{
+    enum class Time : std::uint8_t
+    {
+        None,
+        Sent, //!< it failed then or later
+        Stated, //!< the failure time according to the message
+        Broker,
+    };
+
+    quint64 id = 0;
+    EpochMs time = 0;
+    EpochMs expiresAt = 0; //!< 0: unknown
+    EpochMs leftAt = 0; //!< 0: it is in the DLQ
+    EpochMs checkedAt = 0; //!< DlqRead::startedAt of the last read that found it, or found it missing
+    quint32 cause = 0; //!< index into FailureRecords::causes()
+    quint16 group = 0; //!< index into FailureRecords::groups()
+    Time timeKind = Time::None;
+
+    [[nodiscard]] static quint64 idOf(const LetterEntry &letter); //!< valid in this process only
+    [[nodiscard]] bool isPresent() const { return leftAt == 0; }
+    [[nodiscard]] bool hasFailureTime() const { return timeKind >= Time::Stated; }
+};
+
+//! The cause gets another name when the healthy samples of its queue change.
+[[nodiscard]] bool dependsOnSamples(const ErrorSignatures &cause);
+
+//! Dead letters of one DLQ, without their payloads. A value; any thread.
+class FailureRecords
+{
+public:
+    std::vector<FailureRecord> rows;
+
+    FailureRecord &add(const LetterEntry &letter, const ErrorSignatures &cause);
+    void append(const FailureRecords &other);
+    void sort(); //!< by ID
+    [[nodiscard]] const FailureRecord *find(quint64 id) const; //!< after sort(); null: none
+
+    [[nodiscard]] const std::vector<ErrorSignatures> &causes() const { return m_causes; }
+    [[nodiscard]] const QStringList &groups() const { return m_groups; } //!< the first is empty
+    [[nodiscard]] bool needsSamples() const;
+
+private:
+    [[nodiscard]] quint32 indexOfCause(const ErrorSignatures &cause);
+    [[nodiscard]] quint16 indexOfGroup(const QString &group);
+
+    std::vector<ErrorSignatures> m_causes;
+    QHash<QString, quint32> m_causeIndexes;
+    QStringList m_groups{QString()};
+};
+
+//! One observation of a DLQ.
+struct DlqRead
+{
+    enum class Extent : std::uint8_t
+    {
+        Whole,
+        Newest, //!< everything that has arrived since the last read
+        Part,
+        Handled, //!< only messages that have left
+    };
+
+    QString queue = {};
+    QString group = {}; //!< not empty: it covers only this consumer group
+    Extent extent = Extent::Part;
+    EpochMs startedAt = 0; //!< by the system clock, like the times in the journal
+    EpochMs readAt = 0; //!< by the clock of the DepthSampler
+    std::optional<qint64> depth = std::nullopt; //!< with Extent::Part: no more messages than this are left
+    FailureRecords records = {};
+};
+
+//! What the journal has on one DLQ.
+struct JournalRemovals
+{
+    FailureRecords removed = {};
+    QHash<quint64, int> restores = {}; //!< by FailureRecord::id
+};
+using RemovalsByQueue = std::map<QString, JournalRemovals>;
+
+} // namespace dlo

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/failures/listclassifier.h"
+
+#include "brokers/queueroles.h"
+#include "diagnosis/cause.h"
+#include "letters/groups/chunks.h"
+#include "letters/groups/maskedgroups.h"
+#include "session/failures/maskedcauses.h"
+#include "session/session.h"
+
+namespace dlo {
+
+namespace {
+
+std::map<QString, FailureRecords> recordsByQueue(const EntryList &letters, const MessageDecoder &decoder,
+                                                 const std::atomic_bool &cancelled)
+{
+    QThreadPool &pool = *QThreadPool::globalInstance();
+    auto chunks = chunksOf(letters.size(), pool);
+    std::ranges::reverse(chunks); // the causes table fills the same cache from the front
+    std::vector<std::map<QString, FailureRecords>> parts(chunks.size());
+    forEachChunk(pool, chunks, [&](const Chunk &chunk) {
+        for (size_t i = chunk.from; i < chunk.to && !cancelled; ++i)
+            parts[chunk.number][letters[i].queue()].add(letters[i], signaturesOf(letters[i], decoder));
+    });
+    std::map<QString, FailureRecords> queues;
+    for (auto &part : parts) {
+        for (const auto &[queue, records] : std::exchange(part, {}))
+            queues[queue].append(records);
+    }
+    return queues;
+}
+
+} // namespace
+
+ListClassifier::ListClassifier(Session &session, std::function<void(DlqRead)> receiver)
+    : m_session(session)
+    , m_receiver(std::move(receiver))
+{
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &ListClassifier::classify);
+    connect(&session.loader(), &LetterLoader::changed, this, &ListClassifier::onListChanged);
+}
+
+bool ListClassifier::hasUsableList() const
+{
+    using enum LetterLoader::State;
+    const LetterLoader &loader = m_session.loader();
+    const LetterQuery &query = loader.query();
+    // An interrupted refresh leaves the rows of the read before it.
+    const bool isPart = (loader.state() == Stopped || loader.state() == Failed) && loader.readAt() == 0
+        && m_session.letters().total() > 0;
+    return (loader.state() == Complete || isPart) && query.range.isDefault() && query.onlyRow.isEmpty()
+        && !(query.queue && isKnownLiveQueue(m_session.info().capabilities, m_session.queues(), *query.queue));
+}
+
+bool ListClassifier::willDeliver(const QString &queue) const
+{
+    const LetterQuery &query = m_session.loader().query();
+    return (m_session.loader().state() == LetterLoader::State::Loading || !isIdle())
+        && query.queue.value_or(queue) == queue && !query.group && query.range.isDefault();
+}
+
+void ListClassifier::onListChanged()
+{
+    if (!hasUsableList())
+        return;
+    m_readAt = m_session.depth().now();
+    classify();
+}
+
+void ListClassifier::update()
+{
+    if (hasUsableList())
+        m_soon.start(0);
+}
+
+void ListClassifier::classify()
+{
+    m_isDue = m_job.isRunning();
+    if (m_isDue)
+        return;
+    if (!hasUsableList()) {
+        Q_EMIT finished();
+        return;
+    }
+    const LetterLoader &loader = m_session.loader();
+    const DlqRead covered{.queue = loader.query().queue.value_or(QString()),
+                          .group = loader.query().group.value_or(QString()),
+                          .extent = loader.tellsAll() ? DlqRead::Extent::Whole : DlqRead::Extent::Part,
+                          .startedAt = loader.startedAt(),
+                          .readAt = m_readAt};
+    auto work = [letters = m_session.letters().store().snapshot(), decoder = m_session.letters().decoder(),
+                 masks = DisplayMask::instance().rules(m_session.profile().id)](const std::atomic_bool &cancelled) {
+        Classified result{recordsByQueue(*letters, decoder, cancelled), {}};
+        if (!cancelled)
+            result.masked = maskCauses(*letters, masks, decoder);
+        return std::optional(std::move(result));
+    };
+    m_job.start(*QThreadPool::globalInstance(), this, std::move(work), [this, covered](Classified result) {
+        publishMaskedCauses(m_session.profile().id, result.masked);
+        if (!covered.queue.isEmpty()) {
+            result.queues.try_emplace(covered.queue);
+        } else if (covered.extent == DlqRead::Extent::Whole) {
+            for (const Queue &queue : m_session.queues()) {
+                if (!m_session.info().capabilities.deadLetterQueues || queue.isDeadLetterQueue())
+                    result.queues.try_emplace(queue.name);
+            }
+        }
+        if (m_isDue)
+            update();
+        for (auto &[queue, records] : result.queues) {
+            DlqRead read = covered;
+            read.queue = queue;
+            read.records = std::move(records);
+            m_receiver(std::move(read));
+        }
+        Q_EMIT finished();
+    });
+}
+
+} // namespace dlo
