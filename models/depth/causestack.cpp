@@ -3,8 +3,10 @@
 
 #include "depth/causestack.h"
 
+#include "depth/keptpoint.h"
+
 #include <algorithm>
-#include <cmath>
+
 #include <limits>
 #include <numeric>
 #include <ranges>
@@ -13,7 +15,6 @@ namespace dlo {
 
 namespace {
 
-constexpr EpochMs msPerHour = 3'600'000;
 constexpr size_t chosenBySize = 3;
 
 //! One cause in all the selected queues.
@@ -28,7 +29,7 @@ struct CauseCandidate
 //! Includes the messages that left within a day, so that a redrive changes neither the bands nor the range.
 qint64 recentSize(const CauseHistory &cause, EpochMs now)
 {
-    return cause.count + (cause.departures.end() - std::ranges::lower_bound(cause.departures, now - 24 * msPerHour));
+    return cause.count + (cause.departures.end() - std::ranges::lower_bound(cause.departures, now - 24 * depthHour));
 }
 
 CauseHistory mergedCause(const std::vector<const CauseHistory *> &parts)
@@ -66,7 +67,7 @@ CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, co
     while (!candidates.isEmpty() && m_causes.size() < maxCauses) {
         const auto best = std::ranges::max_element(candidates, {}, [this](const CauseCandidate &candidate) {
             // The six hours keep a single fresh failure from displacing the cause of a whole weekend.
-            const double age = double(m_lastFailure - candidate.began + 6 * msPerHour);
+            const double age = double(m_lastFailure - candidate.began + 6 * depthHour);
             return std::pair(candidate.size / (m_causes.size() < chosenBySize ? 1 : age * age), candidate.began);
         });
         m_causes.push_back({.history = mergedCause(best->parts), .queue = best->queue});

@@ -17,7 +17,8 @@ constexpr EpochMs hold = 15'000; //!< of the last sample, because not all queues
 struct Bucket
 {
     DepthPoint total = {};
-    bool lacksCurve = false;
+    bool isInGap = false; //!< of any curve
+    bool lacksCurve = false; //!< in a gap that matters for the total
     bool followsGap = false;
 };
 using Buckets = std::map<EpochMs, Bucket>;
@@ -27,8 +28,12 @@ void addCurve(Buckets &buckets, const DepthCurve &curve, EpochMs width)
     auto bucket = buckets.begin();
     for (const auto &run : curve.runs) {
         const bool followsGap = &run != &curve.runs.front();
-        for (; bucket != buckets.end() && bucket->first < run.front().at / width; ++bucket)
-            bucket->second.lacksCurve |= followsGap;
+        // Some brokers keep no history of an idle, empty queue. That must not hide the history of the others.
+        const bool matters = followsGap && (run.front().least > 0 || std::prev(&run)->back().last > 0);
+        for (; bucket != buckets.end() && bucket->first < run.front().at / width; ++bucket) {
+            bucket->second.isInGap |= followsGap;
+            bucket->second.lacksCurve |= matters;
+        }
         if (bucket != buckets.end() && bucket->first == run.front().at / width)
             bucket->second.followsGap |= followsGap;
         const EpochMs end = run.back().until + (&run == &curve.runs.back() ? hold : 0);
@@ -88,7 +93,7 @@ DepthCurve sum(const std::vector<DepthCurve> &curves, EpochMs bucket)
             previous = nullptr;
             continue;
         }
-        if (!previous || (each.followsGap && !previous->lacksCurve))
+        if (!previous || (each.followsGap && !previous->isInGap))
             result.runs.emplace_back();
         else
             result.runs.back().back().until = std::min(previous->total.until, each.total.at);

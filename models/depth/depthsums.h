@@ -38,7 +38,8 @@ namespace depthsums {
 [[nodiscard]] QList<DepthKey> countedKeys(const std::vector<DepthKey> &known, const QList<DepthKey> &selected);
 
 /*! The total, with at most one point for each \a bucket ms. A gap in one curve is a gap in the total, unless the total
-    is only a lower bound there anyway. Before its first point and after its last, a curve adds nothing. */
+    is only a lower bound there anyway, or that queue was empty at both ends. Before its first point and after its last,
+   a curve adds nothing. */
 [[nodiscard]] DepthCurve sum(const std::vector<DepthCurve> &curves, EpochMs bucket);
 
 //! In order of time. The parts of \a span before and after the curve are gaps.

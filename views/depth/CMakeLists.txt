@@ -2,23 +2,17 @@ dlo_add_library(NAME views_depth ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
         brushbar.cpp
         brushbar.h
-        curvepainter.cpp
-        curvepainter.h
         depthaxis.cpp
         depthaxis.h
+        depthbands.cpp
+        depthbands.h
         depthchartview.cpp
         depthchartview.h
-        depthchoice.cpp
-        depthchoice.h
-        depthcontent.cpp
-        depthcontent.h
         depthdrawing.h
         depthframe.cpp
         depthframe.h
         depthlayer.cpp
         depthlayer.h
-        depthlegend.cpp
-        depthlegend.h
         depthloader.cpp
         depthloader.h
         depthmark.h
@@ -29,41 +23,18 @@ dlo_add_library(NAME views_depth ROOT ${PROJECT_SOURCE_DIR}
         depthplot.h
         depthsaver.cpp
         depthsaver.h
-        depthsource.h
-        depthspan.cpp
-        depthspan.h
-        depthstrip.cpp
-        depthstrip.h
-        depthstripfeed.cpp
-        depthstripfeed.h
-        depthsums.cpp
-        depthsums.h
         depthtexts.cpp
         depthtexts.h
-        depthtiles.cpp
-        depthtiles.h
         depthtools.cpp
         depthtools.h
         depthtooltip.cpp
         depthtooltip.h
         forecasttexts.cpp
         forecasttexts.h
-        keepersource.cpp
-        keepersource.h
-        overviewmodel.cpp
-        overviewmodel.h
-        overviewtexts.cpp
-        overviewtexts.h
-        picturefile.cpp
-        picturefile.h
         runmarks.cpp
         runmarks.h
-        samplersource.cpp
-        samplersource.h
-        seriesstyle.cpp
-        seriesstyle.h
         sparkline.cpp
         sparkline.h
         timeaxis.cpp
         timeaxis.h
-    LINK dlo_views_common Qt6::Charts Qt6::Concurrent Qt6::Svg)
+    LINK dlo_views_common dlo_sharing Qt6::Charts Qt6::Concurrent Qt6::Svg)

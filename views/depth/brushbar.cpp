@@ -19,7 +19,7 @@ BrushBar::BrushBar(QWidget *parent)
     setObjectName(u"depthBrush"_s);
     m_range->setAccessibleDescription(tr("Selected time range"));
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(8, 2, 8, 2);
+    row->setContentsMargins({});
     row->addWidget(m_range, 1);
     const auto add = [&](const QString &name, const QString &text, const QString &tip, auto signal) {
         auto *button = new QToolButton(this);

@@ -4,6 +4,7 @@
 #include "views/depth/depthchartview.h"
 
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/depth/depthframe.h"
 #include "views/depth/depthlayer.h"
 
@@ -34,10 +35,13 @@ DepthChartView::DepthChartView(QWidget *parent)
     : QChartView(new QChart, parent)
     , m_frame(new DepthFrame(chart(), this))
     , m_layer(new DepthLayer(chart()))
+    , m_bands(chart())
 {
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setRubberBand(QChartView::NoRubberBand);
+    setInteractive(false); // The series need no hit tests.
+    scene()->setItemIndexMethod(QGraphicsScene::NoIndex);
     setFrameShape(QFrame::NoFrame);
     // In part, Qt Charts leaves halves of labels behind that have moved.
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
@@ -55,26 +59,26 @@ void DepthChartView::show(const Scale &scale)
     m_scale = scale;
     const QSizeF size = viewport()->size();
     DepthPlot plot{.span = scale.span};
-    const double lane = std::min(m_layer->laneHeight(), std::floor(size.height() / 3));
-    const double height = (size.height() - lane) * (scale.bars ? 0.7 : 0.9);
+    const double height = size.height() * (scale.bars ? 0.7 : 0.9);
     plot.axis
         = DepthAxis::of(scale.largest, scale.logarithmic, std::min(9, m_frame->mostDepths({size.width(), height})));
-    plot.area = m_frame->area(size - QSizeF(0, lane), plot.axis, m_layer->labelsWidth()).translated(0, lane);
+    plot.area = m_frame->area(size, plot.axis, m_layer->labelsWidth());
     plot.barsHeight = scale.bars ? std::round(plot.area.height() * 0.25) : 0;
-    const bool differs = plot != m_layer->plot();
+    m_bands.clear();
     m_frame->show(plot);
     m_layer->setPlot(plot);
-    if (!differs)
-        return;
+    m_bands.show(m_layer->drawing(), plot, QGuiApplication::palette());
+    setRenderHint(QPainter::Antialiasing, !m_bands.isNoisy());
     viewport()->update();
     if (m_x)
         point(m_x); // another time, or beyond the plot
 }
 
-void DepthChartView::setDrawing(std::shared_ptr<const DepthDrawing> drawing)
+void DepthChartView::setTooltip(DepthTooltip tooltip)
 {
-    m_layer->setDrawing(std::move(drawing));
-    viewport()->update();
+    m_tooltip = std::move(tooltip);
+    if (m_x)
+        viewport()->update();
 }
 
 void DepthChartView::setZone(const QTimeZone &zone)
@@ -87,8 +91,9 @@ void DepthChartView::applyLook()
     const QPalette palette = QGuiApplication::palette();
     // Of the view, not of the chart: that does not always follow when the view grows.
     setBackgroundBrush(palette.color(QPalette::Base));
-    m_frame->setLook(palette, font());
-    m_layer->setLook(palette, font());
+    const QFont caption = style::font(style::Text::Caption, font());
+    m_frame->setLook(palette, caption);
+    m_layer->setLook(palette, caption);
     show(m_scale);
 }
 
@@ -178,10 +183,10 @@ void DepthChartView::mouseReleaseEvent(QMouseEvent *event)
 {
     const auto drag = std::exchange(m_drag, Drag::None);
     viewport()->unsetCursor();
-    if (drag == Drag::Brush && std::abs(event->position().x() - m_dragX) < leastBrush)
-        setBrush(std::nullopt);
-    else if (drag == Drag::Brush)
+    if (drag == Drag::Brush && std::abs(event->position().x() - m_dragX) >= leastBrush)
         Q_EMIT brushDragged();
+    else if (drag == Drag::Brush && m_brush)
+        dismissBrush();
     if (drag == Drag::None)
         return QChartView::mouseReleaseEvent(event);
     event->accept();
@@ -246,6 +251,7 @@ void DepthChartView::step(double by, bool selects)
         Q_EMIT brushChanged();
     }
     point(after);
+    Q_EMIT steppedByKey();
 }
 
 bool DepthChartView::moveByKey(const QKeyEvent &event)
@@ -313,10 +319,8 @@ void DepthChartView::drawForeground(QPainter *painter, const QRectF &rect)
     const QRectF area = plot().area;
     painter->save();
     if (const auto selected = brush()) {
-        const QRectF part
-            = QRectF(QPointF(plot().x(selected->from), area.top()), QPointF(plot().x(selected->to), area.bottom()))
-            & area;
-        QColor tone = palette().color(QPalette::Highlight);
+        const QRectF part = plot().rect(*selected);
+        QColor tone = colours::primary(palette());
         painter->setPen(QPen(tone, 1));
         tone.setAlphaF(0.2F);
         if (part.isValid()) {

@@ -3,25 +3,23 @@
 
 #pragma once
 
-#include "views/depth/depthdrawing.h"
-#include "views/depth/depthplot.h"
+#include "views/depth/depthbands.h"
 #include "views/depth/depthtooltip.h"
 
 #include <QChartView>
 #include <QTimeZone>
 
-#include <memory>
 #include <optional>
 
 namespace dlo {
 
 class DepthFrame;
 class DepthLayer;
+struct DepthMark;
 
-/*! The chart itself, and what is done to it by mouse and keyboard. It says what is wanted and shows what it is told to:
-   its owner knows what time it is.
+/*! The chart with its mouse and keyboard input. It requests changes of the range, which its owner makes.
 
-   Moving along: Shift and drag, or the middle button; Ctrl and an arrow key, Page Up and Page Down. Zooming: the wheel,
+   Panning: Shift and drag, or the middle button; Ctrl and an arrow key, Page Up and Page Down. Zooming: the wheel,
    + and -. Reading: the pointer, or the arrow keys. Selecting a stretch of time: drag, or Shift and an arrow key. */
 class DepthChartView final : public QChartView
 {
@@ -39,7 +37,6 @@ public:
     };
     void show(const Scale &scale);
     using QChartView::show;
-    void setDrawing(std::shared_ptr<const DepthDrawing> drawing);
     void setZone(const QTimeZone &zone); //!< of the time axis, from the next show()
     void applyLook();
 
@@ -51,14 +48,16 @@ public:
     [[nodiscard]] const DepthMark *pointedMark() const;
     //! The selected stretch of time.
     [[nodiscard]] std::optional<DepthSpan> brush() const;
+    [[nodiscard]] bool isDragging() const { return m_drag != Drag::None; }
     void dismissBrush();
     void setBrush(std::optional<DepthSpan> brush);
 
-    void setTooltip(DepthTooltip tooltip) { m_tooltip = std::move(tooltip); }
+    void setTooltip(DepthTooltip tooltip);
     [[nodiscard]] const DepthTooltip &tooltip() const { return m_tooltip; }
 
 Q_SIGNALS:
     void pointedTimeChanged();
+    void steppedByKey();
     void moveRequested(qint64 by); //!< ms, later when positive
     void zoomRequested(double factor, qint64 at);
     void nowRequested();
@@ -99,6 +98,7 @@ private:
 
     DepthFrame *m_frame;
     DepthLayer *m_layer; //!< owned by the chart
+    DepthBands m_bands;
     Scale m_scale;
     std::optional<double> m_x; //!< that is pointed at, within the plot
     std::optional<Brush> m_brush;

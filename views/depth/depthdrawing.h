@@ -3,32 +3,24 @@
 
 #pragma once
 
-#include "views/depth/depthmark.h"
-#include "views/depth/depthsums.h"
-
-#include <QList>
-
-#include <vector>
+#include "depth/causestack.h"
+#include "depth/depthsums.h"
 
 namespace dlo {
 
-//! What is drawn into the plot of the depth chart; a value.
+//! The data of the chart, prepared on a worker thread.
 struct DepthDrawing
 {
-    struct Line
-    {
-        int slot = 0; //!< see seriesPen()
-        DepthCurve curve = {}; //!< when stacked: with those before it
-    };
-
-    EpochMs origin = 0; //!< pixels are counted from here
-    std::vector<Line> lines = {};
-    bool stacked = false;
+    QList<DepthKey> keys = {}; //!< that add up to the total
+    DepthSpan span = {}; //!< that was visible; the data covers as much again on each side
+    DepthCurve total = {};
+    CauseStack stack = {};
+    std::vector<std::vector<CauseStack::Depths>> depths = {}; //!< for each point of each run of the total
+    std::vector<DepthStretch> stretches = {};
     std::vector<DepthBar> bars = {};
-    qint64 largestBar = 0;
-    std::vector<DepthSpan> gaps = {};
-    QList<DepthMark> marks = {}; //!< in order of time
-    QList<DepthThreshold> thresholds = {};
+
+    [[nodiscard]] bool isEmpty() const { return total.runs.empty(); }
+    [[nodiscard]] DepthSpan covered() const { return {span.from - span.length(), span.to + span.length()}; }
 };
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #include "views/depth/depthframe.h"
 
 #include "core/displaytime.h"
+#include "views/common/colours.h"
 
 #include <QCategoryAxis>
 #include <QChart>
@@ -22,11 +23,6 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr double labelGap = 6; //!< between label and plot
-
-double widestTimeLabel(const QFontMetricsF &metrics)
-{
-    return metrics.horizontalAdvance(u"0000-00-00"_s);
-}
 
 void clear(QCategoryAxis *axis)
 {
@@ -56,6 +52,7 @@ DepthFrame::DepthFrame(QChart *chart, QObject *parent)
         axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
         axis->setTruncateLabels(false); // a cut figure is another figure
     }
+    m_time->setGridLineVisible(false);
     m_depth->setRange(0, 1);
     chart->addAxis(m_time, Qt::AlignBottom);
     chart->addAxis(m_depth, Qt::AlignLeft);
@@ -63,14 +60,11 @@ DepthFrame::DepthFrame(QChart *chart, QObject *parent)
 
 void DepthFrame::setLook(const QPalette &palette, const QFont &font)
 {
-    const QColor text = palette.color(QPalette::Text);
-    QColor grid = text;
-    grid.setAlphaF(0.12F);
     for (QCategoryAxis *axis : {m_time, m_depth}) {
-        axis->setLabelsColor(text);
+        axis->setLabelsColor(colours::muted(palette));
         axis->setLabelsFont(font);
-        axis->setGridLineColor(grid);
-        axis->setLinePen(QPen(grid));
+        axis->setGridLineColor(colours::hairline(palette));
+        axis->setLineVisible(false);
     }
 }
 
@@ -81,12 +75,11 @@ QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis, double right)
     for (const qint64 tick : axis.ticks)
         widest = std::max(widest, metrics.horizontalAdvance(QLocale().toString(tick)));
     // In steps, so that the plot does not change its width with every digit.
-    const double step = metrics.averageCharWidth() * 3;
-    const double overhang = widestTimeLabel(metrics) / 2; // of a time label at either end
-    const double left = std::max(overhang, std::ceil((widest + 2 * labelGap) / step) * step);
-    right = std::max(right, overhang);
+    const double step = metrics.horizontalAdvance(u"000"_s);
+    const double left = std::ceil(widest / step - 0.05) * step + 2.5 * labelGap;
+    right = std::max(right, labelGap);
     const QRectF area(
-        QPointF(std::ceil(left), std::ceil(metrics.height() / 2 + 4)),
+        QPointF(std::ceil(left), std::ceil(metrics.height() + labelGap)),
         QPointF(std::floor(size.width() - right), std::floor(size.height() - metrics.height() - 2 * labelGap)));
     return area.isValid() ? area : QRectF();
 }
@@ -128,9 +121,16 @@ void DepthFrame::showTimes(const DepthPlot &plot)
 {
     const DepthSpan &span = plot.span;
     const QFontMetricsF metrics(m_time->labelsFont());
-    const double widest = widestTimeLabel(metrics) + labelGap;
-    const auto most = std::max(1, int(plot.area.width() / widest));
-    auto ticks = timeTicks(span, most, m_zone);
+    const double widest = metrics.horizontalAdvance(u"Wed 00 Mmm"_s);
+    auto ticks = timeTicks(span, std::max(1, int(plot.area.width() / (1.3 * widest))), m_zone);
+    for (TimeTick &tick : ticks) {
+        if (tick.isDate)
+            tick.label = QLocale().toString(QDateTime::fromMSecsSinceEpoch(tick.at, m_zone).date(), tr("ddd d MMM"));
+    }
+    ticks.removeIf([&](const TimeTick &tick) { // The edge of the chart would cut its label.
+        const double half = metrics.horizontalAdvance(tick.label) / 2;
+        return plot.x(tick.at) < half || plot.x(tick.at) + half > plot.area.right() + labelGap;
+    });
     if (ticks != m_ticks) {
         m_ticks = std::move(ticks);
         clear(m_time);

@@ -4,6 +4,8 @@
 #include "views/depth/depthlayer.h"
 
 #include "views/common/colours.h"
+#include "views/depth/depthbands.h"
+#include "views/depth/depthtexts.h"
 #include "views/text/visibletext.h"
 
 #include <QCoreApplication>
@@ -13,7 +15,8 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
+#include <numeric>
+#include <ranges>
 
 namespace dlo {
 
@@ -22,7 +25,7 @@ namespace {
 constexpr double reach = 6; //!< of a mark, in pixels to each side
 constexpr double markSize = 5;
 constexpr double labelPadding = 6;
-constexpr qsizetype mostLaneRows = 2;
+constexpr double minLabelledWidth = 12; //!< of a stretch
 
 QString thresholdText(qint64 depth, bool aboveAxis)
 {
@@ -53,20 +56,19 @@ DepthLayer::DepthLayer(QGraphicsItem *parent)
     setAcceptedMouseButtons(Qt::NoButton);
 }
 
-void DepthLayer::setDrawing(std::shared_ptr<const DepthDrawing> drawing)
+void DepthLayer::setAnnotations(const QList<DepthMark> &marks, const QList<DepthThreshold> &thresholds)
 {
     prepareGeometryChange();
-    m_drawing = drawing;
-    m_tiles.setDrawing(std::move(drawing));
-    update();
+    m_marks = marks;
+    m_thresholds = thresholds;
+    std::ranges::stable_sort(m_marks, std::ranges::greater(), &DepthMark::at);
+    std::ranges::stable_sort(m_thresholds, std::ranges::greater(), &DepthThreshold::depth);
 }
 
 void DepthLayer::setPlot(const DepthPlot &plot)
 {
-    if (plot.area != m_plot.area)
-        prepareGeometryChange();
+    prepareGeometryChange();
     m_plot = plot;
-    update();
 }
 
 void DepthLayer::setLook(const QPalette &palette, const QFont &font)
@@ -74,16 +76,22 @@ void DepthLayer::setLook(const QPalette &palette, const QFont &font)
     prepareGeometryChange();
     m_palette = palette;
     m_font = font;
-    m_tiles.setPalette(palette);
-    update();
+}
+
+qint64 DepthLayer::largest(const DepthSpan &span) const
+{
+    const qint64 depth = depthsums::largest(m_drawing->total, span);
+    for (const DepthThreshold &threshold : m_thresholds) {
+        if (threshold.depth / 3 <= depth) // One far above would flatten the curve.
+            return std::max(depth, threshold.depth);
+    }
+    return depth;
 }
 
 const DepthMark *DepthLayer::markAt(double x) const
 {
-    if (!m_drawing)
-        return nullptr;
     const DepthMark *nearest = nullptr;
-    for (const DepthMark &mark : m_drawing->marks) {
+    for (const DepthMark &mark : m_marks) {
         const auto away = [&](const DepthMark &other) { return std::abs(m_plot.x(other.at) - x); };
         if (m_plot.span.contains(mark.at) && away(mark) <= reach && (!nearest || away(mark) < away(*nearest)))
             nearest = &mark;
@@ -97,29 +105,11 @@ QColor DepthLayer::colourOf(DepthMark::Kind kind, const QPalette &palette)
     return colours::accent(kind == DepthMark::Kind::Run ? colours::State::Info : colours::State::Error, palette);
 }
 
-//! Highest first. None in a stack, because a threshold applies to a single queue.
-QList<DepthThreshold> DepthLayer::thresholds() const
-{
-    if (!m_drawing || (m_drawing->stacked && m_drawing->lines.size() > 1))
-        return {};
-    QList<DepthThreshold> sorted = m_drawing->thresholds;
-    std::ranges::stable_sort(sorted, std::ranges::greater(), &DepthThreshold::depth);
-    return sorted;
-}
-
-double DepthLayer::laneHeight() const
-{
-    return m_drawing
-        ? double(std::min(m_drawing->marks.size(), mostLaneRows)) * std::ceil(QFontMetricsF(m_font).height())
-        : 0;
-}
-
 double DepthLayer::labelsWidth() const
 {
-    const auto all = thresholds();
-    return all.isEmpty()
+    return m_thresholds.isEmpty()
         ? 0
-        : QFontMetricsF(m_font).horizontalAdvance(thresholdText(all.first().depth, true)) + 2 * labelPadding;
+        : QFontMetricsF(m_font).horizontalAdvance(thresholdText(m_thresholds.first().depth, true)) + 2 * labelPadding;
 }
 
 QList<DepthLayer::ThresholdLabel> DepthLayer::thresholdLabels() const
@@ -127,7 +117,7 @@ QList<DepthLayer::ThresholdLabel> DepthLayer::thresholdLabels() const
     const QFontMetricsF metrics(m_font);
     const QRectF area = m_plot.curves();
     QList<ThresholdLabel> labels;
-    for (const DepthThreshold &threshold : thresholds()) {
+    for (const DepthThreshold &threshold : m_thresholds) {
         const bool above = threshold.depth > m_plot.axis.largest;
         const QString text = thresholdText(threshold.depth, above);
         double top = (above ? area.top() : m_plot.y(double(threshold.depth))) - metrics.height() / 2;
@@ -148,38 +138,69 @@ QString DepthLayer::toolTipAt(const QPointF &point) const
         if (label.rect.contains(point))
             return label.rules.join(QStringLiteral(", "));
     }
-    const auto isPointedAt = [&](const DepthSpan &gap) { return gap.contains(m_plot.at(point.x())); };
-    if (m_drawing && m_plot.area.contains(point) && std::ranges::any_of(m_drawing->gaps, isPointedAt))
-        return QCoreApplication::translate("dlo::DepthLayer",
-                                           "No data: the connection was closed, or the broker did not respond.");
     return {};
 }
 
 QRectF DepthLayer::boundingRect() const
 {
-    const double overhang = std::max(2 * markSize, QFontMetricsF(m_font).height() / 2);
-    return m_plot.area.adjusted(0, -overhang - laneHeight(), std::max(markSize, labelsWidth()), overhang);
+    const double overhang = markSize + QFontMetricsF(m_font).height();
+    return m_plot.area.adjusted(-markSize, -overhang, std::max(markSize, labelsWidth()), overhang);
 }
 
 void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/, QWidget * /*widget*/)
 {
-    if (!m_drawing)
+    if (m_plot.area.isEmpty())
         return;
-    m_tiles.paint(painter, m_plot, m_sharp);
     painter->save();
     painter->setFont(m_font);
+    painter->setRenderHint(QPainter::Antialiasing, false);
+    paintStretches(painter);
     if (m_plot.barsHeight > 0)
-        paintBarsLegend(painter);
+        paintBars(painter);
     paintThresholds(painter);
+    painter->setRenderHint(QPainter::Antialiasing);
     paintMarks(painter);
+    paintOnsets(painter);
     painter->restore();
+}
+
+//! A gap is hatched. A rebuilt stretch is paler, and begins at a dashed line.
+void DepthLayer::paintStretches(QPainter *painter) const
+{
+    QColor veil = m_palette.color(QPalette::Base);
+    veil.setAlphaF(0.35F);
+    painter->setPen(QPen(colours::muted(m_palette), 1, Qt::DashLine));
+    for (const DepthStretch &stretch : m_drawing->stretches) {
+        const QRectF rect = m_plot.rect(stretch.span);
+        if (rect.width() < 0.5)
+            continue;
+        painter->fillRect(rect, stretch.origin ? QBrush(veil) : QBrush(colours::hairline(m_palette), Qt::BDiagPattern));
+        if (stretch.origin && stretch.span.from > m_plot.span.from && rect.width() > m_plot.area.width() / 20)
+            painter->drawLine(rect.topLeft(), rect.bottomLeft());
+    }
+}
+
+//! A dot shows where each cause began, even if its band is too thin to see.
+void DepthLayer::paintOnsets(QPainter *painter) const
+{
+    painter->setPen(QPen(m_palette.base(), 1.5));
+    const auto &causes = m_drawing->stack.causes();
+    for (size_t i = 0; i < causes.size(); ++i) {
+        const DepthPoint *point = depthsums::pointAt(m_drawing->total, causes[i].began());
+        if (!point || !m_plot.span.contains(causes[i].began()))
+            continue;
+        const auto depths = m_drawing->stack.depthsAt(*point);
+        const qint64 below = point->most - std::reduce(depths.begin() + i, depths.end());
+        painter->setBrush(bandColour(causes[i].colour, m_palette));
+        painter->drawEllipse(QPointF(m_plot.x(causes[i].began()), m_plot.y(double(below))), 4, 4);
+    }
 }
 
 void DepthLayer::paintThresholds(QPainter *painter) const
 {
     const QRectF area = m_plot.curves();
     painter->setPen(QPen(colours::accent(colours::State::Error, m_palette), 1, Qt::DashDotLine));
-    for (const DepthThreshold &threshold : thresholds()) {
+    for (const DepthThreshold &threshold : m_thresholds) {
         const double y = m_plot.y(double(threshold.depth));
         if (threshold.depth <= m_plot.axis.largest)
             painter->drawLine(QPointF(area.left(), y), QPointF(area.right() + labelPadding / 2, y));
@@ -191,8 +212,7 @@ void DepthLayer::paintThresholds(QPainter *painter) const
 
 void DepthLayer::paintMarks(QPainter *painter) const
 {
-    painter->setRenderHint(QPainter::Antialiasing);
-    for (const DepthMark &mark : m_drawing->marks) {
+    for (const DepthMark &mark : m_marks) {
         if (!m_plot.span.contains(mark.at))
             continue;
         const QColor tone = colourOf(mark.kind, m_palette);
@@ -204,57 +224,75 @@ void DepthLayer::paintMarks(QPainter *painter) const
         painter->setBrush(tone);
         painter->drawPolygon(markHead(mark.kind).translated(x, y));
     }
-    for (const MarkLabel &label : markLabels()) {
-        painter->setPen(colourOf(label.kind, m_palette));
-        painter->drawLine(QPointF(label.x, label.rect.top() + 2), QPointF(label.x, label.rect.bottom()));
+    for (const Label &label : labels()) {
+        painter->fillRect(label.rect.adjusted(2, 0, -2, 0), m_palette.base());
+        painter->setPen(label.colour);
         painter->drawText(label.rect, Qt::AlignCenter | Qt::TextDontClip, label.text);
     }
 }
 
-QList<DepthLayer::MarkLabel> DepthLayer::markLabels() const
+QList<DepthLayer::Label> DepthLayer::labels() const
 {
     const QFontMetricsF metrics(m_font);
-    const QRectF area = m_plot.curves();
-    auto marks = m_drawing ? m_drawing->marks : QList<DepthMark>();
-    marks.removeIf([this](const DepthMark &mark) { return !m_plot.span.contains(mark.at); });
-    std::ranges::stable_sort(marks, std::ranges::greater(), &DepthMark::at);
-    QList<MarkLabel> labels;
-    for (const DepthMark &mark : std::as_const(marks)) {
-        const QString text = metrics.elidedText(visible(mark.text), Qt::ElideRight, area.width() * 0.4);
-        const double x = m_plot.x(mark.at);
-        const double row = std::ceil(metrics.height());
-        QRectF rect(x, area.top() - markSize - row, metrics.horizontalAdvance(text) + 2 * labelPadding, row);
-        if (x - rect.width() >= area.left())
-            rect.moveRight(x);
-        while (std::ranges::any_of(labels, [&rect](const MarkLabel &other) { return other.rect.intersects(rect); }))
-            rect.translate(0, -row);
-        if (rect.top() >= area.top() - markSize - laneHeight())
-            labels.append({rect, text, mark.kind, x});
+    const QRectF &area = m_plot.area;
+    const double row = std::ceil(metrics.height());
+    QList<Label> result;
+    const auto place = [&](const QString &text, const QColor &colour, double x, bool endsAtX) {
+        const double width = metrics.horizontalAdvance(text) + 2 * labelPadding;
+        x = std::max(area.left(), std::min(endsAtX && x - width >= area.left() ? x - width : x, area.right() - width));
+        for (const double top : {-markSize - row, markSize, markSize + row}) {
+            const QRectF rect(x, area.top() + top, width, row);
+            if (std::ranges::none_of(result, [&rect](const Label &other) { return other.rect.intersects(rect); }))
+                return result.append({rect, text, colour});
+        }
+    };
+    for (const auto origin : {std::optional(DepthOrigin::Rebuilt), {DepthOrigin::Broker}, {}}) {
+        QRectF chosen; // The latest stretch, unless an earlier one is much wider.
+        for (const DepthStretch &stretch : m_drawing->stretches) {
+            if (const QRectF rect = m_plot.rect(stretch.span);
+                stretch.origin == origin && rect.width() > chosen.width() / 3)
+                chosen = rect;
+        }
+        if (chosen.width() >= minLabelledWidth)
+            place(depthtexts::origin(origin), colours::muted(m_palette), chosen.left() - labelPadding, false);
     }
-    return labels;
+    const auto isShown = [this](const DepthMark &mark) { return m_plot.span.contains(mark.at); };
+    for (const DepthMark &mark : m_marks | std::views::filter(isShown) | std::views::take(4))
+        place(metrics.elidedText(visible(mark.text), Qt::ElideRight, area.width() * 0.4),
+              mark.kind == DepthMark::Kind::Run ? colours::primary(m_palette) : colours::problem(m_palette),
+              m_plot.x(mark.at), true);
+    return result;
 }
 
-void DepthLayer::paintBarsLegend(QPainter *painter) const
+void DepthLayer::paintBars(QPainter *painter) const
 {
-    const QRectF area = m_plot.area;
-    const double top = area.bottom() - m_plot.barsHeight;
-    QColor line = m_palette.color(QPalette::Text);
-    line.setAlphaF(0.35F);
-    painter->setPen(line);
-    painter->drawLine(QPointF(area.left(), top), QPointF(area.right(), top));
-    const QString text
-        = QCoreApplication::translate("dlo::DepthLayer", "Arrived (solid), redriven (hatched) · peak: %1")
-              .arg(QLocale().toString(m_drawing->largestBar));
-    const QFontMetricsF metrics(m_font);
-    const QString shown = metrics.elidedText(text, Qt::ElideRight, area.width() - 8);
-    const QPointF at(area.left() + 4, top + metrics.ascent() + 2);
-    painter->setPen(Qt::NoPen);
-    QColor behind = m_palette.color(QPalette::Base);
-    behind.setAlphaF(0.7F);
-    painter->setBrush(behind);
-    painter->drawRect(QRectF(at.x() - 2, top + 1, metrics.horizontalAdvance(shown) + 4, metrics.height() + 1));
+    const QRectF lane = m_plot.area.adjusted(0, m_plot.curves().height() + 1, 0, 0);
+    painter->fillRect(lane.adjusted(0, 0, 1, 1), m_palette.base()); // The area series reach down to here.
+    auto bars = m_drawing->bars | std::views::filter([this](const DepthBar &bar) {
+                    return bar.to > m_plot.span.from && bar.from < m_plot.span.to;
+                });
+    qint64 peak = 0;
+    for (const DepthBar &bar : bars)
+        peak = std::max({peak, bar.arrived, bar.redriven});
+    const double room = lane.height() - QFontMetricsF(m_font).height();
+    const auto draw = [&](const DepthSpan &span, qint64 count, const QBrush &brush) {
+        QRectF rect = m_plot.rect(span);
+        if (count <= 0 || rect.width() < 2)
+            return;
+        rect.setTop(lane.bottom() - std::max(1.0, room * double(count) / double(peak)));
+        painter->setPen(brush.color());
+        painter->setBrush(brush);
+        painter->drawRect(rect.adjusted(0, 0, -2, 0));
+    };
+    for (const DepthBar &bar : bars) {
+        const EpochMs middle = std::midpoint(bar.from, bar.to);
+        draw({bar.from, middle}, bar.arrived, colours::muted(m_palette));
+        draw({middle, bar.to}, bar.redriven, {colours::primary(m_palette), Qt::BDiagPattern});
+    }
     painter->setPen(colours::muted(m_palette));
-    painter->drawText(at, shown);
+    painter->drawText(lane, Qt::AlignLeft | Qt::AlignTop,
+                      QCoreApplication::translate("dlo::DepthLayer", "Arrived (solid), redriven (hatched) · peak: %1")
+                          .arg(QLocale().toString(peak)));
 }
 
 } // namespace dlo

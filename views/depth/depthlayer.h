@@ -3,14 +3,17 @@
 
 #pragma once
 
-#include "views/depth/depthtiles.h"
+#include "views/depth/depthdrawing.h"
+#include "views/depth/depthmark.h"
+#include "views/depth/depthplot.h"
 
 #include <QFont>
 #include <QGraphicsItem>
+#include <QPalette>
 
 namespace dlo {
 
-//! Lies on the plot of the chart and draws what is known in it: gaps, curves, bars, thresholds and marks.
+//! Draws the annotations over the chart's series: gaps, rebuilt stretches, onsets, arrivals, thresholds and marks.
 class DepthLayer final : public QGraphicsItem
 {
 public:
@@ -21,49 +24,48 @@ public:
         QString text = {};
         QStringList rules = {}; //!< their names, with those of any label that had no room
     };
-
-    explicit DepthLayer(QGraphicsItem *parent);
-
-    void setDrawing(std::shared_ptr<const DepthDrawing> drawing);
-    void setPlot(const DepthPlot &plot);
-    void setLook(const QPalette &palette, const QFont &font);
-    //! For pictures that are saved: without those that are kept for the screen.
-    void setSharp(bool sharp) { m_sharp = sharp; }
-    //! The mark within a few pixels of \a x; null: none.
-    [[nodiscard]] const DepthMark *markAt(double x) const;
-    [[nodiscard]] QList<ThresholdLabel> thresholdLabels() const;
-    struct MarkLabel
+    struct Label
     {
         QRectF rect;
         QString text;
-        DepthMark::Kind kind;
-        double x; //!< of the mark
+        QColor colour;
     };
-    //! In a lane above the plot, each beside its mark. Where they do not all fit, the newest are kept.
-    [[nodiscard]] QList<MarkLabel> markLabels() const;
-    //! That markLabels() need. It does not depend on the visible time, so the plot keeps its height while it moves.
-    [[nodiscard]] double laneHeight() const;
+
+    explicit DepthLayer(QGraphicsItem *parent);
+
+    // The view shows these changes from its next show().
+    void setDrawing(std::shared_ptr<const DepthDrawing> drawing) { m_drawing = std::move(drawing); }
+    void setAnnotations(const QList<DepthMark> &marks, const QList<DepthThreshold> &thresholds);
+    void setPlot(const DepthPlot &plot);
+    void setLook(const QPalette &palette, const QFont &font);
+
+    [[nodiscard]] const DepthDrawing &drawing() const { return *m_drawing; }
+    [[nodiscard]] const DepthPlot &plot() const { return m_plot; }
+    [[nodiscard]] qint64 largest(const DepthSpan &span) const; //!< that the depth axis must show
+    [[nodiscard]] const DepthMark *markAt(double x) const; //!< within a few pixels, or null
+    //! Of stretches and marks, in a row above the plot and two within it. The oldest marks may get none.
+    [[nodiscard]] QList<Label> labels() const;
+    [[nodiscard]] QList<ThresholdLabel> thresholdLabels() const;
     [[nodiscard]] double labelsWidth() const; //!< that thresholdLabels() need
     [[nodiscard]] QString toolTipAt(const QPointF &point) const; //!< plain text; empty: none
     [[nodiscard]] static QColor colourOf(DepthMark::Kind kind, const QPalette &palette);
-    [[nodiscard]] const DepthPlot &plot() const { return m_plot; }
-    [[nodiscard]] const DepthTiles &tiles() const { return m_tiles; }
 
     [[nodiscard]] QRectF boundingRect() const override;
     void paint(QPainter *painter, const QStyleOptionGraphicsItem *option, QWidget *widget) override;
 
 private:
-    [[nodiscard]] QList<DepthThreshold> thresholds() const;
+    void paintStretches(QPainter *painter) const;
+    void paintBars(QPainter *painter) const;
     void paintThresholds(QPainter *painter) const;
+    void paintOnsets(QPainter *painter) const;
     void paintMarks(QPainter *painter) const;
-    void paintBarsLegend(QPainter *painter) const;
 
-    std::shared_ptr<const DepthDrawing> m_drawing;
+    std::shared_ptr<const DepthDrawing> m_drawing = std::make_shared<DepthDrawing>();
+    QList<DepthMark> m_marks; //!< newest first
+    QList<DepthThreshold> m_thresholds; //!< highest first
     DepthPlot m_plot;
-    DepthTiles m_tiles;
     QPalette m_palette;
     QFont m_font;
-    bool m_sharp = false;
 };
 
 } // namespace dlo

@@ -3,45 +3,65 @@
 
 #include "views/depth/depthloader.h"
 
+#include "core/displaytime.h"
+#include "depth/depthkeeper.h"
+#include "session/failuresurvey.h"
+#include "session/session.h"
+#include "sharing/filebroker.h"
+
 #include <QCoroFuture>
-#include <QPointer>
 #include <QtConcurrentRun>
 
 #include <algorithm>
-#include <utility>
 
 namespace dlo {
 
 namespace {
 
-constexpr QLatin1StringView coloursKey("depth/colours");
-constexpr int spansRead = 3; //!< what is looked at, and as much to each side
+constexpr qsizetype pointBudget = 400'000; //!< of one request; hundreds of queues get fewer points each
+constexpr int pixelsPerBar = 14;
+constexpr int hoursSearchedForRise = 30 * 24;
 
-QList<DepthKey> chosen(const std::vector<DepthKey> &known, const QList<DepthKey> &wanted)
+QCoro::Task<Result<DepthCurve>> readTotal(DepthKeeper *keeper, QString broker, QList<DepthKey> keys, DepthSpan span,
+                                          int points, std::stop_token stop)
 {
-    QList<DepthKey> result;
-    for (const auto &key : known) {
-        if (wanted.isEmpty() && key.second.isEmpty())
-            result.append(key);
+    points = std::max(100, std::min(points, int(pointBudget / keys.size())));
+    auto curves = co_await keeper->curves(broker, keys, span.from, span.to, points, stop);
+    if (!curves)
+        co_return fail(curves.error());
+    auto summing = QtConcurrent::run(&depthsums::sum, std::move(*curves), span.length() / points);
+    co_return co_await qCoro(summing).takeResult();
+}
+
+//! Adds what follows from the total and the causes. The latest depth counts as current for \a validFor ms.
+DepthDrawing completeDrawing(DepthDrawing drawing, int pixels, EpochMs now, EpochMs validFor)
+{
+    if (drawing.isEmpty())
+        return drawing;
+    drawing.stack.endWhenEmptied(drawing.total);
+    for (const auto &run : drawing.total.runs) {
+        std::ranges::transform(run, std::back_inserter(drawing.depths.emplace_back()),
+                               [&drawing](const DepthPoint &point) { return drawing.stack.depthsAt(point); });
     }
-    for (DepthKey key : wanted) {
-        if (!std::ranges::binary_search(known, key)) // where a broker tells no depth of a group, its queue's says most
-            key.second.clear();
-        if (std::ranges::binary_search(known, key) && !result.contains(key))
-            result.append(key);
+    drawing.bars
+        = depthsums::bars(drawing.total, depthsums::barStep(drawing.total, drawing.span, pixels / pixelsPerBar),
+                          EpochMs(DisplayTime::at(drawing.span.to).offsetFromUtc()) * 1000);
+    if (const DepthPoint end = drawing.total.runs.back().back(); now < end.until + validFor) {
+        DepthPoint held{.at = end.until, .until = end.until, .origin = end.origin};
+        held.least = held.most = held.last = end.last;
+        drawing.depths.back().push_back(drawing.stack.depthsAt(held));
+        held.until += validFor;
+        drawing.total.runs.back().push_back(held);
     }
-    return result;
+    drawing.stretches = depthsums::stretches(drawing.total, drawing.covered());
+    return drawing;
 }
 
 } // namespace
 
-bool DepthLoader::Loaded::isEmpty() const
-{
-    return std::ranges::all_of(series, [](const auto &shown) { return shown.curve.runs.empty(); });
-}
-
-DepthLoader::DepthLoader(QObject *parent)
+DepthLoader::DepthLoader(DepthKeeper &keeper, QObject *parent)
     : QObject(parent)
+    , m_keeper(&keeper)
 { }
 
 DepthLoader::~DepthLoader()
@@ -49,104 +69,80 @@ DepthLoader::~DepthLoader()
     m_stop.request_stop();
 }
 
-void DepthLoader::setSettings(QSettings *settings)
-{
-    m_settings = settings;
-    if (settings)
-        m_choice.restore(settings->value(coloursKey).toStringList());
-}
-
-void DepthLoader::setSource(std::unique_ptr<DepthSource> source)
+void DepthLoader::clear()
 {
     m_stop.request_stop();
-    m_source = std::move(source);
-    m_loaded = {};
+    m_drawing = std::make_shared<DepthDrawing>();
     m_error.reset();
-    m_choice.forget();
-    m_reading = false;
+    m_endOfFile.reset();
+    m_loading = false;
     Q_EMIT changed();
 }
 
-void DepthLoader::setKeys(const QList<DepthKey> &keys)
+void DepthLoader::load(Session &session, const Request &request)
 {
-    if (std::exchange(m_keys, keys) != keys)
-        m_choice.forget();
-}
-
-void DepthLoader::read(const DepthSpan &span, int pixels)
-{
-    if (!m_source)
+    if (!m_keeper)
         return;
-    m_stop.request_stop();
-    m_stop = std::stop_source();
-    m_reading = true;
-    QCoro::connect(run({m_keys, span, std::max(pixels, 1), m_stop.get_token()}), this, [] { });
+    std::exchange(m_stop, {}).request_stop();
+    m_loading = true;
+    const std::stop_token stop = m_stop.get_token();
+    QCoro::connect(read(&session, request, stop), this, [this, stop](Result<DepthDrawing> drawing) {
+        if (stop.stop_requested())
+            return;
+        m_loading = false;
+        m_error = drawing ? std::nullopt : std::optional(drawing.error());
+        if (drawing)
+            m_drawing = std::make_shared<DepthDrawing>(std::move(*drawing));
+        m_colours.insert(m_drawing->stack.colours());
+        Q_EMIT changed();
+    });
 }
 
-QCoro::Task<void> DepthLoader::run(Wish wish)
+QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QPointer<Session> session, Request request, std::stop_token stop)
 {
-    const QPointer<DepthLoader> self(this);
-    const auto known = co_await m_source->keys();
-    if (!self || isLate(wish))
-        co_return;
-    const auto keys = known ? chosen(*known, wish.keys) : QList<DepthKey>();
-    const DepthSpan read{wish.span.from - wish.span.length(), wish.span.to + wish.span.length()};
-    const int fine = spansRead * wish.pixels;
-    const int most = std::clamp(int(mostPointsInAll / std::max<qsizetype>(keys.size(), 1)), 100, fine);
-    Result<std::vector<DepthCurve>> curves;
-    if (!keys.isEmpty())
-        curves = co_await m_source->curves(keys, read.from, read.to, most, wish.stop);
-    if (!self || isLate(wish))
-        co_return;
-    if (!known || !curves)
-        co_return finish(known ? curves.error() : known.error());
+    // The destructor requests a stop, so members are safe to use while this is false.
+    const auto isCancelled = [&] { return stop.stop_requested() || !session || !m_keeper; };
+    const QString broker = session->addressKey();
+    const EpochMs now = session->depth().now();
+    const EpochMs validFor = session->depth().error() ? 0 : session->depth().gapLimit();
+    const auto known = co_await m_keeper->keys(broker);
+    if (!known)
+        co_return fail(known.error());
+    DepthDrawing drawing{.keys = depthsums::countedKeys(*known, request.selected), .span = request.span};
+    if (isCancelled() || drawing.keys.isEmpty())
+        co_return drawing;
 
-    Loaded loaded{.span = read,
-                  .wanted = wish.span,
-                  .bucket = std::max<EpochMs>(1, read.length() / most),
-                  .selected = wish.keys.isEmpty() || keys.isEmpty() ? wish.keys : keys,
-                  .curves = qsizetype(curves->size())};
-    // Sums of many queues take a while.
-    auto choosing = QtConcurrent::run(
-        [choice = m_choice, all = std::move(*curves), span = wish.span, bucket = loaded.bucket]() mutable {
-            auto series = choice.choose(std::move(all), span, bucket);
-            return std::pair(std::move(choice), std::move(series));
-        });
-    auto chosenOnes = co_await qCoro(choosing).takeResult();
-    if (!self || isLate(wish))
-        co_return;
-    if (const QStringList colours = chosenOnes.first.substitutes(); m_settings && colours != m_choice.substitutes())
-        m_settings->setValue(coloursKey, colours);
-    m_choice = std::move(chosenOnes.first);
-    loaded.series = std::move(chosenOnes.second);
-    m_loaded = std::move(loaded);
-    if (most >= fine)
-        co_return finish(std::nullopt);
-    Q_EMIT changed();
-
-    QList<DepthKey> single;
-    for (const auto &shown : m_loaded.series) {
-        if (shown.others == 0)
-            single.append(shown.curve.key);
+    QMap<DepthKey, SharedFailureHistory> histories;
+    for (const DepthKey &key : std::as_const(drawing.keys)) {
+        if (const auto history = session->failures().history(key))
+            histories.insert(key, history);
     }
-    auto finer = co_await m_source->curves(single, read.from, read.to, fine, wish.stop);
-    if (!self || isLate(wish))
-        co_return;
-    if (!finer)
-        co_return finish(finer.error());
-    for (auto &shown : m_loaded.series) {
-        const auto found = std::ranges::find(*finer, shown.curve.key, &DepthCurve::key);
-        if (shown.others == 0 && found != finer->end())
-            shown.curve = std::move(*found);
-    }
-    finish(std::nullopt);
-}
+    auto choosing
+        = QtConcurrent::run([histories, colours = m_colours, now] { return CauseStack(histories, colours, now); });
+    drawing.stack = co_await qCoro(choosing).takeResult();
+    if (isCancelled())
+        co_return drawing;
 
-void DepthLoader::finish(std::optional<Error> error)
-{
-    m_reading = false;
-    m_error = std::move(error);
-    Q_EMIT changed();
+    if (const CauseStack &stack = drawing.stack; !stack.causes().empty()) {
+        if (FileBroker::of(session))
+            m_endOfFile = std::min(now, stack.lastFailure() + stack.onsetAge(stack.lastFailure()) / 20);
+        const EpochMs end = m_endOfFile.value_or(now);
+        if (request.fitsRange)
+            drawing.span = DepthSpan::reaching(stack.onsetAge(end), end);
+    } else if (request.fitsRange) {
+        const DepthSpan month = DepthSpan::last(EpochMs(3'600'000) * hoursSearchedForRise, now);
+        const auto past = co_await readTotal(m_keeper, broker, drawing.keys, month, hoursSearchedForRise, stop);
+        if (isCancelled())
+            co_return drawing;
+        drawing.span = DepthSpan::reaching(std::max<EpochMs>(past ? depthsums::riseAge(*past, now) : 0, 600'000), now);
+    }
+
+    auto total = co_await readTotal(m_keeper, broker, drawing.keys, drawing.covered(), 3 * request.pixels, stop);
+    if (!total)
+        co_return fail(total.error());
+    drawing.total = std::move(*total);
+    auto completing = QtConcurrent::run(&completeDrawing, std::move(drawing), request.pixels, now, validFor);
+    co_return co_await qCoro(completing).takeResult();
 }
 
 } // namespace dlo

@@ -3,81 +3,58 @@
 
 #pragma once
 
-#include "views/depth/depthchoice.h"
-#include "views/depth/depthsource.h"
+#include "core/result.h"
+#include "views/depth/depthdrawing.h"
 
+#include <QCoroTask>
 #include <QObject>
-
-#include <memory>
-#include <optional>
-#include <stop_token>
 #include <QPointer>
-#include <QSettings>
+
+#include <stop_token>
 
 namespace dlo {
 
-/*! Reads what the chart is to draw. What is wanted next supersedes what is being read; until that is there, what was
-   read before stays. More is read than is looked at, a span to each side, so that moving along needs no reading at
-   first. GUI thread. */
-class DepthLoader : public QObject
+class DepthKeeper;
+class Session;
+
+//! Makes a DepthDrawing from the depth history and a session's failure history, on worker threads. GUI thread.
+class DepthLoader final : public QObject
 {
     Q_OBJECT
 public:
-    //! What was read.
-    struct Loaded
+    struct Request
     {
-        DepthSpan span = {}; //!< of which
-        DepthSpan wanted = {}; //!< that was looked at
-        EpochMs bucket = 1; //!< stretches in which sums were made, see depthsums::stacked()
-        std::vector<DepthSeriesShown> series = {};
-        QList<DepthKey> selected = {}; //!< keys(), with queues in place of groups that have no curve
-        qsizetype curves = 0; //!< how many there are, the others included
-        bool isEmpty() const;
+        QList<DepthKey> selected = {}; //!< empty: all queues
+        DepthSpan span = {};
+        int pixels = 1;
+        bool fitsRange = false; //!< replace the span with one that shows when the causes began
     };
 
-    //! No more points than this are asked for at once: of 500 queues fewer each, and then the eight anew.
-    static constexpr int mostPointsInAll = 400'000;
-
-    explicit DepthLoader(QObject *parent = nullptr);
+    DepthLoader(DepthKeeper &keeper, QObject *parent);
     ~DepthLoader() override;
 
-    void setSettings(QSettings *settings); //!< where substituted colours are kept; null: nowhere
-    //! Null: none. Forgets what was read.
-    void setSource(std::unique_ptr<DepthSource> source);
-    [[nodiscard]] bool hasSource() const { return m_source != nullptr; }
-    //! Empty: all queues. A group of which nothing is told stands for its queue.
-    void setKeys(const QList<DepthKey> &keys);
-    [[nodiscard]] const QList<DepthKey> &keys() const { return m_keys; }
-    //! \a pixels wide; one point for each is enough.
-    void read(const DepthSpan &span, int pixels);
-    [[nodiscard]] int colourSlot(const DepthKey &key) const { return m_choice.slotOf(key); }
-    [[nodiscard]] bool isReading() const { return m_reading; }
-    [[nodiscard]] const Loaded &loaded() const { return m_loaded; }
-    [[nodiscard]] const std::optional<Error> &error() const { return m_error; } //!< of the last reading
+    //! Cancels the previous request. The old drawing stays until the new one is ready.
+    void load(Session &session, const Request &request);
+    void clear();
+    [[nodiscard]] bool isLoading() const { return m_loading; }
+    [[nodiscard]] const std::shared_ptr<const DepthDrawing> &drawing() const { return m_drawing; } //!< never null
+    [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
+    //! Where the time axis of an opened file ends: shortly after its last failure.
+    [[nodiscard]] std::optional<EpochMs> endOfFile() const { return m_endOfFile; }
 
 Q_SIGNALS:
-    void changed(); //!< loaded() or error()
+    void changed();
 
 private:
-    struct Wish
-    {
-        QList<DepthKey> keys;
-        DepthSpan span;
-        int pixels;
-        std::stop_token stop;
-    };
-    QCoro::Task<void> run(Wish wish);
-    void finish(std::optional<Error> error);
-    [[nodiscard]] bool isLate(const Wish &wish) const { return wish.stop.stop_requested(); }
+    QCoro::Task<Result<DepthDrawing>> read(QPointer<Session> session, Request request, std::stop_token stop);
 
-    std::unique_ptr<DepthSource> m_source;
-    QList<DepthKey> m_keys;
+    QPointer<DepthKeeper> m_keeper;
     std::stop_source m_stop;
-    DepthChoice m_choice;
-    QPointer<QSettings> m_settings;
-    Loaded m_loaded;
+    std::shared_ptr<const DepthDrawing> m_drawing = std::make_shared<DepthDrawing>();
+    CauseStack::Colours m_colours; //!< of every cause that has been drawn
     std::optional<Error> m_error;
-    bool m_reading = false;
+    std::optional<EpochMs> m_endOfFile;
+    bool m_loading = false;
 };
 
 } // namespace dlo

@@ -8,7 +8,7 @@
 #include <QSet>
 #include <QString>
 
-#include <cstdint>
+#include <algorithm>
 
 namespace dlo {
 
@@ -27,6 +27,13 @@ struct DepthMark
     Kind kind = Kind::Run;
     QSet<DepthKey> keys = {}; //!< the queues and groups concerned; empty: shown only for the whole connection
 
+    //! A queue includes its groups, but two groups of a queue have nothing in common.
+    [[nodiscard]] bool concerns(const DepthKey &shown) const
+    {
+        return std::ranges::any_of(keys, [&shown](const DepthKey &key) {
+            return key.first == shown.first && (key.second.isEmpty() || shown.second.isEmpty() || key == shown);
+        });
+    }
     bool operator==(const DepthMark &) const = default;
 };
 
@@ -38,6 +45,10 @@ struct DepthThreshold
     QString queue = {}; //!< drawn only beside a line of this queue; empty: of any
     QString group = {}; //!< likewise
 
+    [[nodiscard]] bool concerns(const DepthKey &shown) const
+    {
+        return (queue.isEmpty() || queue == shown.first) && (group.isEmpty() || group == shown.second);
+    }
     bool operator==(const DepthThreshold &) const = default;
 };
 

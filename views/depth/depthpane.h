@@ -3,133 +3,114 @@
 
 #pragma once
 
-#include "views/depth/depthchoice.h"
 #include "views/depth/depthmark.h"
+#include "depth/depthspan.h"
 
-#include <QList>
+#include <QElapsedTimer>
 #include <QPointer>
 #include <QTimer>
 #include <QWidget>
 
-#include <functional>
-#include <memory>
-#include <optional>
-
 class QSettings;
+class QStackedWidget;
 
 namespace dlo {
 
 class Banner;
 class BrushBar;
 class DepthChartView;
-class DepthContent;
 class DepthKeeper;
-class DepthLegend;
 class DepthLoader;
-class DepthSaver;
-class DepthSource;
 class DepthTools;
+class ForecastCache;
 class PlainLabel;
 class Session;
+struct DepthDrawing;
 
-/*! Depth over time of the selected queues and groups: the eight that reach highest, and the sum of the others; from the
-   kept history, or without one from the samples of this run. A gap in the samples is a gap in the line. Reads and draws
-   only while it can be seen. objectNames: "depthChart", "depthLegend", "depthReadout", "depthEmpty", "depthBanner",
-   "depthNotice" and those of DepthTools and BrushBar. */
+//! The total depth of the selected queues over time, stacked by failure cause. It loads data only while it is visible.
 class DepthPane final : public QWidget
 {
     Q_OBJECT
 public:
-    static constexpr int mostSeries = DepthChoice::mostSeries;
+    //! \a settings must outlive the pane.
+    DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent = nullptr);
 
-    explicit DepthPane(QWidget *parent = nullptr);
-    ~DepthPane() override;
-
-    //! Where options are kept; must outlive this.
-    void setSettings(QSettings *settings);
-    void setKeeper(DepthKeeper *keeper); //!< null: none
-    void setSession(Session *session); //!< null: none
-    //! Empty: all queues.
-    void setKeys(const QList<DepthKey> &keys);
-    //! In any order. Only those of the selected queues and groups are drawn.
+    void setSession(Session *session); //!< may be null
+    void setKeys(const QList<DepthKey> &keys); //!< empty: all queues
+    //! Only the marks and thresholds of the selected queues are drawn.
     void setMarks(const QList<DepthMark> &marks);
     void setThresholds(const QList<DepthThreshold> &thresholds);
-    //! Curves from elsewhere than from the session, for tests and benchmarks.
-    void setSource(std::unique_ptr<DepthSource> source);
-    //! Another wall clock, for tests.
-    void setClock(std::function<EpochMs()> clock);
 
-    [[nodiscard]] QPointer<Session> session() const { return m_session; }
-    [[nodiscard]] const QList<DepthKey> &keys() const;
-    [[nodiscard]] int colourSlot(const DepthKey &key) const; //!< see seriesPen()
-    //! Another source of the session's curves; null without a session.
-    [[nodiscard]] std::unique_ptr<DepthSource> makeSource() const;
+    [[nodiscard]] QWidget *tools(); //!< the range and options buttons, for the caller to place
+    [[nodiscard]] QColor causeColour(const QByteArray &key) const; //!< grey if the cause has no band of its own
     [[nodiscard]] DepthChartView *view() { return m_view; }
-    //! Those that are drawn each for itself, sorted.
-    [[nodiscard]] QList<DepthKey> shownKeys() const;
+    [[nodiscard]] const DepthDrawing &drawing() const;
+    [[nodiscard]] QList<DepthKey> shownKeys() const; //!< that add up to the total; sorted
+    [[nodiscard]] QList<QByteArray> shownCauses() const; //!< oldest first
+    [[nodiscard]] std::optional<qint64> latestDepth() const; //!< empty if the current depth is not in the chart
     [[nodiscard]] DepthSpan span() const { return m_span; }
-    [[nodiscard]] qint64 arrivals(const DepthSpan &span) const; //!< in all series, as far as the chart has read them
-    [[nodiscard]] bool isFollowing() const { return m_following; }
-    void showSpan(const DepthSpan &span); //!< and no longer follows the present
+    [[nodiscard]] bool isFollowing() const { return m_range != Range::Fixed; }
+    void showSpan(const DepthSpan &span);
+
+    [[nodiscard]] QSize sizeHint() const override;
 
 Q_SIGNALS:
-    //! The letters that failed then are wanted.
-    void rangeChosen(qint64 from, qint64 to);
-    void scopeChanged(); //!< the session, the keys or the source; also while hidden
+    void rangeChosen(qint64 from, qint64 to); //!< The list should be filtered to this period.
+    void messagesRequested(); //!< The list should be shown.
+    void causeColoursChanged();
 
 protected:
-    void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
     bool event(QEvent *event) override;
 
 private:
-    void build();
-    void connectParts();
-    void fitLegend();
-    void chooseSource();
-    void follow();
-    void lookAt(const DepthSpan &span);
-    void onSamples();
-    [[nodiscard]] bool needsReading() const;
-    void settleSoon();
-    void settle();
-    void read();
-    void onLoaded();
-    void compose(); //!< what is drawn
-    void place(); //!< where it is drawn
-    void reflectLegend();
-    void reflectValues();
-    void reflectBrush();
-    void reflectEmptiness();
-    void reflectTrouble();
-    void reflectPolling();
-    [[nodiscard]] QStringList caption() const;
+    enum class Range : std::uint8_t
+    {
+        Automatic,
+        UntilNow,
+        Fixed,
+    };
 
-    std::function<EpochMs()> m_clock;
-    QPointer<Session> m_session;
+    void buildLayout();
+    void connectNavigation();
+    void connectSelection();
+    void connectSaving();
+    [[nodiscard]] EpochMs now() const;
+    [[nodiscard]] QStringList causeNames(bool masked) const;
+    void resetScope();
+    void applyChosenRange();
+    void setSpan(const DepthSpan &span, Range range);
+    void followPresent();
+    void loadWithin(std::chrono::milliseconds delay);
+    void load();
+    void onLoaded();
+    void updateChart();
+    void updateAnnotations();
+    void updateTooltip();
+    void updateTexts();
+
     QPointer<DepthKeeper> m_keeper;
-    QString m_broker; //!< of which the history is shown
+    QPointer<Session> m_session;
+    QString m_broker;
+    QList<DepthKey> m_keys;
+    QList<DepthMark> m_marks;
+    QList<DepthThreshold> m_thresholds;
+    QHash<QByteArray, int> m_colours;
     DepthSpan m_span;
-    bool m_following = true;
-    std::optional<EpochMs> m_simulatedUntil;
-    bool m_samplesWait = false; //!< came too soon after the last reading, and may be the last for long
-    qint64 m_largest = 0; //!< of the axis; grows at once and shrinks at rest
-    EpochMs m_readAt = 0;
+    Range m_range = Range::Automatic;
+    bool m_needsFit = true;
     QTimer m_tick;
-    QTimer m_settle;
+    QTimer m_loadTimer;
+    QElapsedTimer m_loadStart;
+    std::chrono::milliseconds m_loadDuration{0};
     DepthLoader *m_loader;
-    std::unique_ptr<DepthContent> m_content;
+    ForecastCache *m_forecasts;
     DepthTools *m_tools;
     DepthChartView *m_view;
-    DepthLegend *m_legend;
-    PlainLabel *m_readout;
-    PlainLabel *m_polling;
     PlainLabel *m_empty;
-    Banner *m_banner; //!< what goes wrong with the samples
-    Banner *m_notice; //!< of the history, and of saving
+    Banner *m_notice;
+    QStackedWidget *m_footer;
+    PlainLabel *m_status;
     BrushBar *m_brush;
-    DepthSaver *m_saver;
 };
 
 } // namespace dlo

@@ -4,62 +4,23 @@
 #include "views/depth/depthpicture.h"
 
 #include "views/depth/depthchartview.h"
-#include "views/depth/depthlayer.h"
-#include "views/depth/seriesstyle.h"
 
 #include <QBuffer>
-#include <QGraphicsScene>
-#include <QGuiApplication>
-#include <QPainter>
-#include <QScopeGuard>
 #include <QSvgGenerator>
-
-#include <algorithm>
-#include <cmath>
 
 namespace dlo {
 
-namespace {
-constexpr double margin = 8;
-constexpr double sampleWidth = 32;
-} // namespace
-
-DepthPicture::DepthPicture(DepthChartView &view, const QList<DepthLegend::Row> &names, const QString &title)
+DepthPicture::DepthPicture(DepthChartView &view, const QList<DepthTooltip::Row> &legend, const QString &title)
     : m_view(view)
+    , m_legend(legend)
     , m_title(title)
-{
-    std::ranges::copy_if(names, std::back_inserter(m_names), &DepthLegend::Row::isOn);
-}
-
-QList<QRectF> DepthPicture::places() const
-{
-    const QFontMetricsF metrics(m_view.font());
-    QList<QRectF> result;
-    QPointF at(margin, 0);
-    const double right = m_view.viewport()->width() - margin;
-    for (const auto &row : m_names) {
-        const double wanted = sampleWidth + margin + metrics.horizontalAdvance(row.name) + 2 * margin;
-        const QSizeF size(std::min(wanted, right - margin), metrics.height() + 4);
-        if (at.x() + size.width() > right && at.x() > margin)
-            at = {margin, at.y() + size.height()};
-        result.append(QRectF(at, size));
-        at.rx() += size.width();
-    }
-    return result;
-}
-
-QSize DepthPicture::size() const
-{
-    const QFontMetricsF metrics(m_view.font());
-    const auto names = places();
-    const double below = names.isEmpty() ? 0 : names.last().bottom();
-    const QSize chart = m_view.viewport()->size();
-    return {chart.width(), chart.height() + int(std::ceil(metrics.height() + below + 3 * margin))};
-}
+    , m_row(view.fontMetrics().height() + 4)
+    , m_size(view.viewport()->size() + QSize(2, int(legend.size()) + 3) * m_row)
+{ }
 
 QImage DepthPicture::image(qreal scale) const
 {
-    QImage image((QSizeF(size()) * scale).toSize(), QImage::Format_RGB32);
+    QImage image((QSizeF(m_size) * scale).toSize(), QImage::Format_RGB32);
     image.setDevicePixelRatio(scale);
     QPainter painter(&image);
     paint(painter);
@@ -72,8 +33,9 @@ QByteArray DepthPicture::svg() const
     QBuffer buffer(&bytes);
     QSvgGenerator generator(QSvgGenerator::SvgVersion::Svg11); // which has clipping
     generator.setOutputDevice(&buffer);
-    generator.setSize(size());
-    generator.setViewBox(QRect(QPoint(), size()));
+    generator.setSize(m_size);
+    generator.setViewBox(QRect(QPoint(), m_size));
+    generator.setResolution(m_view.logicalDpiX());
     generator.setTitle(m_title);
     QPainter painter(&generator);
     paint(painter);
@@ -83,36 +45,18 @@ QByteArray DepthPicture::svg() const
 
 void DepthPicture::paint(QPainter &painter) const
 {
-    m_view.layer().setSharp(true);
-    const auto restore = qScopeGuard([this] { m_view.layer().setSharp(false); });
-    const QPalette palette = QGuiApplication::palette();
-    const QFontMetricsF metrics(m_view.font());
-    const QSizeF chart = m_view.viewport()->size();
+    const QPalette &palette = m_view.palette();
+    const QRectF chart = m_view.viewport()->rect();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.fillRect(QRectF(QPointF(), QSizeF(size())), palette.color(QPalette::Base));
+    painter.fillRect(QRect(QPoint(), m_size), palette.base());
+    m_view.scene()->render(&painter, chart.translated(m_row, 2 * m_row), chart);
     painter.setFont(m_view.font());
-    painter.setPen(palette.color(QPalette::Text));
-    painter.drawText(QPointF(margin, margin + metrics.ascent()),
-                     metrics.elidedText(m_title, Qt::ElideMiddle, chart.width() - 2 * margin));
-    const double top = margin + metrics.height();
-    m_view.scene()->render(&painter, QRectF(QPointF(0, top), chart), QRectF(QPointF(), chart));
-    paintNames(painter, top + chart.height() + margin);
-}
-
-void DepthPicture::paintNames(QPainter &painter, double top) const
-{
-    const QPalette palette = QGuiApplication::palette();
-    const QFontMetricsF metrics(m_view.font());
-    const auto rects = places();
-    for (qsizetype i = 0; i < rects.size(); ++i) {
-        const QRectF rect = rects[i].translated(0, top);
-        painter.setPen(seriesPen(m_names[i].slot, palette));
-        painter.drawLine(QPointF(rect.left(), rect.center().y()),
-                         QPointF(rect.left() + sampleWidth, rect.center().y()));
-        painter.setPen(palette.color(QPalette::Text));
-        const double left = rect.left() + sampleWidth + margin;
-        painter.drawText(QPointF(left, rect.top() + metrics.ascent() + 2),
-                         metrics.elidedText(m_names[i].name, Qt::ElideMiddle, rect.right() - left));
+    QRectF line(m_row, m_row / 2.0, chart.width(), m_row);
+    DepthTooltip::Row{m_title}.paint(painter, palette, line);
+    line.moveTop(2 * m_row + chart.height());
+    for (const DepthTooltip::Row &row : m_legend) {
+        row.paint(painter, palette, line);
+        line.translate(0, m_row);
     }
 }
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "views/depth/depthaxis.h"
-#include "views/depth/depthspan.h"
+#include "depth/depthspan.h"
 
 #include <QRectF>
 
@@ -25,6 +25,11 @@ struct DepthPlot
     [[nodiscard]] EpochMs at(double x) const
     {
         return pixelsPerMs() > 0 ? span.from + EpochMs(std::llround((x - area.left()) / pixelsPerMs())) : span.from;
+    }
+    //! The visible part of \a period, at full height.
+    [[nodiscard]] QRectF rect(const DepthSpan &period) const
+    {
+        return QRectF(QPointF(x(period.from), area.top()), QPointF(x(period.to), area.bottom())) & area;
     }
     //! The part of the area in which the curves are.
     [[nodiscard]] QRectF curves() const { return area.adjusted(0, 0, 0, -barsHeight); }

@@ -5,6 +5,7 @@
 
 #include "core/workerresult.h"
 #include "depth/depthkeeper.h"
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "core/savefile.h"
 
@@ -14,7 +15,6 @@
 #include <QFileInfo>
 #include <QFuture>
 #include <QWidget>
-#include <QtConcurrent>
 
 namespace dlo {
 
@@ -60,14 +60,10 @@ void DepthSaver::ask(const Figures &figures)
         m_dialog->activateWindow();
         return;
     }
-    QStringList filters{tr("PNG image (*.png)"), tr("SVG image (*.svg)")};
-    if (figures.keeper)
-        filters.append(tr("CSV data (*.csv)"));
-    auto *dialog = new QFileDialog(m_parent, tr("Save DLQ depth chart"), m_folder);
-    dialog->setObjectName(u"depthFileDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave); // asks before it takes a name that is there
-    dialog->setNameFilters(filters);
+    QFileDialog *dialog = saveFileDialog("depthFileDialog"_L1, tr("Save DLQ depth chart"), m_parent);
+    if (!m_folder.isEmpty())
+        dialog->setDirectory(m_folder);
+    dialog->setNameFilters({tr("PNG image (*.png)"), tr("SVG image (*.svg)"), tr("CSV data (*.csv)")});
     dialog->setDefaultSuffix(u"png"_s);
     dialog->selectFile(tr("depth", "the name of a file") + u".png"_s);
     connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
@@ -93,9 +89,8 @@ void DepthSaver::save(const QString &file, const Figures &figures)
     else if (suffix == "png"_L1)
         write(file, [image = m_picture().image(pictureScale)] { return png(image); });
     else
-        Q_EMIT failed(
-            {tr("Could not save %1: unknown file format.").arg(visible(file)),
-             figures.keeper ? tr("Use the extension .png, .svg or .csv.") : tr("Use the extension .png or .svg.")});
+        Q_EMIT failed({tr("Could not save %1: unknown file format.").arg(visible(file)),
+                       tr("Use the extension .png, .svg or .csv.")});
 }
 
 void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)

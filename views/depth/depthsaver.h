@@ -5,7 +5,7 @@
 
 #include "views/text/sentences.h"
 #include "views/depth/depthpicture.h"
-#include "views/depth/depthspan.h"
+#include "depth/depthspan.h"
 
 #include <QCoroTask>
 #include <QObject>

@@ -11,6 +11,9 @@
 #include <QDateTime>
 #include <QLocale>
 
+#include <numeric>
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo::depthtexts {
@@ -40,30 +43,79 @@ sentences::Message aside(const QString &what, const QString &file)
         Tr::tr("It was renamed to %1 and a new file was created. Earlier history is not shown.").arg(visible(file))};
 }
 
+QString depth(const DepthPoint &point)
+{
+    const QString text = point.least == point.most ? number(point.last)
+                                                   : Tr::tr("%1 to %2", "the least and the most of a stretch of time")
+                                                         .arg(number(point.least), number(point.most));
+    return point.origin == DepthOrigin::Rebuilt ? Tr::tr("at least %1").arg(text) : text;
+}
+
 } // namespace
 
-QString name(const DepthSeriesShown &series)
+QString scope(const QList<DepthKey> &keys)
 {
-    if (series.others > 0)
-        return Tr::tr("%Ln other(s)", "queues or groups that are not drawn each for itself", int(series.others));
-    const DepthKey &key = series.curve.key;
-    return key.second.isEmpty() ? visible(key.first) : visible(key.first) + u" › "_s + sentences::groupName(key.second);
+    QStringList names;
+    for (const auto &[queue, group] : keys)
+        names += group.isEmpty() ? visible(queue) : visible(queue) + u" › "_s + sentences::groupName(group);
+    return keys.isEmpty() ? Tr::tr("All queues") : names.join(u", "_s);
 }
 
-QString depth(const DepthPoint *point)
+QString origin(std::optional<DepthOrigin> origin)
 {
-    if (!point)
-        return Tr::tr("no data");
-    return point->least == point->most ? number(point->last)
-                                       : Tr::tr("%1 to %2", "the least and the most of a stretch of time")
-                                             .arg(number(point->least), number(point->most));
+    if (origin == DepthOrigin::Rebuilt)
+        return Tr::tr("Not recorded: rebuilt from failure times (at least)");
+    return origin ? Tr::tr("Not recorded: from the broker’s history") : Tr::tr("No data");
 }
 
-QString shortDepth(const DepthPoint *point)
+QList<DepthTooltip::Row> legend(const DepthDrawing &drawing, const QStringList &causes)
 {
+    QList<DepthTooltip::Row> rows{
+        {.name = causes.isEmpty() ? Tr::tr("Total") : Tr::tr("Other or unknown causes"), .colour = -1}};
+    for (qsizetype i = 0; i < causes.size(); ++i)
+        rows.prepend({.name = causes[i], .colour = drawing.stack.causes()[size_t(i)].colour});
+    return rows;
+}
+
+QList<DepthTooltip::Row> readout(const DepthDrawing &drawing, const QStringList &causes, EpochMs at, bool withArrivals)
+{
+    const DepthPoint *point = depthsums::pointAt(drawing.total, at);
     if (!point)
-        return u"–"_s;
-    return point->least == point->most ? number(point->last) : number(point->least) + u'–' + number(point->most);
+        return {{.name = Tr::tr("No data: the connection was closed, or the broker did not respond.")}};
+    QList<DepthTooltip::Row> rows{{.name = Tr::tr("Total"), .value = depth(*point)}};
+    const auto depths = drawing.stack.depthsAt(*point);
+    auto band = size_t(causes.size());
+    for (const DepthTooltip::Row &row : legend(drawing, causes)) {
+        const qint64 value = band > 0 ? depths[--band] : point->most - std::reduce(depths.begin(), depths.end());
+        if (value > 0 && !causes.isEmpty())
+            rows.append({row.name, number(value), row.colour});
+    }
+    for (const DepthBar &bar : drawing.bars) {
+        if (withArrivals && bar.from <= at && at < bar.to)
+            rows.emplace_back(Tr::tr("%1 arrived, %2 redriven in %3", "numbers of messages, and a time such as 5 min")
+                                  .arg(number(bar.arrived), number(bar.redriven), length(bar.to - bar.from)));
+    }
+    if (point->origin != DepthOrigin::Observed)
+        rows.emplace_back(origin(point->origin));
+    return rows;
+}
+
+QString description(const DepthDrawing &drawing, const QStringList &causes, const DepthSpan &span)
+{
+    constexpr qsizetype maxLines = 12;
+    QStringList lines;
+    for (qsizetype i = 0; i < causes.size(); ++i)
+        lines
+            += Tr::tr("%1: began %2").arg(causes[i], DisplayTime::dateTime(drawing.stack.causes()[size_t(i)].began()));
+    for (const DepthStretch &stretch : drawing.stretches | std::views::reverse) {
+        const DepthSpan part{std::max(stretch.span.from, span.from), std::min(stretch.span.to, span.to)};
+        if (part.length() > 0 && lines.size() < maxLines)
+            lines += Tr::tr("%1, %2 to %3", "a label and two times")
+                         .arg(origin(stretch.origin), DisplayTime::dateTime(part.from), DisplayTime::dateTime(part.to));
+    }
+    lines += Tr::tr("Left and Right read values. Hold Shift to select a time range, or Ctrl to "
+                    "pan. Plus and Minus zoom. End returns to the current time.");
+    return lines.join(u'\n');
 }
 
 QString moment(EpochMs at, EpochMs now)
@@ -85,7 +137,7 @@ QString length(EpochMs length)
     return Tr::tr("%n d", "days", int(seconds / 86400));
 }
 
-sentences::Message trouble(const DepthKeeper::Trouble &trouble)
+sentences::Message trouble(const DepthTrouble &trouble)
 {
     switch (ErrorId(trouble.code).value()) {
     case ErrorCode::DepthHistoryCorrupt:
@@ -112,6 +164,8 @@ sentences::Message trouble(const DepthKeeper::Trouble &trouble)
 
 QString polling(const DepthSampler &sampler)
 {
+    if (sampler.error() && sampler.error()->kind != ErrorKind::Cancelled)
+        return Tr::tr("Polling failed: %1").arg(sentences::ofError(*sampler.error()).what);
     const auto cost = sampler.cost();
     if (!cost)
         return {};

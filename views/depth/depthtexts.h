@@ -3,31 +3,33 @@
 
 #pragma once
 
-#include "depth/depthkeeper.h"
 #include "depth/depthsampler.h"
+#include "depth/depthtrouble.h"
+#include "views/depth/depthdrawing.h"
+#include "views/depth/depthtooltip.h"
 #include "views/text/sentences.h"
-#include "views/depth/depthchoice.h"
-#include "views/depth/depthspan.h"
 
-#include <QString>
-
+//! The chart's texts, all plain. A parameter \c causes has a name for each cause of the drawing. GUI thread.
 namespace dlo::depthtexts {
 
-//! What the chart says in words: plain text, names from outside as visible() shows them. GUI thread.
-
-//! "orders › billing", "12 others".
-[[nodiscard]] QString name(const DepthSeriesShown &series);
-//! "1,234"; "3 to 40" of a stretch of time; "no samples" when null.
-[[nodiscard]] QString depth(const DepthPoint *point);
-//! The same where there is little room: "3–40", "–".
-[[nodiscard]] QString shortDepth(const DepthPoint *point);
+//! "orders › billing, mail"; "All queues" without keys.
+[[nodiscard]] QString scope(const QList<DepthKey> &keys);
+//! The label of a DepthStretch.
+[[nodiscard]] QString origin(std::optional<DepthOrigin> origin);
+//! The bands from top to bottom.
+[[nodiscard]] QList<DepthTooltip::Row> legend(const DepthDrawing &drawing, const QStringList &causes);
+//! The total and the bands at the time \a at.
+[[nodiscard]] QList<DepthTooltip::Row> readout(const DepthDrawing &drawing, const QStringList &causes, EpochMs at,
+                                               bool withArrivals);
+//! For screen readers: when each cause began, which parts of \a span were not recorded, and the keys.
+[[nodiscard]] QString description(const DepthDrawing &drawing, const QStringList &causes, const DepthSpan &span);
 //! With the day unless it is that of \a now: "09:41:07 CET".
 [[nodiscard]] QString moment(EpochMs at, EpochMs now);
 //! "5 min", "3 h", "2 d".
 [[nodiscard]] QString length(EpochMs length);
-//! The interval and the requests per day. Empty where a poll is a single request.
+//! Why polling fails, or else its interval and requests per day. Empty where a poll is one successful request.
 [[nodiscard]] QString polling(const DepthSampler &sampler);
-//! What happened to the history, what was kept where, and what is lost.
-[[nodiscard]] sentences::Message trouble(const DepthKeeper::Trouble &trouble);
+//! What happened to the history file, and what is lost.
+[[nodiscard]] sentences::Message trouble(const DepthTrouble &trouble);
 
 } // namespace dlo::depthtexts

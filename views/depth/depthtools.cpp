@@ -3,125 +3,103 @@
 
 #include "views/depth/depthtools.h"
 
+#include "views/common/dialogparts.h"
+
 #include <QActionGroup>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QPushButton>
 #include <QSettings>
-#include <QToolButton>
 
 namespace dlo {
 
-namespace {
-
 using namespace Qt::StringLiterals;
 
-constexpr EpochMs msPerMinute = 60'000;
-constexpr int minutesPerHour = 60; //!< in minutes
-constexpr int minutesPerDay = 24 * minutesPerHour;
-
-constexpr auto windowKey = "depth/window"_L1;
-constexpr auto stackedKey = "depth/stacked"_L1;
-constexpr auto logarithmicKey = "depth/logarithmic"_L1;
-constexpr auto arrivalsKey = "depth/arrivals"_L1;
-
-} // namespace
-
-DepthTools::DepthTools(QWidget *parent)
-    : QToolBar(parent)
-    , m_windows(new QActionGroup(this))
+DepthTools::DepthTools(QSettings &settings, QWidget *pane)
+    : QObject(pane)
+    , m_rangeMenu(new QMenu(pane))
+    , m_optionsMenu(new QMenu(tr("Chart"), pane))
+    , m_ranges(new QActionGroup(this))
 {
-    setObjectName(u"depthTools"_s);
-    setToolButtonStyle(Qt::ToolButtonTextOnly);
-    m_windows->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional); // none fits after zooming
-    addWindow(tr("15 min"), tr("Show the last 15 minutes"), 15);
-    addWindow(tr("1 h"), tr("Show the last hour"), minutesPerHour);
-    addWindow(tr("6 h"), tr("Show the last 6 hours"), 6 * minutesPerHour);
-    addWindow(tr("24 h"), tr("Show the last 24 hours"), minutesPerDay);
-    addWindow(tr("7 d"), tr("Show the last 7 days"), 7 * minutesPerDay);
-    addWindow(tr("30 d"), tr("Show the last 30 days"), 30 * minutesPerDay);
-    addWindow(tr("90 d"), tr("Show the last 90 days"), 90 * minutesPerDay);
-    m_now = add(u"depthNow"_s, tr("Now"), tr("Follow the current time (End)"), true);
-    addSeparator();
-    m_stacked
-        = add(u"depthStacked"_s, tr("Stacked"), tr("Stack the series so that the top line shows the total"), true);
-    m_logarithmic
-        = add(u"depthLogarithmic"_s, tr("Log scale"), tr("Use a logarithmic scale (not available when stacked)"), true);
-    m_arrivals = add(u"depthArrivals"_s, tr("Arrivals"),
-                     tr("Show how many dead letters arrived and how many were redriven"), true);
-    m_save = add(u"depthSave"_s, tr("Save…"), tr("Save the chart as an image or its data as CSV"), false);
+    const auto add = [](QMenu *menu, const QString &name, const QString &text) {
+        QAction *action = menu->addAction(text);
+        action->setObjectName(name);
+        return action;
+    };
+    static constexpr auto rangeKey = "depth/window"_L1;
+    m_ranges->setExclusionPolicy(QActionGroup::ExclusionPolicy::ExclusiveOptional); // None applies after zooming.
+    for (const EpochMs minutes : {0, 15, 60, 360, 1440, 4320, 10'080, 43'200, 129'600}) {
+        const EpochMs length = minutes * 60'000;
+        QAction *action
+            = add(m_rangeMenu, u"depthWindow%1"_s.arg(minutes), length > 0 ? rangeText(length) : tr("Automatic"));
+        action->setData(length);
+        action->setCheckable(true);
+        m_ranges->addAction(action);
+        if (settings.value(rangeKey).toLongLong() == length)
+            m_range = length;
+        connect(action, &QAction::triggered, this, [this, &settings, length] {
+            m_range = length;
+            settings.setValue(rangeKey, length);
+            Q_EMIT rangeChosen();
+        });
+    }
+    m_rangeMenu->addSeparator();
+    m_now = add(m_rangeMenu, u"depthNow"_s, tr("Back to now"));
     connect(m_now, &QAction::triggered, this, &DepthTools::nowRequested);
-    connect(m_save, &QAction::triggered, this, &DepthTools::saveRequested);
-    for (QAction *option : {m_stacked, m_logarithmic, m_arrivals}) {
-        connect(option, &QAction::triggered, this, [this] {
-            m_logarithmic->setEnabled(!isStacked());
-            keep();
+
+    m_logarithmic = add(m_optionsMenu, u"depthLogarithmic"_s, tr("Log scale"));
+    m_arrivals = add(m_optionsMenu, u"depthArrivals"_s, tr("Arrivals"));
+    for (const auto &[option, key] :
+         {std::pair(m_logarithmic, "depth/logarithmic"_L1), {m_arrivals, "depth/arrivals"_L1}}) {
+        option->setCheckable(true);
+        option->setChecked(settings.value(key).toBool());
+        connect(option, &QAction::triggered, this, [this, &settings, key](bool checked) {
+            settings.setValue(key, checked);
             Q_EMIT optionsChanged();
         });
     }
-    reflect(m_window, true);
-    setCanSave(false);
+    m_optionsMenu->addSeparator();
+    m_save = add(m_optionsMenu, u"depthSave"_s, tr("Save…"));
+    connect(m_save, &QAction::triggered, this, &DepthTools::saveRequested);
 }
 
-QAction *DepthTools::add(const QString &name, const QString &text, const QString &tip, bool checkable)
+QWidget *DepthTools::buttons()
 {
-    QAction *action = addAction(text);
-    action->setObjectName(name);
-    action->setToolTip(tip);
-    action->setCheckable(checkable);
-    auto *button = qobject_cast<QToolButton *>(widgetForAction(action));
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setAccessibleName(text);
-    button->setAccessibleDescription(tip);
-    return action;
+    if (m_buttons)
+        return m_buttons;
+    m_buttons = new QWidget(m_rangeMenu->parentWidget());
+    m_buttons->setObjectName(u"depthTools"_s);
+    auto *row = new QHBoxLayout(m_buttons);
+    row->setContentsMargins({});
+    const auto add = [&](QLatin1StringView name, QMenu *menu, const QString &text, const QString &description) {
+        QPushButton *button = plainButton(name, text, m_buttons);
+        button->setMenu(menu);
+        button->setToolTip(description);
+        row->addWidget(button);
+        return button;
+    };
+    add("depthOptions"_L1, m_optionsMenu, m_optionsMenu->title(), tr("Chart options and export"))->setFlat(true);
+    // The longest text sets the width, so that zooming moves no button.
+    QPushButton *range = add("depthRange"_L1, m_rangeMenu, rangeText(3'000'000), tr("Time range of the chart"));
+    range->setMinimumWidth(range->sizeHint().width());
+    range->setText(m_rangeMenu->title());
+    connect(m_rangeMenu->menuAction(), &QAction::changed, range,
+            [menu = m_rangeMenu, range] { range->setText(menu->title()); });
+    return m_buttons;
 }
 
-void DepthTools::addWindow(const QString &text, const QString &tip, int minutes)
+QString DepthTools::rangeText(EpochMs length)
 {
-    QAction *action = add(u"depthWindow%1"_s.arg(minutes), text, tip, true);
-    const EpochMs length = minutes * msPerMinute;
-    action->setData(length);
-    m_windows->addAction(action);
-    connect(action, &QAction::triggered, this, [this, length] {
-        m_window = length;
-        keep();
-        Q_EMIT windowChosen(length);
-    });
-}
-
-void DepthTools::setSettings(QSettings *settings)
-{
-    m_settings = settings;
-    if (!settings)
-        return;
-    const auto kept = settings->value(windowKey, m_window).toLongLong();
-    for (const QAction *action : m_windows->actions()) {
-        if (action->data().toLongLong() == kept)
-            m_window = kept;
-    }
-    m_stacked->setChecked(settings->value(stackedKey, false).toBool());
-    m_logarithmic->setChecked(settings->value(logarithmicKey, false).toBool());
-    m_logarithmic->setEnabled(!isStacked());
-    m_arrivals->setChecked(settings->value(arrivalsKey, false).toBool());
-    Q_EMIT optionsChanged();
-    Q_EMIT windowChosen(m_window);
-}
-
-void DepthTools::keep()
-{
-    if (!m_settings)
-        return;
-    m_settings->setValue(windowKey, m_window);
-    m_settings->setValue(stackedKey, m_stacked->isChecked());
-    m_settings->setValue(logarithmicKey, m_logarithmic->isChecked());
-    m_settings->setValue(arrivalsKey, m_arrivals->isChecked());
-}
-
-bool DepthTools::isStacked() const
-{
-    return m_stacked->isChecked();
+    const int minutes = qRound(double(length) / 60'000);
+    if (minutes < 100 && minutes != 60)
+        return tr("%n minute(s)", nullptr, minutes);
+    const int hours = qRound(minutes / 60.0);
+    return hours < 48 ? tr("%n hour(s)", nullptr, hours) : tr("%n day(s)", nullptr, qRound(hours / 24.0));
 }
 
 bool DepthTools::isLogarithmic() const
 {
-    return m_logarithmic->isChecked() && !isStacked();
+    return m_logarithmic->isChecked();
 }
 
 bool DepthTools::hasArrivals() const
@@ -129,11 +107,12 @@ bool DepthTools::hasArrivals() const
     return m_arrivals->isChecked();
 }
 
-void DepthTools::reflect(EpochMs length, bool following)
+void DepthTools::showRange(EpochMs length, bool isAutomatic, bool isFollowing)
 {
-    for (QAction *action : m_windows->actions())
-        action->setChecked(action->data().toLongLong() == length);
-    m_now->setChecked(following);
+    m_rangeMenu->setTitle(rangeText(length));
+    for (QAction *action : m_ranges->actions())
+        action->setChecked(action->data().toLongLong() == (isAutomatic ? 0 : length));
+    m_now->setEnabled(!isFollowing);
 }
 
 void DepthTools::setCanSave(bool can)

@@ -5,51 +5,48 @@
 
 #include "brokers/values.h"
 
-#include <QToolBar>
+#include <QPointer>
+#include <QWidget>
 
 class QActionGroup;
+class QMenu;
 class QSettings;
 
 namespace dlo {
 
-//! The row of tools above the depth chart: how far back, what is drawn how, and saving it. What was chosen is kept in
-//! the settings. objectNames of the actions: "depthWindow15" (minutes), "depthNow", "depthStacked", "depthLogarithmic",
-//! "depthArrivals", "depthSave".
-class DepthTools final : public QToolBar
+/*! The chart's range menu and options menu. The choices are stored in the settings. The actions are named
+    "depthWindow15" (minutes; 0 is automatic), "depthNow", "depthLogarithmic", "depthArrivals" and "depthSave". */
+class DepthTools final : public QObject
 {
     Q_OBJECT
 public:
-    explicit DepthTools(QWidget *parent = nullptr);
+    DepthTools(QSettings &settings, QWidget *pane);
 
-    //! Takes over what was kept there, and keeps there what is chosen; it must outlive this.
-    void setSettings(QSettings *settings);
-    [[nodiscard]] EpochMs window() const { return m_window; } //!< that was chosen last
-    [[nodiscard]] bool isStacked() const;
-    [[nodiscard]] bool isLogarithmic() const; //!< never when stacked: parts of a sum have no place on such an axis
+    [[nodiscard]] QWidget *buttons(); //!< created at the first call, for the caller to place
+    [[nodiscard]] EpochMs range() const { return m_range; } //!< the last choice; 0: automatic
+    [[nodiscard]] bool isLogarithmic() const;
     [[nodiscard]] bool hasArrivals() const;
-    //! \a length: of the time that is looked at; \a following: up to the present.
-    void reflect(EpochMs length, bool following);
+    void showRange(EpochMs length, bool isAutomatic, bool isFollowing);
     void setCanSave(bool can);
 
 Q_SIGNALS:
-    void windowChosen(qint64 length); //!< ms
+    void rangeChosen();
     void nowRequested();
     void optionsChanged();
     void saveRequested();
 
 private:
-    QAction *add(const QString &name, const QString &text, const QString &tip, bool checkable);
-    void addWindow(const QString &text, const QString &tip, int minutes);
-    void keep();
+    [[nodiscard]] static QString rangeText(EpochMs length);
 
-    QSettings *m_settings = nullptr;
-    EpochMs m_window = EpochMs(15) * 60 * 1000;
-    QActionGroup *m_windows;
+    EpochMs m_range = 0;
+    QMenu *m_rangeMenu;
+    QMenu *m_optionsMenu;
+    QActionGroup *m_ranges;
     QAction *m_now = nullptr;
-    QAction *m_stacked = nullptr;
     QAction *m_logarithmic = nullptr;
     QAction *m_arrivals = nullptr;
     QAction *m_save = nullptr;
+    QPointer<QWidget> m_buttons;
 };
 
 } // namespace dlo

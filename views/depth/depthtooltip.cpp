@@ -3,7 +3,8 @@
 
 #include "views/depth/depthtooltip.h"
 
-#include "views/depth/seriesstyle.h"
+#include "views/common/style.h"
+#include "views/depth/depthbands.h"
 
 using namespace Qt::StringLiterals;
 
@@ -33,25 +34,30 @@ void DepthTooltip::paint(QPainter &painter, const QPalette &palette, const QRect
     QRectF box(x + gap, area.top(), width * double(columns), line * double(perColumn) + gap);
     if (box.right() > area.right())
         box.moveRight(x - gap);
-    painter.setPen(palette.color(QPalette::PlaceholderText));
-    painter.setBrush(palette.window());
-    painter.drawRect(box);
-    painter.setPen(palette.color(QPalette::WindowText));
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(colours::divider(palette));
+    painter.setBrush(palette.base());
+    painter.drawRoundedRect(box, style::radius, style::radius);
     for (qsizetype at = 0; at < rows.size(); ++at) {
-        const Row &row = rows[at];
         const auto [column, place] = std::div(at, perColumn);
-        QRectF cell(box.left() + width * double(column) + gap, box.top() + line * double(place) + gap / 2,
-                    width - 2 * gap, line);
-        if (row.slot >= 0) {
-            painter.fillRect(QRectF(cell.left(), cell.center().y() - 2, line - 4, 4),
-                             seriesPen(row.slot, palette).color());
-            cell.adjust(line, 0, 0, 0);
-        }
-        painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, row.value);
-        painter.drawText(
-            cell, Qt::AlignLeft | Qt::AlignVCenter,
-            metrics.elidedText(row.name, Qt::ElideMiddle, cell.width() - metrics.horizontalAdvance(row.value) - gap));
+        rows[at].paint(painter, palette,
+                       {box.left() + width * double(column) + gap, box.top() + line * double(place) + gap / 2,
+                        width - 2 * gap, line});
     }
+}
+
+void DepthTooltip::Row::paint(QPainter &painter, const QPalette &palette, QRectF cell) const
+{
+    if (colour) {
+        painter.fillRect(QRectF(cell.left(), cell.center().y() - 4, 8, 8), bandColour(*colour, palette));
+        cell.adjust(14, 0, 0, 0);
+    }
+    const QFontMetricsF metrics(painter.font());
+    painter.setPen(palette.color(QPalette::Text));
+    painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, value);
+    painter.drawText(
+        cell, Qt::AlignLeft | Qt::AlignVCenter,
+        metrics.elidedText(name, Qt::ElideMiddle, cell.width() - metrics.horizontalAdvance(value) - style::gap));
 }
 
 } // namespace dlo

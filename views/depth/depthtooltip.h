@@ -18,7 +18,9 @@ struct DepthTooltip
     {
         QString name = {};
         QString value = {};
-        int slot = -1; //!< see seriesPen(); -1: not a series
+        std::optional<int> colour = std::nullopt; //!< see bandColour()
+
+        void paint(QPainter &painter, const QPalette &palette, QRectF cell) const;
     };
 
     QList<Row> rows = {};

@@ -3,50 +3,59 @@
 
 #include "views/depth/sparkline.h"
 
+#include <QPainter>
+
 #include <algorithm>
 #include <ranges>
 
 namespace dlo {
 
-Sparkline Sparkline::of(const DepthSeries &series, EpochMs from, EpochMs to, const QRectF &into)
+Sparkline Sparkline::of(const DepthCurve &curve, EpochMs from, EpochMs to, const QRectF &into)
 {
-    // Thinning would lose the shape of a short history, and its latest value.
-    constexpr int pointsPerPixel = 16;
-    return of(series.runs(from, to, pointsPerPixel * int(into.width())), from, to, into);
+    QList<QList<QPointF>> runs;
+    for (const auto &run : curve.runs) {
+        QList<QPointF> &line = runs.emplace_back();
+        for (const DepthPoint &point : run) {
+            if (point.most > point.last) // Keeps a peak that came and went within one point.
+                line.append({double(point.at), double(point.most)});
+            line.append({double(std::max(point.at, std::min(point.until, to))), double(point.last)});
+        }
+    }
+    return of(runs, from, to, into);
 }
 
 Sparkline Sparkline::of(const QList<QList<QPointF>> &runs, EpochMs from, EpochMs to, const QRectF &into)
 {
     Sparkline result;
-    if (to <= from || into.width() <= 0 || into.height() <= 0)
+    if (to <= from || into.isEmpty())
         return result;
-    const auto isShown
-        = [from, to](const QPointF &point) { return point.x() >= qreal(from) && point.x() <= qreal(to); };
-    qreal first = qreal(to); // a short history fills the width
-    qreal largest = 0;
-    for (const auto &run : runs) {
-        for (const QPointF &point : run | std::views::filter(isShown)) {
-            largest = std::max(largest, point.y());
-            first = std::min(first, point.x());
-        }
-    }
-    result.largest = qint64(largest);
-    result.bottom = into.bottom();
-    const qreal perMs = into.width() / std::max<qreal>(1, qreal(to) - first);
-    const qreal perLetter = largest > 0 ? into.height() / largest : 0;
+    const auto shown = std::views::filter(
+        [from, to](const QPointF &point) { return point.x() >= double(from) && point.x() <= double(to); });
+    for (const QPointF &point : runs | std::views::join | shown)
+        result.largest = std::max(result.largest, qint64(point.y()));
+    const double xScale = into.width() / double(to - from);
+    const double yScale = into.height() / double(std::max<qint64>(result.largest, 1));
     for (const auto &run : runs) {
         QPolygonF line;
-        line.reserve(run.size() + 1);
-        for (const QPointF &point : run) {
-            if (isShown(point))
-                line.append({into.left() + (point.x() - first) * perMs, into.bottom() - point.y() * perLetter});
-        }
-        if (line.size() == 1) // one sample between two gaps: a short dash, or nobody would see it
-            line.append(line.first() + QPointF(runs.size() == 1 ? into.width() : 1, 0));
-        if (!line.isEmpty())
-            result.lines.append(line);
+        for (const QPointF &point : run | shown)
+            line.append({into.left() + (point.x() - double(from)) * xScale, into.bottom() - point.y() * yScale});
+        if (line.isEmpty())
+            continue;
+        if (line.last().x() - line.first().x() < 1) // It would be invisible.
+            line.prepend(line.first() - QPointF(1, 0));
+        result.lines.append(line);
     }
     return result;
+}
+
+void Sparkline::paint(QPainter &painter, const QColor &colour) const
+{
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(colour, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    for (const QPolygonF &line : lines)
+        painter.drawPolyline(line);
+    painter.restore();
 }
 
 } // namespace dlo

@@ -3,25 +3,29 @@
 
 #pragma once
 
-#include "depth/depthseries.h"
+#include "depth/depthpoint.h"
 
 #include <QList>
 #include <QPolygonF>
 #include <QRectF>
 
+class QColor;
+class QPainter;
+
 namespace dlo {
 
-/*! The geometry of a sparkline: depth over a stretch of time, drawn into a small rectangle, from zero at the bottom to
-   the largest value at the top. A gap in the samples is a gap in the line. Pure; what is tested is this, not pixels. */
+/*! A small line without axes. Time runs from left to right, zero is at the bottom and the largest value at the top.
+    A gap in the data is a gap in the line. */
 struct Sparkline
 {
     QList<QPolygonF> lines = {};
     qint64 largest = 0;
-    qreal bottom = 0; //!< where zero is
 
-    [[nodiscard]] static Sparkline of(const DepthSeries &series, EpochMs from, EpochMs to, const QRectF &into);
-    //! Of \a runs of points, time in ms and depth, in order of time; what lies outside of the stretch is left out.
+    [[nodiscard]] static Sparkline of(const DepthCurve &curve, EpochMs from, EpochMs to, const QRectF &into);
+    //! Each point of \a runs is a time in ms and a value. Points outside the period are left out.
     [[nodiscard]] static Sparkline of(const QList<QList<QPointF>> &runs, EpochMs from, EpochMs to, const QRectF &into);
+
+    void paint(QPainter &painter, const QColor &colour) const;
 };
 
 } // namespace dlo

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/depth/depthspan.h"
+#include "depth/depthspan.h"
 
 #include <QList>
 #include <QString>

@@ -4,51 +4,43 @@
 #pragma once
 
 #include <QObject>
-#include <QPointer>
 
-class QSettings;
+#include <functional>
 
 namespace dlo {
 
 class AlertWatch;
-class DepthKeeper;
 class DepthPane;
-class DepthStrip;
 class LettersPane;
-class OverviewController;
 class RunMarks;
 class Session;
 class Workspace;
 
-/*! The ways between the depths and the rest of the window: the kept history for the chart and the overview, what is
-   marked in them, and the letters of a time that was chosen in the chart. GUI thread. */
+//! Gives the chart the current session with its runs, alerts and thresholds, and filters the list to a selected period.
 class DepthController final : public QObject
 {
     Q_OBJECT
 public:
-    //! All outlive this.
-    DepthController(Workspace &workspace, QSettings &settings, DepthPane &pane, LettersPane &letters,
-                    OverviewController &overview, QObject *parent);
-    ~DepthController() override;
+    //! \a letters is first called when the user selects a period.
+    DepthController(Workspace &workspace, DepthPane &pane, std::function<LettersPane &()> letters, QObject *parent);
 
-    //! The one-line summary of the chart. The caller places it in a layout, which then owns it.
-    [[nodiscard]] DepthStrip *strip() const;
-    void setKeeper(DepthKeeper &keeper);
-    //! Alerts are marked in the chart and the overview, and the limits of the rules drawn.
     void setAlerts(AlertWatch &alerts);
+
+Q_SIGNALS:
+    void messagesRequested();
 
 private:
     void follow(Session *session);
-    void reflectAlerts();
-    void reflectLimits();
-    void reflectOverview();
+    void filterList(qint64 from, qint64 to);
+    void updateAlerts();
+    void updateThresholds();
 
     Workspace &m_workspace;
     DepthPane &m_pane;
-    OverviewController &m_overview;
+    std::function<LettersPane &()> m_letters;
     RunMarks *m_marks;
-    QPointer<DepthStrip> m_strip;
     AlertWatch *m_alerts = nullptr;
+    QMetaObject::Connection m_listConnection;
 };
 
 } // namespace dlo
