@@ -16,7 +16,7 @@ namespace dlo::alertcommand {
 namespace {
 
 constexpr std::array kindNames
-    = {"depth"_L1, "arrivals"_L1, "new-error"_L1, "oldest"_L1, "died-again"_L1, "unreachable"_L1};
+    = {"depth"_L1, "arrivals"_L1, "new-error"_L1, "oldest"_L1, "died-again"_L1, "unreachable"_L1, "blocked"_L1};
 //! Text from outside; {value} and {limit} are numbers of ours.
 constexpr std::array texts = {"{queue}"_L1, "{group}"_L1, "{connection}"_L1, "{rule}"_L1};
 
@@ -153,6 +153,8 @@ std::vector<std::pair<QString, QString>> environment(const AlertRecord &alert)
     for (auto &[name, value] : result)
         name = "DLO_"_L1 + name.toUpper();
     result.emplace_back(u"DLO_KIND"_s, kindName(alert.kind));
+    if (alert.kind == AlertKind::Blocked)
+        result.emplace_back(u"DLO_PARTITION"_s, harmless(alert.detail));
     return result;
 }
 

@@ -74,7 +74,7 @@ struct AlertRule
     bool enabled = true;
     QString connection = {}; //!< profile id; empty: every connection
     QString queue = {}; //!< empty: each queue by itself
-    QString group = {}; //!< empty: the queue as a whole
+    QString group = {}; //!< empty: the queue as a whole, or each group for AlertKind::Blocked
     AlertKind kind = AlertKind::Depth;
     //! It is raised above this: dead letters, dead letters a minute, or seconds. Of no meaning to a new error and to
     //! what died again.
@@ -104,8 +104,8 @@ inline constexpr std::chrono::seconds longestHold{86'400};
 inline constexpr std::chrono::seconds longestQuiet{30 * 86'400};
 
 //! What a rule can ask for.
-inline constexpr std::array conditions{AlertKind::Depth, AlertKind::Arrivals, AlertKind::NewSignature,
-                                       AlertKind::Oldest, AlertKind::DiedAgain};
+inline constexpr std::array conditions{AlertKind::Depth,  AlertKind::Arrivals,  AlertKind::NewSignature,
+                                       AlertKind::Oldest, AlertKind::DiedAgain, AlertKind::Blocked};
 
 //! Has it a limit, hysteresis and a time to hold? A new error and what died again are events.
 [[nodiscard]] bool hasLimit(AlertKind kind);

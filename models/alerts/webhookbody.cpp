@@ -84,6 +84,8 @@ QString conditionOf(const AlertRecord &alert)
     case AlertKind::DiedAgain:
         return alert.value > 1 ? u"%1 redriven messages failed again"_s.arg(alert.value)
                                : QString("Redriven message failed again"_L1 + detail);
+    case AlertKind::Blocked:
+        return u"Blocked for %1 in partition %2"_s.arg(roughDuration(alert.value), oneLine(alert.detail));
     case AlertKind::Unreachable:
         break;
     }
@@ -205,6 +207,8 @@ QByteArray json(const AlertRecord &alert, bool test)
     appendMember(out, "connection", alert.connectionName);
     appendMember(out, "queue", alert.queue);
     appendMember(out, "group", alert.group);
+    if (alert.kind == AlertKind::Blocked)
+        appendMember(out, "partition", alert.detail);
     out += ",\"value\":" + QByteArray::number(alert.value) + ",\"limit\":" + QByteArray::number(alert.limit);
     appendMember(out, "at", isoTime(alert.at));
     return out + '}';

@@ -69,6 +69,9 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenprobe.cpp queen/queenprobe.h
         queen/queenpush.cpp queen/queenpush.h
         queen/queenpusher.cpp queen/queenpusher.h
+        queen/queenblockages.cpp queen/queenblockages.h
+        queen/queendeliveries.cpp queen/queendeliveries.h
+        queen/queenlagging.cpp queen/queenlagging.h
         queen/queensampler.cpp queen/queensampler.h
         queen/queentraces.cpp
         queen/queentraces.h
@@ -430,6 +433,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/destinationlog.cpp kafka/destinationlog.h
         kafka/kafkafailurefinder.cpp kafka/kafkafailurefinder.h
         kafka/failedgroups.cpp kafka/failedgroups.h
+        kafka/groupslog.cpp kafka/groupslog.h
+        kafka/kafkablockages.cpp kafka/kafkablockages.h
         kafka/kafkaprogress.cpp kafka/kafkaprogress.h
         kafka/transactionwait.cpp kafka/transactionwait.h
         schemaregistry.cpp

@@ -435,6 +435,13 @@ inline constexpr FindingType changesEnvelope{
         "Finding", "To change the message, edit it in the decoded view, or list decoders in a change file.")};
 
 // Consumer groups and message properties
+inline constexpr FindingType blockedPartition{
+    .code = "blocked-partition",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "Consumer group “%1” is blocked in partition “%2”. %Ln redriven message(s) will wait "
+                                "behind the blocking message."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Unblock the consumer first. The Consumer groups tab shows the message.")};
 inline constexpr FindingType conflatingGroup{
     .code = "conflating-group",
     .level = FindingLevel::Warning,
@@ -575,6 +582,7 @@ inline constexpr std::array all{&liveQueue,
                                 &identicalSent,
                                 &changesNothing,
                                 &changesEnvelope,
+                                &blockedPartition,
                                 &conflatingGroup,
                                 &groupMissing,
                                 &groupsUnchecked,

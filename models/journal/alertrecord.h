@@ -21,6 +21,7 @@ enum class AlertKind : std::uint8_t
     Oldest, //!< a letter older than, in seconds
     DiedAgain, //!< a letter that this program had sent back
     Unreachable, //!< a monitored broker, for so many seconds; has no queue and no rule
+    Blocked, //!< a consumer group, for so many seconds; the detail is the partition
 };
 
 //! One alert, as the journal keeps it.

@@ -25,6 +25,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/canarycheck.cpp
         preflight/canarycheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
+        preflight/blockagecheck.cpp preflight/blockagecheck.h
         preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
         preflight/contentcheck.cpp preflight/contentcheck.h
         preflight/frameworkcheck.cpp preflight/frameworkcheck.h

@@ -4,6 +4,7 @@
 #include "session/consumergroupmodel.h"
 
 #include "brokers/descriptor.h"
+#include "session/blockagewatch.h"
 #include "session/queueselection.h"
 #include "session/session.h"
 
@@ -61,13 +62,16 @@ void ConsumerGroupModel::setScope(Session *session, const QString &queue)
     if (sameSession && queue == m_queue)
         return;
     if (!sameSession) {
-        if (m_session)
+        if (m_session) {
             m_session->disconnectFrom(this);
+            m_session->blockages().disconnect(this);
+        }
         merge({});
         m_session = session;
         if (session != nullptr) {
             connect(session, &Session::dataChanged, this, &ConsumerGroupModel::update);
             connect(session, &Session::stateChanged, this, &ConsumerGroupModel::update);
+            connect(&session->blockages(), &BlockageWatch::changed, this, &ConsumerGroupModel::update);
             connect(&session->depth(), &DepthSampler::sampled, this, [this] {
                 update();
                 poll();
@@ -96,8 +100,16 @@ void ConsumerGroupModel::poll()
 void ConsumerGroupModel::update()
 {
     merge(currentRows());
-    arrange();
+    if (!m_isOrderHeld)
+        arrange();
     Q_EMIT updated();
+}
+
+void ConsumerGroupModel::setOrderHeld(bool held)
+{
+    m_isOrderHeld = held;
+    if (!held)
+        arrange();
 }
 
 bool ConsumerGroupModel::countsDeadLetters() const
@@ -115,6 +127,10 @@ std::map<DepthKey, ConsumerGroupModel::Row> ConsumerGroupModel::currentRows() co
     // A group that consumes no more may have left dead letters behind.
     for (const DepthKey &key : m_session->depth().keys())
         groups.try_emplace(key, ConsumerGroup{.name = key.second, .queue = key.first});
+    const std::vector<Blockage> &blocked = m_session->blockages().blockages();
+    for (const Blockage &blockage : blocked)
+        groups.try_emplace({blockage.queue, blockage.group},
+                           ConsumerGroup{.name = blockage.group, .queue = blockage.queue});
     const bool offline = m_session->isUnreachable();
     const QSet<QString> scope = queuesFeeding(m_session->queues(), m_queue);
     std::map<DepthKey, Row> rows;
@@ -135,6 +151,10 @@ std::map<DepthKey, ConsumerGroupModel::Row> ConsumerGroupModel::currentRows() co
             row.change = series->growth(m_session->depth().now(),
                                         std::chrono::milliseconds(DeadLetterCounts::growthWindow).count());
         rows.emplace(key, std::move(row));
+    }
+    for (const Blockage &blockage : blocked) {
+        if (const auto row = rows.find({blockage.queue, blockage.group}); row != rows.end())
+            row->second.blockages.push_back(blockage);
     }
     return rows;
 }
@@ -225,6 +245,8 @@ bool ConsumerGroupModel::isBefore(const Row &one, const Row &other) const
         if (const int order = QString::compare(one.group.*name, other.group.*name, Qt::CaseInsensitive); order != 0)
             return (order < 0) == ascending;
     }
+    if (one.blockages.empty() != other.blockages.empty())
+        return other.blockages.empty();
     const SortKey left = sortKey(one, m_sortColumn);
     const SortKey right = sortKey(other, m_sortColumn);
     if (left == right)
@@ -245,6 +267,16 @@ const DepthSeries *ConsumerGroupModel::history(int row) const
         return nullptr;
     const ConsumerGroup &group = m_rows[size_t(row)].group;
     return m_session->counts().history(group.queue, group.name);
+}
+
+std::vector<Blockage> ConsumerGroupModel::blockages(int row) const
+{
+    return row >= 0 && row < rowCount() ? m_rows[size_t(row)].blockages : std::vector<Blockage>();
+}
+
+EpochMs ConsumerGroupModel::now() const
+{
+    return m_session ? m_session->depth().now() : 0;
 }
 
 int ConsumerGroupModel::rowCount(const QModelIndex &parent) const
@@ -278,6 +310,8 @@ QString ConsumerGroupModel::text(const Row &row, int column)
     case Queue:
         return row.group.queue;
     case State:
+        if (!row.blockages.empty())
+            return tr("Blocked");
         return row.group.stateName.isEmpty() ? groupStateText(row.group.state) : row.group.stateName;
     case Members:
         return figure(row.group.members);

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "brokers/progress/blockage.h"
 #include "depth/depthpoint.h"
 
 #include <QAbstractTableModel>
@@ -20,7 +20,8 @@ class Session;
 
 /*! The consumer groups of a connection, or of one of its queues. Rows are updated in place, so persistent indexes
    survive a refresh. An unknown value reads "Not reported" and sorts last in both directions; equal values sort by
-   queue and group. While the broker is offline, the rows keep their last values. GUI thread. */
+   queue and group. Blocked groups come first, unless the rows are sorted by name. While the broker is offline, the rows
+   keep their last values. GUI thread. */
 class ConsumerGroupModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -52,11 +53,14 @@ public:
     void setScope(Session *session, const QString &queue);
     //! While on, the groups are read again with every depth sample. Off at first, because that costs requests.
     void setPolling(bool on);
+    void setOrderHeld(bool held); //!< while held, only sort() changes the order of the rows
     //! False where dead letters lie in DLQs: DeadLetters and Trend are then unknown, and the scope of a DLQ includes
     //! the groups of its sources.
     [[nodiscard]] bool countsDeadLetters() const;
     [[nodiscard]] int rowOf(const QString &queue, const QString &group) const; //!< -1: not here
     [[nodiscard]] const DepthSeries *history(int row) const; //!< null: none
+    [[nodiscard]] std::vector<Blockage> blockages(int row) const; //!< longest first
+    [[nodiscard]] EpochMs now() const; //!< by the session's clock
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -74,6 +78,7 @@ private:
         std::optional<qint64> change = std::nullopt;
         bool hasHistory = false;
         bool staleCount = false;
+        std::vector<Blockage> blockages = {};
     };
     using SortKey = std::optional<std::pair<qint64, qint64>>;
 
@@ -94,6 +99,7 @@ private:
     int m_sortColumn = DeadLetters;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
     bool m_polling = false;
+    bool m_isOrderHeld = false;
 };
 
 } // namespace dlo

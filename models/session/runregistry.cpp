@@ -6,6 +6,7 @@
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "session/linkrecovery.h"
+#include "session/blockagewatch.h"
 #include "session/session.h"
 #include "session/schemastore.h"
 #include "journal/journal.h"
@@ -104,6 +105,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
         = m_session.counts().isListOutdated() && m_session.counts().ofList() > m_session.letters().total();
     preflight->setListed(
         {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
+    preflight->setBlockages(m_session.blockages().blockages());
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
 }

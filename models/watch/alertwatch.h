@@ -80,6 +80,7 @@ private:
     void restoreOpen(const AlertRecord &alert);
     void tell(const AlertRule &rule, const AlertRecord &alert, bool test);
     void take(const AlertReader &reader, const std::vector<AlertEngine::Reading> &readings);
+    void takeBlockages(Session &session, const AlertEngine::Place &place);
     using Locks = std::map<QString, std::unique_ptr<QLockFile>>; //!< by broker
     [[nodiscard]] bool isOurs(const QString &broker, Locks &locks, QLatin1StringView topic);
 

@@ -4,8 +4,10 @@
 #include "watch/ruleobstacle.h"
 
 #include "brokers/queueroles.h"
+#include "session/blockagewatch.h"
 #include "session/fileconnection.h"
 #include "session/profilestore.h"
+#include "session/queueselection.h"
 #include "session/workspace.h"
 #include "watch/alertwatch.h"
 
@@ -15,9 +17,35 @@ namespace dlo {
 
 namespace {
 
+std::optional<RuleObstacle> blockageObstacleIn(const Session &session, const AlertRule &rule)
+{
+    using enum RuleObstacle::Kind;
+    if (!session.blockages().isSupported())
+        return RuleObstacle{NoBlockages};
+    if (session.blockages().isDenied())
+        return RuleObstacle{GroupsDenied};
+    const QueueCatalogue &catalogue = session.catalogue();
+    if (catalogue.readAt() == 0 || catalogue.groupsError()
+        || (catalogue.isReadingGroups() && catalogue.groups().empty())
+        || !session.blockages().of(rule.queue, rule.group).empty())
+        return std::nullopt;
+    const QSet<QString> queues = queuesFeeding(session.queues(), rule.queue);
+    const auto isCovered = [&](const ConsumerGroup &group) {
+        return (rule.queue.isEmpty() || queues.contains(group.queue))
+            && (rule.group.isEmpty() || rule.group == group.name);
+    };
+    if (std::ranges::any_of(catalogue.groups(), isCovered))
+        return std::nullopt;
+    if (!rule.queue.isEmpty() && !std::ranges::contains(session.queues(), rule.queue, &Queue::name))
+        return RuleObstacle{NoQueue, rule.queue};
+    return rule.group.isEmpty() ? std::nullopt : std::optional(RuleObstacle{NoGroup, rule.queue});
+}
+
 std::optional<RuleObstacle> obstacleIn(Session &session, const AlertReader &reader, const AlertRule &rule)
 {
     using enum RuleObstacle::Kind;
+    if (rule.kind == AlertKind::Blocked)
+        return blockageObstacleIn(session, rule);
     const Capabilities &can = session.info().capabilities;
     if (!rule.queue.isEmpty() && session.catalogue().readAt() != 0) {
         if (!std::ranges::contains(session.queues(), rule.queue, &Queue::name))

@@ -20,11 +20,13 @@ struct RuleObstacle
     enum class Kind : std::uint8_t
     {
         NoConnection,
+        NoBlockages, //!< this broker does not show blocked consumers
         NoQueue,
         NotDeadLetter,
         NoGroups, //!< this broker's dead letters belong to no consumer group
         NoGroup,
         OnlyWhenLoaded, //!< messages are not read in the background
+        GroupsDenied,
         NoDepth,
         Unreadable,
         NoAge, //!< a message has neither a failure time nor a send time

@@ -155,7 +155,8 @@ void AlertRuleForm::buildWhat()
                                          {AlertKind::Arrivals, tr("Arrivals per minute exceed threshold")},
                                          {AlertKind::NewSignature, tr("New failure cause appears")},
                                          {AlertKind::Oldest, tr("Age of oldest message exceeds threshold")},
-                                         {AlertKind::DiedAgain, tr("Message redriven from here fails again")}};
+                                         {AlertKind::DiedAgain, tr("Message redriven from here fails again")},
+                                         {AlertKind::Blocked, tr("Consumer group is blocked")}};
     for (const AlertKind kind : alertrules::conditions)
         m_kind->addItem(names.value(kind), int(kind));
     m_form->addRow(tr("Con&dition"), m_kind);
@@ -168,7 +169,11 @@ void AlertRuleForm::buildWhat()
     m_form->addRow(QString(), inARow({m_ownClear, m_clear, m_clearAge}, this));
     addProblem(Fault::ClearBelow);
     connect(m_name, &QLineEdit::textEdited, this, &AlertRuleForm::note);
-    connect(m_kind, &QComboBox::currentIndexChanged, this, &AlertRuleForm::note);
+    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
+        if (!m_filling)
+            offerNames();
+        note();
+    });
     connect(m_limit, &QSpinBox::valueChanged, this, &AlertRuleForm::note);
     connect(m_clear, &QSpinBox::valueChanged, this, &AlertRuleForm::note);
 }
@@ -346,19 +351,22 @@ void AlertRuleForm::offerNames()
     QSet<QString> queues;
     QSet<QString> groups;
     const auto chosen = m_connection->currentData().toString();
+    const bool isAboutGroups = AlertKind(m_kind->currentData().toInt()) == AlertKind::Blocked;
+    m_group->lineEdit()->setPlaceholderText(isAboutGroups ? tr("Any group") : tr("Entire queue"));
     for (const Session *session : m_workspace.sessions()) {
         if (!chosen.isEmpty() && chosen != session->profile().id)
             continue;
         for (const auto &queue : session->queues())
             queues.insert(queue.name);
-        if (!session->policy().lettersHaveGroups())
+        if (!isAboutGroups && !session->policy().lettersHaveGroups())
             continue;
         for (const auto &group : session->catalogue().groups())
             groups.insert(group.name);
     }
     const Session *only = m_workspace.session(chosen);
-    setFormRowVisible(
-        m_group, !only || !only->isReady() || only->policy().lettersHaveGroups() || !m_group->currentText().isEmpty());
+    setFormRowVisible(m_group,
+                      isAboutGroups || !only || !only->isReady() || only->policy().lettersHaveGroups()
+                          || !m_group->currentText().isEmpty());
     m_filling = true;
     for (const auto &[box, names] : {std::pair(m_queue, queues), std::pair(m_group, groups)}) {
         QStringList sorted(names.begin(), names.end());
@@ -391,7 +399,7 @@ void AlertRuleForm::reflect()
     const bool ofAge = rule.kind == AlertKind::Oldest;
     m_form->setRowVisible(m_limit->parentWidget(), limited);
     m_form->setRowVisible(m_clear->parentWidget(), limited);
-    m_form->setRowVisible(m_hold, limited && !ofAge);
+    m_form->setRowVisible(m_hold, (limited && !ofAge) || rule.kind == AlertKind::Blocked);
     m_limit->setVisible(!ofAge);
     m_age->setVisible(ofAge);
     m_clear->setVisible(!ofAge);

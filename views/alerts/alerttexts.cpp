@@ -9,6 +9,8 @@
 #include "alerts/alertcommand.h"
 #include "alerts/alertwebhook.h"
 #include "views/text/alertsentences.h"
+#include "views/text/blockagetexts.h"
+#include "brokers/progress/blockagetracker.h"
 #include "watch/ruleobstacle.h"
 #include "core/errorcode.h"
 
@@ -168,6 +170,8 @@ QString what(const AlertRecord &alert)
     case AlertKind::NewSignature:
         return alert.value > 1 ? Tr::tr("%1 new failure causes, including: %2").arg(number(alert.value), detail)
                                : Tr::tr("New failure cause: %1").arg(detail);
+    case AlertKind::Blocked:
+        return blockagetexts::sentence({.partition = alert.detail}, EpochMs(counted(alert.value)) * 1000);
     case AlertKind::Unreachable: {
         const auto text = Tr::tr("Cannot connect or sign in for %1", "duration").arg(duration(alert.value / 60 * 60));
         return detail.isEmpty() ? text : u"%1 (%2)"_s.arg(text, detail);
@@ -212,6 +216,9 @@ QString sentence(const AlertRule &rule, const QString &connection)
         return Tr::tr("Alert when a dead letter in %1 is older than %2.").arg(who, duration(rule.limit));
     case AlertKind::NewSignature:
         return Tr::tr("Alert when a new failure cause appears in %1.").arg(who);
+    case AlertKind::Blocked:
+        return Tr::tr("Alert when a consumer in %1 is blocked for %2.")
+            .arg(who, duration(std::max<qint64>(rule.holdFor.count(), blockedAfterMs / 1000)));
     case AlertKind::DiedAgain:
     case AlertKind::Unreachable:
         break;
@@ -230,6 +237,8 @@ QString usualName(const AlertRule &rule)
         return Tr::tr("Older than %1").arg(duration(rule.limit));
     case AlertKind::NewSignature:
         return Tr::tr("New failure cause");
+    case AlertKind::Blocked:
+        return Tr::tr("Blocked consumer");
     case AlertKind::DiedAgain:
     case AlertKind::Unreachable:
         break;
@@ -281,6 +290,10 @@ QString obstacle(const AlertRule &rule, const RuleObstacle &obstacle)
     switch (obstacle.kind) {
     case NoConnection:
         return Tr::tr("This rule cannot fire: its connection was removed or is a file. Choose another connection.");
+    case NoBlockages:
+        return Tr::tr("This rule cannot fire: this broker does not show blocked consumers. Choose another condition.");
+    case GroupsDenied:
+        return Tr::tr("Not evaluated, because the consumer groups cannot be read. Check the connection’s permissions.");
     case NoQueue:
         return Tr::tr("This rule cannot fire: there is no queue “%1”. Check the name.").arg(queue);
     case NotDeadLetter:

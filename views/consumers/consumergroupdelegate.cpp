@@ -3,6 +3,7 @@
 
 #include "views/consumers/consumergroupdelegate.h"
 
+#include "depth/depthseries.h"
 #include "session/consumergroupmodel.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
@@ -40,6 +41,8 @@ void ConsumerGroupDelegate::initStyleOption(QStyleOptionViewItem *option, const 
         if (index.data(ConsumerGroupModel::ConflatesRole).toBool())
             option->text = QCoreApplication::translate("dlo::ConsumerGroupsPane", "%1 (conflates)").arg(option->text);
     }
+    if (index.column() == ConsumerGroupModel::State && !m_model.blockages(index.row()).empty())
+        option->text.clear(); // A BlockedCell covers it.
     if (index.data(ConsumerGroupModel::StaleRole).toBool() || !index.data(ConsumerGroupModel::ReportedRole).toBool())
         option->palette.setColor(QPalette::Text, colours::muted(option->palette));
 }
@@ -67,16 +70,22 @@ void ConsumerGroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem 
     const EpochMs from = std::max(series->at(0).at, to - trendWindow);
     const QRect logical(option.rect.left() + lineMargin, option.rect.top() + lineMargin, width,
                         option.rect.height() - 2 * lineMargin);
-    const auto sparkline = Sparkline::of(*series, from, to, QStyle::visualRect(option.direction, option.rect, logical));
-    QStyleOptionViewItem styled(option);
-    initStyleOption(&styled, index);
-    const auto role = option.state & QStyle::State_Selected ? QPalette::HighlightedText : QPalette::Text;
-    painter->save();
-    painter->setRenderHint(QPainter::Antialiasing);
-    painter->setPen(QPen(styled.palette.color(role), std::max(1.2, option.fontMetrics.height() / 14.0)));
-    for (const QPolygonF &line : sparkline.lines)
-        painter->drawPolyline(line);
-    painter->restore();
+    QList<QList<QPointF>> runs(1);
+    for (qsizetype at = 0; at < series->size(); ++at) {
+        const DepthSeries::Sample &sample = series->at(at);
+        if (!runs.last().isEmpty() && (!sample.depth || sample.at - series->at(at - 1).at > series->gapLimit()))
+            runs.emplace_back();
+        if (sample.depth && sample.at >= from)
+            runs.last().append(QPointF(qreal(sample.at), qreal(*sample.depth)));
+    }
+    Sparkline::of(runs, from, to, QStyle::visualRect(option.direction, option.rect, logical))
+        .paint(*painter, colours::primary(option.palette));
+}
+
+void ConsumerGroupDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
+                                                 const QModelIndex & /*index*/) const
+{
+    editor->setGeometry(option.rect);
 }
 
 bool ConsumerGroupDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option,

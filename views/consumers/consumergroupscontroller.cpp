@@ -6,6 +6,7 @@
 #include "session/workspace.h"
 #include "views/text/visibletext.h"
 #include "views/connections/connectiontreepane.h"
+#include "views/consumers/blockingmessagedialog.h"
 #include "views/consumers/consumergroupspane.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/purgedialog.h"
@@ -44,23 +45,37 @@ ConsumerGroupsController::ConsumerGroupsController(Workspace &workspace, Connect
     , m_many(many)
     , m_exports(exports)
     , m_purge(purge)
-    , m_pane(new ConsumerGroupsPane(window))
+    , m_window(window)
     , m_treeActions(new DeadLetterActions(u"tree"_s, this))
 {
     tree.setPlaceActions(m_treeActions->all());
     connect(m_treeActions, &DeadLetterActions::requested, this,
             [this](Kind kind) { request(kind, m_tree.currentQueue(), m_tree.currentGroup()); });
-    connect(&m_pane->groupActions(), &DeadLetterActions::requested, this,
-            [this](Kind kind) { request(kind, m_pane->selectedQueue(), m_pane->selectedGroup()); });
-    connect(m_pane, &ConsumerGroupsPane::selectionChanged, this, &ConsumerGroupsController::updateUi);
-    connect(m_pane, &ConsumerGroupsPane::cancelRequested, this, &ConsumerGroupsController::dropRequest);
     connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &ConsumerGroupsController::followTree);
     follow(workspace);
 }
 
-QWidget *ConsumerGroupsController::pane() const
+QWidget *ConsumerGroupsController::pane()
 {
+    if (m_pane)
+        return m_pane;
+    m_pane = new ConsumerGroupsPane(m_window);
+    connect(&m_pane->groupActions(), &DeadLetterActions::requested, this,
+            [this](Kind kind) { request(kind, m_pane->selectedQueue(), m_pane->selectedGroup()); });
+    connect(m_pane, &ConsumerGroupsPane::selectionChanged, this, &ConsumerGroupsController::updateUi);
+    connect(m_pane, &ConsumerGroupsPane::cancelRequested, this, &ConsumerGroupsController::dropRequest);
+    connect(m_pane, &ConsumerGroupsPane::blockingMessageRequested, this, [this](const Blockage &blockage) {
+        if (m_session)
+            showBlockingMessage(*m_session, blockage);
+    });
+    followTree();
+    continueRequest();
     return m_pane;
+}
+
+void ConsumerGroupsController::showBlockingMessage(Session &session, const Blockage &blockage)
+{
+    (new BlockingMessageDialog(session, blockage, m_window))->open();
 }
 
 void ConsumerGroupsController::sessionChanged()
@@ -75,18 +90,21 @@ void ConsumerGroupsController::sessionChanged()
 
 void ConsumerGroupsController::followTree()
 {
-    if (m_session && m_session->profile().id == m_tree.currentProfileId())
+    if (m_pane && m_session && m_session->profile().id == m_tree.currentProfileId())
         m_pane->setScope(m_session, m_tree.currentQueue(), m_tree.currentGroup());
-    else
+    else if (m_pane)
         m_pane->setScope(m_session, {}, {});
     updateUi();
 }
 
 void ConsumerGroupsController::updateUi()
 {
-    for (const auto *actions : {m_treeActions, &m_pane->groupActions()})
-        actions->action(Kind::Purge)->setVisible(!m_session || m_session->policy().exists(Ability::Purge));
+    const bool hasPurge = !m_session || m_session->policy().exists(Ability::Purge);
+    m_treeActions->action(Kind::Purge)->setVisible(hasPurge);
     m_treeActions->permit([this](Kind kind) { return whyNot(kind, m_tree.currentQueue(), m_tree.currentGroup()); });
+    if (!m_pane)
+        return;
+    m_pane->groupActions().action(Kind::Purge)->setVisible(hasPurge);
     m_pane->groupActions().permit([this](Kind kind) {
         return m_pane->selectedGroup().isEmpty() ? tr("Select a consumer group.")
                                                  : whyNot(kind, m_pane->selectedQueue(), m_pane->selectedGroup());
@@ -148,8 +166,11 @@ void ConsumerGroupsController::continueRequest()
         return dropRequest(); // the user has moved on
     const Request request = *m_waiting;
     const QString title = queryTitle(request.query);
-    if (loader.state() == LetterLoader::State::Loading)
-        return m_pane->setProgress(tr("Loading all dead letters of %1…").arg(title));
+    if (loader.state() == LetterLoader::State::Loading) {
+        if (m_pane)
+            m_pane->setProgress(tr("Loading all dead letters of %1…").arg(title));
+        return;
+    }
     dropRequest();
     if (loader.state() == LetterLoader::State::Held) {
         Q_EMIT messagesRequested();
@@ -175,7 +196,8 @@ void ConsumerGroupsController::carryOut(const Request &request)
 void ConsumerGroupsController::dropRequest()
 {
     m_waiting.reset();
-    m_pane->setProgress({});
+    if (m_pane)
+        m_pane->setProgress({});
 }
 
 void ConsumerGroupsController::refuse(const QString &reason)

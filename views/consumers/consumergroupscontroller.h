@@ -16,6 +16,7 @@ class ExportController;
 class BulkRedriveController;
 class PurgeController;
 class Workspace;
+struct Blockage;
 
 /*! Connects the "Consumer groups" pane and the tree's context menu to the actions on all dead letters of a queue or
    consumer group. An action selects its target in the tree, waits until the list is freshly and completely loaded, and
@@ -27,7 +28,8 @@ public:
     ConsumerGroupsController(Workspace &workspace, ConnectionTreePane &tree, BulkRedriveController &many,
                              ExportController &exports, PurgeController &purge, QWidget *window);
 
-    [[nodiscard]] QWidget *pane() const; //!< a child of the window, for the caller to place
+    [[nodiscard]] QWidget *pane(); //!< built at the first call as a child of the window, for the caller to place
+    void showBlockingMessage(Session &session, const Blockage &blockage); //!< in a read-only dialog
 
 Q_SIGNALS:
     void messagesRequested(); //!< show the message list, without a filter
@@ -54,7 +56,8 @@ private:
     BulkRedriveController &m_many;
     ExportController &m_exports;
     PurgeController &m_purge;
-    ConsumerGroupsPane *m_pane;
+    QWidget *m_window;
+    ConsumerGroupsPane *m_pane = nullptr;
     DeadLetterActions *m_treeActions;
     std::optional<Request> m_waiting; //!< for its list
 };

@@ -5,8 +5,11 @@
 
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/pointerhold.h"
 #include "views/common/rowtable.h"
+#include "views/consumers/blockedcell.h"
 #include "views/consumers/consumergroupdelegate.h"
+#include "views/text/blockagetexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 
@@ -58,7 +61,7 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     }
     buttons->addStretch(1);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(4, 4, 4, 4);
+    column->setContentsMargins(0, 8, 0, 8);
     column->setSpacing(4);
     column->addLayout(m_stack, 1);
     column->addLayout(status);
@@ -66,10 +69,10 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
 
     m_sizing.setSingleShot(true);
     connect(&m_sizing, &QTimer::timeout, this, &ConsumerGroupsPane::sizeColumns);
-    connect(&m_model, &ConsumerGroupModel::updated, this, &ConsumerGroupsPane::reflect);
-    connect(this, &ConsumerGroupsPane::selectionChanged, this, &ConsumerGroupsPane::reflectNote);
-    connect(&m_actions, &DeadLetterActions::permissionsChanged, this, &ConsumerGroupsPane::reflectNote);
-    reflect();
+    connect(&m_model, &ConsumerGroupModel::updated, this, &ConsumerGroupsPane::updateUi);
+    connect(this, &ConsumerGroupsPane::selectionChanged, this, &ConsumerGroupsPane::updateNote);
+    connect(&m_actions, &DeadLetterActions::permissionsChanged, this, &ConsumerGroupsPane::updateNote);
+    updateUi();
 }
 
 ConsumerGroupsPane::~ConsumerGroupsPane()
@@ -83,10 +86,9 @@ void ConsumerGroupsPane::buildTable()
     m_table->setAccessibleName(tr("Consumer groups"));
     m_table->setModel(&m_model);
     m_table->setItemDelegate(new ConsumerGroupDelegate(m_model, m_table));
-    setUpRowTable(m_table);
+    setUpPageTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setFrameShape(QFrame::NoFrame);
     m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     QHeaderView *header = m_table->horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
@@ -97,8 +99,8 @@ void ConsumerGroupsPane::buildTable()
     m_table->viewport()->installEventFilter(this);
     connect(header, &QHeaderView::sortIndicatorChanged, this, [this] { m_sizing.start(); });
     connect(m_table, &QWidget::customContextMenuRequested, this, &ConsumerGroupsPane::showMenu);
-    connect(m_table, &QTableView::doubleClicked, m_actions.action(DeadLetterActions::Kind::ShowMessages),
-            &QAction::trigger);
+    connect(m_table, &QTableView::doubleClicked, this, &ConsumerGroupsPane::activateRow);
+    connect(new PointerHold(m_table), &PointerHold::heldChanged, &m_model, &ConsumerGroupModel::setOrderHeld);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConsumerGroupsPane::selectionChanged);
 }
@@ -110,7 +112,7 @@ void ConsumerGroupsPane::setScope(Session *session, const QString &queue, const 
     if (const int row = m_model.rowOf(queue, group); row >= 0)
         m_table->selectionModel()->setCurrentIndex(m_model.index(row, 0),
                                                    QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    reflect();
+    updateUi();
 }
 
 QModelIndex ConsumerGroupsPane::selectedRow() const
@@ -131,7 +133,7 @@ QString ConsumerGroupsPane::selectedGroup() const
 void ConsumerGroupsPane::setProgress(const QString &text)
 {
     m_progress = text;
-    reflectNote();
+    updateNote();
 }
 
 QString ConsumerGroupsPane::whyEmpty() const
@@ -148,15 +150,43 @@ QString ConsumerGroupsPane::whyEmpty() const
     return m_session->catalogue().isReadingGroups() ? tr("Loading…") : tr("No consumer groups.");
 }
 
-void ConsumerGroupsPane::reflect()
+void ConsumerGroupsPane::updateUi()
 {
     const bool empty = m_model.rowCount() == 0;
     m_empty->setText(empty ? whyEmpty() : QString());
     m_stack->setCurrentIndex(empty ? 1 : 0);
     showDeadLetterParts(m_model.countsDeadLetters());
-    reflectNote();
+    updateBlockedCells();
+    updateNote();
     if (isVisible())
         m_sizing.start();
+}
+
+void ConsumerGroupsPane::updateBlockedCells()
+{
+    for (int row = 0; row < m_model.rowCount(); ++row) {
+        const QModelIndex index = m_model.index(row, ConsumerGroupModel::State);
+        const auto blockages = m_model.blockages(row);
+        if (blockages.empty()) {
+            m_table->setIndexWidget(index, nullptr);
+            continue;
+        }
+        auto *cell = qobject_cast<BlockedCell *>(m_table->indexWidget(index));
+        if (!cell) {
+            cell = new BlockedCell;
+            connect(cell, &BlockedCell::messageRequested, this, &ConsumerGroupsPane::blockingMessageRequested);
+            m_table->setIndexWidget(index, cell);
+        }
+        cell->setBlockages(blockages, m_model.now());
+    }
+}
+
+void ConsumerGroupsPane::activateRow()
+{
+    if (const auto blockages = m_model.blockages(selectedRow().row()); !blockages.empty())
+        Q_EMIT blockingMessageRequested(blockages.front());
+    else
+        m_actions.action(DeadLetterActions::Kind::ShowMessages)->trigger();
 }
 
 void ConsumerGroupsPane::showDeadLetterParts(bool shown)
@@ -173,7 +203,7 @@ void ConsumerGroupsPane::showDeadLetterParts(bool shown)
 }
 
 //! The reasons are in the tooltips too, but those are out of reach of the keyboard.
-void ConsumerGroupsPane::reflectNote()
+void ConsumerGroupsPane::updateNote()
 {
     constexpr qsizetype longestFilter = 1000;
     QStringList notes = m_model.rowCount() > 0 && m_model.countsDeadLetters() ? m_actions.reasons() : QStringList();
@@ -200,7 +230,8 @@ void ConsumerGroupsPane::sizeColumns()
     };
     int rest = m_table->viewport()->width();
     for (int column = ConsumerGroupModel::State; column < ConsumerGroupModel::ColumnCount; ++column) {
-        m_table->setColumnWidth(column, wanted(column));
+        m_table->setColumnWidth(
+            column, std::min(wanted(column), std::max(titleWidth(column), m_table->viewport()->width() / 2)));
         rest -= m_table->columnWidth(column);
     }
     const int forQueue = wanted(ConsumerGroupModel::Queue);
@@ -217,6 +248,8 @@ void ConsumerGroupsPane::showMenu(const QPoint &at)
     menu->setObjectName(u"consumerGroupsMenu"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
+    if (!m_model.blockages(selectedRow().row()).empty())
+        menu->addAction(blockagetexts::showMessage(), this, &ConsumerGroupsPane::activateRow);
     if (m_model.countsDeadLetters())
         menu->addActions(m_actions.all());
     menu->addSeparator();
@@ -245,7 +278,7 @@ bool ConsumerGroupsPane::eventFilter(QObject *watched, QEvent *event)
     if (watched == m_table && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent *>(event)->key();
         if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-            m_actions.action(DeadLetterActions::Kind::ShowMessages)->trigger();
+            activateRow();
             return true;
         }
     }

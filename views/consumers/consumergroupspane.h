@@ -39,6 +39,7 @@ public:
 Q_SIGNALS:
     void selectionChanged();
     void cancelRequested();
+    void blockingMessageRequested(const dlo::Blockage &blockage);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -49,9 +50,11 @@ private:
     void buildTable();
     void showMenu(const QPoint &at);
     void sizeColumns();
-    void reflect();
+    void updateUi();
     void showDeadLetterParts(bool shown);
-    void reflectNote();
+    void updateNote();
+    void updateBlockedCells();
+    void activateRow();
     [[nodiscard]] QString whyEmpty() const;
     [[nodiscard]] QModelIndex selectedRow() const;
 

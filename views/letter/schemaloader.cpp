@@ -15,9 +15,7 @@
 
 namespace dlo {
 
-namespace {
-
-PayloadViews::QueueDecoding decodingOf(const Slice &payload, const SchemaContext &schemas)
+PayloadViews::QueueDecoding queueDecodingOf(const Slice &payload, const SchemaContext &schemas)
 {
     const auto decoded = DecodedMessage::configured(payload.bytes(), schemas);
     PayloadViews::QueueDecoding decoding;
@@ -33,8 +31,6 @@ PayloadViews::QueueDecoding decodingOf(const Slice &payload, const SchemaContext
     }
     return decoding;
 }
-
-} // namespace
 
 SchemaLoader::SchemaLoader(const CurrentLetter &current, PayloadViews &views)
     : m_current(current)
@@ -73,7 +69,7 @@ void SchemaLoader::load(bool decode)
     m_views.setBase64Style(schemas.spelling.payload);
     if (letter->protection == Protection::Envelope || !DecodedMessage::isConfigured(letter->payload.view(), schemas))
         return;
-    onWorker(decodingOf, letter->payload, schemas)
+    onWorker(queueDecodingOf, letter->payload, schemas)
         .then(this, [this, lookup = m_lookup, decode](const PayloadViews::QueueDecoding &decoding) {
             if (lookup == m_lookup)
                 m_views.setQueueDecoding(decoding, decode);

@@ -3,12 +3,17 @@
 
 #pragma once
 
+#include "content/decodedmessage.h"
+#include "views/payload/payloadviews.h"
+
 #include <QObject>
 
 namespace dlo {
 
 class CurrentLetter;
-class PayloadViews;
+
+//! May wait for the registry, so it belongs on a worker.
+[[nodiscard]] PayloadViews::QueueDecoding queueDecodingOf(const Slice &payload, const SchemaContext &schemas);
 
 //! Hands the payload views the decoders of the current message: its queue's, and its schema from the registry.
 class SchemaLoader : public QObject

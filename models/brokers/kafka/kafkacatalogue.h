@@ -33,6 +33,7 @@ public:
     QCoro::Task<Result<QStringList>> deadLetterTopics(DeadLetterMarks marks);
     QCoro::Task<Result<std::vector<DepthReading>>> depth(DeadLetterMarks marks);
     [[nodiscard]] const QMap<QString, Error> &lookupErrors() const { return m_lookupErrors; }
+    [[nodiscard]] const TopicRoles &roles() const { return m_roles; }
 
 private:
     enum class Purpose : std::uint8_t

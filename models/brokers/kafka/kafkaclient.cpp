@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkaclient.h"
 
+#include "brokers/kafka/kafkablockages.h"
 #include "brokers/adaptererrors.h"
 #include "brokers/kafka/kafkacatalogue.h"
 #include "brokers/kafka/kafkaerrortext.h"
@@ -112,6 +113,11 @@ QMap<QString, Error> KafkaClient::lookupErrors() const
 QCoro::Task<Result<std::vector<ConsumerGroup>>> KafkaClient::groups()
 {
     return listGroups(m_kafka);
+}
+
+std::shared_ptr<BlockageProbe> KafkaClient::blockageProbe()
+{
+    return makeBlockageProbe(m_kafka, m_catalogue->roles());
 }
 
 std::shared_ptr<ProgressReader> KafkaClient::progressReader()

@@ -31,6 +31,7 @@ public:
     [[nodiscard]] QMap<QString, Error> lookupErrors() const override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
+    [[nodiscard]] std::shared_ptr<BlockageProbe> blockageProbe() override;
     [[nodiscard]] std::shared_ptr<FailureFinder> failureFinder() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;

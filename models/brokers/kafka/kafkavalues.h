@@ -85,6 +85,7 @@ struct GroupOffset
     int partition = 0;
     std::optional<qint64> committed = std::nullopt; //!< empty: assigned, but nothing committed yet
     bool hasLeaderEpoch = false; //!< most consumers commit one, but an offset reset does not
+    std::optional<int> member = std::nullopt; //!< the index of the member that it is assigned to
 };
 
 struct GroupInfo

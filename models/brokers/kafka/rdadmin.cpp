@@ -87,15 +87,17 @@ TopicInfo rdTopicInfo(const rd_kafka_TopicDescription_t *description)
     return info;
 }
 
-void addAssignment(GroupInfo &group, const rd_kafka_MemberDescription_t *member)
+void addAssignment(GroupInfo &group, const rd_kafka_MemberDescription_t *member, int index)
 {
     const auto *assignment = rd_kafka_MemberDescription_assignment(member);
     for (const auto &assigned : rdElements(rd_kafka_MemberAssignment_partitions(assignment))) {
         const QString topic = QString::fromUtf8(assigned.topic);
-        if (std::ranges::none_of(group.offsets, [&](const GroupOffset &known) {
-                return known.partition == assigned.partition && known.topic == topic;
-            }))
-            group.offsets.push_back({.topic = topic, .partition = assigned.partition});
+        auto offset = std::ranges::find_if(group.offsets, [&](const GroupOffset &known) {
+            return known.partition == assigned.partition && known.topic == topic;
+        });
+        if (offset == group.offsets.end())
+            offset = group.offsets.insert(offset, {.topic = topic, .partition = assigned.partition});
+        offset->member = index;
     }
 }
 
@@ -557,7 +559,7 @@ Result<void> RdAdmin::addMembers(std::span<GroupInfo> groups)
         const std::size_t members = rd_kafka_ConsumerGroupDescription_member_count(description);
         group->members = int(members);
         for (std::size_t i = 0; i < members; ++i)
-            addAssignment(*group, rd_kafka_ConsumerGroupDescription_member(description, i));
+            addAssignment(*group, rd_kafka_ConsumerGroupDescription_member(description, i), int(i));
     }
     return {};
 }

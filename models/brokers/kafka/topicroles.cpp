@@ -103,6 +103,12 @@ std::optional<QString> TopicRoles::sourceByName(const std::vector<Pattern> &patt
     return found;
 }
 
+bool TopicRoles::hasRetryName(const QString &topic) const
+{
+    return std::ranges::any_of(m_retry,
+                               [&topic](const Pattern &pattern) { return pattern.expression.match(topic).hasMatch(); });
+}
+
 QStringList TopicRoles::possibleSources(const QString &name) const
 {
     QStringList sources;

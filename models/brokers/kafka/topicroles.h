@@ -27,6 +27,7 @@ public:
 
     //! Internal topics and the shared ledger, which are never listed.
     [[nodiscard]] bool isHidden(const TopicInfo &topic) const;
+    [[nodiscard]] bool hasRetryName(const QString &topic) const;
     //! What {topic} stands for in each pattern that \a name matches.
     [[nodiscard]] QStringList possibleSources(const QString &name) const;
     //! Sorted by name, without hidden topics, marks, counts or retention.

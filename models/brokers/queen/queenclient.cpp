@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenclient.h"
 
+#include "brokers/queen/queenblockages.h"
 #include "brokers/curlcommand.h"
 #include "brokers/queen/queenchange.h"
 #include "brokers/queen/queencounts.h"
@@ -114,6 +115,11 @@ QCoro::Task<Result<std::vector<PartitionLag>>> QueenClient::partitionLags(QStrin
                                           return lags;
                                       });
                                   });
+}
+
+std::shared_ptr<BlockageProbe> QueenClient::blockageProbe()
+{
+    return makeBlockageProbe(&m_link);
 }
 
 std::shared_ptr<ProgressReader> QueenClient::progressReader()

@@ -33,6 +33,7 @@ public:
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<std::vector<PartitionLag>>> partitionLags(QString queue, QString group) override;
     [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
+    [[nodiscard]] std::shared_ptr<BlockageProbe> blockageProbe() override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
     //! The one page at \a cursor.
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor);

@@ -35,7 +35,7 @@ constexpr std::array stepNames = {"planned"_L1, "sending"_L1, "sent"_L1, "removi
 constexpr std::array actionNames = {"replay"_L1, "republish"_L1, "remove"_L1, "push"_L1, "purge"_L1, "move-all"_L1};
 constexpr std::array matchNames = {"key"_L1, "transaction-id"_L1, "message-id"_L1, "content"_L1};
 constexpr std::array alertNames
-    = {"depth"_L1, "arrivals"_L1, "new-signature"_L1, "oldest"_L1, "died-again"_L1, "unreachable"_L1};
+    = {"depth"_L1, "arrivals"_L1, "new-signature"_L1, "oldest"_L1, "died-again"_L1, "unreachable"_L1, "blocked"_L1};
 
 template <typename Enum, typename Names>
 Enum fromName(const Names &names, QStringView name, Enum otherwise)

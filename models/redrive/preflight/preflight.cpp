@@ -12,6 +12,7 @@
 #include "redrive/outcomes.h"
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
+#include "redrive/preflight/blockagecheck.h"
 #include "redrive/preflight/canarycheck.h"
 #include "redrive/preflight/foreigncopycheck.h"
 #include "redrive/preflight/frameworkcheck.h"
@@ -269,8 +270,9 @@ QCoro::Task<bool> Preflight::prepare()
     auto ordering = QtConcurrent::run(
         [plan = m_context->plan, order = RedriveLanes::orderOf(can())] { return RedriveLanes(*plan, order); });
     m_checks
-        = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, ContentCheck, FrameworkCheck, DuplicateCheck,
-                     RemovalCheck, RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(*m_context);
+        = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
+                     DuplicateCheck, RemovalCheck, RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(
+            *m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

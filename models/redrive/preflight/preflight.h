@@ -52,6 +52,7 @@ public:
     void setBroker(Broker *broker) { m_context->broker = broker; }
     void setMode(Mode mode) { m_context->isDryRun = mode == Mode::DryRun; }
     void setListed(LoadedList listed) { m_context->listed = std::move(listed); }
+    void setBlockages(std::vector<Blockage> blockages) { m_context->blockages = std::move(blockages); }
     void setSchemaFiles(AttachedSchemas::Files files)
     {
         m_schemas = std::make_shared<AttachedSchemas>(std::move(files));

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/actionpreview.h"
+#include "brokers/progress/blockage.h"
 #include "redrive/payloadrecovery.h"
 #include "redrive/preflight/checkedmessage.h"
 #include "redrive/preflight/preflightreport.h"
@@ -63,6 +64,7 @@ struct PreflightContext
     std::shared_ptr<ActionPreview> preview = nullptr; //!< may be null
     std::shared_ptr<PreflightReadings> readings = std::make_shared<PreflightReadings>();
     LoadedList listed = {};
+    std::vector<Blockage> blockages = {};
     bool isDryRun = true;
     bool isPresenceUnchecked = false; //!< some messages were not looked up in the DLQ
     EpochMs startedAt = 0;
