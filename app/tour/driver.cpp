@@ -17,6 +17,8 @@
 #include <QPointer>
 #include <QScrollArea>
 #include <QStyle>
+#include <QTabBar>
+#include <QTabWidget>
 #include <QTest>
 #include <QThreadPool>
 
@@ -31,6 +33,13 @@ namespace {
 
 constexpr auto longestWait = 240s; // ends a tour that hangs, but not one on a busy machine
 constexpr auto pollInterval = 10ms;
+
+QString wholeText(const QWidget *widget)
+{
+    if (const auto *label = qobject_cast<const PlainLabel *>(widget))
+        return label->fullText();
+    return widget ? widget->property("text").toString() : QString();
+}
 
 void scrollIntoView(QWidget &widget)
 {
@@ -63,10 +72,12 @@ Driver::Driver(QWidget &window, const QString &folder)
 
 QString Driver::text(const char *name) const
 {
-    if (const auto *label = shown<PlainLabel>(name))
-        return label->fullText();
-    const QWidget *widget = shown(name);
-    return widget ? widget->property("text").toString() : QString();
+    return wholeText(shown(name));
+}
+
+QString Driver::textOnAnyTab(const char *name) const
+{
+    return wholeText(m_window.findChild<QWidget *>(QLatin1StringView(name)));
 }
 
 QModelIndex Driver::rowWith(const QAbstractItemView *view, const QString &words, const QModelIndex &parent)
@@ -114,6 +125,13 @@ void Driver::click(QWidget &widget, QPoint position)
 void Driver::click(QAbstractItemView &view, const QModelIndex &index)
 {
     click(*view.viewport(), view.visualRect(index).center());
+}
+
+void Driver::clickTab(const char *tabWidget, int index) const
+{
+    QTabBar *tabs = shown<QTabWidget>(tabWidget)->tabBar();
+    click(*tabs, tabs->tabRect(index).center());
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
 }
 
 void Driver::press(QKeyCombination keys)

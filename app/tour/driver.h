@@ -36,6 +36,8 @@ public:
     }
     //! The whole text of a visible label or button; empty if there is none.
     [[nodiscard]] QString text(const char *name) const;
+    //! The same for a label that may be on another tab.
+    [[nodiscard]] QString textOnAnyTab(const char *name) const;
     //! The first row below \a parent whose first column contains \a words.
     [[nodiscard]] static QModelIndex rowWith(const QAbstractItemView *view, const QString &words,
                                              const QModelIndex &parent);
@@ -46,6 +48,7 @@ public:
     QCoro::Task<bool> confirm(const char *name);
     static void click(QWidget &widget, QPoint position);
     static void click(QAbstractItemView &view, const QModelIndex &index);
+    void clickTab(const char *tabWidget, int index) const;
     //! To the window that has the focus.
     static void press(QKeyCombination keys);
     static void type(QLatin1StringView text);

@@ -10,6 +10,7 @@
 #include "session/workspace.h"
 #include "tour/driver.h"
 #include "tour/effortcounter.h"
+#include "views/depth/depthpane.h"
 #include "views/send/preflightpanel.h"
 #include "views/window/mainwindow.h"
 
@@ -88,6 +89,8 @@ QCoro::Task<bool> Incident::run()
 {
     if (!co_await openPractice())
         co_return false;
+    if (!co_await showOverview())
+        co_return false;
     const EffortCounter effort;
     for (const auto step :
          {&Incident::selectQueue, &Incident::findSuggestion, &Incident::reviewSuggestion, &Incident::verify}) {
@@ -115,6 +118,22 @@ QCoro::Task<bool> Incident::openPractice()
     co_return co_await m_driver.until(isListed, u"its dead letters are listed"_s);
 }
 
+QCoro::Task<bool> Incident::showOverview()
+{
+    if (!co_await m_driver.clickButton("sidebarOverview"))
+        co_return false;
+    const auto namesCause = [this] {
+        const auto *table = m_driver.shown<QTableView>("overviewTable");
+        const QModelIndex queue = Driver::rowWith(table, incidentQueue, {});
+        return queue.isValid()
+            && queue.siblingAtColumn(table->model()->columnCount() - 1).data().toString().contains("/placedAt"_L1);
+    };
+    if (!co_await m_driver.until(namesCause, u"the overview names %1 and its new cause"_s.arg(incidentQueue)))
+        co_return false;
+    co_await m_driver.screenshot(u"overview"_s);
+    co_return true;
+}
+
 QCoro::Task<bool> Incident::selectQueue()
 {
     Driver::say(u"Find the cause"_s);
@@ -126,12 +145,14 @@ QCoro::Task<bool> Incident::selectQueue()
     const int count = m_office.practiceBroker()->deadLetters(incidentQueue);
     const auto isListed = [this, count] {
         const LetterLoader &loader = m_office.workspace().current()->loader();
-        const QWidget *top = m_driver.shown("summaryCause0");
+        const QModelIndex cause = Driver::rowWith(m_driver.shown<QTableView>("groupsTable"), u"/placedAt"_s, {});
         return loader.query().queue == incidentQueue && loader.state() == LetterLoader::State::Complete
-            && m_driver.text("groupsAmount").contains(u"5 causes, %L1 messages"_s.arg(count)) && top
-            && top->accessibleName().contains("/placedAt"_L1);
+            && m_driver.text("groupsAmount").contains(u"5 causes, %L1 messages"_s.arg(count)) && cause.row() == 0;
     };
     if (!co_await m_driver.until(isListed, u"its %1 dead letters have five causes, led by /placedAt"_s.arg(count)))
+        co_return false;
+    const auto isStacked = [this] { return m_driver.shown<DepthPane>("depthPane")->shownCauses().size() == 5; };
+    if (!co_await m_driver.until(isStacked, u"the chart is stacked by these causes"_s))
         co_return false;
     co_await m_driver.screenshot(u"queue"_s);
     co_return true;
@@ -160,7 +181,7 @@ QCoro::Task<bool> Incident::selectCause(QLatin1StringView field, QByteArray (*re
         return m_office.workspace().current()->letters().rowCount() == m_count
             && m_driver.text("letterError").startsWith(field) && repair(text) != text;
     };
-    co_return co_await m_driver.until(isShown, u"its %1 messages are listed, and the first is open"_s.arg(m_count));
+    co_return co_await m_driver.until(isShown, u"its %1 messages are listed, and the oldest is open"_s.arg(m_count));
 }
 
 bool Incident::isOffered() const
@@ -238,7 +259,7 @@ QCoro::Task<bool> Incident::verify()
     }
     const auto isCurrent = [this] {
         const LetterTableModel &list = m_office.workspace().current()->letters();
-        return m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_remaining.size()))
+        return m_driver.textOnAnyTab("groupsAmount").contains(u" %L1 messages"_s.arg(m_remaining.size()))
             && list.total() == m_remaining.size() && list.rowCount() > 0;
     };
     if (!co_await m_driver.until(isCurrent, u"the causes and the list show the remaining messages"_s))
@@ -263,6 +284,8 @@ QCoro::Task<bool> Incident::repairFromEdit()
     Driver::say(u"Repair a cause from one edit"_s);
     if (!co_await m_driver.activate(&m_driver.window()))
         co_return false;
+    m_driver.clickTab("centreTabs", 0);
+    co_await m_driver.settle();
     if (!co_await selectCause("/totalCents"_L1, &withCents))
         co_return false;
     co_await m_driver.screenshot(u"cause"_s);

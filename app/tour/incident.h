@@ -29,6 +29,7 @@ public:
 
 private:
     QCoro::Task<bool> openPractice();
+    QCoro::Task<bool> showOverview();
     QCoro::Task<bool> selectQueue();
     QCoro::Task<bool> findSuggestion();
     QCoro::Task<bool> reviewSuggestion();

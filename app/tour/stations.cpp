@@ -13,10 +13,6 @@
 #include "tour/driver.h"
 #include "views/common/theme.h"
 #include "views/depth/depthpane.h"
-#include "views/depth/depthstrip.h"
-#include "views/overview/overviewcell.h"
-#include "views/overview/overviewtile.h"
-#include "views/overview/overviewwindow.h"
 #include "views/window/mainwindow.h"
 #include "views/overview/overviewcontroller.h"
 
@@ -27,9 +23,6 @@
 #include <QTableView>
 #include <QTextBrowser>
 #include <QTreeWidget>
-
-#include <algorithm>
-#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -54,51 +47,38 @@ QCoro::Task<bool> Stations::run()
 QCoro::Task<bool> Stations::depthChart()
 {
     Driver::say(u"DLQ depth"_s);
+    m_driver.clickTab("centreTabs", 0);
     const auto isCurrent = [this] {
-        const auto *strip = m_driver.shown<DepthStrip>("depthStrip");
-        return strip
-            && strip->summary().depth
-            == m_office.practiceBroker()->deadLetters(QLatin1StringView(practice::fulfilment::queue));
-    };
-    if (!co_await m_driver.until(isCurrent, u"the strip shows the broker's depth"_s))
-        co_return false;
-    const QString trend = m_driver.shown<DepthStrip>("depthStrip")->summary().trend.value(0);
-    const bool keptOriginals = m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage;
-    if (!keptOriginals
-        && !m_driver.check(!trend.contains("growing"_L1), u"it no longer says that the DLQ is growing"_s))
-        co_return false;
-    if (!co_await m_driver.clickButton("depthStrip"))
-        co_return false;
-    const auto isDrawn = [this] {
+        const int depth = m_office.practiceBroker()->deadLetters(QLatin1StringView(practice::fulfilment::queue));
         const auto *pane = m_driver.shown<DepthPane>("depthPane");
-        return pane && !pane->shownKeys().isEmpty() && m_driver.shown("depthChart") && !m_driver.shown("depthEmpty");
+        return pane && pane->latestDepth() == depth && m_driver.text("queueDepth").startsWith(u"%L1 "_s.arg(depth))
+            && m_driver.shown("depthChart") && !m_driver.shown("depthEmpty");
     };
-    if (!co_await m_driver.until(isDrawn, u"a click on the strip opens the chart"_s))
+    if (!co_await m_driver.until(isCurrent, u"the heading and the chart show the broker's depth"_s))
         co_return false;
+    if (m_office.workspace().current()->info().capabilities.removal != RemovalReach::LiveMessage) {
+        const auto hasStopped
+            = [this] { return !m_driver.text("depthStatus").contains("growing"_L1, Qt::CaseInsensitive); };
+        if (!co_await m_driver.until(hasStopped, u"it no longer says that the DLQ is growing"_s))
+            co_return false;
+    }
+    co_await m_driver.screenshot(u"depth"_s);
     auto *tree = m_driver.shown<QTreeView>("connectionTree");
     Driver::click(*tree, tree->model()->index(0, 0));
-    if (!co_await m_driver.until(
-            [this] {
-                return m_driver.shown<DepthPane>("depthPane")->shownKeys().size() > 1
-                    && Driver::rowWith(m_driver.shown<QTableView>("groupsTable"), u"payload version"_s, {}).isValid()
-                    && std::ranges::any_of(std::array{"summaryCause0", "summaryCause1", "summaryCause2",
-                                                      "summaryCause3", "summaryCause4"},
-                                           [this](const char *name) {
-                                               const QWidget *bar = m_driver.shown(name);
-                                               return bar && bar->accessibleName().contains("payload version"_L1);
-                                           });
-            },
-            u"the connection's chart has all queues"_s))
+    const auto hasAllQueues = [this] {
+        return m_driver.shown<DepthPane>("depthPane")->latestDepth() == m_office.practiceBroker()->deadLetters()
+            && m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_office.practiceBroker()->deadLetters()))
+            && Driver::rowWith(m_driver.shown<QTableView>("groupsTable"), u"payload version"_s, {}).isValid();
+    };
+    if (!co_await m_driver.until(hasAllQueues, u"the connection's summary has all queues"_s))
         co_return false;
     if (!co_await m_driver.activate(&m_driver.window()))
         co_return false;
     m_driver.shown("depthChart")->setFocus();
     for (int step = 0; step < 25; ++step)
         Driver::press(Qt::Key_Left);
-    co_await m_driver.screenshot(u"depth"_s);
-    if (!co_await m_driver.clickButton("depthStrip"))
-        co_return false;
-    co_return m_driver.check(!m_driver.shown("depthPane"), u"another click closes it"_s);
+    co_await m_driver.screenshot(u"connection"_s);
+    co_return true;
 }
 
 QCoro::Task<bool> Stations::consumerGroups()
@@ -106,13 +86,11 @@ QCoro::Task<bool> Stations::consumerGroups()
     Driver::say(u"Consumer groups"_s);
     auto *tree = m_driver.shown<QTreeView>("connectionTree");
     Driver::click(*tree, tree->model()->index(0, 0)); // the connection: the groups of all queues
-    QTabBar *tabs = m_driver.shown<QTabWidget>("centreTabs")->tabBar();
-    Driver::click(*tabs, tabs->tabRect(1).center());
+    m_driver.clickTab("centreTabs", 2);
     const auto isCurrent = [this] {
         const auto *table = m_driver.shown<QAbstractItemView>("consumerGroupsTable");
         const QModelIndex billing = Driver::rowWith(table, u"billing"_s, {});
         return Driver::rowWith(table, u"ledger"_s, {}).isValid()
-            && m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_office.practiceBroker()->deadLetters()))
             && billing.siblingAtColumn(ConsumerGroupModel::DeadLetters).data().toString()
             == u"%L1"_s.arg(m_office.practiceBroker()->deadLetters(u"orders"_s, u"billing"_s));
     };
@@ -127,7 +105,10 @@ QCoro::Task<bool> Stations::consumerGroups()
 //! Selects a payment that failed for a temporary reason.
 QCoro::Task<bool> Stations::showTimeout()
 {
+    m_driver.clickTab("centreTabs", 0);
     if (!co_await m_driver.shortcut(Qt::CTRL | Qt::Key_K))
+        co_return false;
+    if (!co_await m_driver.until([this] { return m_driver.shown("paletteList"); }, u"Ctrl+K opens the search"_s))
         co_return false;
     Driver::type("ledger"_L1);
     Driver::press(Qt::Key_Return);
@@ -137,7 +118,7 @@ QCoro::Task<bool> Stations::showTimeout()
         const int count = m_office.practiceBroker()->deadLetters(u"payments"_s, u"ledger"_s);
         return m_driver.text("groupsAmount").contains(u" %L1 message"_s.arg(count)) && cause().isValid();
     };
-    if (!co_await m_driver.until(isListed, u"Ctrl+K finds payments › ledger, where requests timed out"_s))
+    if (!co_await m_driver.until(isListed, u"it finds payments › ledger, where requests timed out"_s))
         co_return false;
     Driver::click(*m_driver.shown<QTableView>("groupsTable"), cause());
     const auto isShown = [this] { return m_driver.text("letterError").contains("timeout after"_L1); };
@@ -275,19 +256,20 @@ QCoro::Task<bool> Stations::overview()
     if (!co_await m_driver.shortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_W))
         co_return false;
     const OverviewController *flow = m_office.window().overview();
-    const auto isCurrent
-        = [this, flow] { return flow->window() && flow->window()->isVisible() && matchesBroker(*flow->window()); };
-    if (!co_await m_driver.until(isCurrent, u"it shows the broker's depths, the most urgent queue first"_s))
+    const auto table = [flow] { return flow->window()->findChild<QTableView *>("overviewTable"_L1); };
+    const auto isCurrent = [this, flow, table] {
+        return flow->window() && flow->window()->isVisible() && matchesBroker(*table()->model());
+    };
+    if (!co_await m_driver.until(isCurrent, u"its separate window shows the broker's depths"_s))
         co_return false;
     co_await overviewPictures(flow->window());
     if (!co_await m_driver.activate(flow->window()))
         co_return false;
-    const auto focusedCell = [flow] { return qobject_cast<OverviewCell *>(flow->window()->focusWidget()); };
-    for (int i = 0; i < 2 && !focusedCell(); ++i) // the connection, then its first queue
-        Driver::press(Qt::Key_Down);
-    if (!m_driver.check(focusedCell() != nullptr, u"the arrow keys lead to its queues"_s))
+    Driver::press(Qt::Key_Down);
+    if (!m_driver.check(table()->hasFocus() && table()->currentIndex().isValid(),
+                        u"the arrow keys lead to its queues"_s))
         co_return false;
-    const QString queue = focusedCell()->entry().key.first;
+    const QString queue = table()->currentIndex().siblingAtColumn(0).data().toString();
     Driver::press(Qt::Key_Return);
     const auto isSelected = [this, queue] {
         return m_driver.shown<QTreeView>("connectionTree")->currentIndex().data(QueueTreeModel::QueueRole) == queue;
@@ -295,24 +277,21 @@ QCoro::Task<bool> Stations::overview()
     co_return co_await m_driver.until(isSelected, u"Enter selects %1 in the main window"_s.arg(queue));
 }
 
-bool Stations::matchesBroker(const OverviewWindow &window) const
+bool Stations::matchesBroker(const QAbstractItemModel &overview) const
 {
-    const auto *connection = window.model().find(m_office.workspace().current()->profile().id);
-    if (!connection)
-        return false;
-    const auto &entries = connection->entries;
-    const auto has = [&entries](QLatin1StringView queue) {
-        return std::ranges::any_of(entries, [queue](const OverviewEntry &entry) { return entry.key.first == queue; });
-    };
-    const auto isTrue = [this](const OverviewEntry &entry) {
-        return entry.depth > 0 && entry.depth == m_office.practiceBroker()->deadLetters(entry.key.first);
-    };
-    return entries.size() >= 3 && has("orders"_L1) && has("payments"_L1) && std::ranges::all_of(entries, isTrue)
-        && std::ranges::is_sorted(entries, OverviewModel::isMoreUrgent);
+    constexpr int depthColumn = 2;
+    int total = 0;
+    for (int row = 0; row < overview.rowCount(); ++row) {
+        const int depth = overview.index(row, depthColumn).data().toInt();
+        if (depth != m_office.practiceBroker()->deadLetters(overview.index(row, 0).data().toString()))
+            return false;
+        total += depth;
+    }
+    return total == m_office.practiceBroker()->deadLetters();
 }
 
 //! A virtual screen has one theme and one scale, so the others are made here.
-QCoro::Task<void> Stations::overviewPictures(OverviewWindow *window)
+QCoro::Task<void> Stations::overviewPictures(QWidget *window)
 {
     const QPalette own = window->palette();
     for (const bool dark : {false, true}) {

@@ -5,9 +5,11 @@
 
 #include <QCoroTask>
 
+class QAbstractItemModel;
+class QWidget;
+
 namespace dlo {
 class Application;
-class OverviewWindow;
 } // namespace dlo
 
 namespace dlo::tour {
@@ -35,8 +37,8 @@ private:
 
     QCoro::Task<bool> showTimeout();
     QCoro::Task<bool> closeWindow(const char *name);
-    [[nodiscard]] bool matchesBroker(const OverviewWindow &window) const;
-    QCoro::Task<void> overviewPictures(OverviewWindow *window);
+    [[nodiscard]] bool matchesBroker(const QAbstractItemModel &overview) const;
+    QCoro::Task<void> overviewPictures(QWidget *window);
 
     Application &m_office;
     Driver &m_driver;

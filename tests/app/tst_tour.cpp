@@ -63,10 +63,10 @@ private Q_SLOTS:
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QCOMPARE(pictures.size(), 19);
+        QCOMPARE(pictures.size(), 21);
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
-            if (name.contains("overview"_L1))
+            if (name.contains("overview-"_L1))
                 QVERIFY2(picture.width() >= 1024 && picture.height() >= 700, qPrintable(name));
             else
                 QCOMPARE(picture.size(), QSize(1366, 768));
