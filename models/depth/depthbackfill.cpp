@@ -120,11 +120,15 @@ KeptPoints DepthBackfill::filled(const DepthKey &key, KeptPoints observed, const
             return archivedBetween(archive->second, before, after);
         });
     }
-    if (const auto failures = m_failures.find(key); failures != m_failures.end()) {
-        points = withGapsFilled(points, grid, [&](const DepthPoint *before, const DepthPoint *after) {
-            return GapFilling{failures->second.rebuild(before, after, grid)};
+    const auto rebuiltFrom = [&](const FailureTimeline &timeline) {
+        return withGapsFilled(points, grid, [&](const DepthPoint *before, const DepthPoint *after) {
+            return GapFilling{timeline.rebuild(before, after, grid)};
         });
-    }
+    };
+    if (const auto own = m_failures.find(key); own != m_failures.end())
+        return rebuiltFrom(own->second);
+    if (const auto ofQueue = m_failures.find({key.first, {}}); ofQueue != m_failures.end())
+        return rebuiltFrom(ofQueue->second.withoutEvents());
     return points;
 }
 

@@ -193,7 +193,7 @@ Result<KeptPoints> DepthReader::filledPoints(const Series &series, DepthTier fin
     // Far enough for the point before and the one after, as long as the line can go on to them.
     const EpochMs margin = std::max(m_gapLimit, 2 * stepOf(finest));
     auto found = points(series.id, finest, {grid.from - margin, grid.to + margin});
-    if (!found || !m_backfill.contains(series.key))
+    if (!found || (!m_backfill.contains(series.key) && !m_backfill.contains({series.key.first, {}})))
         return found;
     if (auto added = addNeighbours(*found, series.id, grid); !added)
         return fail(added.error());

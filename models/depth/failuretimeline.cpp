@@ -31,6 +31,11 @@ FailureTimeline::FailureTimeline(const FailureHistory &history)
     std::ranges::stable_sort(m_departures);
 }
 
+FailureTimeline FailureTimeline::withoutEvents() const
+{
+    return FailureTimeline(FailureHistory{.readAt = m_readAt, .isComplete = m_coversAll});
+}
+
 qint64 FailureTimeline::depthAt(EpochMs time) const
 {
     return eventsUpTo(m_arrivals, time) - eventsUpTo(m_departures, time);

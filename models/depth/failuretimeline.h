@@ -22,6 +22,8 @@ class FailureTimeline
 {
 public:
     explicit FailureTimeline(const FailureHistory &history);
+    //! For a consumer group of which the same read found no messages.
+    [[nodiscard]] FailureTimeline withoutEvents() const;
 
     /*! The points between two known ones, either of which may be null. Messages that the history does not cover count
         as far as both known points include them. Empty if the history says nothing about this time. */
