@@ -153,7 +153,12 @@ private Q_SLOTS:
         verify(first);
         restart();
         QTRY_COMPARE(m_session->heldFixes().fixes().size(), size_t(1));
-        QVERIFY(held().front() == (SavedFix{.queue = orders, .cause = u"bad version"_s, .change = setting("3")}));
+        QVERIFY(m_session->heldFixes().fixes().front().heldAt > 0);
+        QVERIFY(held().front()
+                == (SavedFix{.queue = orders,
+                             .cause = u"bad version"_s,
+                             .change = setting("3"),
+                             .heldAt = m_session->heldFixes().fixes().front().heldAt}));
         const qint64 second = send(2, setting("3"));
         QCOMPARE(held().size(), size_t(1));
         QVERIFY(await(m_journal->noteDiedAgain(second, sampleLetter(9).key(), 7)));

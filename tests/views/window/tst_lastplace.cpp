@@ -5,6 +5,9 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/connections/credentialdialog.h"
 #include "views/connections/lastplace.h"
+#include "session/failuresurvey.h"
+#include "watch/changetracker.h"
+#include "watch/visit.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -26,7 +29,12 @@ class TestLastPlace : public QObject
 
     [[nodiscard]] ConnectionTreePane *tree() const { return m_fixture->window->findChild<ConnectionTreePane *>(); }
     [[nodiscard]] Session *session() const { return m_fixture->workspace.session(m_id); }
-    [[nodiscard]] bool onStartPage() const { return m_fixture->find<QWidget>("startPage")->isVisible(); }
+    [[nodiscard]] bool shows(const QString &name) const
+    {
+        const auto *page = m_fixture->window->findChild<QWidget *>(name);
+        return page && page->isVisible();
+    }
+    [[nodiscard]] bool onStartPage() const { return shows(u"startPage"_s); }
     [[nodiscard]] bool asksForSecret() const { return m_fixture->window->findChild<CredentialDialog *>(); }
 
     void connectTo(ConnectionProfile profile = {}, bool needsToken = false)
@@ -48,10 +56,18 @@ class TestLastPlace : public QObject
         QVERIFY(m_fixture->workspace.close(m_id));
     }
 
+    void crash()
+    {
+        m_fixture->window.reset();
+        QVERIFY(m_fixture->workspace.close(m_id));
+    }
+
     //! As Application::start() does it.
-    void start()
+    void start(EpochMs absence = 0)
     {
         m_fixture->makeWindow();
+        m_fixture->window->findChild<ChangeTracker *>()->setClock(
+            [absence] { return QDateTime::currentMSecsSinceEpoch() + absence; });
         m_fixture->window->lastPlace().take();
         m_fixture->window->show();
         m_firstShowedStartPage = onStartPage();
@@ -79,7 +95,7 @@ private Q_SLOTS:
         quit();
         start();
         QVERIFY(!m_firstShowedStartPage);
-        QVERIFY(m_fixture->find<QDockWidget>("dockLetter")->isVisible());
+        QVERIFY(m_fixture->find<QWidget>("queuePage")->isVisible());
         QTRY_COMPARE(tree()->currentGroup(), u"billing"_s);
         QCOMPARE(session()->loader().query().queue, u"orders"_s);
         QVERIFY(session()->writeLock().isLocked());
@@ -123,9 +139,61 @@ private Q_SLOTS:
         quit();
         start();
         QVERIFY(session());
-        QVERIFY(m_fixture->workspace.close(m_id));
-        start(); // the window was never closed
+        crash();
+        start();
+        QVERIFY(session() && shows(u"overviewPage"_s));
+        QCOMPARE(tree()->currentQueue(), QString());
+        crash();
+        start();
         QVERIFY(m_firstShowedStartPage && !session());
+    }
+
+    void allConnectionsReopen_data()
+    {
+        QTest::addColumn<EpochMs>("absence");
+        QTest::newRow("short") << EpochMs(0);
+        QTest::newRow("long") << Visit::longAbsence;
+    }
+
+    void allConnectionsReopen()
+    {
+        QFETCH(EpochMs, absence);
+        connectTo();
+        QTRY_VERIFY(session()->depth().sampledAt() > 0);
+        const QStringList others{u"typed"_s, u"production"_s};
+        for (const QString &id : others) {
+            ConnectionProfile profile = session()->profile();
+            profile.id = profile.name = id;
+            profile.environment = Environment::Production;
+            profile.credentialKind = id == others.first() ? CredentialKind::Token : CredentialKind::None;
+            QVERIFY(m_fixture->profiles.put(profile));
+            m_fixture->workspace.open(id, Credential(), false);
+        }
+        QVERIFY(tree()->selectPlace(m_id, u"orders"_s, {}));
+        quit();
+        for (const QString &id : others)
+            QVERIFY(m_fixture->workspace.close(id));
+
+        start(absence);
+        QTRY_COMPARE(std::ranges::count_if(m_fixture->workspace.sessions(),
+                                           [](const Session *open) { return open->catalogue().readAt() > 0; }),
+                     2);
+        QVERIFY(m_fixture->workspace.session(others.last())->writeLock().isLocked());
+        QVERIFY(!asksForSecret());
+        QTRY_COMPARE(tree()->currentQueue(), absence > 0 ? QString() : u"orders"_s);
+        QVERIFY(shows(absence > 0 ? u"overviewPage"_s : u"queuePage"_s));
+    }
+
+    void aNewCauseReplacesThePlaceWithTheOverview()
+    {
+        connectTo();
+        QTRY_VERIFY(session()->depth().sampledAt() > 0);
+        quit();
+        m_broker->addDeadLetter(u"orders"_s, u"p"_s, u"billing"_s, u"t"_s, "{}", u"Never seen before"_s);
+        start();
+        QVERIFY(shows(u"queuePage"_s));
+        session()->failures().start();
+        QTRY_VERIFY(shows(u"overviewPage"_s));
     }
 
     void aDisconnectedConnectionStaysClosed()
