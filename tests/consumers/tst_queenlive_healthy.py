@@ -97,6 +97,30 @@ class HealthyQueen(HealthyCase):
             [each["group"] for each in groups if each["conflates"]], ["sync"]
         )
 
+    def test_groups_tells_a_hung_worker_from_a_stopped_one(self):
+        self.queen.configure("orders", {"leaseTime": 3600})
+        self.queen.push("orders", "berlin", [("t1", body(1)), ("t2", body(2))])
+        self.queen.acknowledge(self.queen.pop("orders", "berlin", "audit", 1), "audit")
+        [held] = self.queen.pop("orders", "berlin", "billing", 1)
+        # Moves the push and the lease, whose ID begins with its time, ten minutes back.
+        since = int(held["leaseId"][:13].replace("-", ""), 16) - 600_000
+        self.queen.server.database.query(
+            "UPDATE queen.log_segments SET created_at = created_at - interval '10 min' "
+            "WHERE partition_id = :'id'; "
+            "UPDATE queen.log_consumers SET worker_id = :'aged' WHERE worker_id = :'lease'",
+            id=held["partitionId"],
+            lease=held["leaseId"],
+            aged=f"{since >> 16:08x}-{since & 0xFFFF:04x}{held['leaseId'][13:]}",
+        )
+        groups = records(self.command("groups", "--json").stdout)
+        self.assertEqual(
+            {g["group"]: [each["partition"] for each in g["blocked"]] for g in groups},
+            {"audit": [], "billing": ["berlin"]},
+        )
+        self.assertRegex(
+            self.command("groups").stdout, r"Blocked for \d+ min in partition berlin"
+        )
+
     def test_deleted_group(self):
         self.fail_orders([1])
         self.queen.api("DELETE", "consumer-groups/billing")

@@ -4,6 +4,7 @@
 #include "monitoring/services.h"
 
 #include "models/brokers/ezgh/ezghpractice.h"
+#include "monitoring/queenworker.h"
 #include "practice/practicebroker.h"
 #include "support/kafkaserver.h"
 #include "support/queentenant.h"
@@ -21,6 +22,16 @@ namespace {
 
 const QString partition = u"p1"_s;
 
+void blockQueen(const Service &service, const std::function<void()> &during)
+{
+    QueenWorker worker(service.endpoint, service.queue);
+    worker.push(1);
+    worker.receive(service.blockableGroup);
+    worker.awaitLag();
+    during();
+    worker.complete(service.blockableGroup);
+}
+
 class PracticeQueen final : public Service
 {
 public:
@@ -31,7 +42,9 @@ public:
             qFatal("the practice broker does not start");
         endpoint = {.kind = u"queen"_s, .url = m_server.url()};
         dlq = queue = u"monitored"_s;
+        blockableGroup = consumerGroup;
     }
+    void block(const std::function<void()> &during) override { blockQueen(*this, during); }
     void failNew(int count, const QString &error, const QString &group) override
     {
         for (int i = 0; i < count; ++i)
@@ -57,7 +70,9 @@ public:
     {
         endpoint = m_tenant.endpoint();
         dlq = queue;
+        blockableGroup = consumerGroup;
     }
+    void block(const std::function<void()> &during) override { blockQueen(*this, during); }
     void failNew(int count, const QString &error, const QString &group) override
     {
         for (int i = 0; i < count; ++i)
@@ -109,6 +124,15 @@ public:
         m_server.allow(m_server.prefix(), {u"READ"_s, u"WRITE"_s, u"DESCRIBE_CONFIGS"_s});
         m_server.allow(m_server.prefix(), {u"DESCRIBE"_s}, u"GROUP"_s);
         endpoint = m_server.restrictedEndpoint();
+        blockableGroup = m_server.name(consumerGroup);
+    }
+    void block(const std::function<void()> &during) override
+    {
+        m_server.produce(queue, KafkaServer::numbered(1));
+        m_server.startConsumer(blockableGroup, queue);
+        during();
+        m_server.stopConsumers();
+        processCopies();
     }
     void failNew(int count, const QString &error, const QString &) override
     {

@@ -22,6 +22,8 @@ public:
     virtual void failNew(int count, const QString &error, const QString &group) = 0;
     virtual void processCopies() = 0;
     virtual void failCopies(const QString &error) = 0;
+    //! While \a during runs, blockableGroup holds a new message without acknowledging it.
+    virtual void block(const std::function<void()> &during) { during(); }
     //! The injected clock is about to pass the time that the server's counts take, so this waits for them.
     virtual void awaitCounts() { }
     //! Around each poll, for a server that imitates late counts.
@@ -31,6 +33,7 @@ public:
 
     static inline const QString consumerGroup = QStringLiteral("billing");
     BrokerEndpoint endpoint;
+    QString blockableGroup; //!< empty: the broker shows no blocked consumers
     QString queue = QStringLiteral("orders");
     QString dlq = QStringLiteral("orders-dlq");
 

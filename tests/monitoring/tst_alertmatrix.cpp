@@ -4,6 +4,7 @@
 #include "brokers/descriptor.h"
 #include "depth/forecast.h"
 #include "monitoring/monitor.h"
+#include "session/blockagewatch.h"
 #include "session/depthsurvey.h"
 
 using namespace dlo;
@@ -56,6 +57,21 @@ void redriveAndFailAgain(Monitor &m)
     m.service.failCopies(usualError);
 }
 
+void blockConsumer(Monitor &m)
+{
+    BlockageWatch &watch = m.session->blockages();
+    const auto watchFor = [&](int minutes) {
+        for (; minutes > 0 && watch.isSupported(); --minutes) {
+            m.poll(1min);
+            const QSignalSpy checked(&watch, &BlockageWatch::checked);
+            watch.check();
+            QTRY_VERIFY(!checked.isEmpty());
+        }
+    };
+    m.service.block([&] { watchFor(9); });
+    watchFor(2);
+}
+
 //! One after the other. The consumer processes whatever a stage leaves in its queue.
 const std::vector<Stage> stages{
     {"start", [](Monitor &) {}, depthLimit},
@@ -77,6 +93,7 @@ const std::vector<Stage> stages{
     {"new cause", [](Monitor &m) { failNew(m, 6, u"Card declined"_s); }, 9, 6, {Depth, Arrivals, NewSignature}},
     {"messages age", [](Monitor &m) { m.poll(ageLimit); }, 9, 0, {Oldest}},
     {"purge", [](Monitor &m) { m.purge(9); }, 0},
+    {"consumer is blocked", blockConsumer, 0, 0, {Blocked}},
 };
 
 //! Each condition in each scope.
@@ -92,7 +109,7 @@ std::vector<AlertRule> allRules(const Service &service)
                                  .name = name,
                                  .connection = Monitor::connection,
                                  .queue = queue,
-                                 .group = group,
+                                 .group = kind == Blocked && !group.isEmpty() ? service.blockableGroup : group,
                                  .kind = kind,
                                  .limit = limit,
                                  .quietFor = 0s});
@@ -113,7 +130,10 @@ class TestAlertMatrix : public QObject
     {
         for (const AlertRule &rule : m.rules.rules()) {
             std::optional<RuleObstacle::Kind> expected;
-            if (!rule.group.isEmpty() && !m.session->policy().lettersHaveGroups())
+            if (rule.kind == Blocked)
+                expected = m.service.blockableGroup.isEmpty() ? std::optional(RuleObstacle::Kind::NoBlockages)
+                                                              : std::nullopt;
+            else if (!rule.group.isEmpty() && !m.session->policy().lettersHaveGroups())
                 expected = RuleObstacle::Kind::NoGroups;
             else if (rule.kind != Depth && rule.kind != Arrivals && !m.session->canReadFreely())
                 expected = RuleObstacle::Kind::OnlyWhenLoaded;
@@ -140,7 +160,8 @@ class TestAlertMatrix : public QObject
         const bool isOfGroup = m.session->policy().lettersHaveGroups() && !stage.isOfAnotherGroup;
         QStringList expected;
         for (const AlertRule &rule : m.rules.rules()) {
-            if (stage.fires.contains(rule.kind) && (rule.group.isEmpty() || isOfGroup))
+            if (stage.fires.contains(rule.kind)
+                && (rule.kind == Blocked ? !m.service.blockableGroup.isEmpty() : rule.group.isEmpty() || isOfGroup))
                 expected += rule.name;
         }
         expected.sort();
@@ -159,7 +180,10 @@ class TestAlertMatrix : public QObject
         QCOMPARE(m.session->counts().of(m.service.dlq), stage.depth);
         QCOMPARE(m.chartedArrivals(), allArrivals);
         if (allArrivals == 0)
-            QVERIFY(forecast(*m.session->depth().series(m.service.dlq), m.now).kind != Forecast::Kind::Growing);
+            QVERIFY(await(m.keeper.forecasts(m.session->addressKey(), {{m.service.dlq, {}}}, m.now))
+                        .value({m.service.dlq, {}})
+                        .kind
+                    != Forecast::Kind::Growing);
         if (stage.depth == 0)
             QCOMPARE(m.alerts.unacknowledged(), 0);
         compareWithCheck(m, std::vector(raised));

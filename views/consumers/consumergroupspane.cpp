@@ -183,6 +183,8 @@ void ConsumerGroupsPane::updateBlockedCells()
 
 void ConsumerGroupsPane::activateRow()
 {
+    if (!selectedRow().isValid())
+        m_table->selectRow(m_table->currentIndex().row());
     if (const auto blockages = m_model.blockages(selectedRow().row()); !blockages.empty())
         Q_EMIT blockingMessageRequested(blockages.front());
     else

@@ -208,6 +208,7 @@ private:
         QHash<QString, std::vector<OffsetRange>> ranges;
         for (const GroupInfo &group : *groups) {
             for (const GroupOffset &offset : group.offsets) {
+                m_consumedTopics.insert(offset.topic);
                 if (offset.committed && covers(offset.topic))
                     ranges.insert(offset.topic, {});
             }
@@ -308,7 +309,7 @@ private:
         if (m_isLogDenied)
             co_return {};
         if (tail.end == range.end)
-            co_return tail.log;
+            co_return GroupsLog(tail.log); // QCoro would move from the member.
         range.begin = tail.end;
         --m_fetchesLeft;
         m_logRecordsLeft -= range.end - range.begin;
@@ -329,7 +330,7 @@ private:
             tail.log = co_await qCoro(adding).takeResult();
         }
         tail.end = range.end;
-        co_return tail.log;
+        co_return GroupsLog(tail.log);
     }
 
     //! Finds out since when the first record of each overdue partition has been ready for its consumer.
@@ -394,7 +395,9 @@ private:
         const auto record = co_await firstRecord(watched->offset.topic, watched->waiting);
         if (!record && (isLinkError(record.error()) || record.error().kind == ErrorKind::Cancelled))
             co_return fail(record.error());
-        const bool isRetryTopic = m_roles.hasRetryName(watched->offset.topic);
+        const bool isRetryTopic = m_roles.hasRetryName(watched->offset.topic)
+            && std::ranges::any_of(m_roles.possibleSources(watched->offset.topic),
+                                   [this](const QString &source) { return m_consumedTopics.contains(source); });
         const EpochMs seenAt = watched->searchedTo < 0 ? *watched->lagSeenAt : now;
         watched->recordOffset = watched->dueAt = std::nullopt;
         if (record && *record) {
@@ -458,6 +461,7 @@ private:
     std::shared_ptr<KafkaConnection> m_kafka;
     TopicRoles m_roles;
     std::map<QString, WatchedGroup> m_groups;
+    QSet<QString> m_consumedTopics;
     std::map<int, LogTail> m_logs; //!< by partition
     bool m_isLogDenied = false;
     int m_fetchesLeft = 0; //!< in this check

@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "masking/displaymask.h"
+#include "redrive/preflight/preflight.h"
 #include "session/consumergroupmodel.h"
+#include "support/fakeblockages.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/send/reviewdialog.h"
@@ -15,7 +18,9 @@
 #include <QMenu>
 #include <QRadioButton>
 #include <QSignalSpy>
-#include <QTabWidget>
+#include <QComboBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTableView>
 #include <QToolButton>
 #include <QTreeView>
@@ -49,10 +54,7 @@ class TestConsumerGroups : public QObject
         letters.push_back(test::sampleLetter(20, u"emails"_s, u"mailer"_s));
         m_id = m_fixture->addProfile(u"payments"_s, environment);
         m_session = m_fixture->open(m_id, letters);
-        for (auto *tabs : window().findChildren<QTabWidget *>()) {
-            if (tabs->indexOf(flow()->pane()) >= 0)
-                tabs->setCurrentWidget(flow()->pane());
-        }
+        window().showPane(Pane::ConsumerGroups);
         QTRY_VERIFY(table()->isVisible());
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QTRY_COMPARE(table()->model()->index(1, 0).data().toString(), u"audit"_s);
@@ -67,6 +69,21 @@ class TestConsumerGroups : public QObject
         delete menu;
         return actions;
     }
+    Blockage blockage(const QString &partition)
+    {
+        return {.queue = u"orders"_s,
+                .group = u"audit"_s,
+                .partition = partition,
+                .since = m_session->depth().now() - 840'000,
+                .waiting = 192};
+    }
+    QString dialogText()
+    {
+        QString text;
+        for (const auto *edit : m_fixture->find<QDialog>("blockingMessageDialog")->findChildren<QPlainTextEdit *>())
+            text += edit->isVisible() && edit->isReadOnly() ? edit->toPlainText() : QString();
+        return text;
+    }
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
@@ -76,9 +93,71 @@ private Q_SLOTS:
         window().resize(1366, 768);
         window().show();
         QVERIFY(QTest::qWaitForWindowExposed(&window()));
-        QVERIFY(flow());
     }
-    void cleanup() { m_fixture.reset(); }
+    void cleanup()
+    {
+        m_fixture.reset();
+        DisplayMask::instance().setRules({});
+    }
+
+    void aBlockedGroupComesFirstAndShowsItsMessage()
+    {
+        open();
+        m_session->depth().setClock([now = m_session->depth().now()] { return now; });
+        const auto probe = test::showBlockages(*m_session, {blockage(u"berlin"_s)});
+        probe->blockingMessage
+            = DeadLetter{.transactionId = u"order-8812"_s, .payload = Slice::of("{\"name\":\"Annabel\",\"total\":17}")};
+        const QModelIndex state = table()->model()->index(0, ConsumerGroupModel::State);
+        QCOMPARE(state.data().toString(), u"Blocked"_s);
+        QCOMPARE(table()->indexWidget(state)->accessibleName(), u"Blocked for 14 min in partition berlin"_s);
+        QTest::mouseClick(m_fixture->find<QPushButton>("showBlockingMessage"), Qt::LeftButton);
+        QTRY_VERIFY(dialogText().contains(u"Annabel"));
+        QCOMPARE(label("blockingMessagePosition"), u"orders · order-8812 · 191 waiting behind it"_s);
+        DisplayMask::instance().setRules({{m_id, MaskRules({u"/name"_s}, {})}});
+        QVERIFY(!dialogText().contains(u"Annabel"));
+        QTRY_VERIFY(dialogText().contains(u"total"));
+        QVERIFY(!dialogText().contains(u"Annabel"));
+        test::showBlockages(*m_session, {});
+        QTRY_VERIFY(!window().findChild<QWidget *>(u"blockedCell"_s));
+    }
+
+    void enterOffersEachBlockedPartition()
+    {
+        open();
+        const auto probe = test::showBlockages(*m_session, {blockage(u"berlin"_s), blockage(u"paris"_s)});
+        QTest::keyClick(table(), Qt::Key_Return);
+        const auto *banner = m_fixture->find<QWidget>("blockingMessageBanner")->findChild<QLabel *>(u"bannerText"_s);
+        QTRY_COMPARE(banner->text(), u"The broker no longer lists that message."_s);
+        probe->blockingMessage = std::unexpected(NoBlockingMessage::Passed);
+        m_fixture->find<QComboBox>("blockingMessagePartition")->setCurrentIndex(1);
+        QVERIFY(label("blockingMessageHeading").endsWith(u"in partition paris"));
+        QTRY_COMPARE(banner->text(), u"The group has moved past that message."_s);
+    }
+
+    void aRedriveIntoABlockedPartitionWarns()
+    {
+        open();
+        const DeadLetter letter = test::sampleLetter(11, u"orders"_s, u"audit"_s);
+        for (const bool isBlocked : {true, false}) {
+            test::showBlockages(*m_session, {blockage(isBlocked ? letter.home().partition : u"elsewhere"_s)});
+            const std::unique_ptr<Preflight> preflight(m_session->runs().makePreflight(
+                {.action = RedriveAction::Replay, .letters = std::vector{letter}}, nullptr));
+            preflight->start();
+            QTRY_COMPARE(preflight->state(), Preflight::State::Finished);
+            QCOMPARE(preflight->report().findings.warnsOf(finding::blockedPartition), isBlocked);
+        }
+    }
+
+    void incompleteLagIsNotShownAsZero()
+    {
+        open();
+        const auto lag
+            = [this] { return table()->currentIndex().siblingAtColumn(ConsumerGroupModel::Lag).data().toString(); };
+        QCOMPARE(lag(), u"Not reported"_s);
+        m_fixture->broker->setGroups({{.name = u"audit"_s, .queue = u"orders"_s, .lag = 0, .unreadPartitions = 1}});
+        m_session->refresh();
+        QTRY_COMPARE(lag(), u"≥ 0 msg"_s);
+    }
 
     void followsTheTree()
     {

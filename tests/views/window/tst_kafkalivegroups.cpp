@@ -37,6 +37,7 @@ private Q_SLOTS:
         window.workspace.open(u"k"_s);
         auto *tree = window.window->findChild<ConnectionTreePane *>();
         QTRY_VERIFY_WITH_TIMEOUT(tree->selectPlace(u"k"_s, source + u"-dlt"_s, {}), 30'000);
+        window.window->showPane(Pane::ConsumerGroups);
         const auto *table = window.find<QTableView>("consumerGroupsTable");
         QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 2, 30'000);
         QStringList first;
