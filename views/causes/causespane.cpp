@@ -166,6 +166,9 @@ void CausesPane::build()
     m_remedy->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_remedy->hide();
     QToolButton *actions = menuButton(u"groupsActions"_s, this);
+    actions->setText(tr("Actions"));
+    actions->setMenu(m_menu);
+    actions->setPopupMode(QToolButton::InstantPopup);
     auto *footer = new QHBoxLayout;
     footer->setContentsMargins(style::cellPadding(font()), 0, 0, 0);
     footer->setSpacing(style::gap);
@@ -184,11 +187,8 @@ QToolButton *CausesPane::menuButton(const QString &name, QWidget *parent)
 {
     auto *button = new QToolButton(parent);
     button->setObjectName(name);
-    button->setText(parent == this ? tr("Actions") : u"···"_s);
     button->setAccessibleName(tr("Failure cause actions"));
     button->setToolTip(button->accessibleName());
-    button->setMenu(m_menu);
-    button->setPopupMode(QToolButton::InstantPopup);
     button->setAutoRaise(true);
     button->setFocusPolicy(Qt::StrongFocus);
     return button;
@@ -202,7 +202,11 @@ QWidget *CausesPane::createChoice(QWidget *parent)
     row->setContentsMargins({});
     row->setSpacing(0);
     row->addWidget(m_dropDown, 1);
-    row->addWidget(menuButton(u"lettersCauseActions"_s, box));
+    QToolButton *button = menuButton(u"lettersCauseActions"_s, box);
+    button->setText(u"···"_s);
+    connect(button, &QToolButton::clicked, m_menu,
+            [this, button] { m_menu->popup(button->mapToGlobal(button->rect().bottomLeft())); });
+    row->addWidget(button);
     // Queued, because the drop-down is also hidden while the window is being destroyed.
     connect(m_dropDown, &CauseChoice::visibilityChanged, this, &CausesPane::updateActivity, Qt::QueuedConnection);
     connect(m_dropDown, &CauseChoice::chosen, this, [this](const QByteArray &key) {

@@ -106,6 +106,15 @@ QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, co
                                content);
 }
 
+void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
+{
+    QStyledItemDelegate::initStyleOption(option, index);
+    if (index.column() == GroupRows::Count) {
+        option->textElideMode = Qt::ElideNone; // A cut figure is another figure.
+        option->text += QChar(0x2007); // This figure space keeps the count apart from the time beside it.
+    }
+}
+
 void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const int column = index.column();

@@ -22,6 +22,9 @@ public:
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
 
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
+
 private:
     [[nodiscard]] QRect ticketRect(int row, const QRect &cell, const QFont &font) const;
     void paintCause(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const;

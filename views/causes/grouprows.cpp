@@ -73,10 +73,11 @@ QList<GroupRows::Pill> GroupRows::pillsAt(int row) const
 {
     QList<Pill> pills;
     const CauseChange change = hasCauses() && group(row) ? m_changes.value(group(row)->value.key) : CauseChange();
-    if (change.kind != CauseChange::Kind::Known)
+    const CauseStatus status = noteAt(row).status;
+    if (change.kind == CauseChange::Kind::CameBack
+        || (change.kind == CauseChange::Kind::New && status == CauseStatus::None))
         pills.append({changetexts::label(change), change.hasEnded ? pill::Tone::Neutral : pill::Tone::Problem});
     // A status is never green: it is what a user stated, and the row still has dead letters.
-    const CauseStatus status = noteAt(row).status;
     if (status != CauseStatus::None && (status != CauseStatus::Resolved || change.kind != CauseChange::Kind::CameBack))
         pills.append({causetexts::status(status), pill::Tone::Neutral});
     return pills;

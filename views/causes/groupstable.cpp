@@ -90,8 +90,11 @@ QRect GroupsTable::controlRect(const QModelIndex &index) const
 
 int GroupsTable::widthFor(int column, int digits) const
 {
-    return std::max(digits * fontMetrics().horizontalAdvance(u'0') + 2 * style::cellPadding(font()),
-                    horizontalHeader()->sectionSizeHint(column));
+    const QFontMetrics metrics = fontMetrics();
+    const int title = metrics.horizontalAdvance(m_rows.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString());
+    const int sortIndicator = metrics.height() + style::smallGap;
+    return std::max(digits * metrics.horizontalAdvance(u'0'), column == GroupRows::Value ? 0 : title + sortIndicator)
+        + 2 * style::cellPadding(font());
 }
 
 //! In a narrow window, the times and then the status make room for the cause.
@@ -103,7 +106,7 @@ void GroupsTable::fit()
     int room = width() - count - step;
     for (const int column : {GroupRows::Status, GroupRows::LastSeen, GroupRows::FirstSeen}) {
         const int needed
-            = column == GroupRows::Status ? std::max(widthFor(column, 14), width() * 18 / 100) : widthFor(column, 12);
+            = column == GroupRows::Status ? std::max(widthFor(column, 14), width() * 16 / 100) : widthFor(column, 10);
         const bool fits = room - needed >= widthFor(GroupRows::Value, 28);
         room -= fits ? needed : 0;
         setColumnHidden(column, !fits);

@@ -99,18 +99,18 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     top->addWidget(m_dismiss, 0, Qt::AlignTop);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(style::gap);
-    buttons->addStretch(1);
+    buttons->addWidget(m_evidence, 1);
+    buttons->addStretch();
     for (auto *button : {m_chooseAgain, m_applyHere, m_template, m_review})
-        buttons->addWidget(button);
+        buttons->addWidget(button, 0, Qt::AlignBottom);
     m_answerGrid->setColumnStretch(0, 1);
     m_answerGrid->setSpacing(style::gap);
     auto *column = innerColumn(this, style::smallGap);
     column->setContentsMargins(style::paneMargins + QMargins(style::smallGap, 0, style::smallGap, style::gap));
     column->addLayout(top);
     column->addWidget(m_example);
-    column->addWidget(m_evidence);
-    column->addLayout(m_answerGrid);
     column->addLayout(buttons);
+    column->addLayout(m_answerGrid);
     hide();
 }
 

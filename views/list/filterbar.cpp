@@ -55,7 +55,7 @@ FilterBar::FilterBar(QSettings &settings, QWidget *parent)
 void FilterBar::buildLine()
 {
     m_line->setObjectName(u"letterFilter"_s);
-    m_line->setPlaceholderText(tr("Filter: text, queue:orders, failed:2h, /amount > 100…"));
+    m_line->setPlaceholderText(tr("Filter"));
     m_line->setToolTip(
         tr("Filter messages (Ctrl+F or /). Plain text matches errors, IDs, names, headers and payloads.\nqueue:  "
            "group:  "

@@ -130,7 +130,7 @@ ReadNotice *LettersPane::readNotice() const
 
 void LettersPane::setCauseChoice(QWidget *choice)
 {
-    m_filter->prepend(choice, 5);
+    m_filter->prepend(choice, 4);
 }
 
 void LettersPane::showEvent(QShowEvent *event)
