@@ -430,6 +430,7 @@ void MainWindow::setAlerts(AlertWatch &watch)
         showPane(Pane::Messages);
     });
     connect(flow, &AlertsController::connectRequested, m_services.connections, &ConnectionController::connectTo);
+    connect(flow, &AlertsController::groupsRequested, this, [this] { showPane(Pane::ConsumerGroups); });
     connect(flow, &AlertsController::chartRequested, this, [this] { showPane(Pane::Depth); });
     connect(flow, &AlertsController::firingCountChanged, m_services.band, &ConnectionBand::setFiringAlerts);
     connect(flow, &AlertsController::firingCountChanged, m_layout, &WindowLayout::setAlertCount);

@@ -14,7 +14,7 @@ struct PaneSizes
 {
     int sidebarWidth = style::sidebarWidth;
     double messageShare = 0.5; //!< of the queue page's width
-    double chartShare = 0.48; //!< of the queue page's height
+    double chartShare = 0.44; //!< of the queue page's height
     bool isSidebarOpen = true;
     bool isMessageOpen = true;
 

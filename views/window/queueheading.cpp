@@ -108,8 +108,16 @@ void QueueHeading::refresh()
     m_title->setText(title());
     showLine(m_depth, figure.isEmpty() ? depth : depth + u" ·"_s);
     showLine(m_change, figure);
-    showLine(m_since, figure.isEmpty() ? QString() : changetexts::since(change.since, m_changes.now()));
-    setTextColour(m_change, change.arrived > 0 ? colours::problem(palette()) : palette().color(QPalette::WindowText));
+    // After a redrive, more have arrived than are left, and the figure alone would read as the change of the depth.
+    QString since = changetexts::since(change.since, m_changes.now());
+    const auto left = m_session ? m_session->counts().ofList() : std::nullopt;
+    const bool isPartlyHandled = left && change.arrived > left;
+    if (isPartlyHandled)
+        since = tr("arrived %1", "+120 arrived since Friday").arg(since);
+    showLine(m_since, figure.isEmpty() ? QString() : since);
+    setTextColour(m_change,
+                  change.arrived > 0 && !isPartlyHandled ? colours::problem(palette())
+                                                         : palette().color(QPalette::WindowText));
     // An eliding label asks for no width, so each grows up to that of its text.
     for (PlainLabel *label : {m_title, m_depth, m_change, m_since})
         label->setMaximumWidth(label->fontMetrics().horizontalAdvance(label->fullText() + u' '));

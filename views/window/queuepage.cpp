@@ -89,6 +89,7 @@ QWidget *QueuePage::buildSummary()
     auto *summary = new QWidget(this);
     summary->setObjectName(u"summaryPage"_s);
     QVBoxLayout *column = innerColumn(summary, style::smallGap);
+    column->addSpacing(style::gap);
     column->addWidget(m_summaryRows, 1);
     column->addWidget(m_parts.summaryFooter);
     return summary;

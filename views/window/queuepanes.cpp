@@ -114,6 +114,7 @@ void QueuePanes::connectList()
 void QueuePanes::connectMessage()
 {
     Workspace &workspace = m_services.workspace;
+    m_message->setAccessibleName(WindowLayout::title(Pane::Message));
     m_message->setSettings(&m_services.settings);
     m_message->setDecryptionKeys(m_services.keys);
     m_message->setNotes(m_services.notes);

@@ -16,7 +16,7 @@ StatusLine::StatusLine(QWidget *parent)
     : QStatusBar(parent)
     , m_message(elidedLabel("statusMessage"_L1, this))
 {
-    setContentsMargins(style::gap, 0, 0, 0);
+    setContentsMargins(style::gap, 0, style::gap, 0);
     setSizeGripEnabled(false);
     m_message->setFocusPolicy(Qt::NoFocus);
     addPermanentWidget(m_message, 1);
@@ -28,6 +28,9 @@ StatusLine::StatusLine(QWidget *parent)
 
 void StatusLine::addLeading(QWidget *widget, int stretch)
 {
+    QSizePolicy policy = widget->sizePolicy();
+    policy.setRetainSizeWhenHidden(true); // so that the last widget stays in place
+    widget->setSizePolicy(policy);
     insertPermanentWidget(m_leadingCount++, widget, stretch);
 }
 

@@ -480,6 +480,7 @@ private Q_SLOTS:
 
         trigger("actionReveal");
         m_fixture->makeWindow();
+        m_fixture->window->showPane(Pane::Messages);
         m_fixture->window->show();
         selectFirst();
         QVERIFY(find<QToolButton>("bandMasking")->isVisible());

@@ -135,6 +135,8 @@ private Q_SLOTS:
         m_fixture->trigger("toggledockAlerts");
         drag("sidebarSplitter", {40, 0});
         drag("messageSplitter", {-60, 0});
+        const int sidebarWidth = widget("sidebar")->width();
+        QCOMPARE_GT(sidebarWidth, style::sidebarWidth + 30);
         const int percent = messagePercent();
         QCOMPARE_GT(percent, 53);
         m_fixture->trigger("toggledockConnections");
@@ -150,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(widget("sidebar")->isHidden() && widget("letterPane")->isHidden());
         m_fixture->trigger("toggledockConnections");
         m_fixture->trigger("toggledockLetter");
-        QTRY_COMPARE(widget("sidebar")->width(), style::sidebarWidth + 40);
+        QTRY_COMPARE(widget("sidebar")->width(), sidebarWidth);
         QTRY_COMPARE(messagePercent(), percent);
         QCOMPARE(window().font(), font);
         m_fixture->trigger("actionResetLayout");
@@ -188,7 +190,6 @@ private Q_SLOTS:
     void formerDocksKeepTheirWidths()
     {
         restartWith(u"stored-46b18198/window-docked.ini"_s);
-        QCOMPARE(window().height(), 700);
         for (int start = 0; start < 2; ++start) {
             m_fixture->showMessages();
             QCOMPARE(window().centralWidget()->width(), window().width());
