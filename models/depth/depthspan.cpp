@@ -15,7 +15,8 @@ DepthSpan DepthSpan::last(EpochMs length, EpochMs now)
 
 DepthSpan DepthSpan::reaching(EpochMs age, EpochMs now)
 {
-    for (const EpochMs minutes : {2, 5, 15, 30, 60, 120, 360, 720, 1440, 4320, 10'080, 20'160, 43'200}) {
+    for (const EpochMs minutes :
+         {2, 5, 10, 15, 30, 60, 120, 180, 240, 360, 720, 1440, 2880, 4320, 7200, 10'080, 20'160, 43'200, 86'400}) {
         if (minutes * 60'000 >= age + age / 10)
             return last(minutes * 60'000, now);
     }

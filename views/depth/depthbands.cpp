@@ -88,7 +88,7 @@ QList<QPointF> bandEdge(const DepthDrawing &drawing, const DepthPlot &plot, size
 QColor bandColour(int colour, const QPalette &palette)
 {
     using Table = std::array<QRgb, CauseStack::maxCauses + 1>;
-    static constexpr Table onLight{0x8994a5, 0x2363c6, 0xcf8410, 0x542a78, 0x2f9fd6, 0x75501c};
+    static constexpr Table onLight{0x8994a5, 0x2363c6, 0xcf8410, 0x542a78, 0x2b9bd3, 0x75501c};
     static constexpr Table onDark{0x717b8a, 0x4c8df0, 0xeaa53a, 0xc49be8, 0xa6e1fa, 0xf3e9a0};
     return {(colours::isDark(palette) ? onDark : onLight).at(size_t(colour + 1))};
 }

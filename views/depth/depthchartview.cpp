@@ -62,7 +62,7 @@ void DepthChartView::show(const Scale &scale)
     const double height = size.height() * (scale.bars ? 0.7 : 0.9);
     plot.axis
         = DepthAxis::of(scale.largest, scale.logarithmic, std::min(9, m_frame->mostDepths({size.width(), height})));
-    plot.area = m_frame->area(size, plot.axis, m_layer->labelsWidth());
+    plot.area = m_frame->area(size, plot.axis, m_layer->rightMargin());
     plot.barsHeight = scale.bars ? std::round(plot.area.height() * 0.25) : 0;
     m_bands.clear();
     m_frame->show(plot);

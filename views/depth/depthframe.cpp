@@ -31,6 +31,14 @@ void clear(QCategoryAxis *axis)
         axis->remove(label);
 }
 
+//! With a fixed plot area, Qt Charts keeps showing the old labels until the range changes.
+void refreshLabels(QCategoryAxis *axis)
+{
+    const double max = axis->max();
+    axis->setMax(2 * max - axis->min());
+    axis->setMax(max);
+}
+
 //! The axis takes each label once only.
 QString unique(QString label, const QStringList &taken)
 {
@@ -77,7 +85,6 @@ QRectF DepthFrame::area(const QSizeF &size, const DepthAxis &axis, double right)
     // In steps, so that the plot does not change its width with every digit.
     const double step = metrics.horizontalAdvance(u"000"_s);
     const double left = std::ceil(widest / step - 0.05) * step + 2.5 * labelGap;
-    right = std::max(right, labelGap);
     const QRectF area(
         QPointF(std::ceil(left), std::ceil(metrics.height() + labelGap)),
         QPointF(std::floor(size.width() - right), std::floor(size.height() - metrics.height() - 2 * labelGap)));
@@ -115,6 +122,7 @@ void DepthFrame::showDepths(const DepthPlot &plot)
         // A category that ends where it begins would have no label: the first one ends just above 0.
         m_depth->append(labels.last(), std::max(1e-9, share + (1 - share) * plot.axis.position(double(tick))));
     }
+    refreshLabels(m_depth);
 }
 
 void DepthFrame::showTimes(const DepthPlot &plot)
@@ -141,6 +149,8 @@ void DepthFrame::showTimes(const DepthPlot &plot)
             labels.append(unique(tick.label, labels));
             m_time->append(labels.last(), double(tick.at));
         }
+        if (m_time->max() == double(span.to))
+            refreshLabels(m_time);
     }
     m_time->setRange(double(span.from), double(span.to));
 }

@@ -25,6 +25,7 @@ namespace {
 constexpr double reach = 6; //!< of a mark, in pixels to each side
 constexpr double markSize = 5;
 constexpr double labelPadding = 6;
+constexpr double currentDepthWidth = 10;
 constexpr double minLabelledWidth = 12; //!< of a stretch
 
 QString thresholdText(qint64 depth, bool aboveAxis)
@@ -105,11 +106,12 @@ QColor DepthLayer::colourOf(DepthMark::Kind kind, const QPalette &palette)
     return colours::accent(kind == DepthMark::Kind::Run ? colours::State::Info : colours::State::Error, palette);
 }
 
-double DepthLayer::labelsWidth() const
+double DepthLayer::rightMargin() const
 {
-    return m_thresholds.isEmpty()
-        ? 0
-        : QFontMetricsF(m_font).horizontalAdvance(thresholdText(m_thresholds.first().depth, true)) + 2 * labelPadding;
+    if (m_thresholds.isEmpty())
+        return currentDepthWidth;
+    const QString widest = thresholdText(m_thresholds.first().depth, true);
+    return currentDepthWidth + labelPadding + QFontMetricsF(m_font).horizontalAdvance(widest);
 }
 
 QList<DepthLayer::ThresholdLabel> DepthLayer::thresholdLabels() const
@@ -124,9 +126,9 @@ QList<DepthLayer::ThresholdLabel> DepthLayer::thresholdLabels() const
         if (!labels.isEmpty())
             top = std::max(top, labels.last().rect.bottom());
         if (labels.isEmpty() || (labels.last().text != text && top + metrics.height() / 2 <= area.bottom() + 1))
-            labels.append(
-                {.rect = {area.right() + labelPadding, top, metrics.horizontalAdvance(text), metrics.height()},
-                 .text = text});
+            labels.append({.rect = {area.right() + currentDepthWidth + labelPadding, top,
+                                    metrics.horizontalAdvance(text), metrics.height()},
+                           .text = text});
         labels.last().rules.append(visible(threshold.text));
     }
     return labels;
@@ -144,7 +146,7 @@ QString DepthLayer::toolTipAt(const QPointF &point) const
 QRectF DepthLayer::boundingRect() const
 {
     const double overhang = markSize + QFontMetricsF(m_font).height();
-    return m_plot.area.adjusted(-markSize, -overhang, std::max(markSize, labelsWidth()), overhang);
+    return m_plot.area.adjusted(-markSize, -overhang, rightMargin(), overhang);
 }
 
 void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/, QWidget * /*widget*/)
@@ -157,6 +159,7 @@ void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*opt
     paintStretches(painter);
     if (m_plot.barsHeight > 0)
         paintBars(painter);
+    paintCurrentDepth(painter);
     paintThresholds(painter);
     painter->setRenderHint(QPainter::Antialiasing);
     paintMarks(painter);
@@ -178,6 +181,26 @@ void DepthLayer::paintStretches(QPainter *painter) const
         if (stretch.origin && stretch.span.from > m_plot.span.from && rect.width() > m_plot.area.width() / 20)
             painter->drawLine(rect.topLeft(), rect.bottomLeft());
     }
+}
+
+//! A column to the right of the plot, because the latest change may be much less than a pixel old.
+void DepthLayer::paintCurrentDepth(QPainter *painter) const
+{
+    const DepthPoint *point = depthsums::pointAt(m_drawing->total, m_plot.span.to);
+    if (!point || point != &m_drawing->total.runs.back().back())
+        return;
+    const auto &causes = m_drawing->stack.causes();
+    qint64 top = point->most;
+    const auto fill = [&](int colour) {
+        const QRectF column(QPointF(m_plot.area.right(), m_plot.y(double(top))),
+                            QPointF(m_plot.area.right() + currentDepthWidth, m_plot.y(0)));
+        painter->fillRect(column, bandColour(colour, m_palette));
+    };
+    for (size_t i = causes.size(); i-- > 0;) {
+        fill(causes[i].colour);
+        top -= m_drawing->depths.back().back()[i];
+    }
+    fill(-1);
 }
 
 //! A dot shows where each cause began, even if its band is too thin to see.
@@ -203,7 +226,7 @@ void DepthLayer::paintThresholds(QPainter *painter) const
     for (const DepthThreshold &threshold : m_thresholds) {
         const double y = m_plot.y(double(threshold.depth));
         if (threshold.depth <= m_plot.axis.largest)
-            painter->drawLine(QPointF(area.left(), y), QPointF(area.right() + labelPadding / 2, y));
+            painter->drawLine(QPointF(area.left(), y), QPointF(area.right() + currentDepthWidth, y));
     }
     painter->setPen(m_palette.color(QPalette::Text));
     for (const ThresholdLabel &label : thresholdLabels())
@@ -239,7 +262,8 @@ QList<DepthLayer::Label> DepthLayer::labels() const
     QList<Label> result;
     const auto place = [&](const QString &text, const QColor &colour, double x, bool endsAtX) {
         const double width = metrics.horizontalAdvance(text) + 2 * labelPadding;
-        x = std::max(area.left(), std::min(endsAtX && x - width >= area.left() ? x - width : x, area.right() - width));
+        x = std::max(area.left() - labelPadding,
+                     std::min(endsAtX && x - width >= area.left() ? x - width : x, area.right() - width));
         for (const double top : {-markSize - row, markSize, markSize + row}) {
             const QRectF rect(x, area.top() + top, width, row);
             if (std::ranges::none_of(result, [&rect](const Label &other) { return other.rect.intersects(rect); }))

@@ -46,7 +46,7 @@ public:
     //! Of stretches and marks, in a row above the plot and two within it. The oldest marks may get none.
     [[nodiscard]] QList<Label> labels() const;
     [[nodiscard]] QList<ThresholdLabel> thresholdLabels() const;
-    [[nodiscard]] double labelsWidth() const; //!< that thresholdLabels() need
+    [[nodiscard]] double rightMargin() const; //!< for the current depth and thresholdLabels()
     [[nodiscard]] QString toolTipAt(const QPointF &point) const; //!< plain text; empty: none
     [[nodiscard]] static QColor colourOf(DepthMark::Kind kind, const QPalette &palette);
 
@@ -55,6 +55,7 @@ public:
 
 private:
     void paintStretches(QPainter *painter) const;
+    void paintCurrentDepth(QPainter *painter) const;
     void paintBars(QPainter *painter) const;
     void paintThresholds(QPainter *painter) const;
     void paintOnsets(QPainter *painter) const;

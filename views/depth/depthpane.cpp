@@ -64,11 +64,9 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
     connect(m_loader, &DepthLoader::changed, this, &DepthPane::onLoaded);
     connect(m_forecasts, &ForecastCache::changed, this, &DepthPane::updateTexts);
     connect(&keeper, &DepthKeeper::kept, this, [this](const QString &broker) {
-        if (broker == m_broker && drawing().covered().to >= now())
-            loadWithin(
-                std::min<std::chrono::milliseconds>(10 * m_loadDuration, 30s)); // Hundreds of queues take a while.
-        else if (broker == m_broker && isFollowing())
-            loadWithin(loadDelay);
+        // Hundreds of queues take a while to load, so they are not loaded after every poll.
+        if (broker == m_broker && (isFollowing() || drawing().covered().contains(now())))
+            loadWithin(std::min<std::chrono::milliseconds>(10 * m_loadDuration, 30s));
     });
     connect(&keeper, &DepthKeeper::pastChanged, this, [this](const QString &broker) {
         if (broker != m_broker)
@@ -362,7 +360,7 @@ bool DepthPane::event(QEvent *event)
     switch (event->type()) {
     case QEvent::Show:
         m_tick.start(1s);
-        m_needsFit = !m_view->brush();
+        m_needsFit |= !m_view->brush();
         followPresent();
         updateChart();
         loadWithin(0ms);
@@ -455,7 +453,7 @@ void DepthPane::updateTexts()
     } else if (isVisible() && !m_session->depth().error() && (keys.size() == 1 || m_keys.isEmpty())) {
         const Forecast forecast = m_forecasts->of(m_broker, m_keys.isEmpty() ? DepthKey() : keys.first(), today);
         if (forecast.kind != Forecast::Kind::Unknown)
-            status += tr("Right now: %1").arg(forecasttexts::sentence(forecast));
+            status += tr("Recent trend: %1").arg(forecasttexts::sentence(forecast));
     }
     status << m_keeper->archiveNote(m_broker) << depthtexts::polling(m_session->depth());
     status.removeAll(QString());
