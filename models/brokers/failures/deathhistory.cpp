@@ -151,6 +151,10 @@ void addDeathHistory(Failure &failure, const std::vector<Header> &headers)
     }
     // Next to a framework's own error, an expiry can only be that of its delay queue.
     const bool hasReason = !failure.error.isEmpty() || !failure.exceptionType.isEmpty();
+    // A framework that moves the message itself names its origin, and x-death is then from an earlier failure.
+    const bool wasMoved = !failure.sourceQueue.isEmpty() || failure.route || failure.wrapped || failure.lacksOriginal;
+    if (hasReason && !failure.failedAt && !wasMoved && failure.history.size() == 1 && failedInConsumer(*death))
+        failure.failedAt = death->time;
     if (failure.sourceQueue.isEmpty() && (!hasReason || failedInConsumer(*death)))
         failure.sourceQueue = death->queue;
     if (hasReason)
