@@ -4,7 +4,10 @@
 #include "command/command.h"
 
 #include "command/jsonrecord.h"
+#include "command/queuecheck.h"
 #include "command/queuesoutput.h"
+#include "session/failures/arrivalcount.h"
+#include "views/text/sentences.h"
 
 #include <QHash>
 
@@ -64,7 +67,49 @@ void warnOfLostDeadLetters(CommandContext &context, const std::vector<Queue> &qu
     }
 }
 
-QByteArray recordOf(const Queue &queue, const Groups &groups, bool hasRoles)
+QString whyUncounted(const ArrivalCount &arrivals)
+{
+    switch (arrivals.gap) {
+    case ArrivalCount::Gap::ReadingDelivers:
+        return u"Reading messages counts as a delivery on this broker, so none were read."_s;
+    case ArrivalCount::Gap::NoFailureTime:
+        return u"Some messages have no failure time."_s;
+    case ArrivalCount::Gap::Cleared:
+        return u"A purge or a server-side redrive has removed messages since that time."_s;
+    case ArrivalCount::Gap::TooMany:
+        return u"There are too many messages to read."_s;
+    case ArrivalCount::Gap::Unreadable:
+        return arrivals.error ? sentences::ofError(*arrivals.error).what : u"Not all messages could be read."_s;
+    case ArrivalCount::Gap::None:
+        break;
+    }
+    return {};
+}
+
+void warnOfUncounted(CommandContext &context, const QMap<QString, ArrivalCount> &arrivals)
+{
+    constexpr qsizetype maxNamed = 5;
+    std::map<QString, QStringList> byReason;
+    for (const auto &[queue, each] : arrivals.asKeyValueRange()) {
+        if (!each.count)
+            byReason[whyUncounted(each)] += queue;
+    }
+    for (const auto &[reason, queues] : byReason)
+        context.out().warn(
+            u"arrivals-unknown"_s,
+            u"The arrivals in %1%2 are unknown. %3"_s.arg(queues.mid(0, maxNamed).join(u", "_s),
+                                                          queues.size() > maxNamed ? u", …"_s : QString(), reason));
+}
+
+CommandOption arrivedSinceOption()
+{
+    CommandOption option = timeOptions().front();
+    option.meaning.replace(u"Only messages"_s, u"Also count the messages"_s);
+    return option;
+}
+
+//! \a arrivals is null without --since.
+QByteArray recordOf(const Queue &queue, const Groups &groups, bool hasRoles, const ArrivalCount *arrivals)
 {
     QByteArray list = "[";
     for (const auto &[name, group] : groups) {
@@ -78,8 +123,8 @@ QByteArray recordOf(const Queue &queue, const Groups &groups, bool hasRoles)
                     .number("lag", group.lag)
                     .take();
     }
-    return JsonRecord()
-        .text("queue", queue.name)
+    JsonRecord record;
+    record.text("queue", queue.name)
         .text("namespace", queue.nameSpace)
         .text("task", queue.task)
         .number("deadLetters", queue.deadLetters)
@@ -95,8 +140,10 @@ QByteArray recordOf(const Queue &queue, const Groups &groups, bool hasRoles)
         .texts("retriesTo", queue.retriesTo)
         .number("retryDelayMs", queue.retryDelayMs)
         .text("deadLetterFault", faultCodeOf(queue))
-        .raw("groups", list + ']')
-        .take();
+        .raw("groups", list + ']');
+    if (arrivals)
+        record.number("arrived", arrivals->count);
+    return record.take();
 }
 
 void addGroups(std::map<QString, Groups> &of, const std::vector<ConsumerGroup> &groups, const Depths &depths)
@@ -120,15 +167,18 @@ CommandPage queuesPage()
             .description
             = u"Lists the named queues, or all of them. In QUEUE, * matches any text and ? one character.\n\n"
               "A count that the broker does not report is shown as \"-\" (null in JSON), never as 0.\n\n"
+              "--since reads the DLQs, and includes messages that were redriven or deleted from this computer since. "
+              "Where reading counts as a delivery, nothing is read and the count is unknown.\n\n"
               "JSON: one object per queue with queue, namespace, task, deadLetters, pending, partitions, encrypted, "
               "deadLetterQueue, marked, defaultDestination, type, consumers, sources (of a DLQ), retriesTo and "
               "retryDelayMs (of a retry queue), deadLetterFault (exchange-missing, routes-nowhere or null) and groups "
-              "(objects with group, deadLetters, state, members and lag)."_s,
-            .options = connectionOptions()};
+              "(objects with group, deadLetters, state, members and lag). --since adds arrived."_s,
+            .options = std::vector{arrivedSinceOption()} + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runQueues(CommandContext *context)
 {
+    const auto since = queryOf(context->arguments()).range.since;
     const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
@@ -155,20 +205,34 @@ QCoro::Task<ExitCode> runQueues(CommandContext *context)
             co_return context->out().fail(read.error());
         addGroups(groups, *read, depths);
     }
+    QMap<QString, ArrivalCount> arrivals;
+    if (since) {
+        const auto history = context->historyOf(broker);
+        arrivals = co_await countArrivals(&broker, queues, *since, history.first, history.second);
+        if (context->isInterrupted())
+            co_return context->out().fail(Error{.kind = ErrorKind::Cancelled});
+        warnOfUncounted(*context, arrivals);
+    }
+    const auto printRow
+        = [&](const QString &dead, const QString &arrived, const QString &pending, const QString &name) {
+              context->out().line(dead.leftJustified(10) + (since ? arrived.leftJustified(10) : QString())
+                                  + pending.leftJustified(10) + name);
+          };
     if (!context->out().isJson() && !queues.empty())
-        context->out().line(u"DEAD      PENDING   QUEUE"_s);
+        printRow(u"DEAD"_s, u"ARRIVED"_s, u"PENDING"_s, u"QUEUE"_s);
     for (Queue &queue : queues) {
         if (const auto dead = depths.value({queue.name, QString()}); dead)
             queue.deadLetters = dead;
+        const ArrivalCount arrived = arrivals.value(queue.name);
         if (context->out().isJson()) {
-            context->out().record(recordOf(queue, groups[queue.name], can.deadLetterQueues));
+            context->out().record(
+                recordOf(queue, groups[queue.name], can.deadLetterQueues, since ? &arrived : nullptr));
             continue;
         }
-        context->out().line(countText(queue.deadLetters).leftJustified(10) + countText(queue.pending).leftJustified(10)
-                            + queue.name + remarksOn(queue));
+        printRow(countText(queue.deadLetters), countText(arrived.count), countText(queue.pending),
+                 queue.name + remarksOn(queue));
         for (const auto &[name, group] : groups[queue.name])
-            context->out().line(countText(group.deadLetters).leftJustified(20) + u"  group "_s + name
-                                + remarksOn(group));
+            printRow(countText(group.deadLetters), {}, {}, u"  group "_s + name + remarksOn(group));
     }
     co_return reportUnmatched(context->out(), *selection);
 }

@@ -124,6 +124,20 @@ private Q_SLOTS:
         QVERIFY2(text.out.contains("orders") && text.out.contains("group billing"), text.out.constData());
     }
 
+    void queuesSince()
+    {
+        const auto arrived = [this](const QString &option) {
+            return object(run({u"queues"_s, u"orders"_s, u"--json"_s, option}).out).value("arrived"_L1);
+        };
+        QCOMPARE(arrived(u"--since=2001-01-01"_s).toInt(-1), m_broker->deadLetters(u"orders"_s));
+        QCOMPARE(arrived(u"--since=2101-01-01"_s).toInt(-1), 0);
+        QVERIFY(arrived(u"--quiet"_s).isUndefined());
+        QCOMPARE(run({u"queues"_s, u"--since=2 days"_s}).lines().value(0), "DEAD      ARRIVED   PENDING   QUEUE");
+        const Ended invalid = run({u"queues"_s, u"--since=the weekend"_s});
+        QCOMPARE(invalid.code, 2);
+        QVERIFY2(invalid.error.contains("a duration such as 1h30m"), invalid.error.constData());
+    }
+
     void list()
     {
         const int all = m_broker->deadLetters(u"orders"_s);
