@@ -32,6 +32,11 @@ FailureSurvey::FailureSurvey(Session &session)
     connect(&session.healthySamples(), &HealthySamples::changed, this, &FailureSurvey::onSamplesChanged);
     connect(&session, &Session::decodersChanged, this, &FailureSurvey::reclassify);
     connect(&session, &Session::acted, this, [this](const Verdict &verdict) { m_actedOn += verdict.letter.queue; });
+    const auto mapping = [&session] { return session.profile().options.value(failureMappingOption); };
+    connect(&session.loader(), &LetterLoader::changed, this, [this, mapping, used = mapping()] mutable {
+        if (std::exchange(used, mapping()) != mapping())
+            reclassify();
+    });
     const auto masks = [&session] { return DisplayMask::instance().rules(session.profile().id); };
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this, masks, used = masks()] mutable {
         if (std::exchange(used, masks()) != masks() && !used.isEmpty())

@@ -33,7 +33,7 @@ public:
         : service(monitored)
     {
         alerts.setClock([this] { return ++now; });
-        alerts.setPace({.betweenReadings = 0ms, .ofAQueue = 0ms});
+        alerts.setPace({.ofAQueue = 0ms, .longestPause = 0ms});
         QObject::connect(
             &repeats, &RepeatFailureMonitor::diedAgain, &alerts,
             [this](Session *where, const RepeatedFailure &what) { alerts.takeDiedAgain(where, what.letter); });
@@ -145,7 +145,7 @@ public:
         for (int seconds = 0; seconds < 2 * session->info().capabilities.depthLagSeconds + 90; seconds += 30)
             poll(30s);
     }
-    //! All arrivals that the chart shows.
+    //! All arrivals that the chart shows for the time that was sampled.
     [[nodiscard]] qint64 chartedArrivals()
     {
         constexpr EpochMs day = 86'400'000;
@@ -153,7 +153,7 @@ public:
         qint64 arrived = 0;
         for (const auto &points : curves.value().at(0).runs) {
             for (const DepthPoint &point : points)
-                arrived += point.arrived;
+                arrived += point.origin == DepthOrigin::Observed ? point.arrived : 0;
         }
         return arrived;
     }

@@ -118,11 +118,12 @@ void DlqTimeline::noteCoverage(const DlqRead &read)
 {
     using enum DlqRead::Extent;
     m_groups += read.group;
-    if (read.extent == Handled || read.startedAt < m_startedAt)
+    const bool isLatestWhole = read.extent == Whole && read.group.isEmpty() && read.startedAt > m_wholeAt;
+    if (read.extent == Handled || (read.startedAt < m_startedAt && !isLatestWhole))
         return;
-    m_startedAt = read.startedAt;
+    m_startedAt = std::max(m_startedAt, read.startedAt);
     m_readAt = std::max(m_readAt, read.readAt);
-    if (read.extent == Whole && read.group.isEmpty())
+    if (isLatestWhole)
         m_wholeAt = read.startedAt;
     const auto isKnown = [this](const FailureRecord &record) { return m_records->find(record.id) != nullptr; };
     const bool continuesEarlier

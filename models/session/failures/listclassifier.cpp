@@ -10,6 +10,8 @@
 #include "session/failures/maskedcauses.h"
 #include "session/session.h"
 
+#include <QDateTime>
+
 namespace dlo {
 
 namespace {
@@ -35,6 +37,13 @@ std::map<QString, FailureRecords> recordsByQueue(const EntryList &letters, const
 
 } // namespace
 
+bool isListWorthAwaiting(const LetterLoader &loader)
+{
+    constexpr EpochMs longestWait = 5000;
+    return loader.state() == LetterLoader::State::Loading
+        && (loader.query().queue || QDateTime::currentMSecsSinceEpoch() - loader.startedAt() < longestWait);
+}
+
 ListClassifier::ListClassifier(Session &session, std::function<void(DlqRead)> receiver)
     : m_session(session)
     , m_receiver(std::move(receiver))
@@ -59,8 +68,8 @@ bool ListClassifier::hasUsableList() const
 bool ListClassifier::willDeliver(const QString &queue) const
 {
     const LetterQuery &query = m_session.loader().query();
-    return (m_session.loader().state() == LetterLoader::State::Loading || !isIdle())
-        && query.queue.value_or(queue) == queue && !query.group && query.range.isDefault();
+    return (isListWorthAwaiting(m_session.loader()) || !isIdle()) && query.queue.value_or(queue) == queue
+        && !query.group && query.range.isDefault();
 }
 
 void ListClassifier::onListChanged()
@@ -105,7 +114,9 @@ void ListClassifier::classify()
             result.queues.try_emplace(covered.queue);
         } else if (covered.extent == DlqRead::Extent::Whole) {
             for (const Queue &queue : m_session.queues()) {
-                if (!m_session.info().capabilities.deadLetterQueues || queue.isDeadLetterQueue())
+                // A DLQ that has messages, but none in the list, may have been discovered since.
+                if ((!m_session.info().capabilities.deadLetterQueues || queue.isDeadLetterQueue())
+                    && m_session.counts().of(queue.name).value_or(0) == 0)
                     result.queues.try_emplace(queue.name);
             }
         }

@@ -11,7 +11,11 @@
 
 namespace dlo {
 
+class LetterLoader;
 class Session;
+
+//! A list is loading. The list of all queues, which loads unasked, counts only for its first seconds.
+[[nodiscard]] bool isListWorthAwaiting(const LetterLoader &loader);
 
 //! Turns the list that the user has loaded into a DlqRead for each of its queues, on a worker. GUI thread.
 class ListClassifier final : public QObject

@@ -5,6 +5,7 @@
 
 #include "brokers/queueroles.h"
 #include "session/failures/historystore.h"
+#include "session/failures/listclassifier.h"
 #include "session/failures/removallog.h"
 #include "session/session.h"
 
@@ -61,7 +62,7 @@ bool ScanScheduler::canScan() const
 //! An alert must not wait for the end of a long run.
 bool ScanScheduler::mustYield(const QString &queue) const
 {
-    return (m_session.loader().state() == LetterLoader::State::Loading || m_session.isBusy()) && !isMonitored(queue);
+    return (isListWorthAwaiting(m_session.loader()) || m_session.isBusy()) && !isMonitored(queue);
 }
 
 FailureSurvey::State ScanScheduler::state(const QString &queue) const
@@ -325,8 +326,6 @@ void ScanScheduler::pauseAfter(std::chrono::milliseconds duration, double cost, 
     std::chrono::milliseconds pause = 9 * duration;
     if (isFirstRead && (m_initialBudget -= cost) > 0)
         pause = 0ms;
-    if (!m_session.canReadFreely()) // leave half of the broker's rate limit to the user
-        pause = std::max<std::chrono::milliseconds>(pause, 200ms + int(1000 * cost) * 1ms);
     m_pause = std::max(m_pause, QDeadlineTimer(std::min(pause, m_pace.longestPause)));
 }
 

@@ -58,35 +58,16 @@ class TestAlertEvents : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatWasThereIsNoNews()
+    void aCauseIsReportedOnce()
     {
         AlertEngine engine;
         engine.setRules({eventRule(AlertKind::NewSignature)}, start);
-        QCOMPARE(said(engine.take(place, start, {errors({{u"a"_s, 1000}, {u"b"_s, 900}})})), "");
-        QCOMPARE(said(engine.take(place, start, {errors({{u"a"_s, 2000}, {u"b"_s, 900}})})), "");
-        // A later look reads further: what is older than the newest of the first look was there then.
-        QCOMPARE(said(engine.take(place, start, {errors({{u"a"_s, 2000}, {u"c"_s, 999}})})), "");
-        const auto outcome = engine.take(place, start, {errors({{u"d"_s, 1001}, {u"c"_s, 3000}})});
+        const auto outcome = engine.take(place, start, {errors({{u"d"_s}})});
         QCOMPARE(said(outcome), "+!");
         QCOMPARE(outcome.raised.at(0).detail, u"d"_s);
         QCOMPARE(outcome.raised.at(0).value, 1);
         QCOMPARE(outcome.raised.at(0).limit, 0);
-        QCOMPARE(said(engine.take(place, start, {errors({{u"d"_s, 9000}})})), "");
-    }
-
-    void firstLetterOfAnEmptyQueueIsNews_data()
-    {
-        QTest::addColumn<bool>("listed");
-        QTest::newRow("an empty list") << true;
-        QTest::newRow("a depth of none") << false;
-    }
-    void firstLetterOfAnEmptyQueueIsNews()
-    {
-        QFETCH(const bool, listed);
-        AlertEngine engine;
-        engine.setRules({eventRule(AlertKind::NewSignature)}, start);
-        QCOMPARE(said(engine.take(place, start, {listed ? errors({}) : depth(0)})), "");
-        QCOMPARE(said(engine.take(place, start, {errors({{u"a"_s, 1000}})})), "+!");
+        QCOMPARE(said(engine.take(place, start, {errors({{u"d"_s}})})), "");
     }
 
     //! One at a time, and none is swallowed.
@@ -95,8 +76,8 @@ private Q_SLOTS:
         AlertEngine engine;
         engine.setRules({eventRule(AlertKind::NewSignature)}, start);
         engine.take(place, start, {errors({})});
-        QCOMPARE(said(engine.take(place, start, {errors({{u"a"_s, 1}})})), "+!");
-        QCOMPARE(said(engine.take(place, start + 5, {errors({{u"b"_s, 2}})})), "-+!");
+        QCOMPARE(said(engine.take(place, start, {errors({{u"a"_s}})})), "+!");
+        QCOMPARE(said(engine.take(place, start + 5, {errors({{u"b"_s}})})), "-+!");
         QCOMPARE(engine.open().size(), size_t(1));
         QCOMPARE(engine.open().at(0).detail, u"b"_s);
     }
@@ -145,8 +126,8 @@ private Q_SLOTS:
         engine.setRules({eventRule(AlertKind::NewSignature)}, start);
         QCOMPARE(said(engine.restore({kept, ended}, start)), "");
         engine.take(place, start, {errors({})});
-        QCOMPARE(said(engine.take(place, start, {errors({{u"told"_s, 7}, {u"told and over"_s, 7}})})), "");
-        QCOMPARE(said(engine.take(place, start, {errors({{u"other"_s, 7}})})), "-+!");
+        QCOMPARE(said(engine.take(place, start, {errors({{u"told"_s}, {u"told and over"_s}})})), "");
+        QCOMPARE(said(engine.take(place, start, {errors({{u"other"_s}})})), "-+!");
     }
 
     void errorsThatDoNotFold()
@@ -156,10 +137,10 @@ private Q_SLOTS:
         engine.take(place, start, {errors({})});
         std::vector<SeenError> many;
         for (int i = 0; i < 5000; ++i)
-            many.push_back({QString::number(i), 10 + i});
+            many.push_back({QString::number(i)});
         const auto outcome = engine.take(place, start, {errors(many)});
         QCOMPARE(outcome.raised.at(0).value, KnownErrors::most);
-        QCOMPARE(said(engine.take(place, start, {errors({{u"x"_s, 99'999}})})), "");
+        QCOMPARE(said(engine.take(place, start, {errors({{u"x"_s}})})), "");
     }
 
     void quietHours_data()

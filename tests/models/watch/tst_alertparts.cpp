@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "watch/arrivalrate.h"
-#include "watch/lettersummary.h"
 
 #include <QTest>
 
@@ -12,16 +11,6 @@ using namespace dlo;
 namespace {
 
 constexpr EpochMs gap = 120'000;
-
-LetterStore::Entry letter(const QString &queue, const QString &group, const QString &error,
-                          std::optional<EpochMs> failedAt)
-{
-    DeadLetter letter;
-    letter.address = {.queue = queue, .group = group};
-    letter.error = error;
-    letter.failedAt = failedAt;
-    return LetterEntry::of(letter);
-}
 
 } // namespace
 
@@ -81,32 +70,6 @@ private Q_SLOTS:
         for (EpochMs at = 0; at < 120'000; at += 10'000)
             rate.add(at, {}, gap);
         QCOMPARE(rate.add(120'000, {.count = 120, .late = 120, .lateSince = 0}, gap), 60);
-    }
-
-    void summaries()
-    {
-        const auto all = summarise(std::vector<LetterEntry>{
-            letter(u"a"_s, u"g"_s, u"order 12 failed"_s, 500), letter(u"a"_s, u"g"_s, u"order 17 failed"_s, 900),
-            letter(u"a"_s, u"h"_s, u"no such customer"_s, 300), letter(u"b"_s, {}, u"x"_s, std::nullopt)});
-        QCOMPARE(all.size(), size_t(4));
-        const auto &whole = all.at({u"a"_s, {}});
-        QCOMPARE(whole.oldest, 300);
-        QCOMPARE(whole.errors.size(), size_t(2)); // two orders are one error
-        QCOMPARE(whole.errors.at(0).newest, 900);
-        QCOMPARE(whole.errors.at(1).newest, 300);
-        QCOMPARE(all.at({u"a"_s, u"g"_s}).oldest, 500);
-        QCOMPARE(all.at({u"b"_s, {}}).oldest, std::nullopt);
-        QVERIFY(!all.contains({u"b"_s, u"g"_s}));
-        QVERIFY(summarise({}).empty());
-    }
-
-    void theSendTimeGivesAnAgeButDoesNotDateAnError()
-    {
-        const auto all = summarise(LetterEntry::ofAll(
-            {{.address = {.queue = u"a"_s}, .enqueuedAt = 300, .error = u"x"_s},
-             {.address = {.queue = u"a"_s}, .statedFailedAt = 500, .enqueuedAt = 1, .error = u"x"_s}}));
-        QCOMPARE(all.at({u"a"_s, {}}).oldest, 300);
-        QCOMPARE(all.at({u"a"_s, {}}).errors.at(0).newest, std::nullopt);
     }
 };
 

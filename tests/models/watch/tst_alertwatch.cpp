@@ -66,7 +66,7 @@ class TestAlertWatch : public QObject
         {
             alerts = std::make_unique<AlertWatch>(workspace, rules);
             alerts->setClock([this] { return now; });
-            alerts->setPace({.betweenReadings = 1ms, .ofAQueue = 1ms, .longest = 10ms});
+            alerts->setPace({.ofAQueue = 1ms, .longestPause = 1ms});
             [this] { QTRY_VERIFY(alerts->isReady()); }();
         }
         void open(const std::vector<DeadLetter> &letters)
@@ -153,6 +153,14 @@ class TestAlertWatch : public QObject
         sampleAndRead(1);
         QVERIFY(m_world->rules.put(rule));
         sampleAndRead(1);
+    }
+    void restart(const std::vector<DeadLetter> &there)
+    {
+        m_world.reset();
+        m_world = std::make_unique<World>(m_dir->path());
+        m_world->watch();
+        m_world->open(there);
+        sampleAndRead(10);
     }
     void sampleAndRead(int seconds)
     {
@@ -482,6 +490,32 @@ private Q_SLOTS:
         m_world->broker->setLetters(letters(4, u"second error"_s));
         sampleAndRead(10);
         QCOMPARE(m_world->alerts->unacknowledged(), 1);
+    }
+
+    void aCauseThatBeganWhileClosedIsReportedOnce()
+    {
+        addLater(ruleOf(AlertKind::NewSignature, 0), letters(3));
+        auto more = letters(4);
+        more.front().error = u"second error"_s;
+        for (int i = 0; i < 2; ++i) {
+            restart(more);
+            QTRY_COMPARE(std::ssize(m_world->kept()), 1);
+            QCOMPARE(std::ssize(m_world->alerts->alerts()), 1);
+            QCOMPARE(m_world->alerts->alerts().at(0).detail, u"second error"_s);
+        }
+    }
+
+    void aCauseFromBeforeARestartIsNotNew()
+    {
+        addLater(ruleOf(AlertKind::NewSignature, 0), letters(3));
+        restart({});
+        m_world->empty();
+        sampleAndRead(10);
+        m_world->broker->setLetters({letters(9).front()});
+        m_world->broker->depths.alwaysAnswer(std::vector<DepthReading>{{.queue = u"orders"_s, .depth = 1}});
+        sampleAndRead(10);
+        QCOMPARE(m_world->session->failures().history({u"orders"_s, {}})->count(), 1);
+        QVERIFY(m_world->alerts->alerts().empty());
     }
 
     void aRedrivenMessageStopsAgeingAtTheSameDepth()

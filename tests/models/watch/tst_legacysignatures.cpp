@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "alerts/knownerrors.h"
+#include "diagnosis/cause.h"
+#include "letters/entrylist.h"
+#include "session/failures/failurerecords.h"
 #include "support/fakebroker.h"
-#include "watch/lettersummary.h"
 
 #include <QTest>
 
@@ -14,6 +16,18 @@ class TestLegacySignatures : public QObject
 {
     Q_OBJECT
 
+    static std::vector<SeenError> errorsOf(const EntryList &letters)
+    {
+        FailureRecords records;
+        for (const LetterEntry &letter : letters)
+            records.add(letter, signaturesOf(letter, {}));
+        std::vector<SeenError> errors;
+        errors.reserve(records.causes().size());
+        for (const ErrorSignatures &cause : records.causes())
+            errors.push_back({cause.current, cause.aliases});
+        return errors;
+    }
+
 private Q_SLOTS:
     void anErrorThatBecameARuleIsNotNew()
     {
@@ -21,10 +35,9 @@ private Q_SLOTS:
         const QString error = u"json: cannot unmarshal string into Go struct field Refund.%1 of type int64"_s;
         known.know(error.arg(u"fee"));
         known.know(u"(no message)"_s);
-        known.takeNone();
         const auto letters = LetterEntry::ofAll(
             {{.error = error.arg(u"fee")}, {.error = error.arg(u"tax")}, {.payload = Slice::of("[1,"_ba)}});
-        const auto fresh = known.take(summarise(letters).begin()->second.errors);
+        const auto fresh = known.take(errorsOf(letters));
         QCOMPARE(fresh.size(), 1U);
         QCOMPARE(fresh.front().signature, u"/tax: expected integer, got string"_s);
     }
@@ -34,7 +47,6 @@ private Q_SLOTS:
         KnownErrors known;
         known.know(u"gateway answered HTTP <n>"_s);
         known.know(u"<n> <n>.<n>.<n> ana@localhost: bad address"_s);
-        known.takeNone();
         EntryList letters;
         for (const QString &error : {u"gateway answered HTTP 503"_s, u"550 5.1.3 bob@example.org: bad address"_s,
                                      u"550 5.1.3 ana@localhost: bad address"_s, u"shop answered HTTP 503"_s}) {
@@ -42,13 +54,13 @@ private Q_SLOTS:
             letter.error = error;
             letters.push_back(LetterEntry::of(letter));
         }
-        const auto seen = summarise(letters).at({u"orders"_s, {}}).errors;
+        const auto seen = errorsOf(letters);
         QCOMPARE(seen.size(), 3U);
         const auto fresh = known.take(seen);
         QCOMPARE(fresh.size(), 1U);
         QCOMPARE(fresh.front().signature, u"shop answered HTTP 503"_s);
         // The cause stays known when the message that linked it to the old alert is gone.
-        QVERIFY(known.take({{.signature = u"550 5.1.3 <email>: bad address"_s, .newest = 1}}).empty());
+        QVERIFY(known.take({{.signature = u"550 5.1.3 <email>: bad address"_s}}).empty());
     }
 };
 

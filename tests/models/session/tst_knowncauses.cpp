@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/failures/knowncauses.h"
+
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestKnownCauses : public QObject
+{
+    Q_OBJECT
+
+    static constexpr EpochMs now = 100'000;
+
+    static CauseHistory cause(const char *text, std::vector<EpochMs> arrivals, const QStringList &aliases = {})
+    {
+        return {.key = text,
+                .text = QString::fromUtf8(text),
+                .count = 1,
+                .arrivals = std::move(arrivals),
+                .aliases = aliases};
+    }
+
+    //! The keys of the new causes. Those that name a field depend on samples.
+    static QByteArray learn(KnownCauses &known, std::vector<CauseHistory> causes, const QString &group = {})
+    {
+        FailureHistory history{.causes = std::move(causes), .readAt = now};
+        CauseTraits traits;
+        for (const CauseHistory &each : history.causes)
+            traits[each.text] = {each.arrivals.empty() ? std::nullopt : std::optional(each.arrivals.back()),
+                                 each.key.startsWith('/')};
+        known.learn({u"orders"_s, group}, history, traits);
+        known.save();
+        QByteArray found;
+        for (const CauseHistory &each : history.causes)
+            found += each.isJustDiscovered ? each.key : QByteArray();
+        return found;
+    }
+
+    [[nodiscard]] QString path() const { return m_dir.filePath(u"causes.json"_s); }
+    [[nodiscard]] QByteArray stored() const
+    {
+        QFile file(path());
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    QTemporaryDir m_dir;
+
+private Q_SLOTS:
+    void init() { QFile::remove(path()); }
+
+    void whatWasThereIsNotNew()
+    {
+        KnownCauses known;
+        QCOMPARE(learn(known, {cause("a", {1000}), cause("b", {900})}), "");
+        QCOMPARE(learn(known, {cause("a", {2000}), cause("c", {999})}), ""); // the first read did not get this far
+        QCOMPARE(learn(known, {cause("d", {1001}), cause("c", {3000})}), "d");
+        QCOMPARE(learn(known, {cause("d", {9000}), cause("untimed", {})}), "untimed");
+    }
+
+    void theFirstCauseOfAnEmptyQueueOrGroupIsNew()
+    {
+        KnownCauses known;
+        QCOMPARE(learn(known, {}), "");
+        QCOMPARE(learn(known, {cause("a", {1000})}), "a");
+        QCOMPARE(learn(known, {cause("a", {2000})}, u"audit"_s), "a");
+    }
+
+    void aRenamedCauseIsNotNew()
+    {
+        KnownCauses known;
+        learn(known, {cause("rejected", {1000})});
+        QCOMPARE(learn(known, {cause("/a", {1000, 2000}, {u"rejected"_s})}), "");
+        QCOMPARE(learn(known, {cause("/b", {1500, 3000})}), "");
+        QCOMPARE(learn(known, {cause("/c", {4000}, {u"rejected"_s})}), "/c");
+    }
+
+    void aTimeInTheFutureHidesNoCause()
+    {
+        KnownCauses known;
+        learn(known, {cause("a", {9 * now})});
+        QCOMPARE(learn(known, {cause("b", {now + 1})}), "b");
+    }
+
+    void processesShareAFileWithoutTexts()
+    {
+        KnownCauses first(path());
+        learn(first, {cause("timeout", {1000})});
+        KnownCauses second(path());
+        QCOMPARE(learn(second, {cause("declined", {2000})}), "declined");
+        QCOMPARE(learn(first, {cause("full", {3000})}), "full");
+        FailureHistory history{.causes = {cause("timeout", {5000}), cause("declined", {5000})}};
+        KnownCauses(path()).annotate({u"orders"_s, {}}, history);
+        QCOMPARE(history.causes[0].firstFailure, 1000);
+        QCOMPARE(history.causes[0].discoveredAt, std::nullopt);
+        QCOMPARE(history.causes[1].firstFailure, 2000);
+        QCOMPARE(history.causes[1].discoveredAt, now);
+        QVERIFY(!stored().contains("timeout") && !stored().contains("orders"));
+    }
+
+    void anUnusableFileCountsAsEmpty_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::addColumn<bool>("isKept");
+        QTest::newRow("empty") << QByteArray() << false;
+        QTest::newRow("cut") << "{\"version\":1,\"queues\":{"_ba << false;
+        QTest::newRow("other types") << "{\"version\":1,\"queues\":{\"a\":7}}"_ba << false;
+        QTest::newRow("newer") << "{\"version\":2}"_ba << true;
+    }
+    void anUnusableFileCountsAsEmpty()
+    {
+        QFETCH(const QByteArray, content);
+        QFile file(path());
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(content);
+        file.close();
+        KnownCauses known(path());
+        QCOMPARE(learn(known, {cause("a", {1000})}), "");
+        QCOMPARE(learn(known, {cause("b", {2000})}), "b");
+        QTEST(stored() == content, "isKept");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestKnownCauses)
+#include "tst_knowncauses.moc"
