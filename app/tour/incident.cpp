@@ -13,6 +13,7 @@
 #include "views/depth/depthpane.h"
 #include "views/send/preflightpanel.h"
 #include "views/window/mainwindow.h"
+#include "watch/overviewsource.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QPlainTextEdit>
@@ -129,6 +130,16 @@ QCoro::Task<bool> Incident::showOverview()
             && queue.siblingAtColumn(table->model()->columnCount() - 1).data().toString().contains("/placedAt"_L1);
     };
     if (!co_await m_driver.until(namesCause, u"the overview names %1 and its new cause"_s.arg(incidentQueue)))
+        co_return false;
+    auto *source = m_office.window().findChild<OverviewSource *>();
+    const auto hasHistory = [source] {
+        return std::ranges::all_of(source->overview().rows, [source](const OverviewRow &row) {
+            const DepthCurve curve = source->curve(row);
+            return row.depth.value_or(0) == 0
+                || (!curve.runs.empty() && curve.runs.front().front().origin == DepthOrigin::Rebuilt);
+        });
+    };
+    if (!co_await m_driver.until(hasHistory, u"it has rebuilt the past of every DLQ"_s))
         co_return false;
     co_await m_driver.screenshot(u"overview"_s);
     co_return true;

@@ -110,6 +110,7 @@ ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock,
     , m_refresh(bandButton(refresh, u"bandRefresh"_s, this))
 {
     setObjectName(u"connectionBand"_s);
+    setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_name->setAccessibleDescription(tr("Connection"));

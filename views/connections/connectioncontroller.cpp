@@ -285,10 +285,8 @@ void ConnectionController::askRemoval(const ConnectionProfile &profile, const Re
 
 void ConnectionController::noteSecretNeeded(const QString &profileId, const std::optional<Error> &reason)
 {
-    if (m_unasked.contains(profileId)) {
-        Q_EMIT secretNotAsked(profileId);
+    if (m_unasked.contains(profileId))
         return;
-    }
     if (m_credentialDialog && m_credentialDialog->profileId() == profileId)
         return askNextSecret();
     const auto known = std::ranges::find(m_needed, profileId, &Needed::profileId);

@@ -48,7 +48,6 @@ Q_SIGNALS:
     void failed(const dlo::Error &error);
     //! Something is tried anew: what was said of an earlier attempt is over.
     void attempted();
-    void secretNotAsked(const QString &profileId); //!< after connectWithoutAsking()
 
 private:
     void openDialog(const QString &profileId);

@@ -40,7 +40,7 @@ void JsonHighlighter::setPalette(const QPalette &palette)
 {
     // Not the default of the palette: of Breeze some colours are hard to read (2.8 to 1 in the dark).
     const bool dark = palette.color(QPalette::Base).lightness() < 128;
-    const auto preferred = syntaxRepository().theme(dark ? u"GitHub Dark"_s : u"Tokyo Night Light"_s);
+    const auto preferred = syntaxRepository().theme(dark ? u"Tokyo Night"_s : u"Tokyo Night Light"_s);
     setTheme(preferred.isValid() ? preferred : syntaxRepository().themeForPalette(palette));
     if (document())
         rehighlight();

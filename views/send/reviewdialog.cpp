@@ -319,7 +319,9 @@ void ReviewDialog::applyColours()
 {
     if (!m_facts || !m_session)
         return;
-    const colours::Pair pair = colours::environment(m_session->profile().environment, palette());
+    colours::Pair pair = colours::environment(m_session->profile().environment, palette());
+    if (m_session->profile().environment == Environment::Production) // It must stand out before anything is sent.
+        std::swap(pair.background, pair.text);
     QPalette band = palette();
     band.setColor(QPalette::Window, pair.background);
     band.setColor(QPalette::WindowText, pair.text);

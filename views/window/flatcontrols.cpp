@@ -52,7 +52,10 @@ void paintButton(const QStyleOption &option, QPainter &painter)
 {
     const QColor primary = colours::primary(option.palette);
     const bool isChecked = option.state & QStyle::State_On;
-    const bool isMarked = option.state & QStyle::State_Enabled && (isChecked || option.state & QStyle::State_HasFocus);
+    const auto *button = qstyleoption_cast<const QStyleOptionButton *>(&option);
+    const bool isDefault = button && button->features & QStyleOptionButton::DefaultButton;
+    const bool isMarked
+        = option.state & QStyle::State_Enabled && (isChecked || isDefault || option.state & QStyle::State_HasFocus);
     const QColor fill
         = isChecked ? colours::state(colours::State::Info, option.palette).background : option.palette.button().color();
     paintRounded(painter, option.rect, withPointerFeedback(fill, option), isMarked ? primary : edgeColour(option),

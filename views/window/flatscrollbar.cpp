@@ -44,8 +44,8 @@ void paint(const QStyleOptionSlider &bar, const QBrush &background, QPainter &pa
     painter.fillRect(bar.rect, background);
     if (bar.minimum == bar.maximum)
         return;
-    constexpr int inset = extent / 4;
     const bool isActive = bar.state & (QStyle::State_MouseOver | QStyle::State_Sunken);
+    const int inset = extent / (isActive ? 4 : 3);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);

@@ -11,11 +11,13 @@
 #include "views/window/flatscrollbar.h"
 
 #include <QAbstractButton>
+#include <QCommandLinkButton>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QDockWidget>
 #include <QEvent>
 #include <QHeaderView>
+#include <QMainWindow>
 #include <QPainter>
 #include <QPushButton>
 #include <QStyleOption>
@@ -47,6 +49,13 @@ bool showsFocusOnEdge(const QAbstractButton &button)
         return !tool->autoRaise();
     const auto *push = qobject_cast<const QPushButton *>(&button);
     return push && !push->isFlat();
+}
+
+bool isRowSelectedByMouse(const QStyleOption &option, const QWidget *widget)
+{
+    const auto *view = qobject_cast<const QAbstractItemView *>(widget);
+    return view && view->selectionBehavior() == QAbstractItemView::SelectRows && option.state & QStyle::State_Selected
+        && !view->window()->testAttribute(Qt::WA_KeyboardFocusChange);
 }
 
 bool isDockButton(const QWidget *widget)
@@ -131,6 +140,19 @@ const QStyleOptionTab *asTopTab(const QStyleOption *option)
     return tab && tab->shape == QTabBar::RoundedNorth ? tab : nullptr;
 }
 
+//! Tabs have no leading padding, which would put the first one against the edge of a window.
+QStyleOptionTab withWindowMargin(QStyleOptionTab tab, const QWidget *bar)
+{
+    if (bar && bar->mapTo(bar->window(), QPoint()).x() == 0)
+        tab.rect.adjust(style::largeGap, 0, 0, 0);
+    return tab;
+}
+
+bool isInMainWindow(const QWidget *widget)
+{
+    return widget && qobject_cast<const QMainWindow *>(widget->window());
+}
+
 bool hasTextAndMenu(const QStyleOptionToolButton &button)
 {
     return button.features & QStyleOptionToolButton::HasMenu
@@ -212,8 +234,9 @@ int WindowStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, con
         return style::gap;
     case PM_ScrollBarExtent:
         return flatscrollbar::extent;
+    case PM_SplitterWidth: // In other windows, a gap separates framed views.
+        return isInMainWindow(widget) ? 1 : style::gap;
     case PM_DockWidgetSeparatorExtent:
-    case PM_SplitterWidth:
         return 1; // Qt widens the area that can be dragged.
     case PM_MenuBarHMargin:
         return style::smallGap;
@@ -297,8 +320,10 @@ void WindowStyle::drawHeader(const QStyleOptionHeaderV2 &header, QPainter *paint
     part.rect = subElementRect(SE_HeaderLabel, &header, widget);
     QProxyStyle::drawControl(CE_HeaderLabel, &part, painter, widget);
     if (header.sortIndicator != QStyleOptionHeader::None) {
-        part.rect = subElementRect(SE_HeaderArrow, &header, widget);
-        QProxyStyle::drawPrimitive(PE_IndicatorHeaderArrow, &part, painter, widget);
+        // QHeaderView reports an ascending order as SortDown.
+        flatcontrols::paintArrow(subElementRect(SE_HeaderArrow, &header, widget).translated(1, 1),
+                                 header.sortIndicator == QStyleOptionHeader::SortDown ? Qt::UpArrow : Qt::DownArrow,
+                                 colours::muted(header.palette), *painter);
     }
     painter->restore();
 }
@@ -347,6 +372,8 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
 {
     switch (element) {
     case CE_PushButton:
+        if (qobject_cast<const QCommandLinkButton *>(widget)) // It paints its own texts.
+            return flatcontrols::paintButton(*option, *painter);
         if (const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
             button && widget && widget->isEnabled() && isPrimary(*widget))
             return flatcontrols::paintPrimaryButton(*button, *painter);
@@ -359,7 +386,7 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
         break;
     case CE_TabBarTab:
         if (const auto *tab = asTopTab(option))
-            return flatcontrols::paintTab(*tab, *painter);
+            return flatcontrols::paintTab(withWindowMargin(*tab, widget), *painter);
         break;
     case CE_MenuBarItem:
         if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option))
@@ -369,7 +396,9 @@ void WindowStyle::drawControl(ControlElement element, const QStyleOption *option
     case CE_ToolBar:
         return painter->fillRect(option->rect, option->palette.window());
     case CE_Splitter:
-        return paintSeparator(*option, *painter);
+        if (isInMainWindow(widget) || option->state & State_MouseOver)
+            paintSeparator(*option, *painter);
+        return;
     case CE_ProgressBar:
         if (const auto *bar = qstyleoption_cast<const QStyleOptionProgressBar *>(option)) {
             const auto strong = withStrongColours(*bar);
@@ -406,12 +435,21 @@ void WindowStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *op
     case PE_FrameFocusRect:
         if (const auto *button = qobject_cast<const QAbstractButton *>(widget); button && showsFocusOnEdge(*button))
             return;
+        if (isRowSelectedByMouse(*option, widget))
+            return;
         return flatcontrols::paintFocusRing(*option, *painter);
+    case PE_IndicatorArrowDown:
+        if (qobject_cast<const QPushButton *>(widget))
+            return flatcontrols::paintArrow(option->rect, Qt::DownArrow, option->palette.buttonText().color(),
+                                            *painter);
+        break;
     case PE_Frame:
         return qDrawPlainRect(painter, option->rect, colours::divider(option->palette));
     case PE_FrameTabBarBase:
     case PE_FrameTabWidget:
         return;
+    case PE_PanelScrollAreaCorner:
+        return painter->fillRect(option->rect, backgroundBehind(widget, option->palette));
     case PE_PanelStatusBar:
         return painter->fillRect(QRect(option->rect.topLeft(), QSize(option->rect.width(), 1)),
                                  colours::divider(option->palette));

@@ -123,8 +123,9 @@ private Q_SLOTS:
             const QString name = dialog->objectName().chopped(6);
             const auto *band = dialog->findChild<PlainLabel *>(name + u"Connection"_s);
             const auto *headline = dialog->findChild<PlainLabel *>(name + u"Summary"_s);
+            const colours::Pair pair = colours::environment(environment, dialog->palette());
             QCOMPARE(band->palette().color(QPalette::Window),
-                     colours::environment(environment, dialog->palette()).background);
+                     environment == Environment::Production ? pair.text : pair.background);
             QCOMPARE(band->geometry().topRight(), dialog->rect().topRight());
             QCOMPARE(headline->fullText(), (isOne ? u"1 message: "_s : u"6 messages: "_s) + route);
             QVERIFY(dialog->findChild<QLabel *>(u"dryRunResult"_s)->text().contains(isOne ? u"1 ready" : u"6 ready"));

@@ -203,6 +203,7 @@ class TestLegibility : public QObject
         m_session = m_fixture->workspace.session(profile.id);
         m_fixture->workspace.setCurrent(m_session);
         QTRY_VERIFY(window().findChild<ConnectionTreePane *>()->selectPlace(profile.id, u"orders"_s, u"billing"_s));
+        window().showPane(Pane::Messages);
         QTRY_COMPARE(m_fixture->table()->model()->rowCount(), 138);
     }
 
@@ -381,8 +382,9 @@ private Q_SLOTS:
         QVERIFY(m_fixture->rules.put({.id = u"rule"_s, .name = u"Depth"_s, .limit = 5, .notify = false}));
         openPractice();
         editFirstMessage();
+        window().showPane(Pane::Alerts);
         QTRY_VERIFY(m_fixture->find<QAbstractItemView>("alertsTable")->model()->rowCount() > 0);
-        for (int number = 1; number <= 8; ++number) {
+        for (int number = 1; number <= 9; ++number) {
             m_fixture->trigger(qPrintable(u"actionGoToPane%1"_s.arg(number)));
             check(u"pane %1"_s.arg(number), window());
         }

@@ -127,7 +127,7 @@ private Q_SLOTS:
     {
         const QPalette before = QApplication::palette();
         QAction action(u"x"_s);
-        ConnectionBand band(&action, &action);
+        ConnectionBand band(&action, &action, &action);
         band.show();
         QVERIFY(QTest::qWaitForWindowExposed(&band));
         QApplication::setPalette(QPalette(QColor(0x35, 0x38, 0x3d), QColor(0x2b, 0x2d, 0x31)));
@@ -158,7 +158,7 @@ private Q_SLOTS:
         for (QAbstractButton *button : box.buttons()) {
             button->setStyle(&style);
             const QImage image = button->grab().toImage();
-            const QColor accent = button->palette().color(QPalette::Active, QPalette::Highlight).darker(120);
+            const QColor accent = colours::primary(button->palette());
             QCOMPARE(image.pixel(5, 5) == accent.rgb(), button == box.button(QDialogButtonBox::Save));
         }
     }
