@@ -83,7 +83,7 @@ private Q_SLOTS:
         for (auto &letter : m_letters)
             letter.payload = Slice::of(longPayload(2000));
         start();
-        m_pane->resize(500, 600);
+        m_pane->resize(500, 636); // It is 673 high in a window of 1366×768.
         ready(1);
         addOffer();
         type(u"v"_s, Qt::Key_W);
@@ -100,7 +100,7 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QWidget>(u"verdictVerification"_s)->isVisible());
         QTRY_COMPARE_GE(editorLines(), 25);
         QCOMPARE_LT(m_pane->minimumSizeHint().width(), 420);
-        QCOMPARE(m_pane->size(), QSize(500, 600));
+        QCOMPARE(m_pane->size(), QSize(500, 636));
     }
 
     void theBannerFollowsTheVerification()
