@@ -23,7 +23,7 @@ namespace dlo {
 namespace {
 constexpr EpochMs trendWindow = EpochMs(15) * 60 * 1000;
 constexpr qsizetype longestGroupName = 1000;
-constexpr int lineMargin = 4;
+constexpr int lineMargin = 7;
 } // namespace
 
 ConsumerGroupDelegate::ConsumerGroupDelegate(const ConsumerGroupModel &model, QObject *parent)
@@ -50,7 +50,7 @@ void ConsumerGroupDelegate::initStyleOption(QStyleOptionViewItem *option, const 
 int ConsumerGroupDelegate::lineWidth(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const bool hasLine = index.column() == ConsumerGroupModel::Trend && m_model.history(index.row()) != nullptr;
-    return hasLine ? 2 * option.fontMetrics.height() : 0;
+    return hasLine ? 5 * option.fontMetrics.height() : 0;
 }
 
 QSize ConsumerGroupDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const

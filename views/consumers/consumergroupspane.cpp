@@ -238,8 +238,12 @@ void ConsumerGroupsPane::sizeColumns()
     }
     const int forQueue = wanted(ConsumerGroupModel::Queue);
     const int forGroup = wanted(ConsumerGroupModel::Group);
-    const int queue = std::max(
-        {titleWidth(ConsumerGroupModel::Queue), std::min(forQueue, rest / 2), std::min(forQueue, rest - forGroup)});
+    // Spare width goes to the state, so that the other columns stay in place when a group becomes blocked.
+    const int spare = std::max(0, rest - std::max(forQueue + forGroup, m_table->viewport()->width() / 4));
+    m_table->setColumnWidth(ConsumerGroupModel::State, m_table->columnWidth(ConsumerGroupModel::State) + spare);
+    rest -= spare;
+    const int queue = std::max({titleWidth(ConsumerGroupModel::Queue), std::min(forQueue, rest / 2),
+                                std::min(forQueue, rest - forGroup), std::min(rest / 2, rest - forGroup)});
     m_table->setColumnWidth(ConsumerGroupModel::Queue, queue);
     m_table->setColumnWidth(ConsumerGroupModel::Group, std::max(titleWidth(ConsumerGroupModel::Group), rest - queue));
 }

@@ -27,11 +27,6 @@ QString duration(const Blockage &blockage, EpochMs now)
     return hours < 48 ? Tr::tr("%1 h").arg(hours) : Tr::tr("%1 d").arg(hours / 24);
 }
 
-QString label(const Blockage &blockage, EpochMs now)
-{
-    return Tr::tr("Blocked for %1").arg(duration(blockage, now));
-}
-
 QString sentence(const Blockage &blockage, EpochMs now)
 {
     constexpr qsizetype maxNameLength = 200;

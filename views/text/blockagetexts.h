@@ -8,7 +8,6 @@
 namespace dlo::blockagetexts {
 
 [[nodiscard]] QString duration(const Blockage &blockage, EpochMs now); //!< "14 min"
-[[nodiscard]] QString label(const Blockage &blockage, EpochMs now); //!< "Blocked for 14 min"
 [[nodiscard]] QString sentence(const Blockage &blockage, EpochMs now); //!< "Blocked for 14 min in partition berlin"
 //! "billing: Blocked for 14 min in partition berlin"
 [[nodiscard]] QString withGroup(const Blockage &blockage, EpochMs now);
