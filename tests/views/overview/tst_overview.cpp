@@ -152,9 +152,9 @@ private Q_SLOTS:
         const Blockage blockage{u"invoices"_s, u"ledger"_s, u"berlin"_s, f->now - 14 * minute};
         test::showBlockages(f->session(), {blockage});
 
-        QTRY_COMPARE(details(), u"2 new cause(s) · 1 came back · 1 blocked consumer group(s)"_s);
-        QCOMPARE(headline(), u"58 new dead letter(s) since Friday 17:40"_s);
-        QCOMPARE(column(), u"invoices|orders|shipping.dlq|mail|returns|search|▸ 2 empty queue(s)"_s);
+        QTRY_COMPARE(details(), u"2 new causes · 1 came back · 1 blocked consumer group"_s);
+        QCOMPARE(headline(), u"58 new dead letters since Friday 17:40"_s);
+        QCOMPARE(column(), u"invoices|orders|shipping.dlq|mail|returns|search|▸ 2 empty queues"_s);
         QCOMPARE(column(OverviewModel::DepthColumn), u"0|50|9|7|3|52|"_s);
         QCOMPARE(column(OverviewModel::ChangeColumn), u"|+46|+7|+5|||"_s);
         QCOMPARE(attention(0), u"Blocked: ledger, for 14 min in partition berlin"_s);
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QVERIFY(m_table->rowHeight(1) > m_table->rowHeight(0));
         QCOMPARE(attention(2), u"Open it to see causes: reading counts as a delivery"_s);
         QCOMPARE(attention(3), u"Came back: old, since 08:10"_s);
-        QCOMPARE(attention(4), u"3 expire(s) within a day, the first in 20 h"_s);
+        QCOMPARE(attention(4), u"3 expire within a day, the first in 20 h"_s);
         QCOMPARE(attention(5), u"Investigating: OPS-412"_s);
         auto *source = m_controller->findChild<OverviewSource *>();
         QTRY_VERIFY(
@@ -186,12 +186,12 @@ private Q_SLOTS:
         QTest::keyClick(m_table, Qt::Key_Return);
         QCOMPARE(opened, (QList<QVariantList>{{u"Shop"_s, u"orders"_s}, {warehouse, u"shipping.dlq"_s}}));
         click(m_table->visualRect(cell(6)));
-        QVERIFY(column().endsWith(u"▾ 2 empty queue(s)|push|sms"));
+        QVERIFY(column().endsWith(u"▾ 2 empty queues|push|sms"));
         QTest::keyClick(m_table, Qt::Key_Return);
         QCOMPARE(m_table->model()->rowCount(), 7);
 
         m_window->findChild<QComboBox *>()->setCurrentText(u"Last hour"_s);
-        QTRY_COMPARE(headline(), u"At least 6 new dead letter(s) in the last hour"_s);
+        QTRY_COMPARE(headline(), u"At least 6 new dead letters in the last hour"_s);
     }
 
     void rowsStayUnderThePointer()
@@ -205,7 +205,7 @@ private Q_SLOTS:
         f->fail(u"orders"_s, 1, u"second"_s);
         f->fail(u"added"_s, 9, u"first"_s);
         f->refresh();
-        QTRY_COMPARE(details(), u"3 new cause(s)"_s);
+        QTRY_COMPARE(details(), u"3 new causes"_s);
         QCOMPARE(column(), u"orders|mail|added"_s);
         QCOMPARE(m_table->visualRect(cell(1)), second);
         QEvent leave(QEvent::Leave);
@@ -221,7 +221,7 @@ private Q_SLOTS:
         openQuietQueues();
         f->addProfile(u"Events"_s);
         QTRY_COMPARE(headline(), u"No new dead letters in the last 24 hours in the queues that could be checked"_s);
-        QCOMPARE(details(), u"1 connection(s) not checked"_s);
+        QCOMPARE(details(), u"1 connection not checked"_s);
         const QSignalSpy connecting(m_controller, &OverviewController::connectRequested);
         click(m_table->visualRect(cell(2)));
         QCOMPARE(connecting.value(0), {u"Events"_s});
@@ -377,7 +377,7 @@ private Q_SLOTS:
             if (hasInput)
                 QTest::keyClick(m_window->windowHandle(), Qt::Key_Shift);
             f->open();
-            QTRY_COMPARE(details(), u"1 new cause(s)"_s);
+            QTRY_COMPARE(details(), u"1 new cause"_s);
             QTRY_COMPARE(requested.size(), hasInput ? 0 : 1);
         }
     }
