@@ -104,8 +104,11 @@ QString GroupRows::stepText(const CauseStep &step)
     switch (step.kind) {
     case CauseStep::Kind::ReviewFix: {
         const QStringList lines = describeChange(step.fix.change).split(u'\n');
-        const QString summary = lines.size() > 1 ? QString(lines.first() + u", …"_s) : lines.first();
-        return tr("Review fix: %1").arg(step.fix.name.isEmpty() ? summary : visible(step.fix.name));
+        QString summary = lines.size() > 1 ? QString(lines.first() + u", …"_s) : lines.first();
+        const QString pattern = tr("Review fix: %1");
+        if (pattern == u"Review fix: %1") // A translated step may begin with a noun that keeps its capital.
+            summary.replace(0, 1, summary.left(1).toLower());
+        return pattern.arg(step.fix.name.isEmpty() ? summary : visible(step.fix.name));
     }
     case CauseStep::Kind::FillIn:
         return tr("Fill in from CSV…");

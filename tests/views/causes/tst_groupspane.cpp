@@ -7,10 +7,11 @@
 #include "views/common/plainlabel.h"
 #include "views/causes/causetext.h"
 #include "views/causes/commondialog.h"
-#include "views/causes/groupdelegate.h"
+#include "views/causes/groupstable.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
 #include "views/causes/grouptexts.h"
+#include "views/text/causetexts.h"
 #include "support/queuenotes.h"
 
 #include <QAbstractItemModelTester>
@@ -18,7 +19,6 @@
 #include <QComboBox>
 #include <QDesktopServices>
 #include <QLineEdit>
-#include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QScopeGuard>
@@ -48,7 +48,7 @@ class TestGroupsPane : public QObject
         [&] { QVERIFY2(found, name); }();
         return found;
     }
-    QTableView *table() const { return find<QTableView>("groupsTable"); }
+    GroupsTable *table() const { return find<GroupsTable>("groupsTable"); }
     QString cell(int row, int column) const { return table()->model()->index(row, column).data().toString(); }
     QString empty() const
     {
@@ -96,6 +96,15 @@ class TestGroupsPane : public QObject
         m_pane->setLetters(m_letters.get());
         QTRY_COMPARE(table()->model()->rowCount(), 2);
     }
+    void appendHundred(const QString &error)
+    {
+        std::vector<DeadLetter> more;
+        for (int i = 100; i < 200; ++i) {
+            more.push_back(test::sampleLetter(i));
+            more.back().error = error;
+        }
+        m_letters->append(more);
+    }
     void chooseField(const QString &field)
     {
         find<QComboBox>("groupByKind")->setCurrentIndex(4);
@@ -129,20 +138,18 @@ private Q_SLOTS:
         addLetters();
         QCOMPARE(cell(0, GroupRows::Value), u"unknown currency <n>"_s);
         QCOMPARE(cell(0, GroupRows::Count), u"40"_s);
-        QCOMPARE(cell(0, GroupRows::Share), u"67%"_s);
+        QVERIFY(table()->model()->index(0, GroupRows::Count).data(Qt::ToolTipRole).toString().contains(u"67%"));
         QCOMPARE(cell(1, GroupRows::Value), u"time-out"_s);
         QTRY_COMPARE(find<PlainLabel>("groupsAmount")->fullText(), u"2 causes, 60 messages"_s);
         QVERIFY(!m_pane->grab().isNull());
-        const QModelIndex over = table()->model()->index(0, GroupRows::OverTime);
-        QVERIFY(over.data(Qt::AccessibleTextRole).toString().contains(u"failed from"_s));
-        QVERIFY(over.data(Qt::ToolTipRole).toString().contains(u"failed from"_s));
     }
 
     void saysWhyItIsEmpty()
     {
         QVERIFY2(empty().contains(u"Connect to a broker"_s), qPrintable(empty()));
         m_pane->setLetters(m_letters.get());
-        QTRY_VERIFY2(empty().contains(u"Failure causes of the listed"_s), qPrintable(empty()));
+        m_pane->setListState({.emptyText = u"No dead letters."_s});
+        QTRY_COMPARE(empty(), u"No dead letters."_s);
         QTRY_COMPARE(m_pane->findChild<QTableView *>()->accessibleDescription(), empty());
         addLetters();
         QVERIFY(empty().isEmpty());
@@ -167,7 +174,7 @@ private Q_SLOTS:
         table()->setFocus();
         QTest::keyClick(table(), Qt::Key_Down);
         QTest::keyClick(table(), Qt::Key_Down);
-        QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectFirst);
+        QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectOldest);
         QTest::keyClick(table(), Qt::Key_Return);
         QCOMPARE(filter.size(), 3);
         QCOMPARE(filter.last().first().toString(), u"signature:\"time-out\""_s);
@@ -185,22 +192,83 @@ private Q_SLOTS:
         QCOMPARE(m_letters->rowCount(), 40);
     }
 
-    void showsSecondaryColumnsWithRoomOrOnRequest()
+    void aNarrowTableKeepsTheCauseAndItsStep()
     {
         addLetters();
-        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
-        m_pane->resize(300, 330);
-        QCOMPARE(m_pane->width(), 300);
-        QTRY_VERIFY(table()->isColumnHidden(GroupRows::Share));
-        QCOMPARE(table()->columnWidth(GroupRows::Value) + table()->columnWidth(GroupRows::Count),
+        m_pane->resize(1090, 330);
+        QTRY_VERIFY(!table()->isColumnHidden(GroupRows::FirstSeen));
+        m_pane->resize(480, 330);
+        QCOMPARE(m_pane->width(), 480);
+        QTRY_VERIFY(table()->isColumnHidden(GroupRows::FirstSeen));
+        QCOMPARE(table()->columnViewportPosition(GroupRows::Step) + table()->columnWidth(GroupRows::Step),
                  table()->viewport()->width());
         QTRY_VERIFY(!table()->horizontalScrollBar()->isVisible());
-        find<QMenu>("groupsColumns")->actions().first()->trigger();
-        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
-        makePane();
-        m_pane->resize(300, 330);
-        QTRY_VERIFY(table()->isColumnHidden(GroupRows::LastSeen));
-        QVERIFY(!table()->isColumnHidden(GroupRows::Share));
+    }
+
+    void rowsKeepTheirOrderUnderThePointer()
+    {
+        addLetters();
+        QMouseEvent move(QEvent::MouseMove, QPointF(9, 9), QPointF(9, 9), Qt::NoButton, {}, {});
+        QCoreApplication::sendEvent(table()->viewport(), &move);
+        appendHundred(u"a new one"_s);
+        QTRY_COMPARE(cell(2, GroupRows::Value), u"a new one"_s);
+        QEvent leave(QEvent::Leave);
+        QCoreApplication::sendEvent(table()->viewport(), &leave);
+        QCOMPARE(cell(0, GroupRows::Value), u"a new one"_s);
+    }
+
+    void anOpenDropDownKeepsItsEntries()
+    {
+        addLetters();
+        const std::unique_ptr<QWidget> box(m_pane->createChoice(nullptr));
+        m_pane->hide();
+        box->show();
+        auto *choice = box->findChild<QComboBox *>();
+        QVERIFY(QTest::qWaitForWindowActive(box.get()));
+        QCOMPARE(choice->currentText(), u"All causes (60)"_s);
+        choice->showPopup();
+        appendHundred(u"a new one"_s);
+        QTRY_COMPARE(cell(0, GroupRows::Value), u"a new one"_s);
+        QTest::keyClick(choice->view(), Qt::Key_Down);
+        QTest::keyClick(choice->view(), Qt::Key_Return);
+        QTRY_COMPARE(choice->currentText(), u"unknown currency <n> (40)"_s);
+        QCOMPARE(m_letters->rowCount(), 40);
+        QTRY_COMPARE(choice->itemText(1), u"a new one (100)"_s);
+    }
+
+    void cameBackReplacesResolved()
+    {
+        addLetters();
+        GroupRows &rows = *m_pane->rows();
+        const QByteArray key = rows.group(0)->value.key;
+        rows.setNotes(test::notesOn(u"orders"_s, {{key, {.status = CauseStatus::Resolved, .ticket = u"OPS-7"_s}}}));
+        QCOMPARE(cell(0, GroupRows::Status), u"Resolved · OPS-7"_s);
+        QCOMPARE(rows.pillsAt(0).constFirst().tone, pill::Tone::Neutral);
+        rows.setChanges({{.key = key, .kind = CauseChange::Kind::CameBack},
+                         {.key = rows.group(1)->value.key, .kind = CauseChange::Kind::New, .hasEnded = true}});
+        QCOMPARE(cell(0, GroupRows::Status), u"Came back · OPS-7"_s);
+        QCOMPARE(rows.pillsAt(0).constFirst().tone, pill::Tone::Problem);
+        QCOMPARE(cell(1, GroupRows::Status), u"New, ended"_s);
+        QCOMPARE(rows.pillsAt(1).constFirst().tone, pill::Tone::Neutral);
+    }
+
+    void theStepButtonWorksWithMouseAndKeyboard()
+    {
+        addLetters();
+        const QByteArray key = m_pane->rows()->group(0)->value.key;
+        const QModelIndex step = m_pane->rows()->index(0, GroupRows::Step);
+        QVERIFY(table()->controlRect(step).isEmpty());
+        m_pane->rows()->setSteps({{key, {.kind = CauseStep::Kind::Redrive}}});
+        QVERIFY(step.data(Qt::AccessibleTextRole).toString().startsWith(u"Next step: Redrive…"));
+        const QSignalSpy requested(m_pane.get(), &CausesPane::stepRequested);
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->controlRect(step).center());
+        QTest::keyClick(table(), Qt::Key_Space);
+        QTest::keyClick(table(), Qt::Key_End);
+        QTest::keyClick(table(), Qt::Key_Return);
+        find<QAction>("groupsNextStep")->trigger();
+        QCOMPARE(requested.size(), 4);
+        QCOMPARE(requested.last().first().toByteArray(), key);
+        QCOMPARE(m_letters->filter(), QString());
     }
 
     void aNoteIsShownBelowItsCause()
@@ -212,12 +280,12 @@ private Q_SLOTS:
             test::notesOn(u"orders"_s,
                           {{m_pane->rows()->group(1)->value.key,
                             {.text = u"<b>slow</b>"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}}}));
-        QCOMPARE_GT(table()->rowHeight(1), plain + 2 * table()->fontMetrics().height());
+        QCOMPARE(table()->rowHeight(1), plain);
         QCOMPARE(table()->rowHeight(0), plain);
         QVERIFY(table()->grab().toImage() != before);
         const QModelIndex cause = table()->model()->index(1, GroupRows::Value);
         QCOMPARE(cause.data(Qt::AccessibleTextRole).toString(),
-                 u"Error: time-out (note: Fix ready · Owner: Ana · <b>slow</b>)"_s);
+                 u"Failure cause: time-out (note: Fix ready · Owner: Ana · <b>slow</b>)"_s);
         QVERIFY(!cause.data(Qt::ToolTipRole).toString().contains(u"<b>"));
         m_pane->rows()->setNotes({});
         QCOMPARE(table()->rowHeight(1), plain);
@@ -234,12 +302,7 @@ private Q_SLOTS:
         QTest::keyClick(table(), Qt::Key_F2);
         QCOMPARE(find<QComboBox>("causeStatus")->currentText(), u"Investigating"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" half"_s);
-        std::vector<DeadLetter> more;
-        for (int i = 100; i < 200; ++i) {
-            more.push_back(test::sampleLetter(i));
-            more.back().error = u"time-out"_s;
-        }
-        m_letters->append(more);
+        appendHundred(u"time-out"_s);
         QTRY_COMPARE(cell(0, GroupRows::Value), u"time-out"_s);
         QTest::keyClick(find<QComboBox>("causeStatus"), Qt::Key_Down);
         QTest::keyClicks(find<QLineEdit>("causeTicket"), u"PAY-7"_s);
@@ -268,9 +331,9 @@ private Q_SLOTS:
         const auto clickTicket = [this](const QString &ticket) {
             const CauseNote note{.ticket = ticket};
             m_pane->rows()->setNotes(test::notesOn(u"orders"_s, {{m_pane->rows()->group(0)->value.key, note}}));
-            const QRect cell = table()->visualRect(table()->model()->index(0, 0));
+            const QModelIndex status = table()->model()->index(0, GroupRows::Status);
             QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
-                              GroupDelegate::ticketRect(note, cell, table()->font()).center());
+                              table()->visualRect(status).topLeft() + QPoint(15, 20));
         };
         clickTicket(u"https://jira.example.com/PAY-7"_s);
         QCOMPARE(urls.size(), 1);
@@ -299,12 +362,7 @@ private Q_SLOTS:
     {
         addLetters();
         click(1);
-        std::vector<DeadLetter> more;
-        for (int i = 100; i < 200; ++i) {
-            more.push_back(test::sampleLetter(i));
-            more.back().error = u"a new one"_s;
-        }
-        m_letters->append(more);
+        appendHundred(u"a new one"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QCOMPARE(cell(0, GroupRows::Value), u"a new one"_s);
         QCOMPARE(table()->currentIndex().row(), 2);
@@ -441,17 +499,14 @@ private Q_SLOTS:
         QCOMPARE(grouptexts::share(1), u"100%"_s);
     }
 
-    void drawsSparklinesWithinTheirRoom()
+    void theErrorTextComesFirstAndFieldsAreFound()
     {
-        const QRectF into(10, 20, 64, 16);
-        const QPolygonF line = GroupDelegate::sparkline({0, 5, 10, 0}, into);
-        QCOMPARE(line.size(), 4);
-        QCOMPARE(line.first(), into.bottomLeft());
-        QCOMPARE(line[2].y(), into.top());
-        QVERIFY(into.adjusted(-1, -1, 1, 1).contains(line.boundingRect()));
-        QVERIFY(GroupDelegate::sparkline({0, 0}, into).isEmpty());
-        QVERIFY(GroupDelegate::sparkline({}, into).isEmpty());
-        QVERIFY(GroupDelegate::sparkline({1, 2}, QRectF(0, 0, -4, 5)).isEmpty());
+        QCOMPARE(causetexts::title(u"httpx.ReadTimeout: timed out"_s), u"timed out (httpx.ReadTimeout)"_s);
+        QCOMPARE(causetexts::title(u"IOException: %2 left"_s), u"%2 left (IOException)"_s);
+        for (const QString &cause : {u"/lastError: missing"_s, u"Carrier: timed out"_s, u"NullPointerException"_s})
+            QCOMPARE(causetexts::title(cause), cause);
+        QCOMPARE(causetext::fields(u"/a/*: missing; /b: missing"_s), (QList<causetext::Stretch>{{0, 4}, {15, 2}}));
+        QVERIFY(causetext::fields(u"POST /orders: refused"_s).isEmpty());
     }
 };
 

@@ -6,7 +6,6 @@
 #include "views/causes/grouprows.h"
 #include "views/common/plainlabel.h"
 #include "views/depth/depthchartview.h"
-#include "views/depth/depthchoice.h"
 #include "views/editor/texteditor.h"
 #include "views/list/lettercolumns.h"
 #include "views/list/lettertableview.h"
@@ -18,13 +17,12 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QTabWidget>
-#include <QTableWidget>
 #include <QMenu>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
-//! The queue summary, rows that differ, the Redrive action, the History window and the editor's typing aids.
+//! Rows that differ, the Redrive action, the History window and the editor's typing aids.
 class TestEverydayWork : public QObject
 {
     Q_OBJECT
@@ -33,10 +31,6 @@ class TestEverydayWork : public QObject
     Session *m_session = nullptr;
 
     QString label(const char *name) { return m_fixture->find<PlainLabel>(name)->fullText(); }
-    QString consumer(int column)
-    {
-        return m_fixture->find<QTableWidget>("summaryConsumers")->model()->index(0, column).data().toString();
-    }
     void trigger(const char *name) { m_fixture->find<QAction>(name)->trigger(); }
     LetterTableView *table() { return m_fixture->find<LetterTableView>("letterTable"); }
     TextEditor *editor() { return m_fixture->find<TextEditor>("payloadEditor"); }
@@ -74,29 +68,12 @@ private Q_SLOTS:
         auto *broker = dynamic_cast<test::FakeBroker *>(m_session->client());
         broker->setLetters(test::sampleLetters(9));
         m_session->depth().setInterval(std::chrono::milliseconds(100));
-        QTRY_VERIFY(label("lettersSummary").contains(u"now 9 in the DLQ"));
+        const auto *news = m_fixture->find<QAbstractButton>("lettersNews");
+        QTRY_COMPARE(news->text(), u"6 new messages (F5)"_s);
+        broker->setLetters(test::sampleLetters(2));
+        QTRY_COMPARE(news->text(), u"Now 2 in the DLQ (F5)"_s);
         broker->setLetters(test::sampleLetters(3));
-        QTRY_VERIFY(label("lettersSummary").contains(u"may have changed"));
-    }
-
-    void summaryGivesWayToAMessage()
-    {
-        QTRY_COMPARE(m_fixture->find<QWidget>("summaryCause0")->accessibleName(), u"3 × timeout"_s);
-        QCOMPARE(label("summaryOldestDetail"),
-                 m_session->letters().index(2, LetterTableModel::FailedAt).data().toString().chopped(3));
-        QTRY_VERIFY(consumer(0).contains(u"billing"));
-        QCOMPARE(consumer(1), u"Unknown"_s);
-        table()->selectRow(0);
-        QTRY_VERIFY(!m_fixture->find<QWidget>("queueSummary")->isVisible());
-    }
-
-    void summarySaysWhatTheLagLeavesOut()
-    {
-        auto *broker = dynamic_cast<test::FakeBroker *>(m_session->client());
-        broker->setQueues({{.name = u"orders"_s, .partitions = 2}});
-        broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .members = 1, .lag = 0}});
-        m_session->catalogue().refresh();
-        QTRY_COMPARE(consumer(1), u"0, plus unread partitions"_s);
+        QTRY_VERIFY(news->text().contains(u"may have changed"));
     }
 
     void rowsShowPayloadAndHeaders()
@@ -183,18 +160,6 @@ private Q_SLOTS:
         QTRY_VERIFY(label("lettersSummary").startsWith(u"1 of 3"));
         m_fixture->find<QAbstractButton>("depthBrushClose")->click();
         QTRY_VERIFY(label("lettersSummary").startsWith(u"3 of 3"));
-    }
-
-    void aQueueKeepsItsColour()
-    {
-        DepthChoice choice;
-        std::vector<DepthCurve> curves;
-        for (const QChar name : u"abcdefgh"_s)
-            curves.push_back({.key = {QString(name), {}}});
-        for (const DepthSeriesShown &series : choice.choose(curves, {}, 1)) {
-            choice.forget();
-            QCOMPARE(choice.choose({series.curve}, {}, 1).front().slot, series.slot);
-        }
     }
 
     void redriveReplaysAndCanSwitch_data()

@@ -334,7 +334,7 @@ private:
         m_window = std::make_unique<QWidget>();
         m_window->resize(900, 500);
         auto *column = new QVBoxLayout(m_window.get());
-        m_bar = new FilterBar(new QLabel(u"heading"_s), *m_settings);
+        m_bar = new FilterBar(*m_settings);
         column->addWidget(m_bar);
         column->addStretch(1);
         m_bar->setLetters(m_letters.get());

@@ -90,7 +90,7 @@ class TestFixFlow : public QObject
         auto *many = new BulkRedriveController(m_world->journal, window);
         m_pane->setSession(m_session);
         many->setSession(m_session);
-        m_flow = new FixController(m_world->workspace, *m_pane, *many, fixesFile(), window);
+        m_flow = new FixController(FixActions(window), m_world->workspace, *m_pane, *many, fixesFile(), window);
         window->addAction(m_flow->applyAction());
         window->resize(520, 620);
         window->show();

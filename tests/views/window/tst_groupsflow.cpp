@@ -5,7 +5,6 @@
 #include "masking/displaymask.h"
 #include "session/groupnotes.h"
 #include "views/common/plainlabel.h"
-#include "views/causes/failurebars.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
 #include "views/list/lettertableview.h"
@@ -16,7 +15,6 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDialog>
-#include <QDockWidget>
 #include <QFile>
 #include <QLineEdit>
 #include <QPushButton>
@@ -28,7 +26,7 @@
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
-//! Groups and histogram in the window.
+//! The causes on Summary and in the drop-down of the message list.
 class TestGroupsFlow : public QObject
 {
     Q_OBJECT
@@ -40,7 +38,9 @@ class TestGroupsFlow : public QObject
     LetterTableView *letters() const { return m_fixture->find<LetterTableView>("letterTable"); }
     QString line() const { return m_fixture->find<LettersPane>("lettersPane")->filterText(); }
     QString typed() const { return m_fixture->find<QLineEdit>("letterFilter")->text(); }
-    QToolButton *chip() const { return m_fixture->find<QToolButton>("lettersCause"); }
+    QComboBox *choice() const { return m_fixture->find<QComboBox>("lettersCause"); }
+    void chooseAllCauses() const { QTest::keyClick(choice(), Qt::Key_Home); }
+    void showSummary() const { m_fixture->window->showPane(Pane::Causes); }
     static std::vector<DeadLetter> made(int count)
     {
         auto result = test::sampleLetters(count);
@@ -55,11 +55,13 @@ class TestGroupsFlow : public QObject
     }
     void select(int row)
     {
+        showSummary();
         groups()->setFocus();
         groups()->setCurrentIndex(groups()->model()->index(row, 0));
     }
     void click(int row) const
     {
+        showSummary();
         QTest::mouseClick(groups()->viewport(), Qt::LeftButton, {},
                           groups()->visualRect(groups()->model()->index(row, 0)).center());
     }
@@ -149,27 +151,12 @@ private Q_SLOTS:
         QTRY_COMPARE(title(), u"Error"_s);
         click(0);
         QTRY_COMPARE(title(), u"/items/*/qty"_s);
-        chip()->click();
+        chooseAllCauses();
         QTRY_COMPARE(cell().data(), cause);
     }
 
-    void isAPaneOfItsOwn()
-    {
-        auto *dock = m_fixture->find<QDockWidget>("dockGroups");
-        openWith(40);
-        QVERIFY(dock->isVisible());
-        auto *toggle = m_fixture->find<QAction>("toggledockGroups");
-        QVERIFY(!toggle->shortcut().isEmpty());
-        for (const QAction *other : m_fixture->window->findChildren<QAction *>())
-            QVERIFY2(other == toggle || other->shortcut() != toggle->shortcut(), qPrintable(other->text()));
-        toggle->trigger();
-        QVERIFY(!dock->isVisible());
-        toggle->trigger();
-        QVERIFY(dock->isVisible());
-    }
-
-    void oneClickFiltersAndSelectsTheFirstMessage_data() { selectsAllOfAGroup_data(); }
-    void oneClickFiltersAndSelectsTheFirstMessage()
+    void oneClickFiltersAndSelectsTheOldestMessage_data() { selectsAllOfAGroup_data(); }
+    void oneClickFiltersAndSelectsTheOldestMessage()
     {
         QFETCH(int, count);
         openWith(count);
@@ -179,13 +166,16 @@ private Q_SLOTS:
         QCOMPARE(highlighted(), 1);
         QTRY_COMPARE(letters()->model()->rowCount(), count / 4);
         QTRY_COMPARE(letters()->selectedCount(), 1);
-        QCOMPARE(letters()->currentIndex().row(), 0);
-        QVERIFY(groups()->hasFocus());
+        QCOMPARE(letters()->currentIndex().row(), count / 4 - 1);
+        QVERIFY(letters()->isVisible());
+        QTRY_VERIFY(letters()->hasFocus());
+        showSummary();
         QTest::keyClick(groups(), Qt::Key_Up);
         QCOMPARE(highlighted(), 0);
         QTRY_COMPARE(letters()->model()->rowCount(), count * 3 / 4);
         QTRY_COMPARE(letters()->selectedCount(), 1);
-        click(0);
+        QVERIFY(groups()->isVisible());
+        QTest::keyClick(groups(), Qt::Key_Escape);
         QCOMPARE(highlighted(), -1);
         QTRY_COMPARE(letters()->model()->rowCount(), count);
         QTest::keyClick(groups(), Qt::Key_Down);
@@ -203,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(highlighted(), 1);
         click(0);
         QCOMPARE(line(), u"retries:>0 and signature:\"unknown currency\""_s);
-        click(0);
+        chooseAllCauses();
         QCOMPARE(line(), u"retries:>0"_s);
         type(u"signature:\"time-out\""_s);
         QCOMPARE(highlighted(), 1);
@@ -215,33 +205,33 @@ private Q_SLOTS:
         QCOMPARE(highlighted(), -1);
     }
 
-    void aChosenCauseIsAChipBesideWhatIsTyped()
+    void aChosenCauseIsInTheDropDownBesideWhatIsTyped()
     {
         openWith(40);
         click(1);
-        QVERIFY(chip()->isVisible() && chip()->text().startsWith(u"time-out"));
+        QCOMPARE(choice()->currentText(), u"time-out (10)"_s);
         QCOMPARE(typed(), QString());
         QCOMPARE(m_session->letters().filter(), u"signature:\"time-out\""_s);
         type(u"partition:1 or partition:2"_s);
         QCOMPARE(line(), u"(partition:1 or partition:2) and signature:\"time-out\""_s);
         const int shown = letters()->model()->rowCount();
-        type(u"(partition:1"_s); // half typed: the rows and the chip stay
-        QVERIFY(m_session->letters().filterError() && chip()->isVisible());
+        type(u"(partition:1"_s); // half typed: the rows and the cause stay
+        QVERIFY(m_session->letters().filterError() && choice()->currentIndex() == 2);
         QCOMPARE(letters()->model()->rowCount(), shown);
         type(u"retries:0"_s);
         QCOMPARE(line(), u"retries:0 and signature:\"time-out\""_s);
-        chip()->click();
+        chooseAllCauses();
         QCOMPARE(m_session->letters().filter(), u"retries:0"_s);
         QCOMPARE(highlighted(), -1);
-        QVERIFY(!chip()->isVisible());
+        QCOMPARE(choice()->currentIndex(), 0);
 
         click(0);
         m_fixture->find<LettersPane>("lettersPane")->clearFilter();
-        QVERIFY(!chip()->isVisible());
+        QCOMPARE(choice()->currentIndex(), 0);
         QCOMPARE(letters()->model()->rowCount(), 40);
     }
 
-    void onlyATermThatWasNotTypedBecomesAChip()
+    void onlyATermThatWasNotTypedIsHidden()
     {
         openWith(40);
         const QString filter = u"signature:\"time-out\" retries:0"_s;
@@ -250,29 +240,48 @@ private Q_SLOTS:
         QCOMPARE(typed(), filter);
         type({});
         m_fixture->find<LettersPane>("lettersPane")->filterBy(filter);
-        QVERIFY(chip()->isVisible());
+        QVERIFY(choice()->currentIndex() == 2);
         QCOMPARE(typed(), u"retries:0"_s);
         QCOMPARE(line(), filter);
     }
 
-    void aBarOfTheSummaryFiltersTheList()
+    void theDropDownFiltersTheList()
     {
         openWith(40);
-        m_fixture->find<QDockWidget>("dockGroups")->hide();
-        const auto *dock = m_fixture->find<QDockWidget>("dockLetter");
-        QTRY_COMPARE(dock->windowTitle(), u"Queue summary"_s);
-        auto *bar = m_fixture->find<QAbstractButton>("summaryCause1");
-        QTRY_COMPARE(bar->accessibleName(), u"10 × time-out"_s);
-        QVERIFY(bar->isVisible() && (bar->focusPolicy() & Qt::TabFocus));
-        QTest::keyClick(bar, Qt::Key_Return);
+        QCOMPARE(choice()->currentText(), u"All causes (40)"_s);
+        QVERIFY(choice()->isVisible() && (choice()->focusPolicy() & Qt::TabFocus));
+        QVERIFY(!m_fixture->find<QAction>("groupsNote")->isEnabled());
+        QTest::keyClick(choice(), Qt::Key_End);
         QCOMPARE(letters()->model()->rowCount(), 10);
-        QVERIFY(chip()->isVisible() && typed().isEmpty());
-        QTRY_COMPARE(dock->windowTitle(), u"Message"_s);
-        letters()->clearSelection();
-        bar = m_fixture->find<QAbstractButton>("summaryCause0");
-        QTRY_VERIFY(bar->isVisible());
-        bar->click();
-        QCOMPARE(line(), u"signature:\"unknown currency\""_s);
+        QCOMPARE(letters()->currentIndex().row(), 9);
+        QCOMPARE(typed(), QString());
+        QVERIFY(m_fixture->find<QToolButton>("lettersCauseActions")->isVisible());
+        m_fixture->find<QAction>("groupsNote")->trigger();
+        QCOMPARE(m_fixture->find<PlainLabel>("causeNoteTitle")->fullText(), u"time-out"_s);
+        QVERIFY(m_fixture->find<QDialog>("causeNoteDialog")->isVisible());
+    }
+
+    void aCauseWithoutMessagesKeepsItsName()
+    {
+        openWith(40);
+        click(1);
+        const EpochMs other = test::sampleLetter(39).failedAt.value();
+        m_session->letters().setFailedBetween(std::pair(other, other));
+        QTRY_COMPARE(choice()->currentText(), u"time-out (0)"_s);
+        m_fixture->open(m_fixture->addProfile(u"other"_s), made(4));
+        QTRY_COMPARE(choice()->currentText(), u"All causes (4)"_s);
+        m_fixture->workspace.setCurrent(m_session);
+        QTRY_COMPARE(choice()->currentText(), u"time-out (0)"_s);
+        QCOMPARE(typed(), QString());
+    }
+
+    void anotherGroupingHidesNoTerm()
+    {
+        openWith(40);
+        click(1);
+        m_fixture->find<QComboBox>("groupByKind")->setCurrentIndex(int(GroupBy::Kind::Queue));
+        QTRY_COMPARE(choice()->currentText(), u"Queue: all (40)"_s);
+        QCOMPARE(typed(), u"signature:\"time-out\""_s);
     }
 
     void aNewCauseDoesNotSlipIntoTheFilter()
@@ -341,7 +350,7 @@ private Q_SLOTS:
         QTRY_COMPARE(groups()->model()->rowCount(), 2);
         click(1);
         QTRY_COMPARE(letters()->selectedCount(), 1);
-        QTest::keyClick(letters(), Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keyClick(letters(), Qt::Key_Up, Qt::ShiftModifier);
         QCOMPARE(letters()->selectedCount(), 2);
         m_fixture->find<QAction>("groupsDelete")->trigger();
         QTRY_VERIFY(m_fixture->window->findChild<QDialog *>(u"planDialog"_s));
@@ -417,6 +426,7 @@ private Q_SLOTS:
         QTRY_VERIFY(!field);
         QCOMPARE(note(0), u"payments: safe to delete"_s);
 
+        m_fixture->window->showPane(Pane::Messages);
         letters()->selectAll();
         QTRY_VERIFY(!m_fixture->find<QWidget>("letterTabs")->isVisible());
         QTRY_VERIFY(m_fixture->find<QAction>("actionDelete")->isEnabled());
@@ -498,6 +508,7 @@ private Q_SLOTS:
         const QString file = m_fixture->dir.filePath(u"group-notes.json"_s);
         QTRY_VERIFY(QFile::exists(file));
         m_fixture->makeWindow();
+        showSummary();
         m_fixture->window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_fixture->window.get()));
         QTRY_COMPARE(groups()->model()->rowCount(), 2);
@@ -508,30 +519,11 @@ private Q_SLOTS:
         QTRY_COMPARE(note(0), QString());
     }
 
-    void theHistogramFiltersTheList()
-    {
-        openWith(60);
-        m_fixture->find<QToolButton>("failureToggle")->click();
-        auto *bars = m_fixture->find<FailureBars>("failureBars");
-        QTRY_VERIFY(bars->bars().count() > 0);
-        const auto at = [bars](size_t bar) { return bars->bars().column(bar).translated(4, 4).center().toPoint(); };
-        QTest::mousePress(bars, Qt::LeftButton, {}, at(3));
-        QTest::mouseMove(bars, at(7));
-        QTest::mouseRelease(bars, Qt::LeftButton, {}, at(7));
-        QTRY_COMPARE(qint64(letters()->model()->rowCount()), bars->bars().sum(3, 7));
-        auto *chip = m_fixture->find<QToolButton>("lettersFailedBetween");
-        QVERIFY(chip->isVisible());
-        chip->click();
-        QCOMPARE(letters()->model()->rowCount(), 60);
-        QTRY_VERIFY(!bars->range());
-    }
-
     void outlivesItsSession()
     {
         openWith(40);
         m_fixture->workspace.close(m_session->profile().id);
         QTRY_COMPARE(groups()->model()->rowCount(), 0);
-        QVERIFY(m_fixture->find<QWidget>("failureStrip")->isHidden());
     }
 };
 

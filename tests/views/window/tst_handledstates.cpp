@@ -181,7 +181,7 @@ private Q_SLOTS:
     {
         open({});
         expectRows(0);
-        QVERIFY(m_window->find<PlainLabel>("groupsEmpty")->fullText().startsWith(u"Failure causes of"_s));
+        QTRY_COMPARE(m_window->find<PlainLabel>("groupsEmpty")->fullText(), u"No open dead letters."_s);
     }
 
     void resultsDoNotSpeakOfDeleting()

@@ -238,17 +238,20 @@ private Q_SLOTS:
         QVERIFY(!banner->isVisible());
     }
 
-    void fifteenRowsFitUnderABanner()
+    void fifteenRowsFitAboveABanner()
     {
         openWith(test::sampleLetters(40));
         LettersPane pane(m_fixture->settings);
         pane.setSession(m_session);
-        pane.setFixedSize(560, 590);
+        pane.statusWidget()->hide(); // It belongs in the status bar.
+        pane.setFixedSize(524, 604); // Its size in a window of 1366×768.
         pane.show();
+        const int top = pane.table()->y();
         m_fixture->broker->pages.failNext({.kind = ErrorKind::Network});
         m_session->loader().refresh();
         const auto *banner = pane.findChild<Banner *>(u"lettersBanner"_s);
-        QTRY_VERIFY(banner->isVisible() && pane.table()->y() > banner->geometry().bottom());
+        QTRY_VERIFY(banner->isVisible() && banner->mapTo(&pane, QPoint()).y() > pane.table()->geometry().bottom());
+        QCOMPARE(pane.table()->y(), top);
         QCOMPARE_GE(pane.table()->viewport()->height() / pane.table()->rowHeight(0), 15);
         QVERIFY(!pane.table()->horizontalScrollBar()->isVisible());
     }
@@ -440,7 +443,7 @@ private Q_SLOTS:
     void newLettersAreSaidAndRefreshShowsThem()
     {
         openWith(test::sampleLetters(3));
-        auto *news = m_fixture->find<QWidget>("lettersNews");
+        auto *news = m_fixture->find<QToolButton>("lettersNews");
         const auto there = m_fixture->broker->lettersThere();
         QCOMPARE(test::await(m_session->redriver().execute(RedriveRequest::replay(there[0], std::nullopt))).outcome,
                  Outcome::Done);
@@ -457,10 +460,14 @@ private Q_SLOTS:
         m_fixture->broker->setLetters(letters);
         m_table->selectRow(1);
         const auto selected = currentKey();
+        const auto rows = [this] { return std::pair(m_table->mapToGlobal(QPoint()).y(), m_table->height()); };
+        const auto before = rows();
         sample();
         QTRY_VERIFY(news->isVisible());
-        QCOMPARE(news->findChild<QLabel *>(u"bannerText"_s)->text(), u"1 new message for this list."_s);
-        QTest::mouseClick(news->findChild<QToolButton *>(u"bannerAction"_s), Qt::LeftButton);
+        QCoreApplication::sendPostedEvents();
+        QCOMPARE(rows(), before);
+        QCOMPARE(news->text(), u"1 new message (F5)"_s);
+        QTest::mouseClick(news, Qt::LeftButton);
         QTRY_COMPARE(m_session->letters().total(), 3);
         QTRY_VERIFY(!news->isVisible());
         QCOMPARE(currentKey(), selected);

@@ -14,7 +14,6 @@
 #include "views/list/lettercolumns.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
-#include "views/window/trendchart.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -242,29 +241,14 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QPushButton>("lettersShowLast")->isVisible());
     }
 
-    void theSummaryNeverShowsUnknownAsZero()
+    void aCauseWithoutFailureTimesShowsNone()
     {
         open(untimed(4));
-        QTRY_COMPARE(label("summaryRecentDetail"), u"no failure time"_s);
-        QCOMPARE(label("summaryRecent"), u"Unknown"_s);
-        QCOMPARE(label("summaryOldest"), u"Unknown"_s);
-        const auto *hint = m_fixture->find<PlainLabel>("summaryConsumersHint");
-        const QPalette shown = hint->palette();
-        QCOMPARE_GE(colours::contrast(shown.color(hint->foregroundRole()), shown.color(QPalette::Window)), 4.5);
-        DeadLetter recent = test::sampleLetter(9);
-        recent.failedAt = QDateTime::currentMSecsSinceEpoch();
-        m_session->letters().append({recent});
-        QTRY_COMPARE(label("summaryRecent"), u"≥ 1"_s);
-    }
-
-    void theSummaryChartSpansItsSamples()
-    {
-        constexpr EpochMs hour = 3'600'000;
-        TrendChart chart(nullptr);
-        chart.setSamples({{{0, 900}}, {{30.0 * hour, 10}, {31.0 * hour, 138}}}, 32 * hour, 24 * hour);
-        QCOMPARE(chart.span(), (DepthSpan{.from = 30 * hour, .to = 32 * hour}));
-        QVERIFY(chart.axis().largest >= 138 && chart.axis().largest < 900);
-        QVERIFY(!chart.grab().isNull());
+        const GroupRows *causes = m_fixture->find<CausesPane>("groupsPane")->rows();
+        for (const int column : {GroupRows::FirstSeen, GroupRows::LastSeen}) {
+            QTRY_COMPARE(causes->index(0, column).data(), u"–"_s);
+            QVERIFY(causes->index(0, column).data(Qt::AccessibleTextRole).toString().endsWith(u"not reported"));
+        }
     }
 };
 

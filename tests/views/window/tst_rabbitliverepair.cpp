@@ -123,7 +123,7 @@ private Q_SLOTS:
         openDlq(RabbitServer::QueueType::Classic, RabbitServer::withBodies({"{\"n\":1,}", "{\"n\":2}", "{\"n\":3,}"}));
         m_fixture->window->showPane(Pane::Causes);
         QTRY_COMPARE(find<QTableView>("groupsTable")->model()->index(0, GroupRows::Step).data(),
-                     u"Review fix: Remove trailing commas"_s);
+                     u"Review fix: remove trailing commas"_s);
         confirm("groupsNextStep", "planConfirm");
         expectLeft(1);
         QCOMPARE(m_server->bodies(m_source), (QByteArrayList{"{\"n\":1}", "{\"n\":3}"}));

@@ -16,8 +16,6 @@ namespace {
 struct Reference
 {
     QMap<QByteArray, std::vector<DeadLetter>> groups;
-    EpochMs first = std::numeric_limits<EpochMs>::max();
-    EpochMs last = 0;
 
     Reference(const LetterSnapshot &snapshot, const GroupBy &by)
     {
@@ -25,8 +23,6 @@ struct Reference
             if (!snapshot.has(letter))
                 continue;
             groups[GroupReader::valueOf(by, letter).key].push_back(letter.letter());
-            first = std::min(first, letter.failedAt().value_or(first));
-            last = std::max(last, letter.failedAt().value_or(last));
         }
     }
 };
@@ -45,21 +41,16 @@ void compare(const LetterGroups &groups, const Reference &reference)
         qint64 bytes = 0;
         std::optional<EpochMs> first;
         std::optional<EpochMs> last;
-        std::array<quint32, LetterGroup::buckets> overTime = {};
         for (const DeadLetter &letter : expected) {
             bytes += letter.payload.size();
             if (!letter.failedAt)
                 continue;
             first = std::min(first.value_or(*letter.failedAt), *letter.failedAt);
             last = std::max(last.value_or(*letter.failedAt), *letter.failedAt);
-            const auto part = (*letter.failedAt - reference.first) * EpochMs(LetterGroup::buckets)
-                / (reference.last - reference.first + 1);
-            ++overTime[size_t(part)];
         }
         QCOMPARE(group.bytes, bytes);
         QCOMPARE(group.first, first);
         QCOMPARE(group.last, last);
-        QVERIFY(group.overTime == overTime);
     }
     QCOMPARE(groups.letters, letters);
 }
@@ -97,7 +88,8 @@ private Q_SLOTS:
         const LetterGroups groups = test::grouped(snapshot, by, m_pool);
         compare(groups, Reference(snapshot, by));
         QVERIFY(groups.letters > 0 && groups.letters < 2000);
-        QVERIFY(groups.time->first >= test::nineOClock + 20'000);
+        for (const LetterGroup &group : groups.groups)
+            QVERIFY(group.first >= test::nineOClock + 20'000);
     }
 
     void foldsErrorsAsTheSignatureDoes()
@@ -214,7 +206,6 @@ private Q_SLOTS:
     {
         const LetterGroups groups = test::grouped({}, {}, m_pool);
         QVERIFY(groups.groups.empty());
-        QVERIFY(!groups.time);
     }
 
     void stops()

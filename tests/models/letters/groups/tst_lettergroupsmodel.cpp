@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "groupfixture.h"
-#include "letters/groups/failurehistogram.h"
 #include "letters/groups/lettergroupsmodel.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
@@ -74,7 +73,6 @@ private Q_SLOTS:
         QTRY_COMPARE(rows(), (QStringList{u"a 7"_s, u"b 5"_s, u"c 1"_s}));
         m_letters->clear();
         QTRY_COMPARE(rows(), QStringList());
-        QVERIFY(!m_model->groups().time);
     }
 
     void aRefreshKeepsSelectionAndPlaces()
@@ -206,23 +204,14 @@ private Q_SLOTS:
         QVERIFY(!m_model->acceptsNotes());
     }
 
-    void theHistogramFollowsToo()
+    void aClearedListLosesItsGroupsAtOnce()
     {
         m_letters->append(lettersOf({{u"a"_s, 3}, {u"b"_s, 5}}));
-        FailureHistogram histogram(m_pool.get());
-        histogram.setLetters(m_letters.get());
-        histogram.setActive(true);
-        QTRY_COMPARE(histogram.counts().letters, 8);
-        m_letters->setFilter(u"error:a"_s);
-        QTRY_COMPARE(histogram.counts().letters, 3);
-        const EpochMs first = *test::sampleLetter(1).failedAt;
-        QSignalSpy changed(&histogram, &FailureHistogram::changed);
-        m_letters->setFailedBetween(std::pair(first, first)); // it is what the histogram is for
-        m_letters->append(lettersOf({{u"a"_s, 1}}, 60));
-        QTRY_COMPARE(histogram.counts().letters, 4);
-        QCOMPARE(changed.size(), 1);
-        histogram.setLetters(nullptr);
-        QVERIFY(histogram.counts().isEmpty());
+        m_model->setActive(true);
+        QTRY_COMPARE(m_model->rowCount(), 2);
+        m_model->setActive(false);
+        m_letters->clear();
+        QCOMPARE(m_model->rowCount(), 0);
     }
 };
 
