@@ -15,7 +15,7 @@ target_link_libraries(bench_redrive_faults PRIVATE dlo_faultrun dlo_options)
 target_compile_definitions(bench_redrive_faults PRIVATE REDRIVE_HELPER="$<TARGET_FILE:redrivehelper>")
 add_dependencies(bench_redrive_faults redrivehelper)
 qt_add_executable(bench_depth_view bench_depth_view.cpp)
-target_link_libraries(bench_depth_view PRIVATE dlo_views_depth dlo_options)
+target_link_libraries(bench_depth_view PRIVATE dlo_views_depth dlo_fakebroker dlo_options)
 qt_add_executable(bench_depth bench_depth.cpp)
 target_link_libraries(bench_depth PRIVATE dlo_depthfixture dlo_practice dlo_options)
 

@@ -1,22 +1,36 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Of the depth chart as it is in the window, 1600 by 500, with 90 days of 50 queues (bench_depth_view FILE BROKER NOW:
-// of that history, up to NOW in ms; without: made up, an hour in each point). chart_frame_ms: from the wish to move
-// along by 8 pixels until that is painted; chart_open_ms: from the choice of the 90 days until they are. Medians, and
-// what 95 of 100 need at most.
+// bench_depth_view [FILE URL NOW] measures the depth chart at 1600 by 500 pixels.
+//
+// With 90 days of 50 queues, from the history FILE up to NOW (in ms), or else generated:
+//   chart_open_ms          from choosing 90 days until they are painted
+//   chart_frame_ms         from a request to pan by 8 pixels until it is painted
+// With a week of 100,000 dead letters that have five causes:
+//   rebuilt_chart_ms       from the end of loading them until the stacked chart is painted
+//   stacked_frame_ms       panning that chart
+//   rebuilt_chart_peer_ms  plain Qt Charts with a point for each message in each band, already grouped by cause
 
 #include "depth/depthkeeper.h"
+#include "journal/journal.h"
+#include "session/profilestore.h"
+#include "session/secretstore.h"
+#include "session/workspace.h"
+#include "support/fakebroker.h"
 #include "views/depth/depthchartview.h"
-#include "views/depth/depthloader.h"
 #include "views/depth/depthpane.h"
-#include "views/depth/keepersource.h"
+#include "watch/depthrecorder.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QAreaSeries>
 #include <QDateTime>
 #include <QElapsedTimer>
 #include <QEventLoop>
+#include <QLineSeries>
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QThreadPool>
 #include <QTimer>
 
 #include <algorithm>
@@ -32,48 +46,43 @@ constexpr dlo::EpochMs hour = 3'600'000;
 constexpr int queues = 50;
 constexpr int steps = 400;
 constexpr int openings = 9;
+constexpr int rebuilds = 5;
+constexpr int messages = 100'000;
+constexpr int causes = 5;
+constexpr QSize chartSize(1600, 500);
 
 //! Waves with a little noise, as queues have that fill and are emptied.
-class WaveSource final : public dlo::DepthSource
+dlo::PastDepths waves(dlo::EpochMs now)
 {
-public:
-    explicit WaveSource(dlo::EpochMs now)
-        : m_now(now)
-    { }
-
-    QCoro::Task<dlo::Result<std::vector<dlo::DepthKey>>> keys() override
-    {
-        std::vector<dlo::DepthKey> keys;
-        for (int i = 0; i < queues; ++i)
-            keys.emplace_back(u"queue-%1"_s.arg(i, 2, 10, QChar(u'0')), QString());
-        co_return keys;
-    }
-    QCoro::Task<dlo::Result<std::vector<dlo::DepthCurve>>> curves(QList<dlo::DepthKey> keys, dlo::EpochMs from,
-                                                                  dlo::EpochMs to, int mostPoints,
-                                                                  std::stop_token /*stop*/) override
-    {
-        std::vector<dlo::DepthCurve> result;
-        const auto step = std::max(hour, (to - from) / mostPoints);
-        for (qsizetype i = 0; i < keys.size(); ++i) {
-            dlo::DepthCurve curve{.key = keys[i], .runs = {{}}};
-            const auto begin = std::max(from, m_now - dlo::DepthSpan::most) / step * step;
-            for (auto at = begin; at < std::min(to, m_now); at += step) {
-                const double wave = 1 + std::sin(double(at / hour) / (7 + double(i)));
-                const auto depth = qint64(wave * 40 * double(i + 1)) + at / step * 7919 % 23;
-                curve.runs[0].push_back({.at = at,
-                                         .until = at + step - 10'000,
-                                         .least = std::max<qint64>(0, depth - 15),
-                                         .most = depth + 15,
-                                         .last = depth});
-            }
-            result.push_back(std::move(curve));
+    dlo::PastDepths result;
+    for (int i = 0; i < queues; ++i) {
+        auto &samples = result[u"queue-%1"_s.arg(i)];
+        for (auto at = now - dlo::DepthSpan::most; at < now; at += hour) {
+            const double wave = 1 + std::sin(double(at) / hour / (7 + i));
+            samples.push_back({at, qint64(wave * 40 * (i + 1)) + at / hour * 7919 % 23, hour});
         }
-        co_return result;
     }
+    return result;
+}
 
-private:
-    dlo::EpochMs m_now;
-};
+//! Another cause joins after each fifth of the messages.
+int causeOf(int message)
+{
+    return message % (1 + message * causes / messages);
+}
+
+std::vector<dlo::DeadLetter> weekOfFailures(dlo::EpochMs now)
+{
+    const QStringList errors{u"Carrier timed out"_s, u"Customer is missing"_s, u"Bad date"_s, u"Unknown currency"_s,
+                             u"Stock is locked"_s};
+    std::vector<dlo::DeadLetter> letters;
+    for (int i = messages - 1; i >= 0; --i) {
+        dlo::DeadLetter &letter = letters.emplace_back(dlo::test::sampleLetter(i));
+        letter.error = u"%1 for order %2"_s.arg(errors[causeOf(i)]).arg(i);
+        letter.failedAt = now - 168 * hour * (messages - i) / messages;
+    }
+    return letters;
+}
 
 class Screen : public QObject
 {
@@ -91,6 +100,7 @@ public:
         QEventLoop loop;
         timer.start();
         m_loop = &loop;
+        QTimer::singleShot(60'000, &loop, [] { qFatal("bench_depth_view: the chart was not painted"); });
         wish();
         loop.exec();
         m_loop = nullptr;
@@ -126,43 +136,9 @@ void print(const char *name, std::vector<double> values)
     std::printf("%.*s_max_ms: %.2f\n", int(std::string_view(name).size() - 3), name, values.back());
 }
 
-} // namespace
-
-int main(int argc, char **argv)
+std::vector<double> panningFrames(dlo::DepthPane &pane)
 {
-    const QApplication app(argc, argv);
-    const bool kept = argc > 3;
-    const auto now = kept ? QByteArray(argv[3]).toLongLong() : QDateTime::currentMSecsSinceEpoch();
-    std::unique_ptr<dlo::DepthKeeper> keeper;
-    if (kept)
-        keeper = std::make_unique<dlo::DepthKeeper>(QString::fromLocal8Bit(argv[1]));
-    dlo::DepthPane pane;
-    pane.setClock([now] { return now; });
-    pane.resize(1600, 500);
-    pane.show();
-    if (keeper)
-        pane.setSource(std::make_unique<dlo::KeeperSource>(*keeper, QString::fromLocal8Bit(argv[2])));
-    else
-        pane.setSource(std::make_unique<WaveSource>(now));
     Screen screen(pane);
-    auto *loader = pane.findChild<dlo::DepthLoader *>();
-    auto *week = pane.findChild<QAction *>(u"depthWindow10080"_s);
-    auto *quarter = pane.findChild<QAction *>(u"depthWindow129600"_s);
-    Screen::rest(2000);
-
-    std::vector<double> opened;
-    for (int i = 0; i < openings; ++i) {
-        week->trigger();
-        Screen::rest(1000);
-        screen.isIt
-            = [loader] { return !loader->isReading() && loader->loaded().wanted.length() == dlo::DepthSpan::most; };
-        opened.push_back(screen.painted([quarter] { quarter->trigger(); }));
-    }
-    if (loader->loaded().isEmpty()) {
-        std::fputs("bench_depth_view: there is no history of this broker\n", stderr);
-        return 1;
-    }
-    screen.isIt = [] { return true; };
     Screen::rest(1000);
     const auto by = dlo::EpochMs(8 / pane.view()->plot().pixelsPerMs());
     std::vector<double> frames;
@@ -170,7 +146,145 @@ int main(int argc, char **argv)
         const int way = i < steps / 4 || i >= steps * 3 / 4 ? -1 : 1; // back, forth and back
         frames.push_back(screen.painted([&] { Q_EMIT pane.view()->moveRequested(way * by); }));
     }
+    return frames;
+}
+
+bool measureHistory(const QStringList &arguments)
+{
+    const bool hasFile = arguments.size() > 3;
+    const auto now = hasFile ? arguments[3].toLongLong() : QDateTime::currentMSecsSinceEpoch();
+    const QTemporaryDir dir;
+    QSettings settings(dir.filePath(u"settings.ini"_s), QSettings::IniFormat);
+    dlo::Journal journal(dir.filePath(u"journal.sqlite"_s));
+    // The session is never opened. It supplies the broker's key and the clock.
+    dlo::Session session({.url = QUrl(arguments.value(2, u"http://broker.example"_s))}, journal,
+                         QThreadPool::globalInstance());
+    session.depth().setClock([now] { return now; });
+    dlo::DepthKeeper keeper(hasFile ? arguments[1] : dir.filePath(u"depths.sqlite"_s));
+    if (!hasFile)
+        keeper.addArchive(session.addressKey(), waves(now));
+    dlo::DepthPane pane(keeper, settings);
+    pane.setSession(&session);
+    pane.resize(chartSize);
+    pane.show();
+    Screen screen(pane);
+    screen.isIt = [&pane] { return pane.drawing().span.length() == dlo::DepthSpan::most; };
+    Screen::rest(2000);
+
+    std::vector<double> opened;
+    for (int i = 0; i < openings; ++i) {
+        pane.findChild<QAction *>("depthWindow10080")->trigger();
+        do
+            Screen::rest(1000);
+        while (screen.isIt());
+        opened.push_back(screen.painted([&pane] { pane.findChild<QAction *>("depthWindow129600")->trigger(); }));
+    }
+    if (pane.drawing().isEmpty())
+        return false;
     print("chart_open_ms", opened);
-    print("chart_frame_ms", frames);
+    print("chart_frame_ms", panningFrames(pane));
+    return true;
+}
+
+double measureRebuild(bool alsoPanning)
+{
+    const auto now = QDateTime::currentMSecsSinceEpoch();
+    const QTemporaryDir dir;
+    QSettings settings(dir.filePath(u"settings.ini"_s), QSettings::IniFormat);
+    dlo::ProfileStore profiles(dir.filePath(u"connections.json"_s));
+    dlo::MemorySecretStore secrets;
+    dlo::Journal journal(dir.filePath(u"journal.sqlite"_s));
+    dlo::Workspace workspace(profiles, secrets, journal, QThreadPool::globalInstance());
+    const dlo::DepthRecorder recorder(workspace, workspace.depths());
+    const dlo::ConnectionProfile profile{.id = u"bench"_s, .name = u"Bench"_s, .url = QUrl(u"http://broker.example"_s)};
+    if (!profiles.load() || !profiles.put(profile))
+        qFatal("bench_depth_view: cannot save the connection");
+    auto owned = std::make_unique<dlo::test::FakeBroker>();
+    dlo::test::FakeBroker &broker = *owned;
+    broker.setQueues({{.name = u"orders"_s}});
+    broker.setLetters(weekOfFailures(now));
+    broker.setPageSize(1000);
+    broker.pages.hold(); // No background read may get ahead of the list.
+    workspace.open(profile.id, std::move(owned));
+    dlo::Session &session = *workspace.session(profile.id);
+    dlo::DepthPane pane(workspace.depths(), settings);
+    pane.setSession(&session);
+    pane.setKeys({{u"orders"_s, {}}});
+    pane.resize(chartSize);
+    pane.show();
+    Screen::rest(1000);
+
+    QElapsedTimer sinceLoad;
+    Screen screen(pane);
+    QObject::connect(&session.loader(), &dlo::LetterLoader::changed, &screen, [&] {
+        if (session.loader().state() == dlo::LetterLoader::State::Complete && !sinceLoad.isValid())
+            sinceLoad.start();
+    });
+    screen.isIt = [&] {
+        qint64 stacked = 0;
+        for (const auto &cause : pane.drawing().stack.causes())
+            stacked += cause.history.count;
+        const dlo::DepthPoint *firstDay = dlo::depthsums::pointAt(pane.drawing().total, now - 160 * hour);
+        return sinceLoad.isValid() && stacked == messages && firstDay && firstDay->last > 0;
+    };
+    screen.painted([&] {
+        session.loader().load({.queue = u"orders"_s});
+        broker.openAll();
+    });
+    const double elapsed = double(sinceLoad.nsecsElapsed()) / 1e6;
+    if (alsoPanning)
+        print("stacked_frame_ms", panningFrames(pane));
+    return elapsed;
+}
+
+double measurePeer()
+{
+    QChartView view;
+    view.resize(chartSize);
+    view.setRenderHint(QPainter::Antialiasing);
+    view.chart()->legend()->hide();
+    std::vector<QLineSeries *> edges;
+    for (int band = 0; band < causes; ++band) {
+        auto *area = new QAreaSeries(view.chart());
+        area->setUpperSeries(edges.emplace_back(new QLineSeries(area)));
+        view.chart()->addSeries(area);
+        area->setPen(Qt::NoPen);
+    }
+    view.chart()->createDefaultAxes();
+    for (QAbstractAxis *axis : view.chart()->axes())
+        axis->setRange(0, messages);
+    view.show();
+    Screen::rest(200);
+    QElapsedTimer timer;
+    timer.start();
+    for (int band = 0; band < causes; ++band) {
+        QList<QPointF> points;
+        for (int i = 0, depth = 0; i < messages; ++i) {
+            depth += causeOf(i) < causes - band ? 1 : 0;
+            points.emplace_back(i, depth);
+        }
+        edges[size_t(band)]->replace(points);
+    }
+    view.viewport()->repaint();
+    return double(timer.nsecsElapsed()) / 1e6;
+}
+
+} // namespace
+
+int main(int argc, char **argv)
+{
+    const QApplication app(argc, argv);
+    if (!measureHistory(QApplication::arguments())) {
+        std::fputs("bench_depth_view: there is no history of this broker\n", stderr);
+        return 1;
+    }
+    std::vector<double> rebuilt;
+    std::vector<double> peer;
+    for (int i = 0; i < rebuilds; ++i) {
+        rebuilt.push_back(measureRebuild(i == 0));
+        peer.push_back(measurePeer());
+    }
+    print("rebuilt_chart_ms", rebuilt);
+    print("rebuilt_chart_peer_ms", peer);
     return 0;
 }

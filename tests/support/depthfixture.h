@@ -12,7 +12,7 @@ namespace dlo::test {
 //! What a made history tells of.
 struct MadeDepths
 {
-    QString broker = QStringLiteral("http://broker.example:6632");
+    QString broker = QStringLiteral("queen http://broker.example:6632"); //!< as Session::addressKey()
     int queues = 50; //!< "queue-000", "queue-001", …
     EpochMs begin = 1'790'000'000'000; //!< 2026-09-21T14:13:20Z
     EpochMs length = 90 * depthDay;

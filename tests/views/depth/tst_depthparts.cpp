@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "madecurves.h"
 #include "views/common/colours.h"
 #include "views/depth/depthaxis.h"
 #include "views/depth/depthplot.h"
-#include "views/depth/depthspan.h"
-#include "views/depth/seriesstyle.h"
+#include "depth/depthspan.h"
+#include "views/depth/depthbands.h"
 #include "views/depth/sparkline.h"
 
 #include <QSet>
@@ -121,9 +122,7 @@ private Q_SLOTS:
 
     void sparkline()
     {
-        DepthSeries series;
-        for (int i = 0; i <= 90; ++i)
-            series.add(i * 10'000, i < 45 ? 10 : 20);
+        DepthCurve series = test::madeCurve({}, 0, 10'000, 91, [](int i) { return i < 45 ? 10 : 20; });
         const QRectF area(100, 10, 40, 20);
         const Sparkline line = Sparkline::of(series, 0, 900'000, area);
         QCOMPARE(line.largest, 20);
@@ -131,23 +130,22 @@ private Q_SLOTS:
         QVERIFY(area.adjusted(-0.01, -0.01, 0.01, 0.01).contains(line.lines.first().boundingRect()));
         QCOMPARE(line.lines.first().first(), QPointF(100, 20)); // half of the largest
         QCOMPARE(line.lines.first().last().y(), 10.0);
-        QVERIFY(line.lines.first().last().x()
-                > 137); // of each stretch the smallest and the largest are kept, not the last
+        QCOMPARE(line.lines.first().last().x(), 140.0);
+        series.runs.push_back({test::depthPoint(1'800'000, 5)});
+        QCOMPARE(Sparkline::of(series, 0, 1'800'000, area).lines.size(), 2);
         QVERIFY(Sparkline::of(series, 5, 5, area).lines.isEmpty());
-        QVERIFY(Sparkline::of(DepthSeries(), 0, 900'000, area).lines.isEmpty());
+        QVERIFY(Sparkline::of(DepthCurve(), 0, 900'000, area).lines.isEmpty());
     }
 
     void sparklineOfNothingButZerosLiesAtTheBottom()
     {
-        DepthSeries series;
-        for (int i = 0; i < 10; ++i)
-            series.add(i * 10'000, 0);
+        const DepthCurve series = test::madeCurve({}, 0, 10'000, 10, [](int) { return 0; });
         const Sparkline line = Sparkline::of(series, 0, 90'000, QRectF(0, 0, 40, 20));
         QCOMPARE(line.lines.size(), 1);
         QCOMPARE(line.lines.first().boundingRect().top(), 20.0);
     }
 
-    void linesCanBeToldApart()
+    void bandsCanBeToldApart()
     {
         for (const QColor &base : {QColor(Qt::white), QColor(30, 30, 30)}) {
             QPalette palette;
@@ -156,13 +154,13 @@ private Q_SLOTS:
             palette.setColor(QPalette::Text, base == Qt::white ? Qt::black : Qt::white);
             palette.setColor(QPalette::WindowText, base == Qt::white ? Qt::black : Qt::white);
             QSet<QString> used;
-            for (int i = 0; i < 9; ++i) {
-                const QPen pen = seriesPen(i, palette);
-                QVERIFY2(colours::contrast(pen.color(), base) >= 3.0, qPrintable(QString::number(i)));
-                QCOMPARE(pen.style(), Qt::SolidLine);
-                used.insert(pen.color().name());
+            for (int i = -1; i < int(CauseStack::maxCauses); ++i) {
+                const QColor colour = bandColour(i, palette);
+                QVERIFY2(colours::contrast(colour, base) >= 3.0, qPrintable(QString::number(i)));
+                QVERIFY((colour.hue() > 30 && colour.hue() < 60) || (colour.hue() > 190 && colour.hue() < 290));
+                used.insert(colour.name());
             }
-            QCOMPARE(used.size(), 9);
+            QCOMPARE(used.size(), 6);
         }
     }
 };

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "madesource.h"
+#include "chartfixture.h"
 #include "journal/journal.h"
 #include "redrive/preflight/journalqueries.h"
 #include "session/session.h"
@@ -12,11 +12,7 @@
 #include "views/depth/runmarks.h"
 #include "support/journalsteps.h"
 
-#include <QAction>
-#include <QDateTime>
-#include <QFileDialog>
 #include <QImage>
-#include <QLabel>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -30,55 +26,39 @@ class TestDepthSaving : public QObject
 {
     Q_OBJECT
 
-    QTemporaryDir m_dir;
-    std::unique_ptr<DepthPane> m_pane;
-
-    //! What the pane says when the chart was saved as \a name.
-    QString save(const QString &name)
-    {
-        m_pane->findChild<QAction *>(u"depthSave"_s)->trigger();
-        auto *dialog = m_pane->findChild<QFileDialog *>(u"depthFileDialog"_s);
-        [&] { QVERIFY(dialog); }();
-        Q_EMIT dialog->fileSelected(m_dir.filePath(name));
-        dialog->close();
-        auto *notice = m_pane->findChild<QWidget *>(u"depthNotice"_s);
-        [&] { QTRY_VERIFY(notice->isVisible()); }();
-        QString said;
-        for (const auto *label : notice->findChildren<QLabel *>())
-            said += label->text() + u' ';
-        notice->hide();
-        return said;
-    }
+    std::unique_ptr<test::ChartFixture> m_chart;
+    DepthPane *m_pane = nullptr;
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
     void init()
     {
-        const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-        const auto made = std::make_shared<test::MadeCurves>();
-        for (const QString &name : {u"orders"_s, u"<b>payments</b>"_s})
-            made->curves.push_back(test::madeCurve(name, now - 800'000, 10'000, 80, [](int i) { return i; }));
-        m_pane = std::make_unique<DepthPane>();
-        m_pane->resize(900, 400);
-        m_pane->setSource(std::make_unique<test::MadeSource>(made));
-        m_pane->show();
-        QVERIFY(QTest::qWaitForWindowExposed(m_pane.get()));
-        QTRY_VERIFY(m_pane->findChild<QAction *>(u"depthSave"_s)->isEnabled());
+        m_chart = std::make_unique<test::ChartFixture>();
+        m_pane = &m_chart->pane;
+        m_pane->setKeys({{u"<b>orders</b>"_s, {}}});
+        m_chart->record(
+            {test::madeCurve(u"<b>orders</b>"_s, m_chart->now - 80'000, 10'000, 8, [](int i) { return i; })});
     }
-    void cleanup() { m_pane.reset(); }
+    void cleanup() { m_chart.reset(); }
+
+    void asData()
+    {
+        QVERIFY(m_chart->save(u"depth.csv"_s).contains(u"rows saved to"_s));
+        QCOMPARE(m_chart->contents(u"depth.csv"_s).count("<b>orders</b>"), 8);
+    }
 
     void asAPicture()
     {
-        QVERIFY(save(u"chart.png"_s).contains(u"chart.png"_s));
-        const QImage image(m_dir.filePath(u"chart.png"_s));
-        QCOMPARE(image.width(), 2 * m_pane->view()->viewport()->width());
+        QVERIFY(m_chart->save(u"chart.png"_s).contains(u"chart.png"_s));
+        const QImage image(m_chart->dir.filePath(u"chart.png"_s));
+        QCOMPARE(image.width() / m_pane->view()->viewport()->width(), 2);
         QVERIFY(image.height() > 2 * m_pane->view()->viewport()->height()); // with the names
     }
 
     void asADrawing()
     {
-        QVERIFY(save(u"chart.svg"_s).contains(u"chart.svg"_s));
-        QFile file(m_dir.filePath(u"chart.svg"_s));
+        QVERIFY(m_chart->save(u"chart.svg"_s).contains(u"chart.svg"_s));
+        QFile file(m_chart->dir.filePath(u"chart.svg"_s));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray text = file.readAll();
         QVERIFY(text.contains("<svg") && text.trimmed().endsWith("</svg>"));
@@ -89,15 +69,15 @@ private Q_SLOTS:
 
     void whatCannotBeWritten()
     {
-        QVERIFY(save(u"no/such/folder/chart.png"_s).contains(u"Could not save the chart"_s));
-        QVERIFY(save(u"chart.txt"_s).contains(u"unknown file format"_s));
-        QVERIFY(!QFile::exists(m_dir.filePath(u"chart.txt"_s)));
+        QVERIFY(m_chart->save(u"no/such/folder/chart.png"_s).contains(u"Could not save the chart"_s));
+        QVERIFY(m_chart->save(u"chart.txt"_s).contains(u"unknown file format"_s));
+        QVERIFY(!QFile::exists(m_chart->dir.filePath(u"chart.txt"_s)));
     }
 
     void runsAreMarked()
     {
         QThreadPool pool;
-        Journal journal(m_dir.filePath(u"journal.sqlite"_s));
+        Journal journal(m_chart->dir.filePath(u"runs.sqlite"_s));
         Session session({.id = u"p"_s, .name = u"pay"_s, .url = QUrl(u"http://127.0.0.1:1"_s)}, journal, &pool);
         RunMarks marks(journal, *m_pane);
         marks.setSession(&session);
@@ -119,7 +99,7 @@ private Q_SLOTS:
     void aRunMarkHasItsQueuesAndRepeatFailures()
     {
         QThreadPool pool;
-        Journal journal(m_dir.filePath(u"scope.sqlite"_s));
+        Journal journal(m_chart->dir.filePath(u"scope.sqlite"_s));
         Session session({.id = u"p"_s, .name = u"pay"_s, .url = QUrl(u"http://127.0.0.1:1"_s)}, journal, &pool);
         const auto run = test::await(journal.beginRun({.broker = session.broker()}));
         QVERIFY(run);

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "madesource.h"
 #include "views/depth/depthchartview.h"
 #include "views/depth/depthframe.h"
 #include "views/depth/depthlayer.h"
@@ -109,6 +108,21 @@ private Q_SLOTS:
         QCOMPARE(depth->endValue(u"50"_s), 1.0);
     }
 
+    void paintedLabelsFollowTheScale()
+    {
+        const auto isPainted = [this](const QString &label) {
+            return std::ranges::any_of(m_view->scene()->items(), [&label](const QGraphicsItem *item) {
+                const auto *text = dynamic_cast<const QGraphicsTextItem *>(item);
+                return text && text->isVisible() && text->toPlainText() == label;
+            });
+        };
+        QVERIFY(isPainted(u"50"_s) && isPainted(u"10:00"_s));
+        m_view->setZone(QTimeZone::fromSecondsAheadOfUtc(8 * 3600));
+        m_view->show({.span = {from, from + 6 * hour}, .largest = 452});
+        QVERIFY(isPainted(u"500"_s) && !isPainted(u"50"_s));
+        QVERIFY(isPainted(u"18:00"_s) && !isPainted(u"10:00"_s));
+    }
+
     void labelsThatComeTwiceAreBothThere()
     {
         m_view->setZone(QTimeZone("Europe/Berlin"));
@@ -137,9 +151,8 @@ private Q_SLOTS:
 
     void marksAreFound()
     {
-        auto drawing = std::make_shared<DepthDrawing>();
-        drawing->marks = {{from + 3 * hour, u"run"_s}, {from + 4 * hour, u"alert"_s, DepthMark::Kind::Alert}};
-        m_view->setDrawing(drawing);
+        m_view->layer().setAnnotations(
+            {{from + 3 * hour, u"run"_s}, {from + 4 * hour, u"alert"_s, DepthMark::Kind::Alert}}, {});
         const double x = m_view->plot().x(from + 3 * hour);
         QVERIFY(m_view->layer().markAt(x + 3));
         QCOMPARE(m_view->layer().markAt(x + 3)->text, u"run"_s);

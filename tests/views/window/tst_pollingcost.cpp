@@ -37,7 +37,8 @@ private Q_SLOTS:
         profile.samplePace = 60;
         QVERIFY(fixture.workspace.save(profile, key.secret, true));
         fixture.workspace.open(id, key, false);
-        const auto *label = fixture.find<PlainLabel>("depthPolling");
+        fixture.window->showPane(Pane::Depth);
+        const auto *label = fixture.find<PlainLabel>("depthStatus");
         const auto states = [label](int perPoll) {
             return label->fullText().startsWith(
                 u"About %1 requests per day"_s.arg(QLocale().toString(perPoll * 1440 + 4 * 288)));
