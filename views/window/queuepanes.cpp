@@ -89,7 +89,7 @@ void QueuePanes::connectList()
     table->insertAction(letterActions->resolve(), actions.reopen);
     table->addActions({actions.copyLink, actions.copyForTicket, actions.copyAsLetters, actions.copyAsTable,
                        actions.exportLetters, table->columns().menuAction()});
-    m_services.statusLine->addLeading(m_list->statusWidget(), 500);
+    m_services.statusLine->addLeading(m_list->statusWidget(), 400);
 
     // These depend on the list's filter or selection, which must be visible before they act.
     for (const QAction *action : {actions.exportLetters, actions.readRange})
