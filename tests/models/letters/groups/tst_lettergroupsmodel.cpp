@@ -207,6 +207,7 @@ private Q_SLOTS:
     void aClearedListLosesItsGroupsAtOnce()
     {
         m_letters->append(lettersOf({{u"a"_s, 3}, {u"b"_s, 5}}));
+        m_model->setLetters(m_letters.get());
         m_model->setActive(true);
         QTRY_COMPARE(m_model->rowCount(), 2);
         m_model->setActive(false);
