@@ -506,6 +506,11 @@ void LetterColumns::arrange()
         if (each.mainCharacters > fewestMainCharacters)
             showIfRoom(each.field, each.mainCharacters + (isShown(Model::Preview) ? usefulPreviewCharacters : 0));
     }
+    // In a narrow list, the value at fault matters more than the rest of the payload.
+    if (!m_letters->faultField().isEmpty() && !m_choices.value(Model::Preview)
+        && header()->sortIndicatorSection() != Model::Preview
+        && room() < 2 * usefulPreviewCharacters * m_view->fontMetrics().averageCharWidth())
+        header()->hideSection(Model::Preview);
     if (header()->hiddenSectionCount() == header()->count()) // the header is the way to the column menu
         header()->showSection(m_automatic.front().field);
     stretch();

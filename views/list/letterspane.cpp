@@ -130,7 +130,7 @@ ReadNotice *LettersPane::readNotice() const
 
 void LettersPane::setCauseChoice(QWidget *choice)
 {
-    m_filter->prepend(choice, 4);
+    m_filter->prepend(choice, 5);
 }
 
 void LettersPane::showEvent(QShowEvent *event)

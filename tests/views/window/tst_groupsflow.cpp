@@ -142,6 +142,8 @@ private Q_SLOTS:
         QCOMPARE(cell().data(), u"\"2\""_s);
         QCOMPARE(letters()->selectedCount(), 1);
         QVERIFY(list.payloadPaths().empty());
+        letters()->setFixedWidth(480);
+        QTRY_VERIFY(letters()->isColumnHidden(LetterTableModel::Preview));
         DisplayMask::instance().setRules({{m_session->profile().id, MaskRules({u"$..qty"_s}, {})}});
         const QString masked = cell().data().toString();
         DisplayMask::instance().setRules({});
@@ -153,6 +155,7 @@ private Q_SLOTS:
         QTRY_COMPARE(title(), u"/items/*/qty"_s);
         chooseAllCauses();
         QTRY_COMPARE(cell().data(), cause);
+        QVERIFY(!letters()->isColumnHidden(LetterTableModel::Preview));
     }
 
     void oneClickFiltersAndSelectsTheOldestMessage_data() { selectsAllOfAGroup_data(); }
