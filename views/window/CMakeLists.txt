@@ -22,6 +22,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         keepasidedialog.h
         limitationnotice.cpp
         limitationnotice.h
+        listdeferral.cpp
+        listdeferral.h
         mainwindow.cpp
         mainwindow.h
         menus.cpp

@@ -124,6 +124,21 @@ private Q_SLOTS:
         QVERIFY(!isInView());
     }
 
+    void theOverviewDoesNotDownloadAllQueues()
+    {
+        connectTo();
+        quit();
+        start(EpochMs(63) * 3'600'000);
+        QVERIFY(shows(u"overviewPage"_s));
+        QTRY_VERIFY(session() && !session()->queues().empty());
+        QCOMPARE(session()->loader().state(), LetterLoader::State::Stopped);
+        QCOMPARE(session()->loader().read(), 0);
+
+        m_fixture->window->showPane(Pane::Messages);
+        QTRY_COMPARE(session()->loader().state(), LetterLoader::State::Complete);
+        QCOMPARE(session()->letters().total(), 300);
+    }
+
     void signingOutIsNoCrash()
     {
         connectTo();
