@@ -86,6 +86,8 @@ QWidget *QueuePage::buildSummary()
     m_summaryRows->addWidget(m_parts.chart);
     m_summaryRows->addWidget(m_parts.causes);
     m_summaryRows->setStretchFactor(1, 1); // A line that appears below the causes must not move them.
+    // Opening this tab must not shrink the docks below it.
+    m_summaryRows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     auto *summary = new QWidget(this);
     summary->setObjectName(u"summaryPage"_s);
     QVBoxLayout *column = innerColumn(summary, style::smallGap);
