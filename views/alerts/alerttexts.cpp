@@ -307,7 +307,7 @@ QString obstacle(const AlertRule &rule, const RuleObstacle &obstacle)
             .arg(visible(rule.group));
     case OnlyWhenLoaded:
         return Tr::tr(
-            "If reading is audited or counts as a delivery, this is detected only when you load the messages.");
+            "If reading is audited or counts as a delivery, this may go unnoticed until you load the messages.");
     case NoDepth:
         return Tr::tr("%1: not evaluated, because the depth is unknown. Open the queue to see why.").arg(where);
     case Unreadable:

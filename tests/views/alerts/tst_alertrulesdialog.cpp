@@ -371,7 +371,7 @@ private Q_SLOTS:
         m_fixture->broker->setInfo(info);
         auto *kind = find<QComboBox>("alertKind");
         kind->setCurrentIndex(kind->findData(int(AlertKind::NewSignature)));
-        QVERIFY(warning->isVisible() && warning->text().contains(u"only when you load"_s));
+        QVERIFY(warning->isVisible() && warning->text().contains(u"until you load"_s));
         QVERIFY(find<QListWidget>("alertRules")->item(0)->text().contains(u"limited"_s));
 
         m_dialog->addRuleFor(u"p1"_s, u"orders"_s, u"billing"_s);
