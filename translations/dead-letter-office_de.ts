@@ -337,6 +337,17 @@
     </message>
 </context>
 <context>
+    <name>CloudWatchArchive</name>
+    <message>
+        <source>Earlier depths need the permission cloudwatch:GetMetricData.</source>
+        <translation>Für den früheren Verlauf ist die Berechtigung cloudwatch:GetMetricData nötig.</translation>
+    </message>
+    <message>
+        <source>Earlier depths could not be read from CloudWatch. See Activity for details.</source>
+        <translation>Der frühere Verlauf konnte nicht aus CloudWatch gelesen werden. Details stehen unter „Aktivität“.</translation>
+    </message>
+</context>
+<context>
     <name>CodecProcess</name>
     <message>
         <source>The codec could not be started: %1</source>
@@ -1671,6 +1682,17 @@
     <message>
         <source>Verifying the canary can take %1, plus the time for any backlog.</source>
         <translation>Die Prüfung des Canary kann %1 dauern, zuzüglich der Zeit für einen Rückstand.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer group “%1” is blocked in partition “%2”. %Ln redriven message(s) will wait behind the blocking message.</source>
+        <translation>
+            <numerusform>Die Consumer-Gruppe „%1“ ist in Partition „%2“ blockiert. %Ln erneut gesendete Nachricht wartet hinter der blockierenden Nachricht.</numerusform>
+            <numerusform>Die Consumer-Gruppe „%1“ ist in Partition „%2“ blockiert. %Ln erneut gesendete Nachrichten warten hinter der blockierenden Nachricht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unblock the consumer first. The Consumer groups tab shows the message.</source>
+        <translation>Beheben Sie zuerst die Blockade. Der Tab „Consumer-Gruppen“ zeigt die Nachricht.</translation>
     </message>
 </context>
 <context>
@@ -6835,18 +6857,6 @@
         <source>Refresh to update the list.</source>
         <translation>Aktualisieren Sie die Liste.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln other(s)</source>
-        <comment>queues or groups that are not drawn each for itself</comment>
-        <translation>
-            <numerusform>%Ln weitere</numerusform>
-            <numerusform>%Ln weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no data</source>
-        <translation>keine Daten</translation>
-    </message>
     <message>
         <source>%1 to %2</source>
         <comment>the least and the most of a stretch of time</comment>
@@ -6961,219 +6971,16 @@
         </translation>
     </message>
     <message>
-        <source>%1 E</source>
-        <comment>a count in quintillions</comment>
-        <translation>%1 Trill.</translation>
-    </message>
-    <message>
-        <source>%1 P</source>
-        <comment>a count in quadrillions</comment>
-        <translation>%1 Brd.</translation>
-    </message>
-    <message>
-        <source>%1 T</source>
-        <comment>a count in trillions</comment>
-        <translation>%1 Bio.</translation>
-    </message>
-    <message>
-        <source>%1 G</source>
-        <comment>a count in billions</comment>
-        <translation>%1 Mrd.</translation>
-    </message>
-    <message>
-        <source>%1 M</source>
-        <comment>a count in millions</comment>
-        <translation>%1 Mio.</translation>
-    </message>
-    <message>
-        <source>%1 k</source>
-        <comment>a count in thousands</comment>
-        <translation>%1 Tsd.</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>two remarks</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>dead letters: %1</source>
-        <translation>Dead Letters: %1</translation>
-    </message>
-    <message>
-        <source>dead letters: unknown</source>
-        <translation>Dead Letters: unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 / %2</source>
-        <comment>queue and consumer group</comment>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>first message expires in about %1</source>
-        <translation>erste Nachricht läuft in ca. %1 ab</translation>
-    </message>
-    <message>
-        <source>expires in %1</source>
-        <translation>läuft in %1 ab</translation>
-    </message>
-    <message>
-        <source>no change in the last 5 minutes</source>
-        <translation>unverändert in den letzten 5 Minuten</translation>
-    </message>
-    <message>
-        <source>no change</source>
-        <translation>unverändert</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
-            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in 5 min</source>
-        <translation>
-            <numerusform>%Ln mehr in 5 min</numerusform>
-            <numerusform>%Ln mehr in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>%Ln mehr</numerusform>
-            <numerusform>%Ln mehr</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
-            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in 5 min</source>
-        <translation>
-            <numerusform>%Ln weniger in 5 min</numerusform>
-            <numerusform>%Ln weniger in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer</source>
-        <translation>
-            <numerusform>%Ln weniger</numerusform>
-            <numerusform>%Ln weniger</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>out of date</source>
-        <translation>veraltet</translation>
-    </message>
-    <message>
-        <source>alert firing</source>
-        <translation>Alarm aktiv</translation>
-    </message>
-    <message>
         <source>Offline</source>
         <translation>Offline</translation>
-    </message>
-    <message>
-        <source>Offline since %1 (%2)</source>
-        <comment>a time, and how long ago that is</comment>
-        <translation>Offline seit %1 (%2)</translation>
     </message>
     <message>
         <source>No updates</source>
         <translation>Keine neuen Daten</translation>
     </message>
     <message>
-        <source>No updates since %1 (%2)</source>
-        <comment>a time, and how long ago</comment>
-        <translation>Keine neuen Daten seit %1 (%2)</translation>
-    </message>
-    <message>
         <source>Connecting…</source>
         <translation>Verbindung wird hergestellt…</translation>
-    </message>
-    <message>
-        <source>No dead letters</source>
-        <translation>Keine Dead Letters</translation>
-    </message>
-    <message>
-        <source>Queues: %1</source>
-        <translation>Queues: %1</translation>
-    </message>
-    <message>
-        <source>No queues</source>
-        <translation>Keine Queues</translation>
-    </message>
-    <message>
-        <source>Nothing to monitor yet</source>
-        <translation>Noch nichts zu überwachen</translation>
-    </message>
-    <message>
-        <source>No data yet</source>
-        <translation>Noch keine Daten</translation>
-    </message>
-    <message>
-        <source>Loading queues…</source>
-        <translation>Queues werden geladen…</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <comment>queues that are not shown</comment>
-        <translation>
-            <numerusform>und %Ln weitere</numerusform>
-            <numerusform>und %Ln weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>without dead letters: %1</source>
-        <comment>how many queues</comment>
-        <translation>ohne Dead Letters: %1</translation>
-    </message>
-    <message>
-        <source>not connected</source>
-        <translation>nicht verbunden</translation>
-    </message>
-    <message>
-        <source>No open connections</source>
-        <translation>Keine offenen Verbindungen</translation>
-    </message>
-    <message>
-        <source>All clear: no dead letters</source>
-        <translation>Alles in Ordnung: keine Dead Letters</translation>
-    </message>
-    <message>
-        <source>All clear</source>
-        <translation>Alles in Ordnung</translation>
-    </message>
-    <message>
-        <source>Alerts: %1</source>
-        <translation>Alarme: %1</translation>
-    </message>
-    <message>
-        <source>Offline: %1</source>
-        <comment>how many connections</comment>
-        <translation>Offline: %1</translation>
-    </message>
-    <message>
-        <source>Growing: %1</source>
-        <comment>how many queues</comment>
-        <translation>Steigend: %1</translation>
-    </message>
-    <message>
-        <source>Dead letters: %1</source>
-        <translation>Dead Letters: %1</translation>
-    </message>
-    <message>
-        <source>%1 · no DLQ is growing</source>
-        <translation>%1 · keine DLQ wächst</translation>
     </message>
     <message>
         <source>PNG image (*.png)</source>
@@ -10008,10 +9815,6 @@
         <translation>Diese Regel kann nicht auslösen: Es gibt keine Consumer-Gruppe „%1“. Prüfen Sie den Namen.</translation>
     </message>
     <message>
-        <source>If reading is audited or counts as a delivery, this is detected only when you load the messages.</source>
-        <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, wird dies erst erkannt, wenn Sie die Nachrichten laden.</translation>
-    </message>
-    <message>
         <source>%1: not evaluated, because the depth is unknown. Open the queue to see why.</source>
         <translation>%1: nicht ausgewertet, weil die Tiefe unbekannt ist. Öffnen Sie die Queue, um den Grund zu sehen.</translation>
     </message>
@@ -10022,6 +9825,270 @@
     <message>
         <source>%1: not evaluated, because a message has no failure time or send time. Use a depth rule.</source>
         <translation>%1: nicht ausgewertet, weil eine Nachricht weder Fehler- noch Sendezeitpunkt hat. Verwenden Sie eine Regel für die Tiefe.</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>All queues</source>
+        <translation>Alle Queues</translation>
+    </message>
+    <message>
+        <source>Not recorded: rebuilt from failure times (at least)</source>
+        <translation>Nicht aufgezeichnet: aus Fehlerzeiten rekonstruiert (mindestens)</translation>
+    </message>
+    <message>
+        <source>Not recorded: from the broker’s history</source>
+        <translation>Nicht aufgezeichnet: aus dem Verlauf des Brokers</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Keine Daten</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Gesamt</translation>
+    </message>
+    <message>
+        <source>Other or unknown causes</source>
+        <translation>Andere oder unbekannte Ursachen</translation>
+    </message>
+    <message>
+        <source>No data: the connection was closed, or the broker did not respond.</source>
+        <translation>Keine Daten: Die Verbindung war geschlossen oder der Broker hat nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 arrived, %2 redriven in %3</source>
+        <comment>numbers of messages, and a time such as 5 min</comment>
+        <translation>Eingang: %1, Redrive: %2 in %3</translation>
+    </message>
+    <message>
+        <source>%1: began %2</source>
+        <translation>%1: Beginn %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 to %3</source>
+        <comment>a label and two times</comment>
+        <translation>%1, %2 bis %3</translation>
+    </message>
+    <message>
+        <source>Left and Right read values. Hold Shift to select a time range, or Ctrl to pan. Plus and Minus zoom. End returns to the current time.</source>
+        <translation>Links und Rechts lesen Werte ab, wählen mit Umschalt einen Zeitraum aus und verschieben mit Strg die Ansicht. Plus und Minus zoomen. Ende springt zur aktuellen Zeit.</translation>
+    </message>
+    <message>
+        <source>Polling failed: %1</source>
+        <translation>Abfrage fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Alert when a consumer in %1 is blocked for %2.</source>
+        <translation>Alarm, wenn in %1 ein Consumer %2 lang blockiert ist.</translation>
+    </message>
+    <message>
+        <source>Blocked consumer</source>
+        <translation>Blockierter Consumer</translation>
+    </message>
+    <message>
+        <source>This rule cannot fire: this broker does not show blocked consumers. Choose another condition.</source>
+        <translation>Diese Regel kann nicht auslösen: Dieser Broker zeigt blockierte Consumer nicht an. Wählen Sie eine andere Bedingung.</translation>
+    </message>
+    <message>
+        <source>Not evaluated, because the consumer groups cannot be read. Check the connection’s permissions.</source>
+        <translation>Nicht ausgewertet, weil die Consumer-Gruppen nicht gelesen werden können. Prüfen Sie die Berechtigungen der Verbindung.</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 h</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 d</translation>
+    </message>
+    <message>
+        <source>Blocked for %1 in partition %2</source>
+        <translation>Seit %1 in Partition %2 blockiert</translation>
+    </message>
+    <message>
+        <source>Show that message</source>
+        <translation>Nachricht anzeigen</translation>
+    </message>
+    <message>
+        <source>d MMM</source>
+        <comment>a date format</comment>
+        <translation>d. MMM</translation>
+    </message>
+    <message>
+        <source>d MMM yyyy</source>
+        <comment>a date format</comment>
+        <translation>d. MMM yyyy</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+    <message>
+        <source>New, ended</source>
+        <translation>Neu, beendet</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Neu</translation>
+    </message>
+    <message>
+        <source>Came back</source>
+        <translation>Wieder da</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>Beendet</translation>
+    </message>
+    <message>
+        <source>in the last hour</source>
+        <translation>in der letzten Stunde</translation>
+    </message>
+    <message>
+        <source>in the last 24 hours</source>
+        <translation>in den letzten 24 Stunden</translation>
+    </message>
+    <message>
+        <source>in the last 7 days</source>
+        <translation>in den letzten 7 Tagen</translation>
+    </message>
+    <message>
+        <source>since you last looked</source>
+        <translation>seit Ihrem letzten Besuch</translation>
+    </message>
+    <message>
+        <source>No new dead letters %1 in the queues that could be checked</source>
+        <translation>Keine neuen Dead Letters %1 in den prüfbaren Queues</translation>
+    </message>
+    <message>
+        <source>No new dead letters %1</source>
+        <translation>Keine neuen Dead Letters %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln new dead letter(s) %1</source>
+        <translation>
+            <numerusform>Mindestens %Ln neuer Dead Letter %1</numerusform>
+            <numerusform>Mindestens %Ln neue Dead Letters %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new dead letter(s) %1</source>
+        <translation>
+            <numerusform>%Ln neuer Dead Letter %1</numerusform>
+            <numerusform>%Ln neue Dead Letters %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>Nicht verbunden</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Open it to see the error</source>
+        <translation>Öffnen, um den Fehler zu sehen</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>Neu verbinden</translation>
+    </message>
+    <message>
+        <source>a fix held (%1)</source>
+        <translation>eine Korrektur hat gehalten (%1)</translation>
+    </message>
+    <message>
+        <source>Checking for new dead letters…</source>
+        <translation>Suche nach neuen Dead Letters…</translation>
+    </message>
+    <message>
+        <source>No connections yet</source>
+        <translation>Noch keine Verbindungen</translation>
+    </message>
+    <message>
+        <source>The change %1 is not known yet</source>
+        <translation>Die Änderung %1 ist noch unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new cause(s)</source>
+        <translation>
+            <numerusform>%Ln neue Ursache</numerusform>
+            <numerusform>%Ln neue Ursachen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln came back</source>
+        <translation>
+            <numerusform>%Ln wieder da</numerusform>
+            <numerusform>%Ln wieder da</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln blocked consumer group(s)</source>
+        <translation>
+            <numerusform>%Ln blockierte Consumer-Gruppe</numerusform>
+            <numerusform>%Ln blockierte Consumer-Gruppen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s) not fully checked</source>
+        <translation>
+            <numerusform>%Ln Queue nicht vollständig geprüft</numerusform>
+            <numerusform>%Ln Queues nicht vollständig geprüft</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connection(s) not checked</source>
+        <translation>
+            <numerusform>%Ln Verbindung nicht geprüft</numerusform>
+            <numerusform>%Ln Verbindungen nicht geprüft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: last 24 hours</source>
+        <translation>%1: letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>%1, for %2 in partition %3</source>
+        <translation>%1, seit %2 in Partition %3</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>Alarm</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expire(s) within a day, the first in %1</source>
+        <translation>
+            <numerusform>%Ln läuft in %1 ab</numerusform>
+            <numerusform>%Ln laufen binnen eines Tages ab, die erste in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Out of date</source>
+        <translation>Veraltet</translation>
+    </message>
+    <message>
+        <source>Open it to see causes: reading counts as a delivery</source>
+        <translation>Für Ursachen öffnen: Lesen zählt als Zustellung</translation>
+    </message>
+    <message>
+        <source>The causes could not be read</source>
+        <translation>Die Ursachen konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>If reading is audited or counts as a delivery, this may go unnoticed until you load the messages.</source>
+        <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, kann dies unbemerkt bleiben, bis Sie die Nachrichten laden.</translation>
     </message>
 </context>
 <context>
@@ -10911,6 +10978,14 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>Recover only at a lower value, so that a value that fluctuates around the threshold raises only one alert</source>
         <translation>Erst bei einem niedrigeren Wert als behoben werten, damit ein um den Schwellenwert schwankender Wert nur einen Alarm auslöst</translation>
     </message>
+    <message>
+        <source>Consumer group is blocked</source>
+        <translation>Consumer-Gruppe ist blockiert</translation>
+    </message>
+    <message>
+        <source>Any group</source>
+        <translation>Jede Gruppe</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRuleStore</name>
@@ -11154,6 +11229,83 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
 </context>
 <context>
+    <name>dlo::BlockedCell</name>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1, dazu %n weitere</numerusform>
+            <numerusform>%1, dazu %n weitere</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::BlockingMessageDialog</name>
+    <message>
+        <source>The group has moved past that message.</source>
+        <translation>Die Gruppe ist inzwischen über diese Nachricht hinaus.</translation>
+    </message>
+    <message>
+        <source>The partition grew too fast to find that message.</source>
+        <translation>Die Partition ist zu schnell gewachsen, um diese Nachricht zu finden.</translation>
+    </message>
+    <message>
+        <source>The broker no longer lists that message.</source>
+        <translation>Der Broker listet diese Nachricht nicht mehr auf.</translation>
+    </message>
+    <message>
+        <source>Search the consumer’s log for this partition.</source>
+        <translation>Suchen Sie im Log des Consumers nach dieser Partition.</translation>
+    </message>
+    <message>
+        <source>offset %1</source>
+        <translation>Offset %1</translation>
+    </message>
+    <message>
+        <source>sent %1</source>
+        <translation>gesendet %1</translation>
+    </message>
+    <message>
+        <source>%L1 waiting behind it</source>
+        <translation>%L1 dahinter wartend</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Blocking message</source>
+        <translation>Blockierende Nachricht</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>Partition %1</translation>
+    </message>
+    <message>
+        <source>These headers are read-only.</source>
+        <translation>Diese Header sind schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>&amp;Payload</source>
+        <translation>&amp;Payload</translation>
+    </message>
+    <message>
+        <source>&amp;Headers</source>
+        <translation>&amp;Header</translation>
+    </message>
+    <message>
+        <source>This is the first message that the group has not acknowledged. A consumer that reads in batches may be failing on a later one.</source>
+        <translation>Dies ist die erste Nachricht, die die Gruppe nicht bestätigt hat. Ein Consumer, der in Batches liest, scheitert möglicherweise an einer späteren.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+</context>
+<context>
     <name>dlo::BrokerOptions</name>
     <message>
         <source>Rebind to the account of the next login</source>
@@ -11269,10 +11421,18 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::CauseBar</name>
+    <name>dlo::CauseChoice</name>
     <message>
-        <source>Show only these messages in the list</source>
-        <translation>Nur diese Nachrichten in der Liste anzeigen</translation>
+        <source>All causes</source>
+        <translation>Alle Ursachen</translation>
+    </message>
+    <message>
+        <source>%1: all</source>
+        <translation>%1: alle</translation>
+    </message>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
     </message>
 </context>
 <context>
@@ -11338,6 +11498,33 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
             <numerusform>%Ln weitere Ursache mit Notiz</numerusform>
             <numerusform>%Ln weitere Ursachen mit Notiz</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CausesController</name>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Resume loading</source>
+        <translation>Laden fortsetzen</translation>
+    </message>
+    <message>
+        <source>Loading messages…</source>
+        <translation>Nachrichten werden geladen…</translation>
+    </message>
+    <message>
+        <source>Only the loaded messages are counted.</source>
+        <translation>Nur die geladenen Nachrichten sind gezählt.</translation>
+    </message>
+    <message>
+        <source>The DLQ was empty when it was last read.</source>
+        <translation>Die DLQ war beim letzten Lesen leer.</translation>
+    </message>
+    <message>
+        <source>The DLQ has changed since it was read.</source>
+        <translation>Die DLQ hat sich seit dem Lesen geändert.</translation>
     </message>
 </context>
 <context>
@@ -11493,10 +11680,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Nachrichten dieser Ursache als verworfen markieren</translation>
     </message>
     <message>
-        <source>Failure causes of the listed messages appear here, most frequent first.</source>
-        <translation>Hier erscheinen die Fehlerursachen der aufgelisteten Nachrichten, die häufigste zuerst.</translation>
-    </message>
-    <message>
         <source>&amp;Redrive…</source>
         <translation>&amp;Redrive…</translation>
     </message>
@@ -11531,6 +11714,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Press F2 to copy the address.</source>
         <translation>Drücken Sie F2, um die Adresse zu kopieren.</translation>
+    </message>
+    <message>
+        <source>Take the ne&amp;xt step</source>
+        <translation>Nächsten &amp;Schritt ausführen</translation>
+    </message>
+    <message>
+        <source>Press the button in this row (Space)</source>
+        <translation>Die Schaltfläche dieser Zeile drücken (Leertaste)</translation>
+    </message>
+    <message>
+        <source>What the table leaves out</source>
+        <translation>Was in der Tabelle fehlt</translation>
+    </message>
+    <message>
+        <source>Selected cause</source>
+        <translation>Gewählte Ursache</translation>
     </message>
 </context>
 <context>
@@ -11641,14 +11840,6 @@ Nicht verfügbar: %2</translation>
         <translation>Befehlspalette</translation>
     </message>
     <message>
-        <source>Search commands</source>
-        <translation>Befehle suchen</translation>
-    </message>
-    <message>
-        <source>Commands</source>
-        <translation>Befehle</translation>
-    </message>
-    <message>
         <source>Command</source>
         <translation>Befehl</translation>
     </message>
@@ -11665,16 +11856,36 @@ Nicht verfügbar: %2</translation>
         <translation>%1 · nicht verfügbar</translation>
     </message>
     <message>
-        <source>No matching command.</source>
-        <translation>Kein passender Befehl.</translation>
-    </message>
-    <message>
-        <source>Search commands, or paste a link</source>
-        <translation>Befehle suchen oder einen Link einfügen</translation>
-    </message>
-    <message>
         <source>Press Enter to open this link.</source>
         <translation>Drücken Sie die Eingabetaste, um diesen Link zu öffnen.</translation>
+    </message>
+    <message>
+        <source>Search queues and commands</source>
+        <translation>Queues und Befehle suchen</translation>
+    </message>
+    <message>
+        <source>Search queues and commands, or paste a link</source>
+        <translation>Queues und Befehle suchen oder einen Link einfügen</translation>
+    </message>
+    <message>
+        <source>Queues and commands</source>
+        <translation>Queues und Befehle</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>nicht verbunden</translation>
+    </message>
+    <message>
+        <source>Open this connection</source>
+        <translation>Diese Verbindung öffnen</translation>
+    </message>
+    <message>
+        <source>Open it in %1</source>
+        <translation>In %1 öffnen</translation>
+    </message>
+    <message>
+        <source>No matching command, and no such queue in the open connections.</source>
+        <translation>Kein passender Befehl und keine solche Queue in den offenen Verbindungen.</translation>
     </message>
 </context>
 <context>
@@ -11779,32 +11990,12 @@ Nicht verfügbar: %2</translation>
         <translation>Konto %1</translation>
     </message>
     <message>
-        <source>Last updated</source>
-        <translation>Zuletzt aktualisiert</translation>
-    </message>
-    <message>
         <source>disconnected</source>
         <translation>getrennt</translation>
     </message>
     <message>
-        <source>loading…</source>
-        <translation>wird geladen…</translation>
-    </message>
-    <message>
-        <source>not loaded yet</source>
-        <translation>noch nicht geladen</translation>
-    </message>
-    <message>
-        <source>updated %1</source>
-        <translation>Stand %1</translation>
-    </message>
-    <message>
         <source>Show the alerts that are firing</source>
         <translation>Aktive Alarme anzeigen</translation>
-    </message>
-    <message>
-        <source>Alerts (%1)</source>
-        <translation>Alarme (%1)</translation>
     </message>
     <message>
         <source>Reconnected at %1</source>
@@ -11823,8 +12014,19 @@ Nicht verfügbar: %2</translation>
         <translation>Cluster %1</translation>
     </message>
     <message>
-        <source>FILE · %1 · read-only</source>
-        <translation>DATEI · %1 · schreibgeschützt</translation>
+        <source>Find a queue or command (%1)</source>
+        <translation>Queue oder Befehl suchen (%1)</translation>
+    </message>
+    <message>
+        <source>%1 · locked</source>
+        <translation>%1 · gesperrt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln alert(s)</source>
+        <translation>
+            <numerusform>%Ln Alarm</numerusform>
+            <numerusform>%Ln Alarme</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12271,6 +12473,14 @@ Nicht verfügbar: %2</translation>
         <source>Find by name…</source>
         <translation>Nach Namen suchen…</translation>
     </message>
+    <message>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Filter the sidebar by name</source>
+        <translation>Seitenleiste nach Namen filtern</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionTreeProxy</name>
@@ -12387,6 +12597,10 @@ Nicht verfügbar: %2</translation>
         <source>DLQ depth over the last 15 minutes, and its change in the last 5</source>
         <translation>DLQ-Tiefe der letzten 15 Minuten und ihre Änderung in den letzten 5</translation>
     </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConsumerGroupsController</name>
@@ -12472,33 +12686,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 (conflates)</source>
         <translation>%1 (fasst zusammen)</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::ConsumerTable</name>
-    <message>
-        <source>Consumers</source>
-        <translation>Consumer</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>Wartend</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>%1, plus unread partitions</source>
-        <translation>%1, dazu ungelesene Partitionen</translation>
-    </message>
-    <message>
-        <source>Consumer group</source>
-        <translation>Consumer-Gruppe</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
     </message>
 </context>
 <context>
@@ -12725,23 +12912,10 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::DepthContent</name>
+    <name>dlo::DepthFrame</name>
     <message>
-        <source>%1 arrived, %2 redriven in %3</source>
-        <comment>numbers of messages, and a time such as 5 min</comment>
-        <translation>Eingang: %1, Redrive: %2 in %3</translation>
-    </message>
-    <message>
-        <source>Total: %1</source>
-        <translation>Gesamt: %1</translation>
-    </message>
-    <message>
-        <source>in the future</source>
-        <translation>in der Zukunft</translation>
-    </message>
-    <message>
-        <source>no data for this time</source>
-        <translation>keine Daten für diesen Zeitpunkt</translation>
+        <source>ddd d MMM</source>
+        <translation>ddd d. MMM</translation>
     </message>
 </context>
 <context>
@@ -12753,26 +12927,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Alert &gt; %1</source>
         <translation>Alarm &gt; %1</translation>
-    </message>
-    <message>
-        <source>No data: the connection was closed, or the broker did not respond.</source>
-        <translation>Keine Daten: Die Verbindung war geschlossen oder der Broker hat nicht geantwortet.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::DepthLegend</name>
-    <message>
-        <source>%1: %2</source>
-        <comment>a queue and its depth</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Chart legend</source>
-        <translation>Diagrammlegende</translation>
-    </message>
-    <message>
-        <source>Press Space to show or hide a series</source>
-        <translation>Die Leertaste blendet eine Datenreihe ein oder aus</translation>
     </message>
 </context>
 <context>
@@ -12786,14 +12940,6 @@ Nicht verfügbar: %2</translation>
         <translation>DLQ-Tiefe im Zeitverlauf</translation>
     </message>
     <message>
-        <source>Left and Right read values. Hold Shift to select a time range, or Ctrl to pan. Plus and Minus zoom. End returns to the current time.</source>
-        <translation>Links und Rechts lesen Werte ab, wählen mit Umschalt einen Zeitraum aus und verschieben mit Strg die Ansicht. Plus und Minus zoomen. Ende springt zur aktuellen Zeit.</translation>
-    </message>
-    <message>
-        <source>DLQ depth at the cursor</source>
-        <translation>DLQ-Tiefe am Cursor</translation>
-    </message>
-    <message>
         <source>Connect to a broker to see DLQ depth over time.</source>
         <translation>Verbinden Sie sich mit einem Broker, um den Verlauf der DLQ-Tiefe zu sehen.</translation>
     </message>
@@ -12802,24 +12948,24 @@ Nicht verfügbar: %2</translation>
         <translation>Verlauf wird geladen…</translation>
     </message>
     <message>
-        <source>No data yet. DLQ depth is recorded while Dead Letter Office is running.</source>
-        <translation>Noch keine Daten. Die DLQ-Tiefe wird aufgezeichnet, solange Dead Letter Office läuft.</translation>
+        <source>(no error text)</source>
+        <translation>(kein Fehlertext)</translation>
     </message>
     <message>
-        <source>No data from %1. Choose a longer time range or click Now.</source>
-        <translation>Keine Daten von %1. Wählen Sie einen längeren Zeitraum oder „Jetzt“.</translation>
+        <source>No data yet.</source>
+        <translation>Noch keine Daten.</translation>
     </message>
     <message>
-        <source>Simulated history until %1</source>
-        <translation>Simulierter Verlauf bis %1</translation>
+        <source>No data from %1. Choose another time range.</source>
+        <translation>Keine Daten von %1. Wählen Sie einen anderen Zeitraum.</translation>
     </message>
     <message>
-        <source>Hatched: no data recorded</source>
-        <translation>Schraffiert: keine Daten aufgezeichnet</translation>
+        <source>Showing all of %1</source>
+        <translation>Gezeigt wird %1 insgesamt</translation>
     </message>
     <message>
-        <source>simulated</source>
-        <translation>simuliert</translation>
+        <source>Recent trend: %1</source>
+        <translation>Jüngster Trend: %1</translation>
     </message>
 </context>
 <context>
@@ -12854,10 +13000,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verwenden Sie die Endung .png, .svg oder .csv.</translation>
     </message>
     <message>
-        <source>Use the extension .png or .svg.</source>
-        <translation>Verwenden Sie die Endung .png oder .svg.</translation>
-    </message>
-    <message>
         <source>Chart saved to %1.</source>
         <translation>Diagramm in %1 gespeichert.</translation>
     </message>
@@ -12882,119 +13024,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::DepthStrip</name>
-    <message>
-        <source>DLQ depth</source>
-        <translation>DLQ-Tiefe</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a queue and its depth</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>no data</source>
-        <translation>keine Daten</translation>
-    </message>
-    <message>
-        <source>Last 24 hours. Click to hide the chart.</source>
-        <translation>Letzte 24 Stunden. Klicken, um das Diagramm auszublenden.</translation>
-    </message>
-    <message>
-        <source>Last 24 hours. Click to show the chart.</source>
-        <translation>Letzte 24 Stunden. Klicken, um das Diagramm anzuzeigen.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::DepthStripFeed</name>
-    <message>
-        <source>All queues</source>
-        <translation>Alle Queues</translation>
-    </message>
-    <message>
-        <source>Selected queues</source>
-        <translation>Ausgewählte Queues</translation>
-    </message>
-    <message>
-        <source>polling failed</source>
-        <translation>Abfrage fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>in all groups</source>
-        <translation>in allen Gruppen</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <comment>follows a count; a queue</comment>
-        <translation>in %1</translation>
-    </message>
-</context>
-<context>
     <name>dlo::DepthTools</name>
-    <message>
-        <source>15 min</source>
-        <translation>15 min</translation>
-    </message>
-    <message>
-        <source>Show the last 15 minutes</source>
-        <translation>Letzte 15 Minuten anzeigen</translation>
-    </message>
-    <message>
-        <source>1 h</source>
-        <translation>1 h</translation>
-    </message>
-    <message>
-        <source>Show the last hour</source>
-        <translation>Letzte Stunde anzeigen</translation>
-    </message>
-    <message>
-        <source>6 h</source>
-        <translation>6 h</translation>
-    </message>
-    <message>
-        <source>Show the last 6 hours</source>
-        <translation>Letzte 6 Stunden anzeigen</translation>
-    </message>
-    <message>
-        <source>24 h</source>
-        <translation>24 h</translation>
-    </message>
-    <message>
-        <source>Show the last 24 hours</source>
-        <translation>Letzte 24 Stunden anzeigen</translation>
-    </message>
-    <message>
-        <source>7 d</source>
-        <translation>7 T</translation>
-    </message>
-    <message>
-        <source>Show the last 7 days</source>
-        <translation>Letzte 7 Tage anzeigen</translation>
-    </message>
-    <message>
-        <source>30 d</source>
-        <translation>30 T</translation>
-    </message>
-    <message>
-        <source>Show the last 30 days</source>
-        <translation>Letzte 30 Tage anzeigen</translation>
-    </message>
-    <message>
-        <source>90 d</source>
-        <translation>90 T</translation>
-    </message>
-    <message>
-        <source>Show the last 90 days</source>
-        <translation>Letzte 90 Tage anzeigen</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>Stacked</source>
-        <translation>Gestapelt</translation>
-    </message>
     <message>
         <source>Arrivals</source>
         <translation>Eingänge</translation>
@@ -13004,28 +13034,49 @@ Nicht verfügbar: %2</translation>
         <translation>Speichern…</translation>
     </message>
     <message>
-        <source>Follow the current time (End)</source>
-        <translation>Der aktuellen Zeit folgen (Ende)</translation>
-    </message>
-    <message>
-        <source>Stack the series so that the top line shows the total</source>
-        <translation>Datenreihen stapeln, sodass die oberste Linie die Summe zeigt</translation>
-    </message>
-    <message>
         <source>Log scale</source>
         <translation>Log. Skala</translation>
     </message>
     <message>
-        <source>Use a logarithmic scale (not available when stacked)</source>
-        <translation>Logarithmische Skala verwenden (nicht bei gestapelter Ansicht)</translation>
+        <source>Chart</source>
+        <translation>Diagramm</translation>
     </message>
     <message>
-        <source>Show how many dead letters arrived and how many were redriven</source>
-        <translation>Anzahl der eingegangenen und per Redrive gesendeten Dead Letters anzeigen</translation>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
     </message>
     <message>
-        <source>Save the chart as an image or its data as CSV</source>
-        <translation>Diagramm als Bild oder seine Daten als CSV speichern</translation>
+        <source>Back to now</source>
+        <translation>Zurück zur aktuellen Zeit</translation>
+    </message>
+    <message>
+        <source>Chart options and export</source>
+        <translation>Diagrammoptionen und Export</translation>
+    </message>
+    <message>
+        <source>Time range of the chart</source>
+        <translation>Zeitraum des Diagramms</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n Minute</numerusform>
+            <numerusform>%n Minuten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hour(s)</source>
+        <translation>
+            <numerusform>%n Stunde</numerusform>
+            <numerusform>%n Stunden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n Tag</numerusform>
+            <numerusform>%n Tage</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13202,18 +13253,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>dlo::DiagnosisController</name>
-    <message>
-        <source>Compare with &amp;healthy messages…</source>
-        <translation>Mit &amp;intakten Nachrichten vergleichen…</translation>
-    </message>
-    <message>
-        <source>Open a file of messages that the consumer accepts</source>
-        <translation>Eine Datei mit Nachrichten öffnen, die der Consumer annimmt</translation>
-    </message>
-    <message>
-        <source>Select a message.</source>
-        <translation>Wählen Sie eine Nachricht aus.</translation>
-    </message>
     <message>
         <source>Possibly related: %1</source>
         <translation>Möglicher Zusammenhang: %1</translation>
@@ -13960,6 +13999,25 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::EnvironmentLabel</name>
+    <message>
+        <source>file</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>development</source>
+        <translation>Entwicklung</translation>
+    </message>
+    <message>
+        <source>staging</source>
+        <translation>Staging</translation>
+    </message>
+    <message>
+        <source>production</source>
+        <translation>Produktion</translation>
+    </message>
+</context>
+<context>
     <name>dlo::ExpiryNotice</name>
     <message numerus="yes">
         <source>%Ln message(s) expire within 24 hours, the first at %1.</source>
@@ -14152,29 +14210,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::FailureBars</name>
-    <message>
-        <source>Failures over time</source>
-        <translation>Fehler im Zeitverlauf</translation>
-    </message>
-    <message>
-        <source>Drag to filter by time range. Keyboard: arrow keys to move, Shift to select, Esc to clear</source>
-        <translation>Ziehen, um nach Zeitraum zu filtern. Tastatur: Pfeiltasten zum Bewegen, Umschalt zum Auswählen, Esc zum Aufheben</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %Ln message(s)</source>
-        <comment>a range of time</comment>
-        <translation>
-            <numerusform>%1: %Ln Nachricht</numerusform>
-            <numerusform>%1: %Ln Nachrichten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Failure times not reported</source>
-        <translation>Fehlerzeitpunkte nicht gemeldet</translation>
-    </message>
-</context>
-<context>
     <name>dlo::FailureOptionsForm</name>
     <message>
         <source>&amp;Keep failure headers and wrappers when redriving</source>
@@ -14203,33 +14238,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Failure reasons from the broker and common frameworks are detected automatically. Add a mapping if your consumers use their own format.</source>
         <translation>Fehlergründe des Brokers und gängiger Frameworks werden automatisch erkannt. Fügen Sie eine Zuordnung hinzu, wenn Ihre Consumer ein eigenes Format verwenden.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::FailureStrip</name>
-    <message>
-        <source>Failures over time</source>
-        <translation>Fehler im Zeitverlauf</translation>
-    </message>
-    <message>
-        <source>Show or hide the failure histogram</source>
-        <translation>Fehlerhistogramm ein- oder ausblenden</translation>
-    </message>
-    <message>
-        <source>Failures at the cursor</source>
-        <translation>Fehler am Cursor</translation>
-    </message>
-    <message>
-        <source>Expanded</source>
-        <translation>Ausgeklappt</translation>
-    </message>
-    <message>
-        <source>Collapsed</source>
-        <translation>Eingeklappt</translation>
-    </message>
-    <message>
-        <source>Messages by send time</source>
-        <translation>Nachrichten nach Sendezeit</translation>
     </message>
 </context>
 <context>
@@ -14587,10 +14595,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::FilterBar</name>
     <message>
-        <source>Filter: text, queue:orders, failed:2h, /amount &gt; 100…</source>
-        <translation>Filter: Text, queue:orders, failed:2h, /amount &gt; 100…</translation>
-    </message>
-    <message>
         <source>Message filter</source>
         <translation>Nachrichtenfilter</translation>
     </message>
@@ -14607,13 +14611,8 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>queue:a,b findet beide; -queue:a schließt aus. Setzen Sie eingefügten Text in Anführungszeichen oder drücken Sie Umschalt+Eingabe.</translation>
     </message>
     <message>
-        <source>%1: remove from the filter</source>
-        <translation>%1: aus dem Filter entfernen</translation>
-    </message>
-    <message>
-        <source>%1. Click to clear</source>
-        <comment>a filter</comment>
-        <translation>%1. Zum Entfernen klicken</translation>
+        <source>Filter</source>
+        <translation>Filter</translation>
     </message>
 </context>
 <context>
@@ -14817,8 +14816,8 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Beginnen Sie mit der Queue, die die meisten Dead Letters hat.</translation>
     </message>
     <message>
-        <source>Pick its top failure cause, review the suggested fix, and wait for “Held”.</source>
-        <translation>Wählen Sie ihre häufigste Fehlerursache, prüfen Sie die vorgeschlagene Korrektur und warten Sie auf „Gehalten“.</translation>
+        <source>Click its top failure cause below the chart, review the suggested fix, and wait for “Held”.</source>
+        <translation>Klicken Sie unter dem Diagramm auf ihre häufigste Fehlerursache, prüfen Sie die vorgeschlagene Korrektur und warten Sie auf „Gehalten“.</translation>
     </message>
 </context>
 <context>
@@ -15172,45 +15171,74 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Share</source>
-        <translation>Anteil</translation>
-    </message>
-    <message>
         <source>Failure time not reported</source>
         <translation>Fehlerzeitpunkt nicht gemeldet</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s), %1 of payload</source>
-        <translation>
-            <numerusform>%Ln Nachricht, %1 Payload</numerusform>
-            <numerusform>%Ln Nachrichten, %1 Payload</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Peak: %1 failed from %2</source>
-        <comment>a number, a range of time</comment>
-        <translation>Spitze: %1 fehlgeschlagen von %2</translation>
-    </message>
-    <message>
-        <source>Count</source>
-        <translation>Anzahl</translation>
-    </message>
-    <message>
-        <source>First seen</source>
-        <translation>Zuerst</translation>
-    </message>
-    <message>
-        <source>Last seen</source>
-        <translation>Zuletzt</translation>
-    </message>
-    <message>
-        <source>Trend</source>
-        <translation>Verlauf</translation>
     </message>
     <message>
         <source>%1 (note: %2)</source>
         <comment>a failure cause and its note</comment>
         <translation>%1 (Notiz: %2)</translation>
+    </message>
+    <message>
+        <source>Review fix: %1</source>
+        <translation>Korrektur prüfen: %1</translation>
+    </message>
+    <message>
+        <source>Fill in from CSV…</source>
+        <translation>Aus CSV ergänzen…</translation>
+    </message>
+    <message>
+        <source>Redrive…</source>
+        <translation>Redrive…</translation>
+    </message>
+    <message>
+        <source>Show messages</source>
+        <translation>Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>This fix has held for the same cause before.</source>
+        <translation>Diese Korrektur hat bei derselben Ursache schon einmal gehalten.</translation>
+    </message>
+    <message>
+        <source>Each message needs its own value.</source>
+        <translation>Jede Nachricht braucht einen eigenen Wert.</translation>
+    </message>
+    <message>
+        <source>The error is not about the payload.</source>
+        <translation>Der Fehler betrifft nicht die Payload.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) (%1), %2 of payload</source>
+        <translation>
+            <numerusform>%Ln Nachricht (%1), %2 Payload</numerusform>
+            <numerusform>%Ln Nachrichten (%1), %2 Payload</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Press Space for the next step: %1</source>
+        <translation>Leertaste für den nächsten Schritt: %1</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>First</source>
+        <comment>failure</comment>
+        <translation>Zuerst</translation>
+    </message>
+    <message>
+        <source>Last</source>
+        <comment>failure</comment>
+        <translation>Zuletzt</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Nächster Schritt</translation>
     </message>
 </context>
 <context>
@@ -15323,13 +15351,13 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
             <numerusform>%1 (Top %2 angezeigt; %Ln Nachrichten in den übrigen)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
+    </message>
 </context>
 <context>
     <name>dlo::GroupsTable</name>
-    <message>
-        <source>Always s&amp;how column</source>
-        <translation>&amp;Spalte immer anzeigen</translation>
-    </message>
     <message>
         <source>Failure causes</source>
         <translation>Fehlerursachen</translation>
@@ -15797,14 +15825,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
 </context>
 <context>
     <name>dlo::IncidentController</name>
-    <message>
-        <source>Save i&amp;ncident file…</source>
-        <translation>Vorfallsdatei &amp;speichern…</translation>
-    </message>
-    <message>
-        <source>Save masked messages with their notes, fixes and runs for a colleague</source>
-        <translation>Maskierte Nachrichten mit ihren Notizen, Korrekturen und Läufen für das Team speichern</translation>
-    </message>
     <message>
         <source>Notes, fixes and runs…</source>
         <translation>Notizen, Korrekturen und Läufe…</translation>
@@ -16439,6 +16459,14 @@ Nicht verfügbar: %2</translation>
         <source>Message: %1</source>
         <translation>Nachricht: %1</translation>
     </message>
+    <message>
+        <source>Compare with &amp;healthy messages…</source>
+        <translation>Mit &amp;intakten Nachrichten vergleichen…</translation>
+    </message>
+    <message>
+        <source>Open a file of messages that the consumer accepts</source>
+        <translation>Eine Datei mit Nachrichten öffnen, die der Consumer annimmt</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterCellDelegate</name>
@@ -16584,6 +16612,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Compare with healthy messages from a file to find the faulty field</source>
         <translation>Mit intakten Nachrichten aus einer Datei vergleichen, um das fehlerhafte Feld zu finden</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
     </message>
 </context>
 <context>
@@ -16817,117 +16849,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::LettersPane</name>
     <message>
-        <source>Retry</source>
-        <translation>Wiederholen</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stoppen</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>All dead letters</source>
-        <translation>Alle Dead Letters</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>stopped: there may be more</source>
-        <translation>gestoppt: möglicherweise unvollständig</translation>
-    </message>
-    <message>
         <source>Connecting to %1…</source>
         <translation>Verbindung zu %1 wird hergestellt…</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>Aktualisieren</translation>
-    </message>
-    <message>
-        <source>%1 of at least %2</source>
-        <translation>%1 von mindestens %2</translation>
-    </message>
-    <message>
-        <source>Message list scope</source>
-        <translation>Umfang der Nachrichtenliste</translation>
-    </message>
-    <message>
-        <source>Message list summary</source>
-        <translation>Zusammenfassung der Nachrichtenliste</translation>
-    </message>
-    <message>
-        <source>Loading messages</source>
-        <translation>Nachrichten werden geladen</translation>
-    </message>
-    <message>
-        <source>Stop loading and keep the messages loaded so far</source>
-        <translation>Laden stoppen und bereits geladene Nachrichten behalten</translation>
-    </message>
-    <message>
-        <source>Stop loading</source>
-        <translation>Laden stoppen</translation>
-    </message>
-    <message>
-        <source>Resume loading</source>
-        <translation>Laden fortsetzen</translation>
-    </message>
-    <message>
-        <source>Resume where loading stopped, without reading messages twice</source>
-        <translation>An der unterbrochenen Stelle fortsetzen, ohne Nachrichten doppelt zu lesen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln new message(s) for this list.</source>
-        <translation>
-            <numerusform>%Ln neue Nachricht für diese Liste.</numerusform>
-            <numerusform>%Ln neue Nachrichten für diese Liste.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>searching…</source>
-        <translation>Suche läuft…</translation>
-    </message>
-    <message numerus="yes">
-        <source>broker error at row(s) %1</source>
-        <translation>
-            <numerusform>Broker-Fehler in Zeile %1</numerusform>
-            <numerusform>Broker-Fehler in den Zeilen %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln unreadable row(s) not shown</source>
-        <translation>
-            <numerusform>%Ln unlesbare Zeile nicht angezeigt</numerusform>
-            <numerusform>%Ln unlesbare Zeilen nicht angezeigt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 loaded</source>
-        <translation>%1 geladen</translation>
-    </message>
-    <message>
-        <source>%1 msg/s</source>
-        <translation>%1 Nachr./s</translation>
-    </message>
-    <message>
-        <source>cannot write the temporary file (%1): messages stay in memory</source>
-        <translation>temporäre Datei nicht beschreibbar (%1): Nachrichten bleiben im Arbeitsspeicher</translation>
-    </message>
-    <message>
-        <source>cache limit exceeded: payloads that may have been encrypted are not written to disk</source>
-        <translation>Cache-Limit überschritten: möglicherweise entschlüsselte Payloads werden nicht ausgelagert</translation>
-    </message>
-    <message>
-        <source>messages with no failure time are hidden</source>
-        <translation>Nachrichten ohne Fehlerzeitpunkt sind ausgeblendet</translation>
-    </message>
-    <message>
-        <source>Filter: %1</source>
-        <translation>Filter: %1</translation>
     </message>
     <message>
         <source>Open a connection to see its dead letters.</source>
@@ -16958,10 +16881,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Nachrichten konnten nicht geladen werden.</translation>
     </message>
     <message>
-        <source>Messages have not been read yet. See the notice above.</source>
-        <translation>Die Nachrichten wurden noch nicht gelesen. Beachten Sie den Hinweis oben.</translation>
-    </message>
-    <message>
         <source>Select a queue or consumer group to see its dead letters.</source>
         <translation>Wählen Sie eine Queue oder Consumer-Gruppe, um ihre Dead Letters zu sehen.</translation>
     </message>
@@ -16974,29 +16893,12 @@ Nicht verfügbar: %2</translation>
         <translation>Filter zurücksetzen</translation>
     </message>
     <message>
-        <source>The connection is back. Refresh to load the messages.</source>
-        <translation>Die Verbindung ist wiederhergestellt. Aktualisieren Sie, um die Nachrichten zu laden.</translation>
-    </message>
-    <message>
         <source>No matches in this time range.</source>
         <translation>Keine Treffer in diesem Zeitraum.</translation>
     </message>
     <message>
         <source>No matches.</source>
         <translation>Keine Treffer.</translation>
-    </message>
-    <message>
-        <source>%1 selected</source>
-        <translation>%1 ausgewählt</translation>
-    </message>
-    <message>
-        <source>calculating…</source>
-        <translation>wird berechnet…</translation>
-    </message>
-    <message>
-        <source>failed %1</source>
-        <comment>a time, or a range: 09:40 to 09:55</comment>
-        <translation>fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>No handled dead letters.</source>
@@ -17007,31 +16909,12 @@ Nicht verfügbar: %2</translation>
         <translation>Keine offenen Dead Letters.</translation>
     </message>
     <message>
-        <source>transaction ID: %1</source>
-        <translation>Transaktions-ID: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln left out: the filtered value is unknown</source>
-        <translation>
-            <numerusform>%Ln ausgelassen: Der gefilterte Wert ist unbekannt</numerusform>
-            <numerusform>%Ln ausgelassen: Der gefilterte Wert ist unbekannt</numerusform>
-        </translation>
+        <source>Messages have not been read yet. See the notice below.</source>
+        <translation>Die Nachrichten wurden noch nicht gelesen. Beachten Sie den Hinweis unten.</translation>
     </message>
     <message>
-        <source>by record timestamp, which may be that of the source</source>
-        <translation>nach Record-Zeitstempel, der von der Quelle stammen kann</translation>
-    </message>
-    <message>
-        <source>now %1 in the DLQ, press F5</source>
-        <translation>jetzt %1 in der DLQ, F5 drücken</translation>
-    </message>
-    <message>
-        <source>the DLQ may have changed, press F5</source>
-        <translation>die DLQ kann sich geändert haben, F5 drücken</translation>
-    </message>
-    <message>
-        <source>Rebind…</source>
-        <translation>Neu binden…</translation>
+        <source>Loading was stopped. Press F5 to load the messages.</source>
+        <translation>Das Laden wurde angehalten. F5 lädt die Nachrichten.</translation>
     </message>
 </context>
 <context>
@@ -17061,14 +16944,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>“%1” (%2 at %3)</source>
         <translation>„%1“ (%2 unter %3)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;link</source>
-        <translation>&amp;Link kopieren</translation>
-    </message>
-    <message>
-        <source>Copy a link to the selected message, or else to this list and its filter</source>
-        <translation>Einen Link zur ausgewählten Nachricht kopieren, sonst zu dieser Liste und ihrem Filter</translation>
     </message>
     <message>
         <source>No connection is open.</source>
@@ -17171,6 +17046,161 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::ListNotices</name>
+    <message>
+        <source>Retry</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Rebind…</source>
+        <translation>Neu binden…</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The connection is back. Refresh to load the messages.</source>
+        <translation>Die Verbindung ist wiederhergestellt. Aktualisieren Sie, um die Nachrichten zu laden.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ListStatus</name>
+    <message>
+        <source>%1 selected</source>
+        <translation>%1 ausgewählt</translation>
+    </message>
+    <message>
+        <source>calculating…</source>
+        <translation>wird berechnet…</translation>
+    </message>
+    <message>
+        <source>failed %1</source>
+        <comment>a time, or a range: 09:40 to 09:55</comment>
+        <translation>fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Refresh the list</source>
+        <translation>Die Liste aktualisieren</translation>
+    </message>
+    <message>
+        <source>Message list summary</source>
+        <translation>Zusammenfassung der Nachrichtenliste</translation>
+    </message>
+    <message>
+        <source>Loading messages</source>
+        <translation>Nachrichten werden geladen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Stop loading and keep the messages loaded so far</source>
+        <translation>Laden stoppen und bereits geladene Nachrichten behalten</translation>
+    </message>
+    <message>
+        <source>Stop loading</source>
+        <translation>Laden stoppen</translation>
+    </message>
+    <message>
+        <source>Resume loading</source>
+        <translation>Laden fortsetzen</translation>
+    </message>
+    <message>
+        <source>Resume where loading stopped, without reading messages twice</source>
+        <translation>An der unterbrochenen Stelle fortsetzen, ohne Nachrichten doppelt zu lesen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new message(s) (F5)</source>
+        <translation>
+            <numerusform>%Ln neue Nachricht (F5)</numerusform>
+            <numerusform>%Ln neue Nachrichten (F5)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The DLQ may have changed (F5)</source>
+        <translation>Die DLQ kann sich geändert haben (F5)</translation>
+    </message>
+    <message>
+        <source>Now %1 in the DLQ (F5)</source>
+        <translation>Jetzt %1 in der DLQ (F5)</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 of at least %2</source>
+        <translation>%1 von mindestens %2</translation>
+    </message>
+    <message>
+        <source>searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln left out: the filtered value is unknown</source>
+        <translation>
+            <numerusform>%Ln ausgelassen: Der gefilterte Wert ist unbekannt</numerusform>
+            <numerusform>%Ln ausgelassen: Der gefilterte Wert ist unbekannt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>by record timestamp, which may be that of the source</source>
+        <translation>nach Record-Zeitstempel, der von der Quelle stammen kann</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unreadable row(s) not shown</source>
+        <translation>
+            <numerusform>%Ln unlesbare Zeile nicht angezeigt</numerusform>
+            <numerusform>%Ln unlesbare Zeilen nicht angezeigt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>transaction ID: %1</source>
+        <translation>Transaktions-ID: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>broker error at row(s) %1</source>
+        <translation>
+            <numerusform>Broker-Fehler in Zeile %1</numerusform>
+            <numerusform>Broker-Fehler in den Zeilen %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 loaded</source>
+        <translation>%1 geladen</translation>
+    </message>
+    <message>
+        <source>%1 msg/s</source>
+        <translation>%1 Nachr./s</translation>
+    </message>
+    <message>
+        <source>stopped: there may be more</source>
+        <translation>gestoppt: möglicherweise unvollständig</translation>
+    </message>
+    <message>
+        <source>cannot write the temporary file (%1): messages stay in memory</source>
+        <translation>temporäre Datei nicht beschreibbar (%1): Nachrichten bleiben im Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>cache limit exceeded: payloads that may have been encrypted are not written to disk</source>
+        <translation>Cache-Limit überschritten: möglicherweise entschlüsselte Payloads werden nicht ausgelagert</translation>
+    </message>
+    <message>
+        <source>messages with no failure time are hidden</source>
+        <translation>Nachrichten ohne Fehlerzeitpunkt sind ausgeblendet</translation>
+    </message>
+    <message>
+        <source>Filter: %1</source>
+        <translation>Filter: %1</translation>
+    </message>
+</context>
+<context>
     <name>dlo::LookupForm</name>
     <message>
         <source>CSV file</source>
@@ -17262,10 +17292,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 – Dead Letter Office</translation>
     </message>
     <message>
-        <source>Selection cleared: it would be split into thousands of ranges.</source>
-        <translation>Auswahl aufgehoben: Sie würde in Tausende Bereiche zerfallen.</translation>
-    </message>
-    <message>
         <source>The start page is already shown.</source>
         <translation>Die Startseite wird bereits angezeigt.</translation>
     </message>
@@ -17273,6 +17299,14 @@ Nicht verfügbar: %2</translation>
         <source>this review</source>
         <comment>All dead letters of …</comment>
         <translation>dieser Vorschau</translation>
+    </message>
+    <message>
+        <source>Open the Messages tab of a queue first.</source>
+        <translation>Öffnen Sie zuerst den Tab „Nachrichten“ einer Queue.</translation>
+    </message>
+    <message>
+        <source>Open a queue first.</source>
+        <translation>Öffnen Sie zuerst eine Queue.</translation>
     </message>
 </context>
 <context>
@@ -17600,10 +17634,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Help</source>
         <translation>&amp;Hilfe</translation>
-    </message>
-    <message>
-        <source>Main toolbar</source>
-        <translation>Hauptwerkzeugleiste</translation>
     </message>
     <message>
         <source>&amp;Message</source>
@@ -18036,28 +18066,105 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::NumberTile</name>
+    <name>dlo::NextStepController</name>
+    <message numerus="yes">
+        <source>%Ln message(s) of other queues or consumer groups are not included.</source>
+        <translation>
+            <numerusform>%Ln Nachricht einer anderen Queue oder Consumer-Gruppe ist nicht enthalten.</numerusform>
+            <numerusform>%Ln Nachrichten anderer Queues oder Consumer-Gruppen sind nicht enthalten.</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
+        <source>The list is incomplete. Only loaded messages are included.</source>
+        <translation>Die Liste ist unvollständig. Nur geladene Nachrichten sind enthalten.</translation>
+    </message>
+    <message>
+        <source>Your drafts are not sent.</source>
+        <translation>Ihre Entwürfe werden nicht gesendet.</translation>
     </message>
 </context>
 <context>
-    <name>dlo::OverviewBand</name>
-    <message>
-        <source>not connected</source>
-        <translation>nicht verbunden</translation>
+    <name>dlo::OverviewModel</name>
+    <message numerus="yes">
+        <source>%Ln empty queue(s)</source>
+        <translation>
+            <numerusform>%Ln leere Queue</numerusform>
+            <numerusform>%Ln leere Queues</numerusform>
+        </translation>
     </message>
     <message>
-        <source>closed</source>
-        <translation>getrennt</translation>
+        <source>All queues</source>
+        <translation>Alle Queues</translation>
+    </message>
+    <message>
+        <source>Space: %1</source>
+        <translation>Leertaste: %1</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Depth</source>
+        <translation>Tiefe</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <comment>of a queue&apos;s depth</comment>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>7 days</source>
+        <translation>7 Tage</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Zu beachten</translation>
     </message>
 </context>
 <context>
-    <name>dlo::OverviewCell</name>
+    <name>dlo::OverviewPage</name>
     <message>
-        <source>ALERT</source>
-        <translation>ALARM</translation>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Since I last looked</source>
+        <translation>Seit meinem letzten Besuch</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Letzte Stunde</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::OverviewTable</name>
+    <message>
+        <source>Queues of all connections</source>
+        <translation>Queues aller Verbindungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>und %Ln weitere</numerusform>
+            <numerusform>und %Ln weitere</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18067,16 +18174,8 @@ Nicht verfügbar: %2</translation>
         <translation>Übersicht – Dead Letter Office</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Übersicht</translation>
-    </message>
-    <message>
         <source>&amp;Full screen</source>
         <translation>&amp;Vollbild</translation>
-    </message>
-    <message>
-        <source>No connections yet</source>
-        <translation>Noch keine Verbindungen</translation>
     </message>
     <message>
         <source>&amp;Save as image…</source>
@@ -18097,10 +18196,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Choose another folder or file name.</source>
         <translation>Wählen Sie einen anderen Ordner oder Dateinamen.</translation>
-    </message>
-    <message>
-        <source>No connections yet. Add one in the main window.</source>
-        <translation>Noch keine Verbindungen. Fügen Sie im Hauptfenster eine hinzu.</translation>
     </message>
 </context>
 <context>
@@ -19204,6 +19299,29 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::QueueHeading</name>
+    <message>
+        <source>All queues</source>
+        <translation>Alle Queues</translation>
+    </message>
+    <message>
+        <source>depth unknown</source>
+        <translation>Tiefe unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s)</source>
+        <translation>
+            <numerusform>%Ln Dead Letter</numerusform>
+            <numerusform>%Ln Dead Letters</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>arrived %1</source>
+        <comment>+120 arrived since Friday</comment>
+        <translation>eingegangen %1</translation>
+    </message>
+</context>
+<context>
     <name>dlo::QueueMarkController</name>
     <message>
         <source>Mark as DLQ…</source>
@@ -19235,114 +19353,29 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::QueueSummary</name>
+    <name>dlo::QueuePage</name>
     <message>
-        <source>Queue summary</source>
-        <translation>Zusammenfassung der Queue</translation>
-    </message>
-    <message>
-        <source>All queues</source>
-        <translation>Alle Queues</translation>
+        <source>Views of the queue</source>
+        <translation>Ansichten der Queue</translation>
     </message>
     <message>
-        <source>Dead letters</source>
-        <translation>Dead Letters</translation>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
     </message>
     <message>
-        <source>Trend</source>
-        <translation>Verlauf</translation>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
     </message>
     <message>
-        <source>Oldest listed</source>
-        <translation>Älteste gelistete</translation>
+        <source>Consumer groups</source>
+        <translation>Consumer-Gruppen</translation>
     </message>
+</context>
+<context>
+    <name>dlo::QueuePanes</name>
     <message>
-        <source>Not all messages have been read yet.</source>
-        <translation>Es wurden noch nicht alle Nachrichten gelesen.</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>Consumer</translation>
-    </message>
-    <message>
-        <source>Last full refresh: %1. F5 updates this.</source>
-        <translation>Letzte vollständige Aktualisierung: %1. F5 aktualisiert.</translation>
-    </message>
-    <message>
-        <source>Last redrive</source>
-        <translation>Letzter Redrive</translation>
-    </message>
-    <message>
-        <source>Top listed causes</source>
-        <translation>Häufigste Ursachen der Liste</translation>
-    </message>
-    <message>
-        <source>Server-side redrive</source>
-        <translation>Serverseitiger Redrive</translation>
-    </message>
-    <message>
-        <source>&lt; 1 min</source>
-        <translation>&lt; 1 min</translation>
-    </message>
-    <message>
-        <source>%L1 min</source>
-        <translation>%L1 min</translation>
-    </message>
-    <message>
-        <source>%L1 h</source>
-        <translation>%L1 h</translation>
-    </message>
-    <message>
-        <source>%L1 days</source>
-        <comment>at least two</comment>
-        <translation>%L1 Tage</translation>
-    </message>
-    <message>
-        <source>Failed in the last hour</source>
-        <translation>In der letzten Stunde</translation>
-    </message>
-    <message>
-        <source>DLQ depth</source>
-        <translation>DLQ-Tiefe</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln cause(s)</source>
-        <translation>
-            <numerusform>%Ln Ursache</numerusform>
-            <numerusform>%Ln Ursachen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>not reported</source>
-        <translation>nicht gemeldet</translation>
-    </message>
-    <message>
-        <source>Next listed expiry: %1 %2</source>
-        <comment>a time and its zone</comment>
-        <translation>Nächster gelisteter Ablauf: %1 %2</translation>
-    </message>
-    <message>
-        <source>not read yet</source>
-        <translation>noch nicht gelesen</translation>
-    </message>
-    <message>
-        <source>of %L1 listed</source>
-        <translation>von %L1 gelisteten</translation>
-    </message>
-    <message>
-        <source>no failure time</source>
-        <translation>kein Fehlerzeitpunkt</translation>
-    </message>
-    <message>
-        <source>no messages</source>
-        <translation>keine Nachrichten</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more not shown.</source>
-        <translation>
-            <numerusform>%Ln weitere wird nicht angezeigt.</numerusform>
-            <numerusform>%Ln weitere werden nicht angezeigt.</numerusform>
-        </translation>
+        <source>Selection cleared: it would be split into thousands of ranges.</source>
+        <translation>Auswahl aufgehoben: Sie würde in Tausende Bereiche zerfallen.</translation>
     </message>
 </context>
 <context>
@@ -19350,10 +19383,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Queue</source>
         <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Last 5 min</source>
-        <translation>Letzte 5 min</translation>
     </message>
     <message>
         <source>DLQ</source>
@@ -19438,20 +19467,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Messages to read: %1</source>
         <translation>Zu lesende Nachrichten: %1</translation>
-    </message>
-    <message>
-        <source>States and time ran&amp;ge</source>
-        <translation>S&amp;tatus und Zeitraum</translation>
-    </message>
-    <message>
-        <source>%1
-Unavailable: %2</source>
-        <translation>%1
-Nicht verfügbar: %2</translation>
-    </message>
-    <message>
-        <source>Not supported by this broker type.</source>
-        <translation>Von diesem Broker-Typ nicht unterstützt.</translation>
     </message>
 </context>
 <context>
@@ -21236,6 +21251,22 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::SummaryFooter</name>
+    <message>
+        <source>Next listed expiry: %1 %2</source>
+        <comment>a time and its zone</comment>
+        <translation>Nächster gelisteter Ablauf: %1 %2</translation>
+    </message>
+    <message>
+        <source>Server-side redrive</source>
+        <translation>Serverseitiger Redrive</translation>
+    </message>
+    <message>
+        <source>Last redrive: %1</source>
+        <translation>Letzter Redrive: %1</translation>
+    </message>
+</context>
+<context>
     <name>dlo::TextZoom</name>
     <message>
         <source>The text already has this size.</source>
@@ -21244,14 +21275,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>dlo::TicketController</name>
-    <message>
-        <source>Copy for t&amp;icket</source>
-        <translation>Für T&amp;icket kopieren</translation>
-    </message>
-    <message>
-        <source>Copy the failure cause, counts, a masked sample and the actions taken as Markdown</source>
-        <translation>Fehlerursache, Anzahl, ein maskiertes Beispiel und die ausgeführten Aktionen als Markdown kopieren</translation>
-    </message>
     <message>
         <source>Select a failure cause or a message first.</source>
         <translation>Wählen Sie zuerst eine Fehlerursache oder eine Nachricht aus.</translation>
@@ -21279,14 +21302,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Ticket text copied with the masking rules applied.</source>
         <translation>Tickettext mit angewendeten Maskierungsregeln kopiert.</translation>
-    </message>
-    <message>
-        <source>Copy lin&amp;k to failure cause</source>
-        <translation>Link zur Fe&amp;hlerursache kopieren</translation>
-    </message>
-    <message>
-        <source>Copy a link that shows a colleague the messages with this failure cause</source>
-        <translation>Einen Link kopieren, der anderen die Nachrichten mit dieser Fehlerursache zeigt</translation>
     </message>
     <message>
         <source>This file names no broker.</source>
@@ -21785,57 +21800,24 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::TreeRowDelegate</name>
     <message>
-        <source>%1 – connecting…</source>
-        <translation>%1 – wird verbunden…</translation>
-    </message>
-    <message>
-        <source>%1 – connection failed</source>
-        <translation>%1 – Verbindungsfehler</translation>
-    </message>
-    <message>
-        <source>%1 – offline</source>
-        <translation>%1 – offline</translation>
-    </message>
-    <message>
         <source>Queues that are not dead-letter queues</source>
         <translation>Queues, die keine Dead-Letter-Queues sind</translation>
     </message>
-</context>
-<context>
-    <name>dlo::TreeRowDepths</name>
     <message>
-        <source>%1; %2</source>
-        <comment>what changed, and where it is going</comment>
-        <translation>%1; %2</translation>
+        <source>connecting…</source>
+        <translation>wird verbunden…</translation>
     </message>
     <message>
-        <source>No change in the last 5 minutes</source>
-        <translation>Keine Änderung in den letzten 5 Minuten</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
-            <numerusform>%Ln mehr in den letzten 5 Minuten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
-            <numerusform>%Ln weniger in den letzten 5 Minuten</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::TrendChart</name>
-    <message>
-        <source>DLQ depth</source>
-        <translation>DLQ-Tiefe</translation>
+        <source>not connected</source>
+        <translation>nicht verbunden</translation>
     </message>
     <message>
-        <source>At most %L1 since %2</source>
-        <translation>Höchstens %L1 seit %2</translation>
+        <source>offline</source>
+        <translation>offline</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
     </message>
 </context>
 <context>
@@ -22134,6 +22116,25 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::UpdatedLabel</name>
+    <message>
+        <source>Last updated</source>
+        <translation>Zuletzt aktualisiert</translation>
+    </message>
+    <message>
+        <source>Not loaded yet</source>
+        <translation>Noch nicht geladen</translation>
+    </message>
+    <message>
+        <source>Updated %1</source>
+        <translation>Aktualisiert %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
+    </message>
+</context>
+<context>
     <name>dlo::VerdictBanner</name>
     <message>
         <source>Details</source>
@@ -22314,10 +22315,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Neuer Alarm für diese Queue…</translation>
     </message>
     <message>
-        <source>&amp;Overview</source>
-        <translation>Über&amp;sicht</translation>
-    </message>
-    <message>
         <source>Redrive &amp;policy…</source>
         <translation>Redrive-Ri&amp;chtlinie…</translation>
     </message>
@@ -22440,10 +22437,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Publish messages from a file to this connection&apos;s queues</source>
         <translation>Nachrichten aus einer Datei in Queues dieser Verbindung veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Go to the search field of the Connections pane</source>
-        <translation>Zum Suchfeld im Bereich „Verbindungen“ wechseln</translation>
     </message>
     <message>
         <source>Unloc&amp;k…</source>
@@ -22595,13 +22588,57 @@ Nicht verfügbar: %2</translation>
         <source>Set how long the selected queue&apos;s consumers can take to give up on a message</source>
         <translation>Festlegen, wie lange die Consumer der ausgewählten Queue brauchen können, bis sie eine Nachricht aufgeben</translation>
     </message>
+    <message>
+        <source>Copy &amp;link</source>
+        <translation>&amp;Link kopieren</translation>
+    </message>
+    <message>
+        <source>Copy a link to the selected message, or else to this list and its filter</source>
+        <translation>Einen Link zur ausgewählten Nachricht kopieren, sonst zu dieser Liste und ihrem Filter</translation>
+    </message>
+    <message>
+        <source>Copy lin&amp;k to failure cause</source>
+        <translation>Link zur Fe&amp;hlerursache kopieren</translation>
+    </message>
+    <message>
+        <source>Copy a link that shows a colleague the messages with this failure cause</source>
+        <translation>Einen Link kopieren, der anderen die Nachrichten mit dieser Fehlerursache zeigt</translation>
+    </message>
+    <message>
+        <source>Copy for t&amp;icket</source>
+        <translation>Für T&amp;icket kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the failure cause, counts, a masked sample and the actions taken as Markdown</source>
+        <translation>Fehlerursache, Anzahl, ein maskiertes Beispiel und die ausgeführten Aktionen als Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>Save i&amp;ncident file…</source>
+        <translation>Vorfallsdatei &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Save masked messages with their notes, fixes and runs for a colleague</source>
+        <translation>Maskierte Nachrichten mit ihren Notizen, Korrekturen und Läufen für das Team speichern</translation>
+    </message>
+    <message>
+        <source>States and time ran&amp;ge</source>
+        <translation>S&amp;tatus und Zeitraum</translation>
+    </message>
+    <message>
+        <source>Choose the states and the time range to read from the broker</source>
+        <translation>Status und Zeitraum wählen, die vom Broker gelesen werden</translation>
+    </message>
+    <message>
+        <source>Find a queue or consumer group in all connections</source>
+        <translation>Eine Queue oder Consumer-Gruppe in allen Verbindungen suchen</translation>
+    </message>
+    <message>
+        <source>&amp;Overview in a separate window</source>
+        <translation>Über&amp;sicht in eigenem Fenster</translation>
+    </message>
 </context>
 <context>
     <name>dlo::WindowLayout</name>
-    <message>
-        <source>Messages and consumer groups</source>
-        <translation>Nachrichten und Consumer-Gruppen</translation>
-    </message>
     <message>
         <source>Connections</source>
         <translation>Verbindungen</translation>
@@ -22643,8 +22680,8 @@ Nicht verfügbar: %2</translation>
         <translation>Alarme (%L1)</translation>
     </message>
     <message>
-        <source>Queue summary</source>
-        <translation>Zusammenfassung der Queue</translation>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
     </message>
 </context>
 <context>

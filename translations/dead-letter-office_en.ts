@@ -353,6 +353,13 @@
             <numerusform>A redriven message with the same cause as %Ln unchanged messages failed again within the last hour.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Consumer group “%1” is blocked in partition “%2”. %Ln redriven message(s) will wait behind the blocking message.</source>
+        <translation>
+            <numerusform>Consumer group “%1” is blocked in partition “%2”. %Ln redriven message will wait behind the blocking message.</numerusform>
+            <numerusform>Consumer group “%1” is blocked in partition “%2”. %Ln redriven messages will wait behind the blocking message.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -572,14 +579,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln other(s)</source>
-        <comment>queues or groups that are not drawn each for itself</comment>
-        <translation>
-            <numerusform>%Ln other</numerusform>
-            <numerusform>%Ln others</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n s</source>
         <comment>seconds</comment>
         <translation>
@@ -658,56 +657,6 @@
         <translation>
             <numerusform>%Ln day</numerusform>
             <numerusform>%Ln days</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln more in the last 5 minutes</numerusform>
-            <numerusform>%Ln more in the last 5 minutes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more in 5 min</source>
-        <translation>
-            <numerusform>%Ln more in 5 min</numerusform>
-            <numerusform>%Ln more in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <translation>
-            <numerusform>%Ln more</numerusform>
-            <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
-            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in 5 min</source>
-        <translation>
-            <numerusform>%Ln fewer in 5 min</numerusform>
-            <numerusform>%Ln fewer in 5 min</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer</source>
-        <translation>
-            <numerusform>%Ln fewer</numerusform>
-            <numerusform>%Ln fewer</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <comment>queues that are not shown</comment>
-        <translation>
-            <numerusform>and %Ln more</numerusform>
-            <numerusform>and %Ln more</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1068,6 +1017,62 @@
             <numerusform>%Ln queues</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>At least %Ln new dead letter(s) %1</source>
+        <translation>
+            <numerusform>At least %Ln new dead letter %1</numerusform>
+            <numerusform>At least %Ln new dead letters %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new dead letter(s) %1</source>
+        <translation>
+            <numerusform>%Ln new dead letter %1</numerusform>
+            <numerusform>%Ln new dead letters %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new cause(s)</source>
+        <translation>
+            <numerusform>%Ln new cause</numerusform>
+            <numerusform>%Ln new causes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln came back</source>
+        <translation>
+            <numerusform>%Ln came back</numerusform>
+            <numerusform>%Ln came back</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln blocked consumer group(s)</source>
+        <translation>
+            <numerusform>%Ln blocked consumer group</numerusform>
+            <numerusform>%Ln blocked consumer groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s) not fully checked</source>
+        <translation>
+            <numerusform>%Ln queue not fully checked</numerusform>
+            <numerusform>%Ln queues not fully checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln connection(s) not checked</source>
+        <translation>
+            <numerusform>%Ln connection not checked</numerusform>
+            <numerusform>%Ln connections not checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expire(s) within a day, the first in %1</source>
+        <translation>
+            <numerusform>%Ln expires in %1</numerusform>
+            <numerusform>%Ln expire within a day, the first in %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1142,6 +1147,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::BlockedCell</name>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 and %n more</numerusform>
+            <numerusform>%1 and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::CauseNotesView</name>
     <message numerus="yes">
         <source>%Ln more cause(s) with a note</source>
@@ -1169,6 +1184,16 @@
         <translation>
             <numerusform>Compared %1 messages with %Ln other.</numerusform>
             <numerusform>Compared %1 messages with %Ln others.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConnectionBand</name>
+    <message numerus="yes">
+        <source>%Ln alert(s)</source>
+        <translation>
+            <numerusform>%Ln alert</numerusform>
+            <numerusform>%Ln alerts</numerusform>
         </translation>
     </message>
 </context>
@@ -1206,6 +1231,30 @@
         <translation>
             <numerusform>%Ln row saved to %1.</numerusform>
             <numerusform>%Ln rows saved to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DepthTools</name>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minute</numerusform>
+            <numerusform>%n minutes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hour(s)</source>
+        <translation>
+            <numerusform>%n hour</numerusform>
+            <numerusform>%n hours</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
         </translation>
     </message>
 </context>
@@ -1353,17 +1402,6 @@
     </message>
 </context>
 <context>
-    <name>dlo::FailureBars</name>
-    <message numerus="yes">
-        <source>%1: %Ln message(s)</source>
-        <comment>a range of time</comment>
-        <translation>
-            <numerusform>%1: %Ln message</numerusform>
-            <numerusform>%1: %Ln messages</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::FailureView</name>
     <message numerus="yes">
         <source>%Ln time(s)</source>
@@ -1442,10 +1480,10 @@
 <context>
     <name>dlo::GroupRows</name>
     <message numerus="yes">
-        <source>%Ln message(s), %1 of payload</source>
+        <source>%Ln message(s) (%1), %2 of payload</source>
         <translation>
-            <numerusform>%Ln message, %1 of payload</numerusform>
-            <numerusform>%Ln messages, %1 of payload</numerusform>
+            <numerusform>%Ln message (%1), %2 of payload</numerusform>
+            <numerusform>%Ln messages (%1), %2 of payload</numerusform>
         </translation>
     </message>
 </context>
@@ -1626,19 +1664,19 @@
     </message>
 </context>
 <context>
-    <name>dlo::LettersPane</name>
+    <name>dlo::ListStatus</name>
     <message numerus="yes">
-        <source>%Ln new message(s) for this list.</source>
+        <source>%Ln new message(s) (F5)</source>
         <translation>
-            <numerusform>%Ln new message for this list.</numerusform>
-            <numerusform>%Ln new messages for this list.</numerusform>
+            <numerusform>%Ln new message (F5)</numerusform>
+            <numerusform>%Ln new messages (F5)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>broker error at row(s) %1</source>
+        <source>%Ln left out: the filtered value is unknown</source>
         <translation>
-            <numerusform>broker error at row %1</numerusform>
-            <numerusform>broker error at rows %1</numerusform>
+            <numerusform>%Ln left out: the filtered value is unknown</numerusform>
+            <numerusform>%Ln left out: the filtered value is unknown</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1649,10 +1687,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln left out: the filtered value is unknown</source>
+        <source>broker error at row(s) %1</source>
         <translation>
-            <numerusform>%Ln left out: the filtered value is unknown</numerusform>
-            <numerusform>%Ln left out: the filtered value is unknown</numerusform>
+            <numerusform>broker error at row %1</numerusform>
+            <numerusform>broker error at rows %1</numerusform>
         </translation>
     </message>
 </context>
@@ -1697,6 +1735,36 @@
         <translation>
             <numerusform>Expiry could not be checked for %Ln message.</numerusform>
             <numerusform>Expiry could not be checked for %Ln messages.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::NextStepController</name>
+    <message numerus="yes">
+        <source>%Ln message(s) of other queues or consumer groups are not included.</source>
+        <translation>
+            <numerusform>%Ln message of another queue or consumer group is not included.</numerusform>
+            <numerusform>%Ln messages of other queues or consumer groups are not included.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::OverviewModel</name>
+    <message numerus="yes">
+        <source>%Ln empty queue(s)</source>
+        <translation>
+            <numerusform>%Ln empty queue</numerusform>
+            <numerusform>%Ln empty queues</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::OverviewTable</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
         </translation>
     </message>
 </context>
@@ -1758,19 +1826,12 @@
     </message>
 </context>
 <context>
-    <name>dlo::QueueSummary</name>
+    <name>dlo::QueueHeading</name>
     <message numerus="yes">
-        <source>%Ln cause(s)</source>
+        <source>%Ln dead letter(s)</source>
         <translation>
-            <numerusform>%Ln cause</numerusform>
-            <numerusform>%Ln causes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more not shown.</source>
-        <translation>
-            <numerusform>%Ln more not shown.</numerusform>
-            <numerusform>%Ln more not shown.</numerusform>
+            <numerusform>%Ln dead letter</numerusform>
+            <numerusform>%Ln dead letters</numerusform>
         </translation>
     </message>
 </context>
@@ -1963,23 +2024,6 @@
         <translation>
             <numerusform>%Ln message with an unfinished action will be kept.</numerusform>
             <numerusform>%Ln messages with an unfinished action will be kept.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::TreeRowDepths</name>
-    <message numerus="yes">
-        <source>%Ln more in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln more in the last 5 minutes</numerusform>
-            <numerusform>%Ln more in the last 5 minutes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln fewer in the last 5 minutes</source>
-        <translation>
-            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
-            <numerusform>%Ln fewer in the last 5 minutes</numerusform>
         </translation>
     </message>
 </context>
