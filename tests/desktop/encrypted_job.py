@@ -119,7 +119,7 @@ class EncryptedJob(MainJob):
         self.focus(editor)
         app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
         app.wait(lambda: '"version": 3,' in editor.text(), "the edit")
-        app.click("Redrive…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "filler"))
         self.confirm(app.dialog("Republish message"), re.compile("^Republish and "))
         self.card("1 republished")
 
@@ -133,7 +133,7 @@ class EncryptedJob(MainJob):
         self.filter("/version = 7", len(orders))
         app.click(self.list.cell(0))
         app.key("ctrl+a")
-        app.click("Redrive…", "push button", app.find("Queue summary", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "filler"))
         title = f"Republish {len(orders)} messages"
         review = app.dialog(title)
         # The result of the dry run moves the button.

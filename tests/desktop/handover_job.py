@@ -59,6 +59,7 @@ class HandOverJob(MainJob):
 
     def write_note(self, owner, text):
         app = self.app
+        self.show_summary()
         self.focus(self.causes)
         app.key("F2")
         form = app.dialog("Status and note")
@@ -66,6 +67,7 @@ class HandOverJob(MainJob):
         self.enter(re.compile("^Note"), text, form)
         app.click("Save", "push button", form)
         app.wait_until_closed(form)
+        self.show_messages()
 
     def mask_names(self):
         app = self.app
@@ -80,6 +82,7 @@ class HandOverJob(MainJob):
         """Reads the clipboard by pasting it into a form."""
         app = self.app
         app.key(keys)
+        self.show_summary()
         self.focus(self.causes)
         app.key("F2")
         form = app.dialog("Status and note")
@@ -94,6 +97,7 @@ class HandOverJob(MainJob):
         link = app.wait(pasted, f"a link with {parameter}")
         app.key("Escape")
         app.wait_until_closed(form)
+        self.show_messages()
         return link
 
     def save_as(self, file, summary):
@@ -107,7 +111,7 @@ class HandOverJob(MainJob):
     def fix_without_a_broker(self, incident, reply):
         app = self.app
         app.start(str(incident))
-        app.find(re.compile(f"^FILE · {incident.name}"), "label")
+        app.find(re.compile(f"^{incident.name} · file"))
         self.find_list()
         count = len(self.similar())
         app.wait_equal(self.list.row_count, count)

@@ -146,7 +146,7 @@ class MainJob(DesktopCase):
         app.wait_equal(lambda: re.sub(r"\D", "", polling.text()), str(poll_seconds))
         app.click("Save and connect", "push button", form)
         app.wait_until_closed(form)
-        app.find(re.compile(f"^STAGING · {CONNECTION} · "), "label")
+        app.find(re.compile(f"^{CONNECTION} · staging · "))
 
     def open_dlq(self):
         self.show_dlq()
@@ -157,17 +157,27 @@ class MainJob(DesktopCase):
         self.tree = app.find("Connections, queues and consumer groups", "tree")
         app.wait(self.tree_row, f"{self.dlq} in the tree")
         # The broker may have the queues of other tests.
+        app.click("Filter the sidebar by name", "push button")
         app.fill(re.compile("^Find a connection"), self.dlq)
         app.wait_equal(self.tree.row_count, 2)
         app.click(self.tree.cell(self.tree_row()))
         app.find(self.dlq, "label")
         self.allow_reading()
-        self.list = app.find("Dead letters", "table")
-        self.causes = app.find("Failure causes", "table")
+        self.show_messages()
+
+    def show_summary(self):
+        self.app.click("Summary", "page tab")
+        self.causes = self.app.find("Failure causes", "table")
+
+    def show_messages(self):
+        self.app.click("Messages", "page tab")
+        self.list = self.app.find("Dead letters", "table")
 
     def pick_cause(self):
-        row = column(self.causes, "Error").index(self.cause)
+        self.show_summary()
+        row = column(self.causes, "Failure cause").index(self.cause)
         self.app.click(self.causes.cell(row))
+        self.app.find("Dead letters", "table")
         self.check_counts(self.similar())
 
     def sort_against_the_broker(self):
@@ -191,7 +201,7 @@ class MainJob(DesktopCase):
         app.find(re.compile(f"^1 byte changed, {len(letter.payload) - 1} identical"))
         self.offer(len(self.similar()))
 
-        app.click("Redrive…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "filler"))
         review = app.dialog("Republish message")
         app.find(
             re.compile(f"^1 message: .+ → {re.escape(self.source)}$"), within=review
@@ -234,7 +244,7 @@ class MainJob(DesktopCase):
     def remove_one(self):
         app = self.app
         letter = self.select(self.open, 1)
-        pane = app.find("Message", "frame")
+        pane = app.find("Message", "filler")
         app.find(re.compile(f"^{re.escape(letter.cause)}"), "label", pane)
         app.click(f"{self.remove}…", "push button", pane)
         dialog = app.dialog(f"{self.remove} message")
@@ -320,32 +330,45 @@ class MainJob(DesktopCase):
         expected = {
             "broker": total,
             "tree": str(total),
-            "depth strip": [f"{self.dlq}: {total}"],
             "list summary": [f"{len(listed)} of {total}"],
             "list": sorted(letter.id for letter in listed),
+        }
+        self.app.wait_equal(self.list_counts, expected)
+        self.show_summary()
+        expected = {
+            "heading": [str(total)],
             "causes summary": [(str(len(causes)), str(total))],
             "causes": dict(causes),
         }
-        self.app.wait_equal(self.counts, expected)
+        self.app.wait_equal(self.summary_counts, expected)
+        self.show_messages()
 
-    def counts(self):
+    def names(self):
         names = "\n".join(widget.name for _, widget in self.app.root.walk())
         # Nothing arrives in the DLQ during the job.
-        self.assertNotRegex(names, r"new messages? for this list")
-        known = {letter.cause for letter in self.seeded}
+        self.assertNotRegex(names, r"new messages? \(F5\)")
+        return names
+
+    def list_counts(self):
         row = self.tree_row()
         return {
             "broker": self.depth(),
             "tree": row and self.tree.cell(row, 1).name,
-            "depth strip": re.findall(r"(?m)^DLQ depth · (.*: \d+)", names),
-            "list summary": re.findall(r"(?m)^\d+ of \d+", names),
+            "list summary": re.findall(r"(?m)^\d+ of \d+", self.names()),
             "list": sorted(self.listed()),
+        }
+
+    def summary_counts(self):
+        names = self.names()
+        known = {letter.cause for letter in self.seeded}
+        return {
+            "heading": re.findall(r"(?m)^(\d+) dead letters?(?: ·)?$", names),
             "causes summary": re.findall(r"(?m)^(\d+) causes?, (\d+) messages", names),
             "causes": {
                 next(filter(error.startswith, known), error): int(count.split()[0])
                 for error, count in zip(
-                    column(self.causes, "Error"),
-                    column(self.causes, "Count"),
+                    column(self.causes, "Failure cause"),
+                    column(self.causes, "Messages"),
                     strict=False,
                 )
                 if count

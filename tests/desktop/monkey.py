@@ -20,7 +20,7 @@ import sandbox
 from accessibility import ITEM_VIEWS, Gone
 from application import Application
 from desktop import Desktop
-from panes import docks_in, is_main
+from panes import docks_in, is_main, panes_in
 from waiting import wait_for
 
 PATIENCE = 1.5  # seconds
@@ -37,7 +37,7 @@ CONTROLS = BUTTONS | {
 }
 FIELDS = {"text", "spin box"}
 DISMISSING = {"Cancel", "Close", "Abbrechen", "Schließen"}
-PANES = [f"{modifier}+{n}" for modifier in ("ctrl", "alt") for n in range(1, 9)]
+PANES = [f"{modifier}+{n}" for modifier in ("ctrl", "alt") for n in range(1, 10)]
 SHORTCUTS = (
     *("ctrl+alt+0", "ctrl+plus", "ctrl+minus", "ctrl+0", "F1", "F5", "F6", "ctrl+F5"),
     "ctrl+comma",
@@ -342,7 +342,8 @@ class Monkey:
             self.drag(title, window)
 
     def drag_separator(self, window):
-        if dock := self.pick_dock(window):
+        if panes := list(panes_in(window).values()):
+            dock = self.chance.choice(panes)
             x, y = dock.centre
             sides = [(dock.x - 2, y), (dock.x + dock.width + 2, y), (x, dock.y - 2)]
             self.drag(self.chance.choice(sides), window)

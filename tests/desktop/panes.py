@@ -8,15 +8,9 @@ from typing import NamedTuple
 from accessibility import Rect
 
 # The number is that of the pane's shortcuts.
-DOCKS = {
-    "Connections": 1,
-    "Failure causes": 2,
-    "Message": 5,
-    "DLQ depth": 6,
-    "Activity": 7,
-    "Alerts": 8,
-}
-DEFAULT_DOCKS = {"Connections", "Failure causes", "Message"}
+PANES = {"Connections": 1, "Message": 5, "Activity": 7, "Alerts": 8}
+DEFAULT_PANES = {"Connections"}
+MESSAGES_PANES = DEFAULT_PANES | {"Message"}  # on the Messages tab
 
 
 class Layout(NamedTuple):
@@ -32,17 +26,28 @@ def is_main(window):
     return any(child.role == "menu bar" for child in window.children())
 
 
-def pane_name(widget):
-    """The Message pane has another title while it shows the summary."""
-    return "Message" if widget.name == "Queue summary" else widget.name
+def side_panes_in(parts, levels=5):
+    """The rectangles of the sidebar and the message pane, which lie in nested splitters."""
+    found = {}
+    for part in parts:
+        if part.role == "filler" and part.name in PANES:
+            found[part.name] = part.rect()
+        elif part.role in ("filler", "splitter") and levels > 1:
+            found |= side_panes_in(part.children(), levels - 1)
+    return found
 
 
 def docks_in(window, parts=None):
     """The rectangles of the docks that can be seen. Qt moves a dock behind another tab out of the window."""
     area = window.rect()
     frames = (c for c in parts or window.children() if c.role == "frame")
-    docks = {pane_name(frame): frame.rect() for frame in frames}
+    docks = {frame.name: frame.rect() for frame in frames}
     return {name: rect for name, rect in docks.items() if rect.x >= area.x}
+
+
+def panes_in(window):
+    parts = list(window.children())
+    return docks_in(window, parts) | side_panes_in(parts)
 
 
 class Panes:
@@ -66,11 +71,11 @@ class Panes:
         return self.found[key]
 
     def docked(self):
-        return docks_in(self.window())
+        return panes_in(self.window())
 
     def floating(self):
-        windows = ((pane_name(w), w) for w in self.app.root.children())
-        return {name: window.rect() for name, window in windows if name in DOCKS}
+        windows = ((w.name, w) for w in self.app.root.children())
+        return {name: window.rect() for name, window in windows if name in PANES}
 
     def shown(self):
         return set(self.docked() | self.floating())
@@ -79,7 +84,7 @@ class Panes:
         window = self.window()
         parts = list(window.children())
         tabs = sorted(
-            [pane_name(tab) for tab in bar.children() if tab.role == "page tab"]
+            [tab.name for tab in bar.children() if tab.role == "page tab"]
             for bar in parts
             if bar.role == "page tab list" and bar.rect().x >= 0
         )
@@ -87,7 +92,7 @@ class Panes:
             self.desktop.is_maximised(self.window_id()),
             window.rect(),
             next(part for part in parts if part.role == "menu bar").rect().height,
-            docks_in(window, parts),
+            panes_in(window),
             self.floating(),
             tabs,
         )
@@ -109,13 +114,13 @@ class Panes:
 
     def show(self, *names):
         for name in names:
-            self.key(f"ctrl+{DOCKS[name]}")
+            self.key(f"ctrl+{PANES[name]}")
             self.app.wait(lambda n=name: n in self.shown(), f"{name} to appear")
 
     def hide(self, *names):
         for name in names:
             self.app.wait(lambda n=name: n in self.shown(), f"{name} to be in front")
-            self.key(f"alt+{DOCKS[name]}")
+            self.key(f"alt+{PANES[name]}")
             self.app.wait(lambda n=name: n not in self.shown(), f"{name} to close")
 
     def zoom(self, key):
@@ -125,7 +130,7 @@ class Panes:
 
     def reset(self):
         self.key("ctrl+alt+0")
-        self.app.wait_equal(lambda: set(self.docked()), DEFAULT_DOCKS)
+        self.app.wait_equal(lambda: set(self.docked()), MESSAGES_PANES)
 
     def set_maximised(self, maximised):
         before = self.settled()
@@ -145,8 +150,9 @@ class Panes:
         """Drags the separator at the dock's "left", "right" or "top" edge."""
         dock = self.settled().docked[name]
         x, y = dock.centre
-        fillers = (c.rect() for c in self.window().children() if c.role == "filler")
-        centre = max(fillers, key=lambda rect: rect.width * rect.height)
+        centre = next(
+            c for c in self.window().children() if c.role == "splitter"
+        ).rect()
         top = centre.y + centre.height + 2  # tabs may lie between this and the dock
         start, end = {
             "left": ((dock.x - 2, y), (dock.x - 2 + distance, y)),

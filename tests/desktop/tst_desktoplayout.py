@@ -8,32 +8,36 @@ from pathlib import Path
 
 from desktop import Desktop
 from layout_case import LayoutCase
-from panes import DEFAULT_DOCKS
+from panes import MESSAGES_PANES
 
 DATA = Path(__file__).resolve().parents[1] / "data"
 
 
 class Layouts(LayoutCase):
+    def wait_for_messages(self):
+        super().wait_for_messages()
+        self.panes.key("ctrl+3")
+        self.app.find("Dead letters", "table")
+
     def test_small_screen(self):
         app, panes = self.application(Desktop(1366, 768)), self.panes
         self.start_practice()
         default = self.assert_survives_restart()
         self.assertTrue(default.maximised)
-        self.assertEqual(set(default.docked), DEFAULT_DOCKS)
+        self.assertEqual(set(default.docked), MESSAGES_PANES)
 
-        panes.show("DLQ depth")
         panes.resize("Message", "left", -60)
         self.assert_survives_restart()
 
         panes.show("Alerts", "Activity")
-        panes.hide("Failure causes", "Message")
+        panes.hide("Message")
         panes.resize("Activity", "top", -40)
         tabs = self.assert_survives_restart().tabs
-        self.assertEqual(tabs, [["DLQ depth", "Activity", "Alerts"]])
+        self.assertEqual(tabs, [["Activity", "Alerts"]])
 
-        panes.show("Failure causes", "Message")
+        panes.show("Message")
         panes.hide("Connections", "Activity")
-        panes.detach("Message")
+        panes.detach("Alerts")
         self.assert_survives_restart()
 
         panes.reset()
@@ -41,7 +45,7 @@ class Layouts(LayoutCase):
 
         panes.set_maximised(False)
         panes.place_window(30, 40, 1250, 700)
-        panes.show("DLQ depth")
+        panes.show("Activity")
         self.assertFalse(self.assert_survives_restart().maximised)
         app.quit()
 
@@ -52,21 +56,25 @@ class Layouts(LayoutCase):
         panes.place_window(60, 40, 1600, 940)
         panes.show("Alerts")
         panes.resize("Connections", "right", 50)
-        panes.move("Failure causes", lambda: panes.docked()["Message"].centre)
-        (tabs,) = self.assert_survives_restart().tabs
-        self.assertCountEqual(tabs, ["Message", "Failure causes"])
-
         window = panes.window().rect()
         right_edge = window.x + window.width - 6, window.centre[1]
-        panes.move("Connections", lambda: right_edge)
-        self.assertGreater(panes.docked()["Connections"].x, window.centre[0])
-        panes.hide("Alerts")
+        panes.move("Alerts", lambda: right_edge)
+        self.assertGreater(panes.docked()["Alerts"].x, window.centre[0])
+        self.assert_survives_restart()
+
+        panes.show("Activity")
+        panes.move("Activity", lambda: panes.docked()["Alerts"].centre)
+        (tabs,) = self.assert_survives_restart().tabs
+        self.assertCountEqual(tabs, ["Alerts", "Activity"])
+
+        panes.hide("Activity")
         panes.zoom("ctrl+plus")
         self.assert_survives_restart()
 
+        panes.reset()
         panes.set_maximised(True)
-        panes.show("DLQ depth")
-        panes.detach("DLQ depth")
+        panes.show("Activity")
+        panes.detach("Activity")
         self.assert_survives_restart()
         panes.set_maximised(False)
         self.assertEqual(panes.settled().window, window)
@@ -79,9 +87,9 @@ class Layouts(LayoutCase):
         panes.resize("Message", "left", -60)
         working = panes.settled()
         app.choose("View", "Go to", "Start page")
-        app.wait_equal(panes.shown, {"Connections"})
+        app.wait_equal(panes.shown, {"Connections", "Activity"})
         app.restart()
-        app.wait_equal(panes.shown, {"Connections"})
+        app.wait_equal(panes.shown, {"Connections", "Activity"})
         app.restart()  # this run never leaves the start page
         app.key("ctrl+shift+m")
         self.wait_for_messages()
@@ -91,9 +99,9 @@ class Layouts(LayoutCase):
     def test_double_scale(self):
         app, panes = self.application(Desktop(3840, 2160, scale=2)), self.panes
         self.start_practice()
-        panes.show("DLQ depth", "Activity")
+        panes.show("Alerts", "Activity")
         panes.resize("Message", "left", -60)
-        panes.detach("Failure causes")
+        panes.detach("Activity")
         self.assertFalse(self.assert_survives_restart().maximised)
         panes.set_maximised(True)
         panes.zoom("ctrl+minus")
@@ -103,8 +111,8 @@ class Layouts(LayoutCase):
     def test_double_scale_on_a_screen_that_is_too_small(self):
         app, panes = self.application(Desktop(1920, 1080, scale=2)), self.panes
         self.start_practice()
-        panes.show("DLQ depth")
-        panes.hide("Failure causes")
+        panes.show("Activity")
+        panes.hide("Connections")
         self.assert_survives_restart()
         app.quit()
 
@@ -114,8 +122,10 @@ class Layouts(LayoutCase):
         stored = DATA / "stored-1b778c07/window-maximised.ini"
         shutil.copyfile(stored, app.config / "window.ini")
         self.start_practice()
-        app.wait_equal(self.panes.shown, DEFAULT_DOCKS | {"DLQ depth"})
+        app.wait_equal(self.panes.shown, MESSAGES_PANES)
         self.assertTrue(self.assert_survives_restart().maximised)
+        app.key("ctrl+6")
+        app.find("DLQ depth over time")
         app.quit()
 
 

@@ -49,11 +49,12 @@ class QueenTest(MainJob):
         app = self.application()
         app.start()
         self.connect(RARE_POLLS)
-        app.find(re.compile(" · Queen 1.3"), "label")
+        app.find(re.compile("^Queen 1.3"), "label")
         self.tree = app.find("Connections, queues and consumer groups", "tree")
         app.click(self.tree.cell(app.wait(self.tree_row, "the queue in the tree")))
-        table = app.find("Dead letters", "table")
         app.find("orders", "label")
+        self.show_messages()
+        table = self.list
         app.wait_equal(table.row_count, 5)
         self.desktop.click(
             *app.wait(lambda: table.cell(0).rect(), "the first row").centre
@@ -71,7 +72,7 @@ class QueenTest(MainJob):
         self.focus(editor)
         app.key("ctrl+Home", "Down", "End", "Left", "BackSpace", "3")
         self.offer(5)
-        app.click("Redrive…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "filler"))
         dialog = app.dialog("Republish message")
         app.find_text("may have rounded long numbers in 1 message", dialog)
         self.assertNotRegex(app.texts(dialog), "byte for byte|still occurring")
@@ -127,7 +128,7 @@ class QueenTest(MainJob):
         app.find("orders", "label")
         causes = app.find("Failure causes", "table")
         app.wait_equal(
-            lambda: re.findall(r"/\w+", " ".join(column(causes, "Error"))),
+            lambda: re.findall(r"/\w+", " ".join(column(causes, "Failure cause"))),
             ["/placedAt", "/customerId"],
         )
         app.click(causes.cell(0))

@@ -71,7 +71,7 @@ class RabbitTest(EncryptedJob, HandOverJob):
         self.open_dlq()
 
         app.click(self.list.cell(self.listed().index("task-1")))
-        app.click("Redrive…", "push button", app.find("Message", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "filler"))
         dialog = app.dialog("Republish message")
         app.find(f"1 message: {self.dlq} → {self.source}", within=dialog)
         self.tick(app.find("Advanced settings", within=dialog))
@@ -89,7 +89,7 @@ class RabbitTest(EncryptedJob, HandOverJob):
 
         app.click(self.list.cell(0))
         app.key("ctrl+a")
-        app.click("Redrive…", "push button", app.find("Queue summary", "frame"))
+        app.click("Redrive…", "push button", app.find("Message", "filler"))
         dialog = app.dialog("Republish 2 messages")
         self.focus(
             app.find("Reset the retry count in the payload", "check box", dialog)

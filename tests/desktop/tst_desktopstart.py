@@ -13,13 +13,13 @@ import unittest
 from accessibility import Gone
 from desktop import WaylandDesktop
 from layout_case import LayoutCase
-from panes import DEFAULT_DOCKS
+from panes import DEFAULT_PANES
 from waiting import wait_for
 
 CONFIG_FILES = ("window.ini", "connections.json", "alerts.json")
 DATA_FILES = (
     *("journal.sqlite", "depth.sqlite", "drafts.sqlite"),
-    *("fixes.json", "group-notes.json", "schemas"),
+    *("fixes.json", "group-notes.json", "visits.json", "schemas"),
 )
 
 
@@ -27,7 +27,7 @@ class StartCase(LayoutCase):
     def store_layout(self):
         """Uses the program once, and returns the layout that it has stored."""
         self.start_practice()
-        self.panes.show("DLQ depth")
+        self.panes.show("Alerts")
         layout = self.panes.settled()
         self.app.quit()
         return layout
@@ -59,7 +59,7 @@ class FailedStart(StartCase):
             self.die_before_first_paint()
             self.start_practice()
             app.find_text("default layout")
-            app.wait_equal(self.panes.shown, DEFAULT_DOCKS)
+            app.wait_equal(self.panes.shown, DEFAULT_PANES)
             kept = sorted(app.config.glob("window.ini.failed-start*"))
             self.assertEqual(len(kept), count)
             self.assertEqual(kept[0].name, "window.ini.failed-start")
@@ -72,7 +72,7 @@ class FailedStart(StartCase):
         app.wait_equal(self.markers, [])
         app.kill()
         self.start_practice()
-        app.wait_equal(self.panes.shown, DEFAULT_DOCKS | {"Activity"})
+        app.wait_equal(self.panes.shown, DEFAULT_PANES | {"Activity"})
         self.assertNotIn("default layout", app.texts())
         app.quit()
 
@@ -115,7 +115,7 @@ class DamagedFiles(StartCase):
                 for file, content in contents.items():
                     damage(file, content)
                 self.start_practice()
-                app.wait_equal(lambda: self.panes.shown() >= DEFAULT_DOCKS, True)
+                app.wait_equal(lambda: self.panes.shown() >= DEFAULT_PANES, True)
                 app.quit()
 
 
@@ -172,8 +172,8 @@ class Wayland(StartCase):
     def test_starts_and_restarts(self):
         app = self.application(WaylandDesktop())
         self.start_practice()
-        self.trigger("View", "Panes", "DLQ depth")
-        app.wait_equal(self.panes.shown, DEFAULT_DOCKS | {"DLQ depth"})
+        self.trigger("View", "Panes", "Alerts")
+        app.wait_equal(self.panes.shown, DEFAULT_PANES | {"Alerts"})
         docks = self.panes.docked()
         self.quit()
         self.start_practice()
