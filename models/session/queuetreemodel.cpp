@@ -4,6 +4,7 @@
 #include "session/queuetreemodel.h"
 
 #include "brokers/queueroles.h"
+#include "session/blockagewatch.h"
 #include "session/profilestore.h"
 #include "session/queuenotes.h"
 #include "session/workspace.h"
@@ -43,6 +44,7 @@ struct QueueTreeModel::Wanted
     TreeLevel level = TreeLevel::Root;
     QString broker = {}; //!< of a connection
     bool isOther = false; //!< a queue that belongs below "Other queues"
+    bool isBlocked = false; //!< such a row comes first, and is never below "Other queues"
     int queues = 0; //!< below "Other queues"
 
     bool operator==(const Wanted &) const = default;
@@ -95,6 +97,7 @@ QueueTreeModel::QueueTreeModel(Workspace &workspace, QObject *parent)
     connect(&workspace.profiles(), &ProfileStore::changed, this, &QueueTreeModel::updateConnections);
     connect(&workspace, &Workspace::sessionClosing, this, [this](Session *session) {
         session->disconnectFrom(this);
+        session->blockages().disconnect(this);
         m_open.remove(session->profile().id); // it is still in the workspace
         if (Node *connection = child(m_root.get(), session->profile().id)) {
             sync(connection, {});
@@ -123,6 +126,7 @@ void QueueTreeModel::watch(Session *session)
     connect(session, &Session::dataChanged, this, update);
     connect(session, &Session::stateChanged, this, update);
     connect(&session->depth(), &DepthSampler::sampled, this, update);
+    connect(&session->blockages(), &BlockageWatch::changed, this, update);
     update();
 }
 
@@ -202,8 +206,9 @@ void QueueTreeModel::syncQueues(Node *connection, std::vector<Wanted> rows)
 {
     std::vector<Wanted> others;
     if (!std::ranges::all_of(rows, &Wanted::isOther)) {
-        std::ranges::copy_if(rows, std::back_inserter(others), &Wanted::isOther);
-        std::erase_if(rows, [](const Wanted &row) { return row.isOther; });
+        const auto isFolded = [](const Wanted &row) { return row.isOther && !row.isBlocked; };
+        std::ranges::copy_if(rows, std::back_inserter(others), isFolded);
+        std::erase_if(rows, isFolded);
     }
     if (!others.empty()) {
         rows.push_back({.name = tr("Other queues"), .level = TreeLevel::OtherQueues, .queues = int(others.size())});
@@ -250,18 +255,26 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
 {
     QHash<QString, qint64> shown;
     QHash<QString, int> positions;
+    QSet<QString> blocked;
     for (const auto &node : parent.children) {
         positions.insert(node->shown.key, node->row);
+        if (m_isOrderHeld && node->shown.isBlocked)
+            blocked.insert(node->shown.key);
         if (node->shown.depth)
             shown.insert(node->shown.key, *node->shown.depth);
     }
     const DeadLetterCounts &counts = session.counts();
     const bool areQueues = parent.shown.level == TreeLevel::Connection;
+    if (areQueues && !m_isOrderHeld) {
+        for (const Blockage &blockage : session.blockages().blockages())
+            blocked.insert(blockage.queue);
+    }
     std::vector<Wanted> rows;
     for (const QString &name : names) {
         const auto [queue, group] = areQueues ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
         Wanted row{name, name, counts.of(queue, group)};
         row.level = areQueues ? TreeLevel::Queue : TreeLevel::Group;
+        row.isBlocked = blocked.contains(name);
         // After a failed poll, the count comes from the queue list, which may be older than the row.
         const bool hasPollFailed = session.depth().error() && session.depth().series(queue, group) != nullptr;
         if ((!row.depth || hasPollFailed) && shown.contains(name)
@@ -271,7 +284,8 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
         }
         rows.push_back(std::move(row));
     }
-    std::ranges::stable_sort(rows, std::greater(), [](const Wanted &row) { return row.depth.value_or(-1); });
+    std::ranges::stable_sort(rows, std::greater(),
+                             [](const Wanted &row) { return std::pair(row.isBlocked, row.depth.value_or(-1)); });
     if (m_isOrderHeld)
         std::ranges::stable_sort(rows, {},
                                  [&](const Wanted &row) { return positions.value(row.key, int(positions.size())); });

@@ -45,6 +45,17 @@ qint64 largestCount(const QueueTreeModel &model, const QModelIndex &parent)
     return largest;
 }
 
+QModelIndex deepestQueueRow(const QAbstractItemModel &model, const QModelIndex &connection)
+{
+    QModelIndex deepest = model.index(0, QueueTreeModel::Name, connection);
+    for (int row = 1; row < model.rowCount(connection); ++row) {
+        const QModelIndex queue = model.index(row, QueueTreeModel::Name, connection);
+        if (queue.data(QueueTreeModel::DepthRole).toLongLong() > deepest.data(QueueTreeModel::DepthRole).toLongLong())
+            deepest = queue;
+    }
+    return deepest;
+}
+
 //! The first row whose name is \a words, otherwise the first that contains them; higher levels first.
 QModelIndex bestMatch(const QAbstractItemModel &model, const QString &words, const QModelIndex &root = {})
 {
@@ -410,13 +421,14 @@ void ConnectionTreePane::expandReady()
     updateEmptyState();
 }
 
-//! Once, as soon as its depth and its groups are known. The model lists that queue first.
+//! Once, as soon as its depth and its groups are known.
 void ConnectionTreePane::expandDeepestQueue(const QModelIndex &connection)
 {
     const QString id = connection.data(QueueTreeModel::ProfileIdRole).toString();
-    const QModelIndex queue = m_proxy.index(0, 0, connection);
-    if (m_deepestOpened.contains(id) || queue.data(QueueTreeModel::DepthRole).toLongLong() == 0
-        || m_proxy.rowCount(queue) == 0)
+    if (m_deepestOpened.contains(id))
+        return;
+    const QModelIndex queue = deepestQueueRow(m_proxy, connection);
+    if (queue.data(QueueTreeModel::DepthRole).toLongLong() == 0 || m_proxy.rowCount(queue) == 0)
         return;
     m_deepestOpened.insert(id);
     m_tree->expand(queue);
@@ -525,8 +537,8 @@ void ConnectionTreePane::selectAwaited()
 
 void ConnectionTreePane::selectDeepestQueue(const QString &profileId)
 {
-    const QModelIndex first = m_model.index(0, 0, m_model.find(profileId));
-    selectPlace(profileId, first.data(QueueTreeModel::QueueRole).toString(), {});
+    const QModelIndex queue = deepestQueueRow(m_model, m_model.find(profileId));
+    selectPlace(profileId, queue.data(QueueTreeModel::QueueRole).toString(), {});
 }
 
 void ConnectionTreePane::focusFind()

@@ -152,6 +152,37 @@ private Q_SLOTS:
                  u"orders\nbilling: Blocked for 14 min in partition berlin"_s);
     }
 
+    void aBlockedQueueComesFirstOnceThePointerLeaves()
+    {
+        BrokerInfo info = m_fixture->broker->info();
+        info.capabilities.deadLetterQueues = true;
+        m_fixture->broker->setInfo(info);
+        m_fixture->broker->setQueues({{.name = u"orders"_s, .sources = {u"work"_s}}, {.name = u"work"_s}});
+        m_session->catalogue().refresh();
+        sample(readings(9, 0));
+        const auto isFolded = [this] { return ConnectionTreeProxy::isOtherQueues(row(u"work"_s).parent()); };
+        QTRY_VERIFY(isFolded());
+        const QAbstractItemModelTester tester(sidebar()->model());
+        QMouseEvent move(QEvent::MouseMove, QPointF(), QPointF(), Qt::NoButton, {}, {});
+        QEvent leave(QEvent::Leave);
+
+        QCoreApplication::sendEvent(sidebar()->viewport(), &move);
+        test::showBlockages(*m_session, {{.queue = u"work"_s, .group = u"billing"_s, .since = m_now - 840'000}});
+        QVERIFY(isFolded());
+        QCOMPARE(m_model->find(m_id, u"work"_s).parent(), m_model->find(m_id)); // This model is not held.
+        QCoreApplication::sendEvent(sidebar()->viewport(), &leave);
+        QCOMPARE(row(u"work"_s), sidebar()->model()->index(0, 0, row()));
+        auto *pane = m_fixture->window->findChild<ConnectionTreePane *>();
+        pane->selectDeepestQueue(m_id);
+        QCOMPARE(pane->currentQueue(), u"orders"_s);
+
+        QCoreApplication::sendEvent(sidebar()->viewport(), &move);
+        test::showBlockages(*m_session, {});
+        QCOMPARE(row(u"work"_s), sidebar()->model()->index(0, 0, row()));
+        QCoreApplication::sendEvent(sidebar()->viewport(), &leave);
+        QVERIFY(isFolded());
+    }
+
     void onlyACollapsedConnectionShowsItsTotal()
     {
         sample(readings(5, 7));
