@@ -111,13 +111,13 @@ std::vector<Blockage> BlockageWatch::of(const QString &queue, const QString &gro
     return found;
 }
 
-QCoro::Task<Result<BlockingMessage>> BlockageWatch::message(Blockage blockage)
+QCoro::Task<Result<BlockingMessage>> BlockageWatch::message(Blockage blockage, qint64 skip)
 {
     const QPointer self(this);
     const auto probe = m_probe;
     if (!probe)
         co_return fail(closedError());
-    auto found = co_await probe->message(std::move(blockage));
+    auto found = co_await probe->message(std::move(blockage), skip);
     if (self && found && !*found && found->error() == NoBlockingMessage::Passed)
         m_timer.start(0ms);
     co_return found;

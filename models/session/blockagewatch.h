@@ -32,7 +32,7 @@ public:
     [[nodiscard]] const BlockageReport &report() const { return m_report; }
     [[nodiscard]] bool isSupported() const;
     [[nodiscard]] bool isDenied() const; //!< the credential or the broker's version does not allow the check
-    QCoro::Task<Result<BlockingMessage>> message(Blockage blockage);
+    QCoro::Task<Result<BlockingMessage>> message(Blockage blockage, qint64 skip = 0); //!< see BlockageProbe
 
 Q_SIGNALS:
     void changed(); //!< also after each check while a group is blocked, because its duration has grown

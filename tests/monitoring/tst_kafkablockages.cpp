@@ -137,6 +137,14 @@ private Q_SLOTS:
         QCOMPARE(blocked(12), QString());
         QCOMPARE(blocked(17), u"0:25 since 11"_s);
     }
+    void aLaterMessageIsFoundBeyondAGap()
+    {
+        m_cluster->skip(m_orders, 0, 5);
+        produce(2, 0, 1);
+        const Blockage blockage = await(m_probe->check(at(10))).value().blocked.at(0);
+        QCOMPARE(await(m_probe->message(blockage, 17)).value().value().messageId, u"0:19"_s);
+        QCOMPARE(await(m_probe->message(blockage, 18)).value().value().messageId, u"0:25"_s);
+    }
     void aDelayedRetryCountsFromItsDueTime()
     {
         commit(1, 0, 20);

@@ -45,6 +45,9 @@ private Q_SLOTS:
         QCOMPARE(blocked[0].offset, 2);
         QCOMPARE_GE(blocked[0].since, start);
         QCOMPARE(await(probe->message(blocked[0])).value().value().payload.bytes(), *records[2].value);
+        QCOMPARE(await(probe->message(blocked[0], 2)).value().value().payload.bytes(), *records[4].value);
+        QCOMPARE(await(probe->message(blocked[0], 3)).value().error_or(NoBlockingMessage::NotListed),
+                 NoBlockingMessage::EndOfPartition);
         QCOMPARE(server.groups(), before);
 
         server.stopConsumers();

@@ -164,7 +164,7 @@ private Q_SLOTS:
 
     void pushesDoNotShiftTheMessage()
     {
-        const auto pick = [](const QList<int> &consumedBy, qint64 pushed) {
+        const auto pick = [](const QList<int> &consumedBy, qint64 pushed, qint64 skip = 0) {
             QJsonArray rows;
             for (const int groups : consumedBy) {
                 rows.append(QJsonObject{{u"queue"_s, u"q"_s},
@@ -174,11 +174,13 @@ private Q_SLOTS:
                                         {u"busStatus"_s, QJsonObject{{u"consumedBy"_s, groups}}}});
             }
             const QByteArray body = QJsonDocument(QJsonObject{{u"messages"_s, rows}}).toJson();
-            return queen::readFirstWaiting(body, queen::Generation::Rust14, SimulatedQueen::origin, pushed).value();
+            return queen::readFirstWaiting(body, queen::Generation::Rust14, SimulatedQueen::origin, pushed, skip)
+                .value();
         };
         QCOMPARE(pick({0, 1, 1}, 0).value().transactionId, u"0"_s);
         QCOMPARE(pick({0, 0, 0, 1, 1}, 3).value().transactionId, u"2"_s);
         QCOMPARE(pick({0, 1, 2, 2}, 2).error_or(NoBlockingMessage::Passed), NoBlockingMessage::Ambiguous);
+        QCOMPARE(pick({0, 0, 0, 0, 1, 1, 1}, 3, 2).value().transactionId, u"1"_s);
         QCOMPARE(pick({}, 0).error_or(NoBlockingMessage::Passed), NoBlockingMessage::NotListed);
     }
 
@@ -228,9 +230,16 @@ private Q_SLOTS:
         QCOMPARE(blocked[0].waiting, 8);
         const DeadLetter message = await(probe->message(blocked[0])).value().value();
         QCOMPARE(QJsonDocument::fromJson(message.payload.bytes())[u"n"].toInt(), 2);
+        for (int skip = 1; skip < 8; ++skip) {
+            const DeadLetter later = await(probe->message(blocked[0], skip)).value().value();
+            QCOMPARE(QJsonDocument::fromJson(later.payload.bytes())[u"n"].toInt(), 2 + skip);
+        }
+        QCOMPARE(await(probe->message(blocked[0], 8)).value().error_or(NoBlockingMessage::NotListed),
+                 NoBlockingMessage::EndOfPartition);
         QCOMPARE(worker.cursor(u"stuck"_s), before);
         worker.push(3);
         QCOMPARE(await(probe->message(blocked[0])).value().value().transactionId, u"berlin-2"_s);
+        QCOMPARE(await(probe->message(blocked[0], 9)).value().value().transactionId, u"berlin-11"_s);
         worker.complete(u"stuck"_s);
         QCOMPARE(await(probe->message(blocked[0])).value().error_or(NoBlockingMessage::NotListed),
                  NoBlockingMessage::Passed);

@@ -14,8 +14,17 @@ class FakeBlockages final : public BlockageProbe
 public:
     Result<std::vector<WaitingPartition>> partitions;
     BlockingMessage blockingMessage = std::unexpected(NoBlockingMessage::NotListed);
+    QMap<qint64, DeadLetter> laterMessages; //!< by their distance from the blocking message
 
-    QCoro::Task<Result<BlockingMessage>> message(Blockage /*blockage*/) override { co_return blockingMessage; }
+    QCoro::Task<Result<BlockingMessage>> message(Blockage /*blockage*/, qint64 skip) override
+    {
+        if (skip == 0)
+            co_return BlockingMessage(blockingMessage); // QCoro would move from the member.
+        const auto later = laterMessages.lowerBound(skip);
+        if (later == laterMessages.end())
+            co_return BlockingMessage(std::unexpect, NoBlockingMessage::EndOfPartition);
+        co_return BlockingMessage(*later);
+    }
 
 private:
     QCoro::Task<Result<std::vector<WaitingPartition>>> read(EpochMs /*now*/, bool /*isFirst*/) override

@@ -30,15 +30,16 @@ BlockedCell::BlockedCell(QWidget *parent)
     connect(m_button, &QPushButton::clicked, this, [this] { Q_EMIT messageRequested(m_longest); });
 }
 
-void BlockedCell::setBlockages(const std::vector<Blockage> &blockages, EpochMs now)
+void BlockedCell::setBlockages(const std::vector<Blockage> &blockages, const QString &text, EpochMs now)
 {
     m_longest = blockages.front();
-    m_text = blockagetexts::sentence(m_longest, now);
+    m_text = text;
     if (blockages.size() > 1)
         m_text = tr("%1 and %n more", nullptr, int(blockages.size()) - 1).arg(m_text);
     setAccessibleName(m_text);
     setToolTip(PlainLabel::literalToolTip(m_text));
     m_button->setAccessibleDescription(blockagetexts::withGroup(m_longest, now));
+    updateGeometry();
     update();
 }
 

@@ -11,14 +11,15 @@ class QPushButton;
 
 namespace dlo {
 
-//! The State cell of a blocked group: for how long and where, and a button. objectName "blockedCell".
+//! Says for how long and where a group is blocked, with a button for the message. objectName "blockedCell".
 class BlockedCell final : public QWidget
 {
     Q_OBJECT
 public:
     explicit BlockedCell(QWidget *parent = nullptr);
 
-    void setBlockages(const std::vector<Blockage> &blockages, EpochMs now); //!< of one group; not empty, longest first
+    //! \a blockages is not empty. \a text describes the first, which is the longest.
+    void setBlockages(const std::vector<Blockage> &blockages, const QString &text, EpochMs now);
     QSize sizeHint() const override;
 
 Q_SIGNALS:

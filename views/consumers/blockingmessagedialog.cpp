@@ -22,6 +22,7 @@
 
 #include <QAction>
 #include <QComboBox>
+#include <QPushButton>
 #include <QTabWidget>
 #include <QVBoxLayout>
 
@@ -40,6 +41,8 @@ sentences::Message whyNoMessage(NoBlockingMessage reason)
         return {BlockingMessageDialog::tr("The group has moved past that message."), {}};
     case NoBlockingMessage::Ambiguous:
         return {BlockingMessageDialog::tr("The partition grew too fast to find that message."), {}};
+    case NoBlockingMessage::EndOfPartition:
+        return {BlockingMessageDialog::tr("No later message is waiting."), {}};
     case NoBlockingMessage::NotListed:
         break;
     }
@@ -47,18 +50,18 @@ sentences::Message whyNoMessage(NoBlockingMessage reason)
             BlockingMessageDialog::tr("Search the consumer’s log for this partition.")};
 }
 
-QString blockedPosition(const Blockage &blockage, const DeadLetter &message)
+QString blockedPosition(const Blockage &blockage, qint64 distance, const DeadLetter &message)
 {
     constexpr qsizetype maxIdLength = 200;
     QStringList parts{visible(blockage.queue)};
     if (blockage.offset)
-        parts += BlockingMessageDialog::tr("offset %1").arg(*blockage.offset);
+        parts += BlockingMessageDialog::tr("offset %1").arg(*blockage.offset + distance);
     else if (!message.transactionId.isEmpty())
         parts += visible(message.transactionId.left(maxIdLength));
     if (message.enqueuedAt)
         parts += BlockingMessageDialog::tr("sent %1").arg(DisplayTime::dateTime(*message.enqueuedAt));
-    if (blockage.waiting > 1)
-        parts += BlockingMessageDialog::tr("%L1 waiting behind it").arg(*blockage.waiting - 1);
+    if (blockage.waiting > distance + 1)
+        parts += BlockingMessageDialog::tr("%L1 waiting behind it").arg(*blockage.waiting - distance - 1);
     return parts.join(u" · "_s);
 }
 
@@ -106,7 +109,7 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
     policy.setRetainSizeWhenHidden(true);
     m_tabs->setSizePolicy(policy);
     PlainLabel *note = wrappedLabel("blockingMessageNote", this,
-                                    tr("This is the first message that the group has not acknowledged. A consumer that "
+                                    tr("Message 1 is the first that the group has not acknowledged. A consumer that "
                                        "reads in batches may be failing on a later one."));
     style::setMuted(note);
 
@@ -119,11 +122,14 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
     column->addWidget(m_banner);
     column->addWidget(m_tabs, 1);
     column->addWidget(note);
-    column->addWidget(closeButtonRow("blockingMessageClose", this));
+    column->addLayout(buildButtons());
     resize(760, 540);
 
     const auto reload = [this] { load(); };
-    connect(m_partition, &QComboBox::currentIndexChanged, this, reload);
+    connect(m_partition, &QComboBox::currentIndexChanged, this, [this] {
+        m_distances = {0};
+        load();
+    });
     connect(m_retry, &QAction::triggered, this, reload);
     connect(&session, &Session::decodersChanged, this, reload);
     connect(&session, &QObject::destroyed, this, &QDialog::reject);
@@ -140,6 +146,40 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
     load();
 }
 
+QBoxLayout *BlockingMessageDialog::buildButtons()
+{
+    m_previous = plainButton("blockingMessagePrevious", tr("Pre&vious message"), this);
+    m_next = plainButton("blockingMessageNext", tr("&Next message"), this);
+    m_number = elidedLabel("blockingMessageNumber", this);
+    for (QPushButton *button : {m_previous, m_next})
+        button->setAutoDefault(true); // Enter on one of them must not close the dialog.
+    m_next->setDefault(true);
+    connect(m_previous, &QPushButton::clicked, this, [this] {
+        m_distances.pop_back();
+        load();
+    });
+    connect(m_next, &QPushButton::clicked, this, [this] {
+        m_distances.push_back(m_distances.back() + 1);
+        load();
+    });
+    auto *row = new QHBoxLayout;
+    row->addWidget(m_previous);
+    row->addWidget(m_next);
+    row->addWidget(m_number, 1);
+    row->addWidget(closeButtonRow("blockingMessageClose", this));
+    return row;
+}
+
+void BlockingMessageDialog::updateButtons(bool hasNext)
+{
+    const QWidget *focused = focusWidget();
+    m_next->setEnabled(hasNext);
+    m_previous->setEnabled(m_distances.size() > 1);
+    if (focused == m_next && !hasNext)
+        m_previous->setFocus(); // It would move on to Close.
+    m_number->setText(tr("Message %L1").arg(m_distances.size()));
+}
+
 QCoro::Task<void> BlockingMessageDialog::load()
 {
     if (!m_session)
@@ -150,13 +190,17 @@ QCoro::Task<void> BlockingMessageDialog::load()
     m_heading->setText(blockagetexts::withGroup(blockage, m_session->depth().now()));
     m_position->setText(tr("Loading…"));
     m_banner->dismiss();
+    updateButtons(blockage.waiting > m_distances.back() + 1);
     m_tabs->hide();
-    const auto found = co_await m_session->blockages().message(blockage);
+    const auto found = co_await m_session->blockages().message(blockage, m_distances.back());
     if (!self || generation != m_generation || !m_session)
         co_return;
     if (found && *found)
         co_return showMessage(blockage, **found);
-    m_position->setText(blockedPosition(blockage, {}));
+    const bool isAtEnd = found && found->error() == NoBlockingMessage::EndOfPartition;
+    if (isAtEnd || (found && found->error() == NoBlockingMessage::Passed))
+        updateButtons(false);
+    m_position->setText(isAtEnd ? visible(blockage.queue) : blockedPosition(blockage, m_distances.back(), {}));
     if (found)
         m_banner->show(Banner::Kind::Info, whyNoMessage(found->error()),
                        found->error() == NoBlockingMessage::Ambiguous ? m_retry : nullptr);
@@ -166,7 +210,11 @@ QCoro::Task<void> BlockingMessageDialog::load()
 
 void BlockingMessageDialog::showMessage(const Blockage &blockage, const DeadLetter &message)
 {
-    m_position->setText(blockedPosition(blockage, message));
+    qint64 &distance = m_distances.back();
+    if (blockage.offset) // The ID of a log record is "<partition>:<offset>".
+        distance = std::max(distance, message.messageId.section(u':', 1).toLongLong() - *blockage.offset);
+    updateButtons(blockage.waiting > distance + 1);
+    m_position->setText(blockedPosition(blockage, distance, message));
     // It is decoded like the dead letters of its queue, whose decoders may be saved under the DLQ's name.
     m_message = message;
     m_message.address.queue = m_session->catalogue().listedFor(blockage.queue);

@@ -9,7 +9,9 @@
 #include <QDialog>
 #include <QPointer>
 
+class QBoxLayout;
 class QComboBox;
+class QPushButton;
 class QTabWidget;
 
 namespace dlo {
@@ -21,8 +23,8 @@ class PayloadViews;
 class PlainLabel;
 class Session;
 
-/*! Shows, read-only, the message at which a consumer group is blocked, and offers the group's other blocked partitions.
-    Deletes itself when it is closed. objectName "blockingMessageDialog". */
+/*! Shows, read-only, the message at which a consumer group is blocked and those behind it, and offers the group's other
+    blocked partitions. Deletes itself when it is closed. objectName "blockingMessageDialog". */
 class BlockingMessageDialog final : public QDialog
 {
     Q_OBJECT
@@ -30,12 +32,16 @@ public:
     BlockingMessageDialog(Session &session, const Blockage &blockage, QWidget *parent);
 
 private:
+    [[nodiscard]] QBoxLayout *buildButtons();
+    void updateButtons(bool hasNext);
     QCoro::Task<void> load();
     void showMessage(const Blockage &blockage, const DeadLetter &message);
     void updateMasking();
 
     QPointer<Session> m_session;
     std::vector<Blockage> m_blockages;
+    //! For each message up to the current one, its distance from the first. The offsets of a log may have gaps.
+    std::vector<qint64> m_distances{0};
     DeadLetter m_message;
     quint64 m_generation = 0;
     PlainLabel *m_heading;
@@ -47,6 +53,9 @@ private:
     PayloadViews *m_payload = nullptr;
     HeadersView *m_headers;
     MaskedTabs *m_masked = nullptr;
+    QPushButton *m_previous = nullptr;
+    QPushButton *m_next = nullptr;
+    PlainLabel *m_number = nullptr;
 };
 
 } // namespace dlo

@@ -177,7 +177,7 @@ void ConsumerGroupsPane::updateBlockedCells()
             connect(cell, &BlockedCell::messageRequested, this, &ConsumerGroupsPane::blockingMessageRequested);
             m_table->setIndexWidget(index, cell);
         }
-        cell->setBlockages(blockages, m_model.now());
+        cell->setBlockages(blockages, blockagetexts::sentence(blockages.front(), m_model.now()), m_model.now());
     }
 }
 

@@ -75,6 +75,10 @@ QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, Co
     connectMessage();
     connectSummary();
     connectSharing(links);
+    connect(m_footer, &SummaryFooter::blockingMessageRequested, this, [this, &consumers](const Blockage &blockage) {
+        if (Session *session = m_services.workspace.current())
+            consumers.showBlockingMessage(*session, blockage);
+    });
     connect(services.layout, &WindowLayout::changed, this, &QueuePanes::updateForTab);
     setSession(services.workspace.current());
     updateForTab();

@@ -5,10 +5,14 @@
 
 #include "core/displaytime.h"
 #include "letters/expirywatch.h"
+#include "session/blockagewatch.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
+#include "views/consumers/blockedcell.h"
 #include "views/redrive/runcard.h"
+#include "views/text/blockagetexts.h"
+#include "views/text/visibletext.h"
 
 #include <QDateTime>
 #include <QThreadPool>
@@ -22,10 +26,15 @@ SummaryFooter::SummaryFooter(Journal &journal, const RunCard &runCard, QWidget *
     : QWidget(parent)
     , m_runCard(runCard)
     , m_latest(journal, nullptr)
+    , m_blocked(new BlockedCell(this))
     , m_redrive(elidedLabel("summaryRedrive"_L1, this))
     , m_expiry(elidedLabel("summaryExpiry"_L1, this))
 {
     QVBoxLayout *column = innerColumn(this, style::smallGap);
+    m_blocked->setObjectName("summaryBlockage"_L1);
+    m_blocked->hide();
+    column->addWidget(m_blocked, 0, Qt::AlignLeading);
+    connect(m_blocked, &BlockedCell::messageRequested, this, &SummaryFooter::blockingMessageRequested);
     for (PlainLabel *line : {m_redrive, m_expiry}) {
         style::setMuted(line);
         line->hide();
@@ -68,6 +77,7 @@ void SummaryFooter::refresh()
 {
     if (!isVisible())
         return;
+    updateBlockage();
     const bool isRunning = m_runCard.status().kind == RunStatus::Kind::Running;
     m_latest.setSuspended(isRunning);
     if (m_session)
@@ -81,6 +91,22 @@ void SummaryFooter::refresh()
                  ? tr("Next listed expiry: %1 %2", "a time and its zone")
                        .arg(DisplayTime::dateTime(*m_nextExpiry), DisplayTime::zoneName())
                  : QString());
+}
+
+void SummaryFooter::updateBlockage()
+{
+    if (!m_session)
+        return m_blocked->hide();
+    const LetterQuery &query = m_session->loader().query();
+    const auto blockages = m_session->blockages().of(query.queue.value_or(QString()), query.group.value_or(QString()));
+    if (blockages.empty())
+        return m_blocked->hide();
+    const EpochMs now = m_session->depth().now();
+    QString text = blockagetexts::withGroup(blockages.front(), now);
+    if (blockages.front().queue != query.queue)
+        text = u"%1 · %2"_s.arg(visible(blockages.front().queue), text);
+    m_blocked->setBlockages(blockages, text, now);
+    m_blocked->show();
 }
 
 QString SummaryFooter::redriveText() const

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/progress/blockage.h"
 #include "core/latestjob.h"
 #include "repeats/latestredrive.h"
 
@@ -10,12 +11,13 @@
 
 namespace dlo {
 
+class BlockedCell;
 class PlainLabel;
 class RunCard;
 class Session;
 
-/*! The last lines of a queue's Summary: its last redrive, unless the run card shows that, and its next expiry, unless
-    that is near enough for a warning. It works only while it is visible. */
+/*! The last lines of a queue's Summary: its blocked consumers, its last redrive, unless the run card shows that, and
+    its next expiry, unless that is near enough for a warning. It works only while it is visible. */
 class SummaryFooter final : public QWidget
 {
     Q_OBJECT
@@ -24,12 +26,16 @@ public:
 
     void setSession(Session *session); //!< null: none
 
+Q_SIGNALS:
+    void blockingMessageRequested(const dlo::Blockage &blockage);
+
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
 private:
     void refresh();
+    void updateBlockage();
     void findNextExpiry();
     [[nodiscard]] QString redriveText() const;
 
@@ -39,6 +45,7 @@ private:
     LatestJob<std::optional<EpochMs>> m_expirySearch;
     std::optional<EpochMs> m_nextExpiry;
     bool m_hasListChanged = true;
+    BlockedCell *m_blocked;
     PlainLabel *m_redrive;
     PlainLabel *m_expiry;
     QTimer m_tick;

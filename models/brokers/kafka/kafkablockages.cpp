@@ -115,7 +115,7 @@ public:
         , m_roles(std::move(roles))
     { }
 
-    QCoro::Task<Result<BlockingMessage>> message(Blockage blockage) override
+    QCoro::Task<Result<BlockingMessage>> message(Blockage blockage, qint64 skip) override
     {
         const auto self = shared_from_this();
         const int partition = blockage.partition.toInt();
@@ -126,11 +126,13 @@ public:
         const auto group = std::ranges::find(*groups, blockage.group, &GroupInfo::name);
         if (group == groups->end() || committedOffsets(*group, blockage.queue).value(partition) > offset)
             co_return BlockingMessage(std::unexpect, NoBlockingMessage::Passed);
-        auto record = co_await firstRecord(blockage.queue, {partition, offset, offset + 1});
+        const qint64 end = offset + (skip == 0 ? 1 : std::max(skip, blockage.waiting.value_or(0)));
+        auto record = co_await firstRecord(blockage.queue, {partition, offset + skip, end});
         if (!record)
             co_return fail(record.error());
         if (!*record)
-            co_return BlockingMessage(std::unexpect, NoBlockingMessage::NotListed);
+            co_return BlockingMessage(std::unexpect,
+                                      skip == 0 ? NoBlockingMessage::NotListed : NoBlockingMessage::EndOfPartition);
         const auto timestamp = (*record)->timestamp;
         auto converting
             = QtConcurrent::run(&toLetter, std::move(**record), LetterContext{.topic = {.name = blockage.queue}});

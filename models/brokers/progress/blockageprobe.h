@@ -19,6 +19,7 @@ enum class NoBlockingMessage : std::uint8_t
     Passed, //!< the group has made progress since
     NotListed, //!< the broker does not show it without a delivery
     Ambiguous, //!< the partition grew too fast to count back to it
+    EndOfPartition, //!< no message follows those that were skipped
 };
 //! The message is still in its live queue. It must never be redriven or deleted.
 using BlockingMessage = std::expected<DeadLetter, NoBlockingMessage>;
@@ -38,7 +39,8 @@ public:
     void setQueues(QSet<QString> queues) { m_queues = std::move(queues); } //!< empty: all
     //! One call at a time.
     QCoro::Task<Result<BlockageReport>> check(EpochMs now);
-    virtual QCoro::Task<Result<BlockingMessage>> message(Blockage blockage) = 0;
+    //! The first waiting message after \a skip others. On a log, \a skip counts offsets, which may have no record.
+    virtual QCoro::Task<Result<BlockingMessage>> message(Blockage blockage, qint64 skip = 0) = 0;
 
 protected:
     [[nodiscard]] bool covers(const QString &queue) const { return m_queues.isEmpty() || m_queues.contains(queue); }

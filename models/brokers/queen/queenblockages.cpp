@@ -224,17 +224,17 @@ public:
         , m_paths(link->paths())
     { }
 
-    QCoro::Task<Result<BlockingMessage>> message(Blockage blockage) override
+    QCoro::Task<Result<BlockingMessage>> message(Blockage blockage, qint64 skip) override
     {
         const auto self = shared_from_this();
         const auto queue = m_queues.find(blockage.queue);
         if (queue == m_queues.end() || !queue->second.cursors.contains(groupPartitionOf(blockage)))
             co_return BlockingMessage(std::unexpect, NoBlockingMessage::Passed);
         const LaggingCursor cursor = queue->second.cursors.at(groupPartitionOf(blockage));
-        auto found = co_await firstWaiting(cursor);
+        auto found = co_await firstWaiting(cursor, skip);
         for (int retries = 3; retries > 0 && found && !*found && found->error() == NoBlockingMessage::Ambiguous;
              --retries)
-            found = co_await firstWaiting(cursor);
+            found = co_await firstWaiting(cursor, skip);
         if (!found || !*found || (*found)->payload.isPresent())
             co_return found;
         // The list of 0.15 has no payloads.
@@ -365,7 +365,7 @@ private:
     }
 
     //! Queen does not report a cursor's offset, so this counts back from the partition's end by the lag.
-    QCoro::Task<Result<BlockingMessage>> firstWaiting(LaggingCursor cursor)
+    QCoro::Task<Result<BlockingMessage>> firstWaiting(LaggingCursor cursor, qint64 skip)
     {
         constexpr qint64 pageRows = 100;
         const Blockage &place = cursor.row.place;
@@ -377,8 +377,8 @@ private:
                                        {{"queue", place.queue},
                                         {"partition", place.partition},
                                         {"from", timeText(cursor.row.createdAt)},
-                                        {"offset", QString::number(std::max<qint64>(0, lag - 1))},
-                                        {"limit", QString::number(pageRows)}});
+                                        {"offset", QString::number(std::max<qint64>(0, lag - 1 - skip))},
+                                        {"limit", QString::number(skip + pageRows)}});
         const auto page = co_await get(url, [](const QByteArray &body, Generation generation) {
             return Result<std::pair<QByteArray, Generation>>(std::in_place, body, generation);
         });
@@ -390,11 +390,15 @@ private:
         const Cursor current = after->value(place.partition);
         if (current.consumed != cursor.consumed || current.lag < place.waiting)
             co_return BlockingMessage(std::unexpect, NoBlockingMessage::Passed);
+        if (skip >= lag)
+            co_return BlockingMessage(std::unexpect, NoBlockingMessage::EndOfPartition);
         const qint64 pushed = current.lag - lag;
         if (pushed >= pageRows - 1)
             co_return BlockingMessage(std::unexpect, NoBlockingMessage::Ambiguous);
-        const auto pick = [generation = page->second, createdAt = cursor.row.createdAt, pushed](
-                              const QByteArray &body) { return readFirstWaiting(body, generation, createdAt, pushed); };
+        const auto pick
+            = [generation = page->second, createdAt = cursor.row.createdAt, pushed, skip](const QByteArray &body) {
+                  return readFirstWaiting(body, generation, createdAt, pushed, skip);
+              };
         co_return co_await offload(page->first, pick, 0);
     }
 

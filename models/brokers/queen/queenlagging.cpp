@@ -95,7 +95,7 @@ Result<QueueActivity> readActivity(const QByteArray &body, Generation /*generati
 }
 
 Result<BlockingMessage> readFirstWaiting(const QByteArray &body, Generation generation, EpochMs createdAt,
-                                         qint64 pushed)
+                                         qint64 pushed, qint64 skip)
 {
     const auto list = JsonList::read(body, "messages");
     auto page = readLetters(body, generation);
@@ -105,7 +105,7 @@ Result<BlockingMessage> readFirstWaiting(const QByteArray &body, Generation gene
         return BlockingMessage(std::unexpect, NoBlockingMessage::NotListed);
     const auto &rows = list->rows;
     std::vector<std::size_t> candidates;
-    for (std::size_t at = 0; at < rows.size() && qint64(at) <= pushed; ++at) {
+    for (auto at = std::size_t(skip); at < rows.size() && qint64(at) <= skip + pushed; ++at) {
         if (page->letters[at].enqueuedAt == createdAt)
             candidates.push_back(at);
     }
@@ -117,7 +117,7 @@ Result<BlockingMessage> readFirstWaiting(const QByteArray &body, Generation gene
     if (candidates.size() != 1)
         return BlockingMessage(std::unexpect,
                                candidates.empty() ? NoBlockingMessage::NotListed : NoBlockingMessage::Ambiguous);
-    DeadLetter message = std::move(page->letters[candidates.front()]);
+    DeadLetter message = std::move(page->letters[candidates.front() - std::size_t(skip)]);
     message.messageId = std::exchange(message.rowId, {});
     message.unknownFields.clear();
     return BlockingMessage(std::move(message));

@@ -43,9 +43,10 @@ struct QueueActivity
 //! Reads GET /api/v1/status/queues/{queue}.
 [[nodiscard]] Result<QueueActivity> readActivity(const QByteArray &body, Generation generation);
 
-/*! Picks the first waiting message from a page of GET /api/v1/messages, which lists the newest first. The page would
-    begin with that message, but up to \a pushed newer ones may have shifted it. */
+/*! Picks the first waiting message after \a skip others from a page of GET /api/v1/messages, which lists the newest
+    first. The page would begin with that message, but up to \a pushed newer ones may have shifted it.
+    \a createdAt is the time of the message at the cursor. */
 [[nodiscard]] Result<BlockingMessage> readFirstWaiting(const QByteArray &body, Generation generation, EpochMs createdAt,
-                                                       qint64 pushed);
+                                                       qint64 pushed, qint64 skip = 0);
 
 } // namespace dlo::queen

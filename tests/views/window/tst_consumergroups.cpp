@@ -21,6 +21,7 @@
 #include <QComboBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSplitter>
 #include <QTableView>
 #include <QToolButton>
 #include <QTreeView>
@@ -110,7 +111,7 @@ private Q_SLOTS:
         const QModelIndex state = table()->model()->index(0, ConsumerGroupModel::State);
         QCOMPARE(state.data().toString(), u"Blocked"_s);
         QCOMPARE(table()->indexWidget(state)->accessibleName(), u"Blocked for 14 min in partition berlin"_s);
-        QTest::mouseClick(m_fixture->find<QPushButton>("showBlockingMessage"), Qt::LeftButton);
+        QTest::mouseClick(table()->findChild<QPushButton *>(u"showBlockingMessage"_s), Qt::LeftButton);
         QTRY_VERIFY(dialogText().contains(u"Annabel"));
         QCOMPARE(label("blockingMessagePosition"), u"orders · order-8812 · 191 waiting behind it"_s);
         DisplayMask::instance().setRules({{m_id, MaskRules({u"/name"_s}, {})}});
@@ -119,6 +120,66 @@ private Q_SLOTS:
         QVERIFY(!dialogText().contains(u"Annabel"));
         test::showBlockages(*m_session, {});
         QTRY_VERIFY(!window().findChild<QWidget *>(u"blockedCell"_s));
+    }
+
+    void nextAndPreviousStepThroughTheWaitingMessages()
+    {
+        open();
+        Blockage first = blockage(u"0"_s);
+        first.offset = 40;
+        const auto probe = test::showBlockages(*m_session, {first, blockage(u"1"_s)});
+        probe->blockingMessage = DeadLetter{.payload = Slice::of("healthy")};
+        probe->laterMessages[3].messageId = u"0:43"_s;
+        probe->laterMessages[3].payload = Slice::of("poison");
+        flow()->showBlockingMessage(*m_session, first);
+        auto *previous = m_fixture->find<QPushButton>("blockingMessagePrevious");
+        auto *next = m_fixture->find<QPushButton>("blockingMessageNext");
+        QVERIFY(!previous->isEnabled());
+        QTest::keyClick(next, Qt::Key_Return);
+        QTRY_VERIFY(dialogText().contains(u"poison"));
+        QCOMPARE(label("blockingMessagePosition"), u"orders · offset 43 · 188 waiting behind it"_s);
+        QCOMPARE(label("blockingMessageNumber"), u"Message 2"_s);
+        next->click();
+        QVERIFY(!next->isEnabled());
+        QCOMPARE(m_fixture->find<QWidget>("blockingMessageBanner")->accessibleName(),
+                 u"No later message is waiting."_s);
+        previous->click();
+        QTRY_VERIFY(dialogText().contains(u"poison"));
+        previous->click();
+        QTRY_VERIFY(dialogText().contains(u"healthy"));
+        next->click();
+        m_fixture->find<QComboBox>("blockingMessagePartition")->setCurrentIndex(1);
+        QCOMPARE(label("blockingMessageNumber"), u"Message 1"_s);
+    }
+
+    void theSummaryStatesTheBlockage()
+    {
+        open();
+        m_session->depth().setClock([now = m_session->depth().now()] { return now; });
+        QVERIFY(tree().selectPlace(m_id, u"orders"_s, {}));
+        window().showPane(Pane::Causes);
+        QCoreApplication::processEvents();
+        const QWidget *causes = m_fixture->find<QSplitter>("summarySplitter")->widget(1);
+        const QPoint before = causes->mapToGlobal(QPoint());
+        const auto *line = m_fixture->find<QWidget>("summaryBlockage");
+        QVERIFY(!line->isVisible());
+        const auto probe = test::showBlockages(*m_session, {blockage(u"berlin"_s)});
+        probe->blockingMessage = DeadLetter{.payload = Slice::of("poison")};
+        QTRY_VERIFY(line->isVisible());
+        QCOMPARE(line->accessibleName(), u"audit: Blocked for 14 min in partition berlin"_s);
+        QCoreApplication::processEvents();
+        QCOMPARE(causes->mapToGlobal(QPoint()), before);
+
+        QVERIFY(tree().selectPlace(m_id, u"emails"_s, {}));
+        QTRY_VERIFY(!line->isVisible());
+        m_fixture->broker->setQueues({{.name = u"emails"_s, .sources = {u"orders"_s}}, {.name = u"orders"_s}});
+        m_session->catalogue().refresh();
+        QTRY_VERIFY(line->isVisible());
+        QCOMPARE(line->accessibleName(), u"orders · audit: Blocked for 14 min in partition berlin"_s);
+        line->findChild<QPushButton *>()->click();
+        QTRY_VERIFY(dialogText().contains(u"poison"));
+        test::showBlockages(*m_session, {});
+        QTRY_VERIFY(!line->isVisible());
     }
 
     void enterOffersEachBlockedPartition()
