@@ -7,9 +7,10 @@
 //   chart_open_ms          from choosing 90 days until they are painted
 //   chart_frame_ms         from a request to pan by 8 pixels until it is painted
 // With a week of 100,000 dead letters that have five causes:
-//   rebuilt_chart_ms       from the end of loading them until the stacked chart is painted
+//   rebuilt_chart_ms       from the end of loading them, at 50,000 a second, until the stacked chart is painted
+//   rebuilt_at_once_ms     the same without a delay between pages, so that little work can overlap the load
 //   stacked_frame_ms       panning that chart
-//   rebuilt_chart_peer_ms  plain Qt Charts with a point for each message in each band, already grouped by cause
+//   rebuilt_chart_peer_ms  plain Qt Charts with 1,000 points in each band, from messages that are already grouped
 
 #include "depth/depthkeeper.h"
 #include "journal/journal.h"
@@ -186,7 +187,7 @@ bool measureHistory(const QStringList &arguments)
     return true;
 }
 
-double measureRebuild(bool alsoPanning)
+double measureRebuild(int msPerPage, bool alsoPanning)
 {
     const auto now = QDateTime::currentMSecsSinceEpoch();
     const QTemporaryDir dir;
@@ -227,9 +228,11 @@ double measureRebuild(bool alsoPanning)
         const dlo::DepthPoint *firstDay = dlo::depthsums::pointAt(pane.drawing().total, now - 160 * hour);
         return sinceLoad.isValid() && stacked == messages && firstDay && firstDay->last > 0;
     };
+    QTimer pages;
+    QObject::connect(&pages, &QTimer::timeout, &broker, [&broker] { broker.pages.release(); });
     screen.painted([&] {
         session.loader().load({.queue = u"orders"_s});
-        broker.openAll();
+        pages.start(msPerPage);
     });
     const double elapsed = double(sinceLoad.nsecsElapsed()) / 1e6;
     if (alsoPanning)
@@ -261,7 +264,8 @@ double measurePeer()
         QList<QPointF> points;
         for (int i = 0, depth = 0; i < messages; ++i) {
             depth += causeOf(i) < causes - band ? 1 : 0;
-            points.emplace_back(i, depth);
+            if (i % 100 == 0)
+                points.emplace_back(i, depth);
         }
         edges[size_t(band)]->replace(points);
     }
@@ -279,12 +283,15 @@ int main(int argc, char **argv)
         return 1;
     }
     std::vector<double> rebuilt;
+    std::vector<double> atOnce;
     std::vector<double> peer;
     for (int i = 0; i < rebuilds; ++i) {
-        rebuilt.push_back(measureRebuild(i == 0));
+        rebuilt.push_back(measureRebuild(20, i == 0));
+        atOnce.push_back(measureRebuild(0, false));
         peer.push_back(measurePeer());
     }
     print("rebuilt_chart_ms", rebuilt);
+    print("rebuilt_at_once_ms", atOnce);
     print("rebuilt_chart_peer_ms", peer);
     return 0;
 }

@@ -72,8 +72,29 @@ bool ListClassifier::willDeliver(const QString &queue) const
         && !query.group && query.range.isDefault();
 }
 
+//! Finding the causes is most of the work, so it is done while the remaining pages are on their way.
+void ListClassifier::cacheCauses()
+{
+    if (m_session.loader().state() != LetterLoader::State::Loading || m_session.letters().total() == 0) {
+        m_caching.cancel();
+        m_cachedRows = 0;
+        return;
+    }
+    if (m_caching.isRunning() || std::cmp_less_equal(m_session.letters().total(), m_cachedRows))
+        return;
+    auto work = [letters = m_session.letters().store().snapshot(), decoder = m_session.letters().decoder(),
+                 from = m_cachedRows](const std::atomic_bool &cancelled) {
+        for (size_t row = from; row < letters->size() && !cancelled; ++row)
+            std::ignore = signaturesOf((*letters)[row], decoder);
+        return std::optional<size_t>(letters->size());
+    };
+    m_caching.start(*QThreadPool::globalInstance(), this, std::move(work),
+                    [this](size_t rows) { m_cachedRows = rows; });
+}
+
 void ListClassifier::onListChanged()
 {
+    cacheCauses();
     if (!hasUsableList())
         return;
     m_readAt = m_session.depth().now();

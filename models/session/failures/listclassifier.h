@@ -41,11 +41,14 @@ private:
 
     [[nodiscard]] bool hasUsableList() const;
     void onListChanged();
+    void cacheCauses();
     void classify();
 
     Session &m_session;
     std::function<void(DlqRead)> m_receiver;
     LatestJob<Classified> m_job;
+    LatestJob<size_t> m_caching;
+    size_t m_cachedRows = 0; //!< of the list that is being loaded
     QTimer m_soon;
     EpochMs m_readAt = 0; //!< DlqRead::readAt
     bool m_isDue = false;
