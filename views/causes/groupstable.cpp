@@ -27,6 +27,13 @@ GroupsTable::GroupsTable(GroupRows &rows, QWidget *parent)
 {
     setObjectName(u"groupsTable"_s);
     setAccessibleName(tr("Failure causes"));
+    // An emptied cause leaves from the end, and the view would scroll to its neighbour. This precedes the view's own
+    // slot.
+    connect(&rows, &QAbstractItemModel::rowsAboutToBeRemoved, this, [this](const QModelIndex &, int first) {
+        if (first > 0 && currentIndex().row() >= first)
+            selectionModel()->setCurrentIndex(m_rows.index(std::clamp(rowAt(0), 0, first - 1), 0),
+                                              QItemSelectionModel::NoUpdate);
+    });
     setModel(&rows);
     setItemDelegate(m_delegate);
     setUpPageTable(this);

@@ -75,6 +75,7 @@ void DepthLoader::clear()
     m_drawing = std::make_shared<DepthDrawing>();
     m_error.reset();
     m_endOfFile.reset();
+    m_colours.clear(); // The first colours are the easiest to tell apart.
     m_loading = false;
     Q_EMIT changed();
 }

@@ -49,6 +49,8 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         statusline.h
         summaryfooter.cpp
         summaryfooter.h
+        summaryupdater.cpp
+        summaryupdater.h
         textzoom.cpp
         textzoom.h
         treelayoutguard.h

@@ -133,6 +133,22 @@ private Q_SLOTS:
         m_letters.reset();
     }
 
+    void anEmptiedCauseDoesNotScrollTheTable()
+    {
+        std::vector<DeadLetter> letters;
+        for (int i = 0; i < 20; ++i)
+            letters.emplace_back(test::sampleLetter(i)).error = QString(i + 1, u'x');
+        m_letters->append(letters);
+        m_pane->setLetters(m_letters.get());
+        QTRY_COMPARE(table()->model()->rowCount(), 20);
+        table()->setCurrentIndex(table()->model()->index(0, 0));
+        const auto top = std::ranges::find(letters, cell(0, 0), &DeadLetter::error);
+        QVERIFY(top != letters.end());
+        m_letters->removeLetter(top->key());
+        QTRY_COMPARE(table()->model()->rowCount(), 19);
+        QCOMPARE(table()->rowAt(0), 0);
+    }
+
     void showsTheGroups()
     {
         addLetters();

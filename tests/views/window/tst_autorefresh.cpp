@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "session/failuresurvey.h"
 #include "windowfixture.h"
 
 #include "views/list/lettertableview.h"
@@ -47,6 +48,20 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->counts().ofList(), std::optional<qint64>(400));
     }
     void cleanup() { m_fixture.reset(); }
+
+    void onlyTheSummaryFollowsBackgroundReads()
+    {
+        FailureSurvey &failures = m_session->failures();
+        failures.setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
+        failures.start();
+        QTRY_VERIFY(failures.isIdle() && failures.history({u"orders"_s, {}}));
+        broker().setLetters(upTo(409));
+        m_session->depth().sampleNow();
+        QTRY_COMPARE(failures.history({u"orders"_s, {}})->count(), 409);
+        QCOMPARE(m_session->letters().total(), 400);
+        m_fixture->window->showPane(Pane::Causes);
+        QTRY_COMPARE(m_session->letters().total(), 409);
+    }
 
     void newLettersCostOnlyTheirPages()
     {
