@@ -10090,6 +10090,14 @@
         <source>If reading is audited or counts as a delivery, this may go unnoticed until you load the messages.</source>
         <translation>Wird das Lesen protokolliert oder als Zustellung gezählt, kann dies unbemerkt bleiben, bis Sie die Nachrichten laden.</translation>
     </message>
+    <message>
+        <source>Open it to see all causes: only a part was read</source>
+        <translation>Für alle Ursachen öffnen: nur ein Teil wurde gelesen</translation>
+    </message>
+    <message>
+        <source>Blocked since %1 in partition %2</source>
+        <translation>Seit %1 in Partition %2 blockiert</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11297,12 +11305,28 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>&amp;Header</translation>
     </message>
     <message>
-        <source>This is the first message that the group has not acknowledged. A consumer that reads in batches may be failing on a later one.</source>
-        <translation>Dies ist die erste Nachricht, die die Gruppe nicht bestätigt hat. Ein Consumer, der in Batches liest, scheitert möglicherweise an einer späteren.</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
+    </message>
+    <message>
+        <source>No later message is waiting.</source>
+        <translation>Dahinter wartet keine weitere Nachricht.</translation>
+    </message>
+    <message>
+        <source>Message 1 is the first that the group has not acknowledged. A consumer that reads in batches may be failing on a later one.</source>
+        <translation>Nachricht 1 ist die erste, die die Gruppe nicht bestätigt hat. Ein Consumer, der in Batches liest, scheitert möglicherweise an einer späteren.</translation>
+    </message>
+    <message>
+        <source>Pre&amp;vious message</source>
+        <translation>&amp;Vorherige Nachricht</translation>
+    </message>
+    <message>
+        <source>&amp;Next message</source>
+        <translation>&amp;Nächste Nachricht</translation>
+    </message>
+    <message>
+        <source>Message %L1</source>
+        <translation>Nachricht %L1</translation>
     </message>
 </context>
 <context>

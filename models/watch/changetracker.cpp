@@ -131,6 +131,12 @@ QCoro::Task<> ChangeTracker::Connection::adoptLastSample()
             last.depths.insert(queue, point.last);
         }
     });
+    // A new connection joins the others' period if that is longer than the default of a day.
+    for (const auto &other : m_tracker.m_connections | std::views::values) {
+        if (const auto &start = other->m_visit.baseline;
+            last.depths.isEmpty() && start && start->at < m_openedAt - trackerDay)
+            last.at = std::max(last.at, start->at);
+    }
     if (last.at > 0)
         m_visit.seen = last;
     m_isAdopting = false;

@@ -16,8 +16,8 @@ enum class OverviewRank : std::uint8_t
     NewCause,
     Changed,
     Expiring,
-    Unchanged,
     NotConnected,
+    Unchanged,
     Empty
 };
 
@@ -33,7 +33,7 @@ OverviewRank overviewRank(const OverviewRow &row)
         return Blocked;
     if (!row.alerts.isEmpty())
         return Alert;
-    if (row.change.count(CauseChange::Kind::New) > 0)
+    if (row.change.count(CauseChange::Kind::New) > 0 || (row.isPartlyRead && row.change.arrived > 0))
         return NewCause;
     if (row.change.arrived > 0 || row.change.count(CauseChange::Kind::CameBack) > 0)
         return Changed;

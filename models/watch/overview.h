@@ -31,6 +31,7 @@ struct OverviewRow
     std::optional<qint64> depth = std::nullopt; //!< the last known one, unless the state is Current
     QueueChange change = {};
     FailureSurvey::State causes = FailureSurvey::State::Current;
+    bool isPartlyRead = false; //!< older messages were not read, so a new cause may be missing
     std::vector<Blockage> blockages = {};
     QStringList alerts = {}; //!< the names of the rules that fire and are not acknowledged
     qint64 expiring = 0; //!< messages that the broker drops within a day

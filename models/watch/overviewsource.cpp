@@ -164,7 +164,8 @@ void OverviewSource::describePeriod(Overview &overview, const std::vector<const 
     if (starts.empty()) {
         overview.period = ChangeTracker::Period::Day;
         overview.firstVisits.clear();
-    } else if (const auto [first, last] = std::ranges::minmax(starts); last - first <= sameVisit) {
+    } else if (const auto [first, last] = std::ranges::minmax(starts);
+               last - first <= sameVisit && overview.firstVisits.isEmpty()) {
         overview.since = first;
     }
 }
@@ -224,6 +225,7 @@ void OverviewSource::describeDeadLetters(OverviewRow &row, Session &session)
         row.forecast = m_forecasts->of(session.addressKey(), key, now);
 
     if (const auto history = session.failures().history(key)) {
+        row.isPartlyRead = !history->isComplete;
         const auto first = std::ranges::upper_bound(history->expiries, now);
         row.expiring = std::ranges::upper_bound(history->expiries, now + ExpiryWatch::soon) - first;
         row.firstExpiry = row.expiring > 0 ? *first : 0;

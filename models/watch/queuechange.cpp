@@ -36,6 +36,16 @@ bool isCauseNew(const CauseHistory &cause, const CauseChange &change, const Chan
         || (evidence.depthBefore && history.depthAt(evidence.since) >= *evidence.depthBefore);
 }
 
+//! When the last message of the cause left the DLQ, if the next one arrived in the period.
+std::optional<EpochMs> clearedAt(const CauseHistory &cause, const ChangeEvidence &evidence)
+{
+    if (!evidence.history->isComplete || evidence.history->untimed > 0 || cause.departures.empty())
+        return std::nullopt;
+    const EpochMs last = cause.departures.back();
+    const bool wasEmpty = cause.depthAt(last) == 0 && cause.depthAt(std::max(last, evidence.since)) == 0;
+    return wasEmpty ? std::optional(last) : std::nullopt;
+}
+
 CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidence, qint64 undatedGrowth)
 {
     CauseChange change{.key = cause.key,
@@ -58,7 +68,8 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
 
     // A fix counts only while the cause fails in this period. A note counts until somebody corrects it.
     const auto resolvedAt = change.note.resolvedAt ? change.note.resolvedAt : evidence.lastVisit;
-    std::optional<EpochMs> settledAt = change.arrived > 0 ? fixHeldAt : std::nullopt;
+    std::optional<EpochMs> settledAt
+        = change.arrived > 0 ? std::max(fixHeldAt, clearedAt(cause, evidence)) : std::nullopt;
     if (change.note.status == CauseStatus::Resolved)
         settledAt = std::max(resolvedAt, fixHeldAt);
     if (const auto next = std::ranges::upper_bound(cause.arrivals, settledAt.value_or(anyLaterTime));
@@ -76,6 +87,13 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
 qsizetype QueueChange::count(CauseChange::Kind kind) const
 {
     return std::ranges::count(causes, kind, &CauseChange::kind);
+}
+
+bool QueueChange::hasOpenArrivals() const
+{
+    return arrived > 0 && (depthChange > 0 || isPartial || std::ranges::any_of(causes, [](const CauseChange &cause) {
+                               return cause.arrived > 0;
+                           }));
 }
 
 QueueChange queueChange(const ChangeEvidence &evidence)

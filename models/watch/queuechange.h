@@ -16,7 +16,7 @@ struct CauseChange
     {
         Known,
         New, //!< it first occurred after QueueChange::since
-        CameBack, //!< it occurs again after it was resolved or a fix held
+        CameBack, //!< it occurs again after it was resolved or cleared, or after a fix held
     };
 
     QByteArray key = {}; //!< CauseHistory::key
@@ -40,6 +40,7 @@ struct QueueChange
     std::vector<CauseChange> causes = {}; //!< of the messages that are still in the DLQ, largest first
     bool isPartial = false; //!< \c arrived covers only a part of the period or of the messages
 
+    [[nodiscard]] bool hasOpenArrivals() const; //!< some of the new dead letters still wait, as far as is known
     [[nodiscard]] qsizetype count(CauseChange::Kind kind) const;
     bool operator==(const QueueChange &) const = default;
 };

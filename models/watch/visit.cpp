@@ -22,8 +22,9 @@ void Visit::advance(const DepthSnapshot &sample, bool isRestart)
         return;
     const bool isLong = sample.at - seen->at >= longAbsence;
     const auto continues = [&] {
-        return baseline && hasAnyQueueGrown(*baseline, *seen)
-            && (followsLongAbsence || !hasAnyQueueGrown(*seen, sample));
+        if (!baseline)
+            return !hasAnyQueueGrown(*seen, sample);
+        return hasAnyQueueGrown(*baseline, *seen) && (followsLongAbsence || !hasAnyQueueGrown(*seen, sample));
     };
     if (isLong || (isRestart && !continues())) {
         baseline = seen;

@@ -65,6 +65,8 @@ bool OverviewPage::event(QEvent *event)
 {
     if (event->type() == QEvent::Show || (event->type() == QEvent::FontChange && isVisible()))
         showOverview(false);
+    if (event->type() == QEvent::Show && !event->spontaneous())
+        m_table->scrollToTop();
     return QWidget::event(event);
 }
 

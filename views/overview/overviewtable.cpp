@@ -53,9 +53,7 @@ protected:
             return;
         PlainTextDelegate::initStyleOption(option, index);
         const OverviewRow &row = m_table.m_model.at(index.row());
-        // Arrivals beyond the depth show that somebody is already handling them.
-        const bool isGrowth = index.column() == OverviewModel::ChangeColumn && row.change.arrived > 0
-            && row.change.arrived <= row.depth;
+        const bool isGrowth = index.column() == OverviewModel::ChangeColumn && row.change.hasOpenArrivals();
         if (row.queue.isEmpty() || row.state != OverviewRow::State::Current)
             option->palette.setColor(QPalette::Text, colours::muted(option->palette));
         else if (isGrowth || (index.column() == OverviewModel::QueueColumn && row.hasNews()))

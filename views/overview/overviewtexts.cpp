@@ -88,7 +88,9 @@ AttentionItem causeItem(const OverviewRow &row, const CauseChange &cause, EpochM
 QString headline(const Overview &overview)
 {
     if (overview.arrived > 0)
-        return arrivals(overview.arrived, overview.unknownQueues > 0, periodText(overview));
+        return arrivals(overview.arrived,
+                        overview.unknownQueues + overview.uncheckedConnections + overview.loadingConnections > 0,
+                        periodText(overview));
     if (overview.loadingConnections > 0)
         return Tr::tr("Checking for new dead letters…");
     if (overview.checkedConnections == 0)
@@ -150,6 +152,8 @@ QList<AttentionItem> attention(const OverviewRow &row, EpochMs now)
         items.append({.text = Tr::tr("Out of date"), .isMinor = true});
     if (row.causes == FailureSurvey::State::NeedsConsent && row.change.arrived != 0)
         items.append({.text = Tr::tr("Open it to see causes: reading counts as a delivery"), .isMinor = true});
+    else if (row.isPartlyRead && row.change.arrived != 0)
+        items.append({.text = Tr::tr("Open it to see all causes: only a part was read"), .isMinor = true});
     if (row.causes == FailureSurvey::State::Unreadable)
         items.append({.text = Tr::tr("The causes could not be read"), .isMinor = true});
     for (const CauseNote &note : row.notes) {

@@ -116,8 +116,7 @@ void QueueHeading::refresh()
         since = tr("arrived %1", "+120 arrived since Friday").arg(since);
     showLine(m_since, figure.isEmpty() ? QString() : since);
     setTextColour(m_change,
-                  change.arrived > 0 && !isPartlyHandled ? colours::problem(palette())
-                                                         : palette().color(QPalette::WindowText));
+                  change.hasOpenArrivals() ? colours::problem(palette()) : palette().color(QPalette::WindowText));
     // An eliding label asks for no width, so each grows up to that of its text.
     for (PlainLabel *label : {m_title, m_depth, m_change, m_since})
         label->setMaximumWidth(label->fontMetrics().horizontalAdvance(label->fullText() + u' '));

@@ -111,6 +111,42 @@ private Q_SLOTS:
         QCOMPARE(f->change().count(Kind::New), 0);
     }
 
+    void aNewConnectionCoversTheSameWeekend()
+    {
+        firstVisit();
+        f->fail(u"orders"_s, 7, u"timeout"_s, minute, u"Events"_s);
+        restartAfter(63 * hour);
+        f->open(u"Events"_s);
+        QTRY_COMPARE(f->change(u"Events"_s).since, m_friday);
+        QTRY_COMPARE(f->change(u"Events"_s).arrived, 7);
+        QTRY_COMPARE(f->change(u"Events"_s).count(Kind::New), 1);
+    }
+
+    void arrivalsStayOpenUntilAllAreHandled()
+    {
+        QVERIFY((QueueChange{.arrived = 85, .depthChange = 60}).hasOpenArrivals());
+        QVERIFY((QueueChange{.arrived = 85, .depthChange = -5, .causes = {{.arrived = 60}}}).hasOpenArrivals());
+        QVERIFY(!(QueueChange{.arrived = 85, .depthChange = 0, .causes = {{.arrived = 0}}}).hasOpenArrivals());
+    }
+
+    void aClearedCauseComesBack()
+    {
+        const CauseChange back = judge({.arrivals = {10, 20, 150}, .departures = {50, 50}});
+        QCOMPARE(back.kind, Kind::CameBack);
+        QCOMPARE(back.began, 150);
+        QCOMPARE(judge({.arrivals = {10, 20, 150}, .departures = {50}}).kind, Kind::Known);
+        QCOMPARE(judge({.arrivals = {10, 60, 150}, .departures = {50}}).kind, Kind::Known);
+        QCOMPARE(judge({.arrivals = {10, 150}, .departures = {50}}, false).kind, Kind::Known);
+    }
+
+    void aQuietRestartContinuesTheFirstVisit()
+    {
+        firstVisit();
+        restartAfter(minute);
+        QCOMPARE(f->tracker->period(f->session()), ChangeTracker::Period::Day);
+        QTRY_COMPARE(f->change().arrived, 4);
+    }
+
     void theVisitIsOnDiskBeforeTheQuit()
     {
         firstVisit();
@@ -251,11 +287,11 @@ private Q_SLOTS:
             {.queue = q, .depth = 70, .change = {.arrived = 69}},
             {.queue = q, .depth = 162, .change = {.arrived = 25, .causes = {{.kind = Kind::CameBack}}}},
             {.queue = q, .depth = 12, .expiring = 12},
+            {.state = OverviewRow::State::Closed},
             {.queue = u"a"_s, .depth = 500},
             {.queue = q, .depth = 500},
             {.queue = q},
             {.queue = q, .depth = 1},
-            {.state = OverviewRow::State::Closed},
             {.queue = q, .depth = 0}};
         for (size_t i = 0; i < ranked.size(); ++i) {
             for (size_t j = 0; j < ranked.size(); ++j)

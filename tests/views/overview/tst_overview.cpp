@@ -223,7 +223,7 @@ private Q_SLOTS:
         QTRY_COMPARE(headline(), u"No new dead letters in the last 24 hours in the queues that could be checked"_s);
         QCOMPARE(details(), u"1 connection not checked"_s);
         const QSignalSpy connecting(m_controller, &OverviewController::connectRequested);
-        click(m_table->visualRect(cell(2)));
+        click(m_table->visualRect(cell(0)));
         QCOMPARE(connecting.value(0), {u"Events"_s});
 
         f->now += 12 * minute;
@@ -236,11 +236,24 @@ private Q_SLOTS:
         f->session().catalogue().refresh();
         QTRY_COMPARE(attention(0), u"Offline: since 17:40"_s);
         QCOMPARE(headline(), u"Not connected"_s);
-        QCOMPARE(column(OverviewModel::DepthColumn), u"|4|2|"_s);
-        QCOMPARE(attention(1), u"Out of date"_s);
+        QCOMPARE(column(OverviewModel::DepthColumn), u"||4|2"_s);
+        QCOMPARE(attention(2), u"Out of date"_s);
 
         QVERIFY(f->workspace->remove(u"Shop"_s));
         QTRY_COMPARE(column(OverviewModel::ConnectionColumn), u"Events"_s);
+    }
+
+    void aPartlyReadQueueMayHaveNewCauses()
+    {
+        OverviewRow deep{.queue = u"deep"_s};
+        deep.state = OverviewRow::State::Current;
+        deep.depth = 35'800;
+        OverviewRow small = deep;
+        small.change = {.arrived = 3, .causes = {{.kind = CauseChange::Kind::New}}};
+        deep.change.arrived = 30'800;
+        deep.isPartlyRead = true;
+        QVERIFY(OverviewRow::ranksBefore(deep, small));
+        QCOMPARE(overviewtexts::attention(deep, 0).value(0).text, u"Open it to see all causes: only a part was read"_s);
     }
 
     void unknownIsNotZero()
