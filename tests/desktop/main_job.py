@@ -17,6 +17,7 @@ RARE_POLLS = 3600
 FREQUENT_POLLS = 1
 # A dialog ignores a confirmation for 0.4 s after its first paint (views/send/readingtime.h).
 READING_TIME = 0.5
+WHEEL_UP = 4
 
 
 def order(number):
@@ -388,6 +389,13 @@ class MainJob(DesktopCase):
         """Clicks a row of the list, which is sorted by descending ID."""
         rows = sorted(letters, key=lambda letter: letter.id, reverse=True)
         self.app.wait_equal(self.listed, [letter.id for letter in rows])
+        area = self.list.rect()
+        self.desktop.click(*area.centre, WHEEL_UP, 10)
+        header = self.app.find("Message ID", within=self.list).rect()
+        self.app.wait(
+            lambda: self.list.cell(0).rect().centre[1] > header.y + header.height,
+            "the top of the list",
+        )
         spot = self.app.wait(lambda: self.list.cell(row).rect(), f"row {row}")
         self.desktop.click(*spot.centre)
         self.app.wait(lambda: self.list.cell(row).has("selected"), "the selection")
