@@ -4,6 +4,7 @@
 #include "views/alerts/alertruleform.h"
 
 #include "alerts/outagetracker.h"
+#include "brokers/progress/blockagetracker.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/alerts/alerttexts.h"
@@ -170,6 +171,8 @@ void AlertRuleForm::buildWhat()
     addProblem(Fault::ClearBelow);
     connect(m_name, &QLineEdit::textEdited, this, &AlertRuleForm::note);
     connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
+        if (AlertKind(m_kind->currentData().toInt()) == AlertKind::Blocked)
+            m_hold->setSeconds(std::max<qint64>(m_hold->seconds(), blockedAfterMs / 1000));
         if (!m_filling)
             offerNames();
         note();

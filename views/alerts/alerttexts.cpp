@@ -9,7 +9,6 @@
 #include "alerts/alertcommand.h"
 #include "alerts/alertwebhook.h"
 #include "views/text/alertsentences.h"
-#include "views/text/blockagetexts.h"
 #include "brokers/progress/blockagetracker.h"
 #include "watch/ruleobstacle.h"
 #include "core/errorcode.h"
@@ -171,7 +170,8 @@ QString what(const AlertRecord &alert)
         return alert.value > 1 ? Tr::tr("%1 new failure causes, including: %2").arg(number(alert.value), detail)
                                : Tr::tr("New failure cause: %1").arg(detail);
     case AlertKind::Blocked:
-        return blockagetexts::sentence({.partition = alert.detail}, EpochMs(counted(alert.value)) * 1000);
+        return Tr::tr("Blocked since %1 in partition %2")
+            .arg(DisplayTime::dateAndMinute(alert.at - EpochMs(counted(alert.value)) * 1000), detail);
     case AlertKind::Unreachable: {
         const auto text = Tr::tr("Cannot connect or sign in for %1", "duration").arg(duration(alert.value / 60 * 60));
         return detail.isEmpty() ? text : u"%1 (%2)"_s.arg(text, detail);

@@ -380,6 +380,15 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->findChild<Banner *>()->kind(), Banner::Kind::Warning);
     }
 
+    void aBlockedRuleStartsAtFiveMinutes()
+    {
+        openDialog();
+        m_dialog->addRuleFor(u"p1"_s, u"orders"_s, {});
+        choose(AlertKind::Blocked);
+        QCOMPARE(find<QSpinBox>("alertHoldNumber")->value(), 5);
+        QCOMPARE(find<QComboBox>("alertHoldUnit")->currentText(), u"minutes"_s);
+    }
+
     void ruleForAPlace()
     {
         openDialog();

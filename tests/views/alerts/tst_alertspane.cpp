@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "alertsfixture.h"
+#include "core/displaytime.h"
 #include "views/alerts/alertspane.h"
 #include "views/alerts/alerttexts.h"
 #include "views/alerts/unwatchednotice.h"
@@ -237,6 +238,14 @@ private Q_SLOTS:
         m_fixture->watch->tryOut(rule);
         QTRY_VERIFY(banner->isVisible());
         QVERIFY(banner->findChild<QLabel *>(u"bannerText"_s)->text().contains(u"Depth over 2"_s));
+    }
+
+    void aBlockedAlertStatesWhenTheBlockageBegan()
+    {
+        constexpr EpochMs since = 1'800'000'000'000;
+        const AlertRecord alert{.at = since + 540'000, .kind = AlertKind::Blocked, .value = 540, .detail = u"berlin"_s};
+        QCOMPARE(alerttexts::what(alert),
+                 u"Blocked since %1 in partition berlin"_s.arg(DisplayTime::dateAndMinute(since)));
     }
 };
 
