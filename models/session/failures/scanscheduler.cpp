@@ -324,7 +324,9 @@ QCoro::Task<> ScanScheduler::scan(QString queue, Scope scope)
 void ScanScheduler::pauseAfter(std::chrono::milliseconds duration, double cost, bool isFirstRead)
 {
     std::chrono::milliseconds pause = 9 * duration;
-    if (isFirstRead && (m_initialBudget -= cost) > 0)
+    if (isFirstRead)
+        m_initialBudget -= cost;
+    if (isFirstRead && m_initialBudget > 0)
         pause = 0ms;
     m_pause = std::max(m_pause, QDeadlineTimer(std::min(pause, m_pace.longestPause)));
 }

@@ -135,8 +135,11 @@ void RabbitLiveManagementTest::publishesGetsAndPurges()
     QTRY_COMPARE(m_server->ready(name), 1);
     // The queue is new, so the hour of zeros is dropped.
     PastDepths samples;
-    QTRY_VERIFY_WITH_TIMEOUT(
-        (samples = await(m_api->depthSamples({name, u"none"_s}, 86'400'000)).value()).contains(name), 90'000);
+    const auto isSampled = [&] {
+        samples = await(m_api->depthSamples({name, u"none"_s}, 86'400'000)).value();
+        return samples.contains(name);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isSampled(), 90'000);
     QCOMPARE(samples.size(), 1U);
     QVERIFY(samples[name].size() <= 2);
     QCOMPARE(samples[name].back().depth, 1);
