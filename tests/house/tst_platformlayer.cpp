@@ -17,11 +17,11 @@ class TestPlatformLayer : public QObject
     //! The system headers that \a text includes, and the extensions that it uses through standard headers.
     static QStringList systemUses(const QString &text)
     {
-        // Headers of Qt and of the C++ library have no suffix. Any other that is not of a known library is the
+        // Most headers of Qt and the C++ library have no suffix. Any other that is not of a known library is the
         // system's.
         static const QRegularExpression use(
             uR"(^\s*#\s*include\s*<(?!openssl/|rabbitmq-c/|librdkafka/|google/protobuf/|qt6keychain/|)"
-            uR"((?:zlib|zstd|zstd_errors|lz4frame|snappy)\.h>))"
+            uR"((?:zlib|zstd|zstd_errors|lz4frame|snappy|qdrawutil)\.h>))"
             uR"((?:[^>]+\.h|csignal)>|\b(?:__int128\b|(?:gmtime_r|localtime_r|timegm|setenv|fileno|strcasecmp)\([^)]))"
             uR"(|^\s*#\s*(?:if|include\s*(?:<Qt?DBus|\x22platform/\w+/)))"_s,
             QRegularExpression::MultilineOption);
