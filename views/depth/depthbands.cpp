@@ -21,6 +21,7 @@ namespace {
 constexpr double edgeTolerance = 0.4; //!< in pixels
 constexpr double minRunWidth = 3; //!< so that a single sample is visible
 constexpr double maxSmoothTravel = 20'000; //!< pixels up and down, of all edges
+constexpr double noisyColumnWidth = 3; //!< filling time grows with the square of the spikes that cross a row of pixels
 
 //! Drops the points that lie within edgeTolerance of a straight line.
 QList<QPointF> simplifiedEdge(const QList<QPointF> &edge)
@@ -46,8 +47,17 @@ QList<QPointF> simplifiedEdge(const QList<QPointF> &edge)
     return result;
 }
 
-//! The upper edge of \a band in pixels. It lies at zero in gaps, and where the band is empty.
-QList<QPointF> bandEdge(const DepthDrawing &drawing, const DepthPlot &plot, size_t band)
+double verticalTravel(const QList<QPointF> &edge)
+{
+    double travel = 0;
+    for (qsizetype i = 1; i < edge.size(); ++i)
+        travel += std::abs(edge[i].y() - edge[i - 1].y());
+    return travel;
+}
+
+/*! The upper edge of \a band in pixels. It lies at zero in gaps, and where the band is empty. Of the points in one
+    \a column of time, the highest is drawn. */
+QList<QPointF> bandEdge(const DepthDrawing &drawing, const DepthPlot &plot, size_t band, EpochMs column)
 {
     QList<QPointF> edge;
     const auto add = [&](double x, qint64 depth) {
@@ -76,7 +86,10 @@ QList<QPointF> bandEdge(const DepthDrawing &drawing, const DepthPlot &plot, size
         for (size_t i = first; i <= last; ++i) {
             if (plot.x(points[i].until) - plot.x(points[i].at) > 2)
                 add(plot.x(points[i].at), top(i));
-            add(plot.x(points[i].until), top(i));
+            qint64 highest = top(i);
+            while (i + 1 < last && points[i + 1].until / column == points[i].until / column)
+                highest = std::max(highest, top(++i));
+            add(plot.x(points[i].until), highest);
         }
         add(right, 0);
     }
@@ -114,22 +127,23 @@ void DepthBands::clear()
 void DepthBands::show(const DepthDrawing &drawing, const DepthPlot &plot, const QPalette &palette)
 {
     const auto &causes = drawing.stack.causes();
+    const bool hasSpikes
+        = plot.pixelsPerMs() > 0 && verticalTravel(bandEdge(drawing, plot, causes.size(), 1)) > maxSmoothTravel;
+    const EpochMs column = hasSpikes ? EpochMs(noisyColumnWidth / plot.pixelsPerMs()) + 1 : 1;
     double travel = 0;
     for (size_t band = 0; band < m_series.size(); ++band) {
         const bool isUsed = band <= causes.size() && plot.pixelsPerMs() > 0;
-        QList<QPointF> points = isUsed ? bandEdge(drawing, plot, band) : QList<QPointF>();
+        QList<QPointF> points = isUsed ? bandEdge(drawing, plot, band, column) : QList<QPointF>();
         m_series[band]->setVisible(!points.isEmpty());
         if (points.isEmpty())
             continue;
-        double previous = plot.y(0);
-        for (QPointF &point : points) {
-            travel += std::abs(point.y() - std::exchange(previous, point.y()));
+        travel += verticalTravel(points);
+        for (QPointF &point : points)
             point = {double(plot.at(point.x())), (plot.area.bottom() - point.y()) / plot.area.height()};
-        }
         m_series[band]->setBrush(bandColour(band == 0 ? -1 : causes[band - 1].colour, palette));
         m_series[band]->upperSeries()->replace(points);
     }
-    m_noisy = travel > maxSmoothTravel;
+    m_noisy = hasSpikes || travel > maxSmoothTravel;
 }
 
 } // namespace dlo

@@ -90,6 +90,8 @@ private Q_SLOTS:
         QVERIFY(ink(450'000, y(87)) > 0);
         draw(madeCurve(u"a"_s, 0, 10, 90'001, [](int i) { return i / 100 * 7919 % 90; }));
         QVERIFY(points() > 10 && points() <= m_view->width() + 4);
+        draw(madeCurve(u"a"_s, 0, 10, 90'001, [](int i) { return i == 45'017 ? 95 : i / 200 % 2 * 70; }));
+        QVERIFY(points() <= m_view->width() / 3 + 4);
         draw({});
         QCOMPARE(points(), 0);
     }
