@@ -145,7 +145,16 @@ EpochMs CauseStack::onsetAge(EpochMs now) const
         if (now - cause.began() <= latestRise * (isLarge(cause) ? 40 : 10))
             age = std::max(age, now - cause.began());
     }
-    return age;
+    // A small burst must not hide larger causes that began in the same week.
+    qint64 hiddenExcess = 0;
+    EpochMs widerAge = age;
+    for (const Cause &cause : m_causes) {
+        if (const EpochMs onset = now - cause.began(); onset <= EpochMs(7) * 86'400'000) {
+            hiddenExcess += recentSize(cause.history, now) * (onset > age ? 1 : -1);
+            widerAge = std::max(widerAge, onset);
+        }
+    }
+    return hiddenExcess > 0 ? widerAge : age;
 }
 
 } // namespace dlo

@@ -123,7 +123,8 @@ void DepthPane::connectNavigation()
     connect(m_view, &DepthChartView::moveRequested, this, [this](EpochMs by) { showSpan(m_span.moved(by, now())); });
     connect(m_view, &DepthChartView::zoomRequested, this, [this](double factor, EpochMs at) {
         const DepthSpan zoomed = m_span.zoomed(factor, at, now());
-        showSpan(isFollowing() ? DepthSpan::last(zoomed.length(), now()) : zoomed);
+        const bool pointsAtPast = factor < 1 && m_view->pointedTime() && at < m_span.to - m_span.length() / 10;
+        showSpan(isFollowing() && !pointsAtPast ? DepthSpan::last(zoomed.length(), now()) : zoomed);
     });
     connect(m_view, &DepthChartView::pointedTimeChanged, this, &DepthPane::updateTooltip);
     connect(m_view, &DepthChartView::steppedByKey, this, [this] {

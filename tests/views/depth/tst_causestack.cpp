@@ -101,6 +101,7 @@ private Q_SLOTS:
         QCOMPARE(range({cause("ancient", 9, 400 * depthDay)}), DepthSpan::most);
         QCOMPARE(range({cause("clock ahead", 1, -depthHour)}), 2 * depthMinute);
         QCOMPARE(range({cause("weekend", 200, 2 * depthDay), cause("morning", 90, 2 * depthHour)}), 3 * depthDay);
+        QCOMPARE(range({cause("weekend", 58, 2 * depthDay), cause("burst", 9, depthMinute)}), 3 * depthDay);
         QCOMPARE(range({cause("weekend", 400, 2 * depthDay), cause("stray", 1, depthMinute)}), 3 * depthDay);
         QCOMPARE(range({cause("old", 44, 21 * depthDay), cause("incident", 90, 2 * depthMinute)}), 5 * depthMinute);
 

@@ -174,6 +174,17 @@ private Q_SLOTS:
         QVERIFY(m_pane->isFollowing());
     }
 
+    void zoomsInAroundThePointer()
+    {
+        make(2);
+        give();
+        const EpochMs rise = m_chart->now - 12 * minute;
+        point(rise);
+        Q_EMIT view()->zoomRequested(0.4, rise);
+        QVERIFY(m_pane->span().contains(rise));
+        QVERIFY(!m_pane->isFollowing());
+    }
+
     void zoomsAndMoves()
     {
         make(2);
