@@ -3,6 +3,7 @@
 
 #include "command/letterstream.h"
 
+#include "command/queuecheck.h"
 #include "core/errorcode.h"
 #include "repeats/redrivesummary.h"
 
@@ -36,8 +37,7 @@ LetterStream::LetterStream(CommandContext &context, Broker &broker, const Letter
     : m_out(context.out())
     , m_broker(broker)
     , m_query(withCanonicalName(broker, query))
-    , m_pages(queryForBroker(broker, m_query))
-    , m_reader(broker.read(queryForBroker(broker, m_query), ahead))
+    , m_scan(&broker, {.query = queryForBroker(broker, m_query), .ahead = ahead})
     , m_journal(context.historyOf(broker).first)
     , m_verifier(context.verifier(broker))
 { }
@@ -64,7 +64,7 @@ QCoro::Task<> LetterStream::beginVerification()
 
 QCoro::Task<> LetterStream::concludeVerification()
 {
-    m_verifier->noteRead(m_query.queue.value_or(QString()), m_beganAt, m_unseen > 0 || unreadable() > 0);
+    m_verifier->noteRead(m_query.queue.value_or(QString()), m_beganAt, m_scan.outcome().hasGaps());
     std::ignore = co_await m_verifier->conclude(&m_broker, Verifier::Reading::Harmless);
     std::vector<RedriveId> open;
     for (const auto &[id, redrive] : m_verifier->redrives()) {
@@ -108,28 +108,23 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
     }
     if (m_verifier && !std::exchange(m_hasBegun, true))
         co_await beginVerification();
-    while (!m_reader->atEnd()) {
-        auto page = co_await m_reader->next();
-        if (!page)
-            co_return fail(page.error());
-        if (!m_pages.take(*page))
-            co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::EndlessPages});
-        m_unseen = page->unseen.value_or(0);
-        m_report = page->report;
+    while (auto letters = co_await m_scan.next()) {
         if (m_verifier)
-            co_await m_verifier->search(&page->letters);
-        if (m_verifier && m_reader->atEnd() && isWholeList())
+            co_await m_verifier->search(&*letters);
+        if (m_verifier && m_scan.outcome().reachedLastPage() && isWholeList())
             co_await concludeVerification();
         if (m_observer)
-            std::ranges::for_each(page->letters, m_observer);
-        std::erase_if(page->letters, [this](const DeadLetter &letter) {
+            std::ranges::for_each(*letters, m_observer);
+        std::erase_if(*letters, [this](const DeadLetter &letter) {
             const bool isOutside = !m_query.matches(letter);
             m_undated += isOutside && !letter.failureTime() ? 1 : 0;
             return isOutside;
         });
-        if (!page->letters.empty())
-            co_return std::move(page->letters);
+        if (!letters->empty())
+            co_return *std::move(letters);
     }
+    if (const auto &error = m_scan.outcome().error)
+        co_return fail(*error);
     co_return std::vector<DeadLetter>();
 }
 

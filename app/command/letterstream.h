@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "brokers/letterpages.h"
+#include "brokers/dlqscan.h"
 #include "verification/verifier.h"
 #include "command/commandcontext.h"
 
@@ -37,13 +37,13 @@ public:
     QCoro::Task<Result<std::vector<DeadLetter>>> next();
     //! It sees every letter that is read, also outside the time range.
     void setObserver(std::function<void(const DeadLetter &)> observer) { m_observer = std::move(observer); }
-    [[nodiscard]] qint64 read() const { return m_pages.read(); }
+    [[nodiscard]] qint64 read() const { return m_scan.outcome().read; }
     //! Letters that --since or --until left out because their failure time is unknown.
     [[nodiscard]] qint64 undated() const { return m_undated; }
     //! Rows that the broker sent and that cannot be read.
-    [[nodiscard]] qint64 unreadable() const { return m_pages.unreadable(); }
-    [[nodiscard]] const ReadReport &report() const { return m_report; }
-    [[nodiscard]] qint64 unseen() const { return m_unseen; } //!< LetterPage::unseen, at the end
+    [[nodiscard]] qint64 unreadable() const { return m_scan.outcome().unreadable; }
+    [[nodiscard]] const ReadReport &report() const { return m_scan.outcome().report; }
+    [[nodiscard]] qint64 unseen() const { return m_scan.outcome().unseen; } //!< LetterPage::unseen, at the end
 
 private:
     [[nodiscard]] bool isWholeList() const;
@@ -53,12 +53,9 @@ private:
     CommandOutput &m_out;
     Broker &m_broker;
     LetterQuery m_query;
-    LetterPages m_pages;
+    DlqScan m_scan;
     std::function<void(const DeadLetter &)> m_observer;
-    std::shared_ptr<LetterReader> m_reader;
     qint64 m_undated = 0;
-    qint64 m_unseen = 0;
-    ReadReport m_report;
     bool m_mayRead = false;
     bool m_hasBegun = false;
     EpochMs m_beganAt = 0;

@@ -488,6 +488,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/copylog.h
         kafka/kafkaredrivesearch.cpp
         kafka/kafkaredrivesearch.h
+        dlqscan.cpp dlqscan.h
+        pageselector.cpp pageselector.h
     OPTIMISE blocks/*.cpp failures/errorsignature.cpp jsonread.cpp sha256.cpp values.cpp
         failures/validation/errorreader.cpp failures/validation/patterntable.cpp failures/validation/quotedtext.cpp
         queen/queenletters.cpp queen/queenpager.cpp

@@ -39,13 +39,13 @@ std::optional<bool> expiresOnArrival(const DeadLetter &letter, std::span<const Q
     return olderThan(letter, queue->retentionSeconds, now);
 }
 
-ArrivalCount countExpiring(std::span<const DeadLetter> letters, std::span<const Queue> queues,
-                           const std::optional<QString> &destination, EpochMs now)
+ExpiryCount countExpiring(std::span<const DeadLetter> letters, std::span<const Queue> queues,
+                          const std::optional<QString> &destination, EpochMs now)
 {
     QHash<QString, std::optional<qint64>> retentions;
     for (const auto &queue : queues)
         retentions.insert(queue.name, queue.retentionSeconds);
-    ArrivalCount count;
+    ExpiryCount count;
     for (const auto &letter : letters) {
         ++count.letters;
         const auto expires = olderThan(letter, retentions.value(targetOf(letter, destination)), now);

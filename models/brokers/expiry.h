@@ -20,17 +20,17 @@ namespace dlo {
                                                    const std::optional<QString> &destination, EpochMs now);
 
 //! What expiresOnArrival() says of many.
-struct ArrivalCount
+struct ExpiryCount
 {
     qint64 letters = 0; //!< in all
     qint64 expiring = 0;
     qint64 unknown = 0; //!< of these it cannot be told
 
-    bool operator==(const ArrivalCount &) const = default;
+    bool operator==(const ExpiryCount &) const = default;
 };
 
 //! The same for all of \a letters, looking each queue up once. Pure; any thread.
-[[nodiscard]] ArrivalCount countExpiring(std::span<const DeadLetter> letters, std::span<const Queue> queues,
-                                         const std::optional<QString> &destination, EpochMs now);
+[[nodiscard]] ExpiryCount countExpiring(std::span<const DeadLetter> letters, std::span<const Queue> queues,
+                                        const std::optional<QString> &destination, EpochMs now);
 
 } // namespace dlo

@@ -13,6 +13,8 @@
 #include <QStringList>
 
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <stop_token>
 #include <vector>
@@ -296,6 +298,11 @@ struct DeadLetter
 //! \a group consumes the log that \a letter is in, and has committed an offset beyond it.
 [[nodiscard]] bool hasPassed(const ConsumerGroup &group, const DeadLetter &letter);
 
+class LetterEntry;
+
+//! Whether a message is wanted. It runs on workers, possibly on several at once, and may wait for a decoder.
+using LetterPredicate = std::function<bool(const LetterEntry &)>;
+
 //! Which dead letters are wanted. Empty optional: all.
 struct LetterQuery
 {
@@ -307,6 +314,8 @@ struct LetterQuery
     //! If set, the caller wants only this dead letter. Where it is a valid row ID, a reader may leave out the others.
     QString onlyRow = {};
     bool acceptsProvisional = false; //!< see LetterPage::isProvisional
+    //! If set, a reader that would hold the whole queue in memory may leave out the messages that fail it.
+    std::shared_ptr<const LetterPredicate> prefilter = nullptr;
 
     bool operator==(const LetterQuery &) const = default;
     //! Brokers ignore filters they do not know: each row is compared again here before anyone acts on it.
@@ -325,8 +334,6 @@ struct LetterCursor
     //! The broker's own mark of the place, where it gives one.
     QString token = {};
 };
-
-class LetterEntry;
 
 struct LetterPage
 {
@@ -349,6 +356,7 @@ struct LetterPage
     std::shared_ptr<std::vector<LetterEntry>> packed = nullptr;
     //! For display during a read whose row IDs are final only at its end. The list itself follows, from its start.
     bool isProvisional = false;
+    qint64 filteredOut = 0; //!< messages that LetterQuery::prefilter has rejected since the previous page
 
     //! As far as this page goes, a letter that is not in it is not there.
     [[nodiscard]] bool tellsAll() const { return unreadable.empty() && unseen.value_or(0) == 0; }

@@ -3,6 +3,7 @@
 
 #include "letters/letterloader.h"
 
+#include "brokers/dlqscan.h"
 #include "letters/lettertablemodel.h"
 #include "brokers/blocks/spillfile.h"
 #include "brokers/queueroles.h"
@@ -359,22 +360,17 @@ QCoro::Task<void> LetterLoader::catchUp()
     if (isLate()) {
         co_return;
     }
-    const auto reader = m_broker->read(m_query, ReadAhead::None);
+    DlqScan scan(m_broker, {.query = m_query});
     const auto blocks = std::make_shared<BlockBuilder>(m_query, m_memory);
     std::vector<LetterEntry> fresh; // shown together: a part of them would hide the rest from the next time
-    for (bool more = true; more;) {
-        auto page = co_await reader->next();
+    while (auto letters = co_await scan.next()) {
         if (isLate()) {
             co_return;
         }
-        if (!page) {
-            co_return fail(page.error());
-        }
-        const auto last = std::find_if(page->letters.rbegin(), page->letters.rend(),
-                                       [this](const DeadLetter &letter) { return m_query.matches(letter); });
-        more = !reader->atEnd() && (last == page->letters.rend() || !isKnown(*last));
-        std::erase_if(page->letters, isKnown);
-        const auto added = co_await blocks->add(*std::move(page));
+        const bool reachedKnown = !letters->empty() && isKnown(letters->back());
+        std::erase_if(*letters, isKnown);
+        LetterPage page{.letters = *std::move(letters)};
+        const auto added = co_await blocks->add(std::move(page));
         if (isLate()) {
             co_return;
         }
@@ -382,12 +378,21 @@ QCoro::Task<void> LetterLoader::catchUp()
             co_return fail(added.error());
         }
         std::ranges::move(*added->packed, std::back_inserter(fresh));
+        if (reachedKnown) {
+            break;
+        }
     }
-    if (fresh.empty() && blocks->pages().unreadable() <= m_unreadable) {
+    if (isLate()) {
+        co_return;
+    }
+    if (const auto &error = scan.outcome().error) {
+        co_return fail(*error);
+    }
+    if (fresh.empty() && scan.outcome().unreadable <= m_unreadable) {
         co_return;
     }
     m_read += std::ssize(fresh);
-    m_unreadable = std::max(m_unreadable, blocks->pages().unreadable());
+    m_unreadable = std::max(m_unreadable, scan.outcome().unreadable);
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     m_model->append(fresh);
     Q_EMIT changed();

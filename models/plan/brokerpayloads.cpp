@@ -3,6 +3,7 @@
 
 #include "plan/brokerpayloads.h"
 
+#include "brokers/dlqscan.h"
 #include "letters/manyletters.h"
 #include "brokers/blocks/spillfile.h"
 #include "redrive/plantotals.h"
@@ -10,8 +11,6 @@
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
-
-using namespace Qt::StringLiterals;
 
 namespace dlo::brokerpayloads {
 
@@ -24,11 +23,10 @@ struct Listed
 
     [[nodiscard]] std::size_t size() const { return entries.size(); }
 
-    void add(LetterPage page, SpillFile &spill)
+    void add(std::vector<DeadLetter> letters, SpillFile &spill)
     {
-        isComplete = isComplete && page.tellsAll();
-        std::erase_if(page.letters, [&](const DeadLetter &letter) { return !selection.contains(letter.key()); });
-        for (LetterEntry &entry : LetterEntry::ofAll(std::move(page.letters), &spill)) {
+        std::erase_if(letters, [&](const DeadLetter &letter) { return !selection.contains(letter.key()); });
+        for (LetterEntry &entry : LetterEntry::ofAll(std::move(letters), &spill)) {
             if (const auto row = selection.rowOf(entry.key()))
                 entries[*row] = std::move(entry);
         }
@@ -64,16 +62,12 @@ QCoro::Task<Result<RedrivePlan::LetterFor>> read(QPointer<Broker> broker, Redriv
     auto [listed, queues] = co_await qCoro(surveying).takeResult();
     SpillFile spill(folder);
     for (const QString &queue : queues) {
-        const auto reader = broker ? broker->read({.queue = queue}, ReadAhead::Allowed) : nullptr;
-        do {
-            if (!reader || !isWanted())
-                co_return fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s});
-            auto page = co_await reader->next();
-            if (!page)
-                co_return fail(page.error());
-            auto packing = QtConcurrent::run([&] { listed.add(*std::move(page), spill); });
-            co_await qCoro(packing).waitForFinished();
-        } while (!reader->atEnd());
+        DlqScan scan(broker, {.query = {.queue = queue}, .ahead = ReadAhead::Allowed, .isWanted = isWanted});
+        while (auto letters = co_await scan.next())
+            co_await QtConcurrent::run([&] { listed.add(*std::move(letters), spill); });
+        if (const auto &error = scan.outcome().error)
+            co_return fail(*error);
+        listed.isComplete &= scan.outcome().isComplete();
     }
     co_return [all = sharedList(std::move(listed)), inFile = plan.whole](const DeadLetter &held) {
         if (held.protection == Protection::Plain)

@@ -3,6 +3,7 @@
 
 #include "redrive/queueactions.h"
 
+#include "brokers/dlqscan.h"
 #include "redrive/recovery.h"
 #include "core/errorcode.h"
 
@@ -32,10 +33,10 @@ enum class Left : std::uint8_t
     Older, //!< it did not take place, or not yet
 };
 
-Left leftOf(const LetterPage &page, EpochMs at)
+Left leftOf(const std::vector<DeadLetter> &letters, EpochMs at)
 {
-    bool unclear = !page.tellsAll();
-    for (const DeadLetter &letter : page.letters) {
+    bool unclear = false;
+    for (const DeadLetter &letter : letters) {
         const auto failed = letter.failedAt;
         if (failed && *failed < at - clocksApart.count())
             return Left::Older;
@@ -84,24 +85,20 @@ QCoro::Task<> resolvePurge(Action *action)
     if (!action->context->broker())
         co_return action->conclude(Outcome::Unknown, VerdictCode::NotConnected);
     const QDeadlineTimer limit(action->context->listTimeout);
-    auto reader = action->context->broker()->read({.queue = entry.letter.queue, .group = groupOf(entry.letter)},
-                                                  ReadAhead::None);
+    DlqScan scan(
+        action->context->broker(),
+        {.query = {.queue = entry.letter.queue, .group = groupOf(entry.letter)}, .budget = {.deadline = limit}});
     auto left = Left::Nothing;
-    std::optional<Error> error;
-    while (!reader->atEnd() && !error && left != Left::Older) {
-        const auto page = co_await reader->next();
-        left = page ? std::max(left, leftOf(*page, entry.at)) : left;
-        if (!page)
-            error = page.error();
-        else if (limit.hasExpired())
-            error = Error{.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program};
+    while (const auto letters = co_await scan.next()) {
+        left = std::max(left, leftOf(*letters, entry.at));
+        if (left == Left::Older)
+            scan.cancel();
     }
-    reader.reset();
     if (left == Left::Older)
         concludeNotHappened(action, VerdictCode::StillThere);
-    else if (error)
+    else if (const auto &error = scan.outcome().error)
         action->conclude(Outcome::Unknown, {}, error);
-    else if (left == Left::Unclear)
+    else if (left == Left::Unclear || !scan.outcome().isComplete())
         action->conclude(Outcome::Unknown, VerdictCode::PurgeUnproven);
     else
         action->conclude(Outcome::Done, VerdictCode::WasGone);

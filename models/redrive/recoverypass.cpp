@@ -3,6 +3,7 @@
 
 #include "redrive/recoverypass.h"
 
+#include "brokers/dlqscan.h"
 #include "core/errorcode.h"
 
 #include <QDateTime>
@@ -21,29 +22,18 @@ Error incompleteCensus()
 
 QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QString queue, QDeadlineTimer limit)
 {
-    const Error closed{.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)};
-    if (!broker)
-        co_return fail(closed);
     RecoveryPass::Census census{.begun = QDateTime::currentMSecsSinceEpoch()};
-    const auto reader = broker->read({.queue = queue}, ReadAhead::Allowed);
-    QSet<QString> seen; // pages may overlap
-    while (!reader->atEnd()) {
-        const auto page = co_await reader->next();
-        if (!page || !broker)
-            co_return fail(page.error_or(closed));
-        if (!page->tellsAll())
-            co_return fail(incompleteCensus());
-        for (const DeadLetter &letter : page->letters) {
-            if (const auto twins = broker->twinsOf(letter.key()); twins && !seen.contains(letter.rowId))
-                ++census.counts[twins->content];
-            seen.insert(letter.rowId);
-            if (!letter.transactionId.isEmpty())
-                census.transactionIds.insert(letter.transactionId);
-        }
-        if (!reader->atEnd() && limit.hasExpired())
-            co_return fail(
-                {.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program});
-    }
+    DlqScan scan(broker, {.query = {.queue = queue}, .ahead = ReadAhead::Allowed, .budget = {.deadline = limit}});
+    const auto outcome = co_await scan.forEach([&](const DeadLetter &letter) {
+        if (const auto twins = broker ? broker->twinsOf(letter.key()) : std::nullopt)
+            ++census.counts[twins->content];
+        if (!letter.transactionId.isEmpty())
+            census.transactionIds.insert(letter.transactionId);
+    });
+    if (!broker)
+        co_return fail({.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)});
+    if (!outcome.isComplete())
+        co_return fail(outcome.error.value_or(incompleteCensus()));
     co_return census;
 }
 

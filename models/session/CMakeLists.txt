@@ -1,5 +1,7 @@
 dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        historydecoder.cpp
+        historydecoder.h
         activitymodel.cpp
         activitymodel.h
         autorefresh.cpp
@@ -96,8 +98,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         notelookup.h
         failures/arrivalcount.cpp
         failures/arrivalcount.h
-        failures/dlqscan.cpp
-        failures/dlqscan.h
+        failures/backgroundread.cpp
+        failures/backgroundread.h
         failures/dlqtimeline.cpp
         failures/dlqtimeline.h
         failures/failurerecords.cpp

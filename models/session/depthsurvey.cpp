@@ -4,7 +4,7 @@
 #include "session/depthsurvey.h"
 
 #include "depth/depthpoint.h"
-#include "brokers/letterpages.h"
+#include "brokers/dlqscan.h"
 #include "session/queuecensus.h"
 
 #include <algorithm>
@@ -51,17 +51,11 @@ QCoro::Task<Result<std::optional<CountsByGroup>>> countByGroup(Broker *broker, L
     if (can.reading != ReadEffect::None || !can.can(Ability::ListLetters))
         co_return std::nullopt;
     CountsByGroup counts;
-    LetterPages pages(query);
-    for (const auto reader = broker->read(query, ReadAhead::None); !reader->atEnd();) {
-        auto page = co_await reader->next();
-        if (!page)
-            co_return fail(page.error());
-        if (!page->tellsAll() || !pages.take(*page))
-            co_return std::nullopt;
-        for (const DeadLetter &letter : page->letters)
-            ++counts[letter.address.group];
-    }
-    co_return counts;
+    DlqScan scan(broker, {.query = query});
+    const auto outcome = co_await scan.forEach([&counts](const DeadLetter &letter) { ++counts[letter.address.group]; });
+    if (outcome.error && outcome.end != DlqScan::End::EndlessPages)
+        co_return fail(*outcome.error);
+    co_return outcome.isComplete() ? std::optional(counts) : std::nullopt;
 }
 
 //! Narrows \a whole, the depth of a queue, to one group.

@@ -3,7 +3,7 @@
 
 #include "session/moverules.h"
 
-#include "brokers/letterpages.h"
+#include "brokers/dlqscan.h"
 
 #include <QDateTime>
 
@@ -32,7 +32,7 @@ bool mayExpire(const Capabilities &can)
     return can.replayed.of(Trait::EnqueuedAt).fate == Fate::Kept;
 }
 
-bool mayLose(const ArrivalCount &count, bool isWhole)
+bool mayLose(const ExpiryCount &count, bool isWhole)
 {
     return count.expiring > 0 || count.unknown > 0 || !isWhole;
 }
@@ -102,23 +102,16 @@ QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request)
     if (broker->info().capabilities.reading == ReadEffect::Received)
         co_return loss;
     const auto queues = (co_await broker->queues()).value_or(std::vector<Queue>());
-    const LetterQuery query{.queue = request.queue};
-    LetterPages pages(query);
-    bool isWhole = true;
-    for (const auto reader = broker->read(query, ReadAhead::None); !reader->atEnd();) {
-        auto page = co_await reader->next();
-        if (!page || !pages.take(*page))
-            co_return loss;
-        const auto more
-            = countExpiring(page->letters, queues, request.destination, QDateTime::currentMSecsSinceEpoch());
-        for (const DeadLetter &letter : page->letters)
+    DlqScan scan(broker, {.query = {.queue = request.queue}});
+    while (const auto letters = co_await scan.next()) {
+        const auto more = countExpiring(*letters, queues, request.destination, QDateTime::currentMSecsSinceEpoch());
+        for (const DeadLetter &letter : *letters)
             loss.recent.add(letter);
         loss.count.letters += more.letters;
         loss.count.expiring += more.expiring;
         loss.count.unknown += more.unknown;
-        isWhole = isWhole && page->tellsAll();
     }
-    loss.isWhole = isWhole;
+    loss.isWhole = scan.outcome().isComplete();
     co_return loss;
 }
 

@@ -34,7 +34,7 @@ struct MovePreview
 
 struct MoveLoss
 {
-    ArrivalCount count = {};
+    ExpiryCount count = {};
     bool isWhole = false; //!< every message was counted
     RecentFailures recent = RecentFailures();
 };
@@ -47,7 +47,7 @@ namespace moverules {
 //! Moved messages keep their send time, so the destination drops the old ones.
 [[nodiscard]] bool mayExpire(const Capabilities &can);
 //! With mayExpire(): the user has to accept a loss.
-[[nodiscard]] bool mayLose(const ArrivalCount &count, bool isWhole);
+[[nodiscard]] bool mayLose(const ExpiryCount &count, bool isWhole);
 
 //! Looks up what a Session would know. \a request has canonical names, and \a broker has a mover().
 QCoro::Task<Result<MovePreview>> preview(Broker *broker, MoveRequest request);

@@ -3,7 +3,7 @@
 
 #include "session/queuecensus.h"
 
-#include "brokers/letterpages.h"
+#include "brokers/dlqscan.h"
 #include "brokers/messageidentity.h"
 
 #include <utility>
@@ -118,34 +118,30 @@ void QueueCensus::end(const QString &queue, std::optional<Count> count)
 
 QCoro::Task<void> QueueCensus::read(QString queue, quint64 generation)
 {
-    const QPointer<QueueCensus> self(this);
-    const LetterQuery query{.queue = queue};
-    LetterPages pages(query);
+    const auto isCurrent = [self = QPointer(this), generation] { return self && generation == self->m_generation; };
+    DlqScan scan(m_broker, {.query = {.queue = queue}, .isWanted = isCurrent});
+    const DlqScan::Outcome &outcome = scan.outcome();
     Count count;
-    for (const auto reader = m_broker->read(query, ReadAhead::None); !reader->atEnd();) {
-        auto page = co_await reader->next();
-        if (!self || generation != m_generation)
-            co_return;
-        if (!page || !pages.take(*page)) {
-            if (!page && isRefusal(page.error().kind)) {
-                m_refused = true;
-                m_wanted.clear();
-            }
-            co_return end(queue, std::nullopt);
-        }
-        if (pages.read() > mostRows || page->total.value_or(0) > mostRows) {
+    while (const auto letters = co_await scan.next()) {
+        if (isCurrent() && std::max(outcome.read, outcome.total.value_or(0)) > mostRows) {
             m_tooLong.insert(queue);
             co_return end(queue, std::nullopt);
         }
-        for (const DeadLetter &letter : page->letters) {
+        for (const DeadLetter &letter : *letters) {
             const LetterKey key = letter.key();
-            if (count.letters.contains(key))
-                continue;
             count.letters.insert(key);
             count.ofMessage.insert(messageHash(key), key);
         }
-        count.unreadable = pages.unreadable();
     }
+    if (!isCurrent())
+        co_return;
+    if (outcome.error && isRefusal(outcome.error->kind)) {
+        m_refused = true;
+        m_wanted.clear();
+    }
+    if (outcome.error)
+        co_return end(queue, std::nullopt);
+    count.unreadable = outcome.unreadable;
     m_tooLong.remove(queue);
     end(queue, std::move(count));
 }

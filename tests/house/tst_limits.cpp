@@ -39,7 +39,7 @@ const QList<std::pair<QString, QString>> limitRows{
     {u"First line"_s, u"plan/savedplan.h:longestHead exchange/lettersfile.h:longestHead"_s},
     {u"Fields of such a line"_s, u"exchange/jsonobject.h:mostMembers exchange/jsonobject.cpp:deepest"_s},
     {u"CSV cell"_s, u"exchange/csvrow.h:longestCell"_s},
-    {u"Background read"_s, u"session/failures/dlqscan.h:maxMessages,maxAuditedMessages,maxBytes"_s},
+    {u"Background read"_s, u"session/failures/backgroundread.h:maxMessages,maxAuditedMessages,maxBytes"_s},
     {u"Causes in the history"_s, u"depth/failurehistory.h:maxCauses"_s},
     {u"Journal entries searched"_s, u"journal/entries/removalcursor.h:maxEntries"_s},
     {u"Messages read by"_s, u"session/failures/arrivalcount.h:maxMessages,maxAuditedMessages"_s},

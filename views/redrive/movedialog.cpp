@@ -194,7 +194,7 @@ void MoveDialog::countExpiring()
     const auto now = QDateTime::currentMSecsSinceEpoch();
     const auto count = [letters = m_session->letters().store().snapshot(), queues = m_session->queues(),
                         to = request().destination, now] {
-        ArrivalCount result;
+        ExpiryCount result;
         for (const auto &entry : *letters) {
             const auto gone = expiresOnArrival(entry.letter(), queues, to, now);
             ++result.letters;
@@ -203,7 +203,7 @@ void MoveDialog::countExpiring()
         }
         return result;
     };
-    onWorker(count).then(this, [this, number, isWhole](const ArrivalCount &result) {
+    onWorker(count).then(this, [this, number, isWhole](const ExpiryCount &result) {
         if (number == m_counting)
             tellExpiring(result, isWhole);
     });
@@ -224,7 +224,7 @@ void MoveDialog::warnOfRecentFailures()
     });
 }
 
-void MoveDialog::tellExpiring(const ArrivalCount &count, bool isWhole)
+void MoveDialog::tellExpiring(const ExpiryCount &count, bool isWhole)
 {
     const QLocale locale;
     QStringList lines;

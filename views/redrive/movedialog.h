@@ -13,7 +13,7 @@ class QComboBox;
 
 namespace dlo {
 
-struct ArrivalCount;
+struct ExpiryCount;
 class PlainLabel;
 class Session;
 
@@ -37,7 +37,7 @@ private:
     void update();
     void countExpiring();
     void warnOfRecentFailures();
-    void tellExpiring(const ArrivalCount &count, bool isWhole);
+    void tellExpiring(const ExpiryCount &count, bool isWhole);
     [[nodiscard]] static QString whyNotBack(const Session &session, const QString &queue);
     [[nodiscard]] QString limits() const;
 

@@ -16,6 +16,8 @@
 #include "brokers/kafka/kafkafindings.h"
 #include "brokers/kafka/keyhistory.h"
 
+#include "brokers/dlqscan.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 
@@ -181,14 +183,11 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
 QCoro::Task<bool> visitDeadLetters(std::shared_ptr<KafkaConnection> kafka, QString topic, StateFilter states,
                                    QDeadlineTimer limit, std::function<void(const DeadLetter &)> visit)
 {
-    const LetterQuery query{.queue = topic, .range = {.states = states}};
-    for (const auto reader = makeReader(kafka, query, ReadAhead::Allowed, {}); !reader->atEnd();) {
-        const auto page = co_await reader->next();
-        if (!page || limit.hasExpired())
-            co_return false;
-        std::ranges::for_each(page->letters, visit);
-    }
-    co_return true;
+    DlqScan scan([&kafka](const LetterQuery &query, ReadAhead ahead) { return makeReader(kafka, query, ahead, {}); },
+                 {.query = {.queue = topic, .range = {.states = states}},
+                  .ahead = ReadAhead::Allowed,
+                  .budget = {.deadline = limit}});
+    co_return (co_await scan.forEach(visit)).reachedLastPage();
 }
 
 //! The journal knows only this computer's sends.

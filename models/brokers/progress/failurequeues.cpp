@@ -6,7 +6,7 @@
 #include "brokers/queuepoller.h"
 #include "brokers/queueroles.h"
 #include "core/errorcode.h"
-#include "brokers/letterpages.h"
+#include "brokers/dlqscan.h"
 #include "brokers/failures/deathhistory.h"
 
 #include <QCoroFuture>
@@ -243,30 +243,24 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
     const auto isOlder = [&](const DeadLetter &letter) {
         return can.newestFirst && !can.readsRanges && letter.failedAt && letter.failedAt < since;
     };
-    const auto pages = std::make_unique<LetterPages>(query);
-    bool sawAll = true;
-    bool mayHideGroups = groups.isEmpty();
-    bool isFarEnough = false;
+    const auto isInGroups
+        = [&groups](const DeadLetter &letter) { return groups.contains(letter.address.partition.value_or(QString())); };
     const ReadAhead ahead = since && !can.readsRanges ? ReadAhead::None : ReadAhead::Allowed;
-    for (const auto reader = broker->read(query, ahead); !reader->atEnd() && !isFarEnough;) {
-        auto page = co_await reader->next();
-        if (!page)
-            co_return fail(page.error());
-        mayHideGroups = mayHideGroups || std::ranges::any_of(page->letters, [&groups](const DeadLetter &letter) {
-                            return groups.contains(letter.address.partition.value_or(QString()));
-                        });
-        if (page->report.areUnseenBehindGroups && !mayHideGroups)
-            page->unseen.reset();
-        sawAll = sawAll && page->tellsAll();
-        if (!pages->take(*page) || limit.hasExpired())
-            co_return fail(
-                {.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program});
-        isFarEnough = std::ranges::any_of(page->letters, isOlder);
-        auto visiting
-            = QtConcurrent::run([letters = std::move(page->letters), visit] { std::ranges::for_each(letters, visit); });
-        co_await qCoro(visiting).waitForFinished();
+    DlqScan scan(broker, {.query = query, .ahead = ahead, .budget = {.deadline = limit}});
+    bool mayHideGroups = groups.isEmpty();
+    while (auto letters = co_await scan.next()) {
+        mayHideGroups = mayHideGroups || std::ranges::any_of(*letters, isInGroups);
+        const bool isFarEnough = std::ranges::any_of(*letters, isOlder);
+        co_await QtConcurrent::run([&] { std::ranges::for_each(std::exchange(*letters, {}), visit); });
+        if (isFarEnough)
+            break;
     }
-    co_return sawAll ? Result<void>() : fail({.kind = ErrorKind::Conflict, .code = ErrorCode::NotSeen});
+    DlqScan::Outcome outcome = scan.outcome();
+    if (outcome.error)
+        co_return fail(*outcome.error);
+    if (outcome.report.areUnseenBehindGroups && !mayHideGroups)
+        outcome.unseen = 0;
+    co_return outcome.hasGaps() ? fail({.kind = ErrorKind::Conflict, .code = ErrorCode::NotSeen}) : Result<void>();
 }
 
 } // namespace dlo::failurequeues

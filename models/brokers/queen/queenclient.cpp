@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenclient.h"
 
+#include "brokers/dlqscan.h"
 #include "brokers/queen/queenblockages.h"
 #include "brokers/curlcommand.h"
 #include "brokers/queen/queenchange.h"
@@ -182,11 +183,9 @@ QCoro::Task<Result<DeadLetter>> QueenClient::withListedPayload(DeadLetter letter
     if (!letter.address.group.isEmpty())
         query.group = letter.address.group;
     const auto key = letter.key();
-    for (const auto reader = read(query, ReadAhead::None); !reader->atEnd();) {
-        auto page = co_await reader->next();
-        if (!page)
-            co_return fail(page.error());
-        if (const auto row = std::ranges::find(page->letters, key, &DeadLetter::key); row != page->letters.end()) {
+    DlqScan scan(this, {.query = query});
+    while (const auto rows = co_await scan.next()) {
+        if (const auto row = std::ranges::find(*rows, key, &DeadLetter::key); row != rows->end()) {
             letter.payload = row->payload.isPresent() ? Slice::of(row->payload.bytes()) : Slice();
             letter.bodyNotKept = row->bodyNotKept;
             letter.protection = row->protection;
@@ -194,6 +193,8 @@ QCoro::Task<Result<DeadLetter>> QueenClient::withListedPayload(DeadLetter letter
             break;
         }
     }
+    if (const auto &error = scan.outcome().error)
+        co_return fail(*error);
     co_return letter;
 }
 

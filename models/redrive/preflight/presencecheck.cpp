@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/presencecheck.h"
 
+#include "brokers/dlqscan.h"
 #include "core/wakeup.h"
 #include "redrive/preflight/recentredrives.h"
 #include "letters/manyletters.h"
@@ -21,20 +22,24 @@
 #include <QHash>
 #include <QList>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 struct PresenceCheck::Pass
 {
-    Pass() = default;
+    Pass(Broker *client, DlqScan::Request request)
+        : broker(client)
+        , scan(client, std::move(request))
+    { }
     Q_DISABLE_COPY_MOVE(Pass)
     ~Pass()
     {
         auto *pool = QThreadPool::globalInstance();
-        if (pool && seen.size() > fewLetters) // freeing them takes its time
-            pool->start([rows = std::move(kept), keys = std::move(seen), lanes = std::move(order)] { });
+        if (pool && std::size_t(outcome().read) > fewLetters) // freeing them takes its time
+            pool->start([rows = std::move(kept), lanes = std::move(order)] { });
     }
+
+    [[nodiscard]] const DlqScan::Outcome &outcome() const { return scan.outcome(); }
+    [[nodiscard]] bool hasEnded() const { return outcome().end != DlqScan::End::NotReached; }
 
     [[nodiscard]] std::size_t partOf(const LetterKey &address) const
     {
@@ -43,7 +48,8 @@ struct PresenceCheck::Pass
 
     [[nodiscard]] bool isCompleteFor(const LetterKey &letter) const
     {
-        return allRead || (!unreadableIds.isEmpty() && !unreadableIds.contains(letter.transactionId));
+        const QStringList &unreadableIds = outcome().report.unreadableIds;
+        return !outcome().hasGaps() || (!unreadableIds.isEmpty() && !unreadableIds.contains(letter.transactionId));
     }
 
     //! Why a letter that was not met may be there all the same.
@@ -51,8 +57,8 @@ struct PresenceCheck::Pass
     {
         if (isCompleteFor(letter))
             return std::nullopt;
-        return someHidden ? Error{.kind = ErrorKind::Unavailable, .code = ErrorCode::NotSeen}
-                          : Error{.kind = ErrorKind::Malformed, .code = ErrorCode::WrongMember};
+        return outcome().unseen > 0 ? Error{.kind = ErrorKind::Unavailable, .code = ErrorCode::NotSeen}
+                                    : Error{.kind = ErrorKind::Malformed, .code = ErrorCode::WrongMember};
     }
 
     void keep(const DeadLetter &row, const LetterKey &key)
@@ -82,7 +88,7 @@ struct PresenceCheck::Pass
 
     [[nodiscard]] LetterLookup lookup(const LetterKey &letter) const
     {
-        LetterLookup found{.isListed = seen.contains(letter), .isComplete = isCompleteFor(letter)};
+        LetterLookup found{.isListed = scan.hasReturned(letter), .isComplete = isCompleteFor(letter)};
         if (withUnknownFields.contains(letter))
             found.unknownFields = unknownFields;
         const LetterKey address = addressOf(letter).value_or(letter);
@@ -103,19 +109,11 @@ struct PresenceCheck::Pass
     Clock clock = {};
     EpochMs ended = 0;
     QPointer<Broker> broker = nullptr;
-    std::shared_ptr<bool> alive = nullptr;
-    std::shared_ptr<LetterReader> reader = nullptr; //!< null once the pass has ended
+    DlqScan scan;
     EpochMs begun = 0;
-    QDeadlineTimer limit = {};
-    KeySet seen;
-    bool allRead = true;
-    QStringList unreadableIds = {};
     RecentFailures recent;
     std::vector<DeadLetter> newLetters = {};
     std::shared_ptr<OvertakeCheck> order = std::make_shared<OvertakeCheck>();
-    bool someHidden = false;
-    bool atEnd = false;
-    std::optional<Error> error = std::nullopt;
     bool isReading = false;
     std::vector<std::shared_ptr<Wakeup>> waiting = {};
 };
@@ -136,8 +134,8 @@ PresenceCheck::PassPtr PresenceCheck::latest(const QPointer<Broker> &broker, con
 {
     const PassPtr pass = m_latest.value({letter.address.queue, letter.address.group});
     const EpochMs now = m_clock();
-    const bool fits
-        = pass && pass->broker == broker && !pass->error && pass->begun <= now && now - pass->begun <= maxAge.count();
+    const bool fits = pass && pass->broker == broker && !pass->outcome().error && pass->begun <= now
+        && now - pass->begun <= maxAge.count();
     return fits ? pass : nullptr;
 }
 
@@ -147,7 +145,7 @@ bool PresenceCheck::hasSeen(const QPointer<Broker> &broker, const DeadLetter &le
     if (maxAge.count() <= 0 || wasTakenAlong(letter.key()))
         return false;
     const PassPtr pass = latest(broker, letter, maxAge);
-    return pass && pass->seen.contains(letter.key());
+    return pass && pass->scan.hasReturned(letter.key());
 }
 
 QCoro::Task<Result<bool>> PresenceCheck::isListed(const QPointer<Broker> &broker, DeadLetter letter,
@@ -170,16 +168,17 @@ QCoro::Task<Result<bool>> PresenceCheck::isListed(const QPointer<Broker> &broker
 PresenceCheck::PassPtr PresenceCheck::begin(const QPointer<Broker> &broker, LetterQuery query, ReadAhead ahead,
                                             std::chrono::milliseconds limit) const
 {
-    auto pass = std::make_shared<Pass>();
-    pass->broker = broker;
+    auto pass
+        = std::make_shared<Pass>(broker,
+                                 DlqScan::Request{.query = std::move(query),
+                                                  .ahead = ahead,
+                                                  .budget = {.deadline = QDeadlineTimer(limit)},
+                                                  .isWanted = [alive = m_alive, broker] { return *alive && broker; }});
     if (broker)
         *pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
-    pass->alive = m_alive;
     pass->clock = m_clock;
     pass->begun = m_clock();
     pass->recent = RecentFailures(pass->begun);
-    pass->limit.setRemainingTime(limit);
-    pass->reader = broker ? broker->read(std::move(query), ahead) : nullptr;
     return pass;
 }
 
@@ -187,18 +186,18 @@ PresenceCheck::PassPtr PresenceCheck::latestOfQueue(const QPointer<Broker> &brok
                                                     std::chrono::milliseconds maxAge) const
 {
     const PassPtr pass = maxAge.count() > 0 ? m_whole.value(queue) : nullptr;
-    if (!pass || pass->broker != broker || pass->error)
+    if (!pass || pass->broker != broker || pass->outcome().error)
         return nullptr;
     const EpochMs age = m_clock() - pass->ended;
     const bool fresh = age >= 0 && age <= std::max<EpochMs>(maxAge.count(), 3 * (pass->ended - pass->begun));
-    return !pass->atEnd || fresh ? pass : nullptr;
+    return !pass->hasEnded() || fresh ? pass : nullptr;
 }
 
 std::optional<LetterLookup> PresenceCheck::lookedUp(const QPointer<Broker> &broker, const DeadLetter &letter,
                                                     std::chrono::milliseconds maxAge) const
 {
     const PassPtr pass = latestOfQueue(broker, letter.address.queue, maxAge);
-    return pass && pass->atEnd ? std::optional(pass->lookup(letter.key())) : std::nullopt;
+    return pass && pass->hasEnded() ? std::optional(pass->lookup(letter.key())) : std::nullopt;
 }
 
 QCoro::Task<Result<LetterLookup>> PresenceCheck::lookUp(const QPointer<Broker> &broker, DeadLetter letter,
@@ -219,10 +218,10 @@ QCoro::Task<Result<LetterLookup>> PresenceCheck::lookUp(const QPointer<Broker> &
 
 QCoro::Task<Result<LetterLookup>> PresenceCheck::readToEnd(PassPtr pass, LetterKey letter)
 {
-    while (!pass->atEnd && !pass->error)
+    while (!pass->hasEnded())
         co_await nextPage(pass);
-    if (pass->error)
-        co_return fail(*pass->error);
+    if (pass->outcome().error)
+        co_return fail(*pass->outcome().error);
     LetterLookup found = pass->lookup(letter);
     if (const auto gap = pass->gap(letter); gap && !found.isListed)
         co_return fail(*gap);
@@ -260,13 +259,14 @@ std::vector<std::shared_ptr<const OvertakeCheck>> PresenceCheck::overtakeChecks(
     std::vector<std::shared_ptr<const OvertakeCheck>> checks;
     checks.reserve(std::size_t(m_whole.size()));
     for (const PassPtr &pass : m_whole) // one that is still reading changes its own
-        checks.push_back(pass->reader ? std::make_shared<OvertakeCheck>(*pass->order) : pass->order);
+        checks.push_back(pass->hasEnded() ? pass->order : std::make_shared<OvertakeCheck>(*pass->order));
     return checks;
 }
 
 bool PresenceCheck::hasUnreadableRows() const
 {
-    return std::ranges::any_of(m_whole, [](const PassPtr &pass) { return !pass->allRead && !pass->someHidden; });
+    return std::ranges::any_of(
+        m_whole, [](const PassPtr &pass) { return pass->outcome().unreadable > 0 && pass->outcome().unseen == 0; });
 }
 
 void PresenceCheck::noteRemoved(const LetterKey &letter)
@@ -283,10 +283,10 @@ bool PresenceCheck::wasTakenAlong(const LetterKey &letter) const
 
 QCoro::Task<Result<bool>> PresenceCheck::ask(PassPtr pass, DeadLetter letter)
 {
-    while (!pass->seen.contains(letter.key())) {
-        if (pass->error)
-            co_return fail(*pass->error);
-        if (const auto gap = pass->gap(letter.key()); pass->atEnd)
+    while (!pass->scan.hasReturned(letter.key())) {
+        if (pass->outcome().error)
+            co_return fail(*pass->outcome().error);
+        if (const auto gap = pass->gap(letter.key()); pass->hasEnded())
             co_return gap ? Result<bool>(fail(*gap)) : false;
         co_await nextPage(pass);
     }
@@ -297,35 +297,14 @@ QCoro::Task<Result<bool>> PresenceCheck::ask(PassPtr pass, DeadLetter letter)
 QCoro::Task<void> PresenceCheck::readOn(PassPtr pass)
 {
     pass->isReading = true;
-    if (!*pass->alive || !pass->broker)
-        take(*pass, fail({.kind = ErrorKind::Cancelled, .code = u"not-connected"_s}));
-    else
-        take(*pass, co_await pass->reader->next());
-    if (pass->atEnd || pass->error)
-        pass->reader.reset(); // releases what it holds at the broker
+    if (const auto rows = co_await pass->scan.next(); rows && pass->selection) {
+        for (const DeadLetter &row : *rows)
+            pass->keep(row, row.key());
+    }
+    pass->ended = pass->clock();
     pass->isReading = false;
     for (const auto &wakeup : std::exchange(pass->waiting, {}))
         wakeup->open();
-}
-
-void PresenceCheck::take(Pass &pass, const Result<LetterPage> &page)
-{
-    if (!page) {
-        pass.error = page.error();
-        return;
-    }
-    for (const DeadLetter &row : page->letters) {
-        const LetterKey key = row.key();
-        if (pass.seen.insert(key) && pass.selection)
-            pass.keep(row, key);
-    }
-    pass.ended = pass.clock();
-    pass.allRead = pass.allRead && page->tellsAll();
-    pass.unreadableIds = page->report.unreadableIds;
-    pass.someHidden = page->unseen.value_or(0) > 0;
-    pass.atEnd = pass.reader->atEnd();
-    if (!pass.atEnd && pass.limit.hasExpired())
-        pass.error = Error{.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program};
 }
 
 } // namespace dlo

@@ -97,7 +97,6 @@ private:
     static QCoro::Task<Result<LetterLookup>> readToEnd(PassPtr pass, LetterKey letter);
     static QCoro::Task<void> nextPage(PassPtr pass);
     static QCoro::Task<void> readOn(PassPtr pass);
-    static void take(Pass &pass, const Result<LetterPage> &page);
 
     QSet<LetterKey> m_removed; //!< messages, see noteRemoved()
     Clock m_clock;

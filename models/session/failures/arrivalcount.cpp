@@ -3,6 +3,7 @@
 
 #include "session/failures/arrivalcount.h"
 
+#include "brokers/dlqscan.h"
 #include "brokers/letterpages.h"
 #include "journal/entries/removalcursor.h"
 #include "journal/journalworker.h"
@@ -55,30 +56,27 @@ QCoro::Task<> addListedArrivals(Broker *broker, QString queue, ArrivedMessages *
     const Capabilities can = broker->info().capabilities;
     const qint64 limit = can.reading == ReadEffect::None ? ArrivalCount::maxMessages : ArrivalCount::maxAuditedMessages;
     LetterQuery query{.queue = queue, .range = {.states = can.readsRanges ? StateFilter::All : StateFilter::Open}};
-    LetterPages pages(query);
+    auto scan = std::make_unique<DlqScan>(broker, DlqScan::Request{.query = query, .budget = {.messages = limit}});
     bool hasCopiedTimes = false;
-    for (auto reader = broker->read(query, ReadAhead::None); !reader->atEnd() && arrived->isCounting();) {
-        if (pages.read() + pages.unreadable() >= limit)
-            co_return arrived->giveUp(TooMany);
-        // A range skips old records, and would also skip new ones that have the timestamp of their source.
-        if (can.readsRanges && !query.range.since && !hasCopiedTimes && pages.read() >= checkedForCopiedTimes) {
-            query.range.since = arrived->since;
-            reader = broker->read(query, ReadAhead::Allowed);
-            pages = LetterPages(query);
-        }
-        auto page = co_await reader->next();
-        if (!page)
-            co_return arrived->giveUp(Unreadable, page.error());
-        if (!page->tellsAll() || !pages.take(*page))
+    while (const auto letters = co_await scan->next()) {
+        if (scan->outcome().hasGaps())
             co_return arrived->giveUp(Unreadable);
-        for (const DeadLetter &letter : page->letters) {
+        for (const DeadLetter &letter : *letters) {
             arrived->add(letter);
             hasCopiedTimes = hasCopiedTimes || letter.hasCopiedTimestamp();
         }
-        if (can.newestFirst && !can.readsRanges && !page->letters.empty()
-            && page->letters.back().failureTime() < arrived->since)
-            break;
+        if (!arrived->isCounting() || scan->outcome().reachedLastPage()
+            || (can.newestFirst && !can.readsRanges && !letters->empty()
+                && letters->back().failureTime() < arrived->since))
+            co_return;
+        // A range skips old records, and would also skip new ones that have the timestamp of their source.
+        if (can.readsRanges && !query.range.since && !hasCopiedTimes && scan->outcome().read >= checkedForCopiedTimes) {
+            query.range.since = arrived->since;
+            scan = std::make_unique<DlqScan>(
+                broker, DlqScan::Request{.query = query, .ahead = ReadAhead::Allowed, .budget = {.messages = limit}});
+        }
     }
+    arrived->giveUp(scan->outcome().error ? Unreadable : TooMany, scan->outcome().error);
 }
 
 QCoro::Task<> addJournalArrivals(Broker *broker, Journal *journal, std::shared_ptr<RemovalCursor> cursor,

@@ -268,8 +268,8 @@ void ScanScheduler::dispatch()
 QCoro::Task<> ScanScheduler::scan(QString queue, Scope scope)
 {
     const QPointer self(this);
-    DlqScan request{.query = {.queue = queue},
-                    .mayContinue = [self, queue] { return self && !self->mustYield(queue); }};
+    BackgroundRead request{.query = {.queue = queue},
+                           .mayContinue = [self, queue] { return self && !self->mustYield(queue); }};
     const bool isFirstRead = scope == Scope::Handled || !m_store.history({queue, {}});
     const auto depth = m_dlqs[queue].depth;
     if (scope == Scope::Handled) {
@@ -284,7 +284,7 @@ QCoro::Task<> ScanScheduler::scan(QString queue, Scope scope)
     m_scanning += queue;
     QElapsedTimer elapsed;
     elapsed.start();
-    auto outcome = co_await scanDlq(&m_session, std::move(request));
+    auto outcome = co_await readInBackground(&m_session, std::move(request));
     if (!self)
         co_return;
     m_scanning -= queue;

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/failures/dlqscan.h"
+#include "session/failures/backgroundread.h"
 #include "session/failuresurvey.h"
 
 #include <QDeadlineTimer>
@@ -91,7 +91,7 @@ private:
     QDeadlineTimer m_pause{0}; //!< of the whole connection
     QTimer m_timer;
     EpochMs m_polledAt = 0;
-    double m_initialBudget = 5; //!< in DlqScan::Outcome::cost; until it is used up, first reads need no pause
+    double m_initialBudget = 5; //!< in BackgroundRead::Outcome::cost; until it is used up, first reads need no pause
     bool m_isStarted = false;
 };
 

@@ -81,7 +81,7 @@ void TestExpiry::one()
     QFETCH(const std::optional<bool>, expires);
     const auto letter = letterFrom(source, sent);
     QCOMPARE(expiresOnArrival(letter, queues(), destination, now), expires);
-    const ArrivalCount expected{1, expires == true ? 1 : 0, expires ? 0 : 1};
+    const ExpiryCount expected{1, expires == true ? 1 : 0, expires ? 0 : 1};
     QCOMPARE(countExpiring({&letter, 1}, queues(), destination, now), expected);
 }
 
@@ -90,9 +90,9 @@ void TestExpiry::many()
     const std::vector<DeadLetter> letters{letterFrom(u"orders"_s, now - 2 * hour), letterFrom(u"orders"_s, now),
                                           letterFrom(u"emails"_s, now - 3 * hour), letterFrom(u"silent"_s, now),
                                           letterFrom(u"orders"_s, std::nullopt)};
-    QCOMPARE(countExpiring(letters, queues(), std::nullopt, now), (ArrivalCount{5, 2, 2}));
-    QCOMPARE(countExpiring(letters, queues(), u"emails"_s, now), (ArrivalCount{5, 1, 1}));
-    QCOMPARE(countExpiring({}, queues(), std::nullopt, now), ArrivalCount());
+    QCOMPARE(countExpiring(letters, queues(), std::nullopt, now), (ExpiryCount{5, 2, 2}));
+    QCOMPARE(countExpiring(letters, queues(), u"emails"_s, now), (ExpiryCount{5, 1, 1}));
+    QCOMPARE(countExpiring({}, queues(), std::nullopt, now), ExpiryCount());
 }
 
 QTEST_GUILESS_MAIN(TestExpiry)

@@ -4,7 +4,7 @@
 #include "letters/groups/groupreader.h"
 #include "models/session/sessionfixture.h"
 #include "session/failures/arrivalcount.h"
-#include "session/failures/dlqscan.h"
+#include "session/failures/backgroundread.h"
 #include "session/failuresurvey.h"
 #include "session/healthysamples.h"
 #include "support/journalsteps.h"
@@ -271,7 +271,7 @@ private Q_SLOTS:
         m_broker->setPageSize(100);
         start();
         poll();
-        QCOMPARE(history().count(), DlqScan::maxAuditedMessages);
+        QCOMPARE(history().count(), BackgroundRead::maxAuditedMessages);
         QVERIFY(!history().isComplete);
         QCOMPARE(pagesRead(), 5);
         QCOMPARE(countSince(0).gap, ArrivalCount::Gap::TooMany);
@@ -280,7 +280,7 @@ private Q_SLOTS:
     void largeMessagesEndAReadEarly()
     {
         auto there = letters(30);
-        const Slice payload = Slice::of(QByteArray(DlqScan::maxBytes / 10 + 1, '1'));
+        const Slice payload = Slice::of(QByteArray(BackgroundRead::maxBytes / 10 + 1, '1'));
         for (DeadLetter &letter : there)
             letter.payload = payload;
         connectTo(there);

@@ -14,7 +14,7 @@ namespace dlo {
 class Session;
 
 //! One background read of a DLQ. It ends with the page that reaches a limit.
-struct DlqScan
+struct BackgroundRead
 {
     static constexpr qint64 maxMessages = 20'000;
     static constexpr qint64 maxAuditedMessages = 500;
@@ -32,6 +32,6 @@ struct DlqScan
 };
 
 //! Keeps one page of messages at a time. Rejected without a request where reading counts as a delivery. GUI thread.
-QCoro::Task<DlqScan::Outcome> scanDlq(QPointer<Session> session, DlqScan scan);
+QCoro::Task<BackgroundRead::Outcome> readInBackground(QPointer<Session> session, BackgroundRead request);
 
 } // namespace dlo
