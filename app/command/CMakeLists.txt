@@ -107,6 +107,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         meantqueue.h
         movefollowing.cpp
         movefollowing.h
+        nameoutput.cpp
+        nameoutput.h
         pluginoutput.cpp
         pluginoutput.h
         progressline.cpp
@@ -133,4 +135,9 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         diagnose/diagnosisreport.h
         diagnose/editfiles.cpp
         diagnose/editfiles.h
+        find/findcommand.cpp
+        find/findconnections.cpp
+        find/findconnections.h
+        find/findoutput.cpp
+        find/findoutput.h
     LINK dlo_repair dlo_sharing dlo_watch dlo_plan dlo_exchange dlo_session dlo_views_text)

@@ -25,6 +25,8 @@ QCoro::Task<ExitCode> runMark(CommandContext *context);
 QCoro::Task<ExitCode> runDecoders(CommandContext *context);
 [[nodiscard]] CommandPage templatePage();
 QCoro::Task<ExitCode> runTemplate(CommandContext *context);
+[[nodiscard]] CommandPage findPage();
+QCoro::Task<ExitCode> runFind(CommandContext *context);
 [[nodiscard]] CommandPage listPage();
 QCoro::Task<ExitCode> runList(CommandContext *context);
 [[nodiscard]] CommandPage showPage();

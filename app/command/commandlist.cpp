@@ -15,6 +15,7 @@ const std::vector<CommandEntry> &commandList()
         {markPage(), runMark},
         {mappingPage(), runMapping},
         {decodersPage(), runDecoders},
+        {findPage(), runFind},
         {listPage(), runList},
         {causesPage(), runCauses},
         {diagnosePage(), runDiagnose},

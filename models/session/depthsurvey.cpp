@@ -74,25 +74,6 @@ QCoro::Task<SurveyedDepth> depthOfGroup(Broker *broker, SurveyedDepth whole, boo
     co_return whole;
 }
 
-//! A listing examines only some queues of a large broker. Asking for the others by name continues with them.
-QCoro::Task<> completeDiscovery(Broker *broker, std::vector<Queue> *queues)
-{
-    for (qsizetype before = std::numeric_limits<qsizetype>::max();;) {
-        QHash<QString, Queue *> uncertain;
-        for (Queue &queue : *queues) {
-            if (queue.isRoleUncertain && !queue.isDeadLetterQueue() && !queue.pending)
-                uncertain.insert(queue.name, &queue);
-        }
-        if (uncertain.isEmpty() || std::exchange(before, uncertain.size()) <= uncertain.size())
-            co_return;
-        const auto examined = co_await broker->queuesNamed(uncertain.keys());
-        for (const Queue &queue : examined.value_or(std::vector<Queue>())) {
-            if (Queue *listed = uncertain.value(queue.name))
-                *listed = queue;
-        }
-    }
-}
-
 void addUnmatchedTerms(std::vector<SurveyedDepth> &depths, const QueueSelection &selection, const QString &group)
 {
     using Gap = SurveyedDepth::Gap;
@@ -174,6 +155,24 @@ QCoro::Task<> countMissingGroups(Broker *broker, QString queue, std::optional<qi
 }
 
 } // namespace
+
+QCoro::Task<> completeDiscovery(QPointer<Broker> broker, std::vector<Queue> *queues)
+{
+    for (qsizetype before = std::numeric_limits<qsizetype>::max();;) {
+        QHash<QString, Queue *> uncertain;
+        for (Queue &queue : *queues) {
+            if (queue.isRoleUncertain && !queue.isDeadLetterQueue() && !queue.pending)
+                uncertain.insert(queue.name, &queue);
+        }
+        if (!broker || uncertain.isEmpty() || std::exchange(before, uncertain.size()) <= uncertain.size())
+            co_return;
+        const auto examined = co_await broker->queuesNamed(uncertain.keys());
+        for (const Queue &queue : examined.value_or(std::vector<Queue>())) {
+            if (Queue *listed = uncertain.value(queue.name))
+                *listed = queue;
+        }
+    }
+}
 
 QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group)
 {

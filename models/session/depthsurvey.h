@@ -5,6 +5,8 @@
 
 #include "session/queueselection.h"
 
+#include <QPointer>
+
 // One reading of what a Session polls: the depths that alerts see, and the rows of the consumer groups table. Messages
 // are read only to count them by group, and only where reading has no effect.
 namespace dlo {
@@ -35,6 +37,9 @@ struct SurveyedDepth
 
 //! Lists the dead letters of one group to count them. Empty: reading would have an effect, or the list is incomplete.
 QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group);
+
+//! A listing examines only some queues of a large broker. Asking for the others by name continues with them.
+QCoro::Task<> completeDiscovery(QPointer<Broker> broker, std::vector<Queue> *queues);
 
 //! The DLQs of \a selection, and a gap for each term that names none. With \a group, only that group's dead letters.
 QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, QueueSelection selection, QString group);

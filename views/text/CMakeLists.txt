@@ -1,6 +1,8 @@
 # What the window and the commands say. No widgets.
 dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        fatetexts.cpp
+        fatetexts.h
         alertsentences.cpp
         alertsentences.h
         blockagetexts.cpp
@@ -18,6 +20,10 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         decodersentences.h
         fidelitysentences.cpp
         fidelitysentences.h
+        findcsv.cpp
+        findcsv.h
+        findtexts.cpp
+        findtexts.h
         fixtexts.cpp
         fixtexts.h
         formats.cpp
@@ -62,4 +68,4 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         trashtexts.cpp
         trashtexts.h
     OPTIMISE visibletext.cpp
-    LINK dlo_repair dlo_plan dlo_session dlo_watch)
+    LINK dlo_find dlo_repair dlo_plan dlo_session dlo_watch)

@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/readreport.h"
+
+#include <QStringList>
+
+#include <vector>
+
+namespace dlo {
+
+//! Something that a search has left out, wholly or in part.
+struct FindGap
+{
+    enum class Reason : std::uint8_t
+    {
+        CountsAsDelivery,
+        Audited,
+        NotConnected,
+        NeedsSignIn,
+        Denied,
+        Failed,
+        Cancelled,
+        ReadRisk, //!< reading could lose or move messages
+        PossibleDlq, //!< it holds messages, and may be a live queue
+        Unseen,
+        Unreadable,
+        Undecodable,
+        TooManyMatches,
+        HistoryFailed,
+        // These do not make a search incomplete: every healthy system has them at times.
+        RetryQueue,
+        QueuesNotListed, //!< only the DLQs that the user has entered are known
+        BulkActions, //!< purges and server-side redrives, which record no messages
+        HistoryWithoutPayloads,
+    };
+
+    Reason reason = Reason::Failed;
+    QString connection = {}; //!< profile ID; empty for the history
+    QString connectionName = {};
+    QString queue = {}; //!< empty: the whole connection
+    qint64 messages = 0; //!< 0: all, or unknown
+    std::optional<Error> error = std::nullopt;
+    UnseenReason unseenReason = UnseenReason::Hidden;
+
+    [[nodiscard]] bool isNote() const { return reason >= Reason::RetryQueue; }
+    [[nodiscard]] bool needsConfirmation() const { return reason <= Reason::Audited; }
+    [[nodiscard]] bool canRetry() const;
+};
+
+//! How far a search has come, and what it has left out. A value; any thread.
+struct FindCoverage
+{
+    //! A read that has renewed, dropped or failed to release messages.
+    struct SideEffect
+    {
+        QString connectionName = {};
+        QString queue = {};
+        ReadReport report = {};
+    };
+
+    qsizetype dlqs = 0; //!< known so far
+    qsizetype searchedDlqs = 0; //!< read to their end
+    qint64 messages = 0;
+    bool isHistorySearched = false;
+    bool isRunning = true;
+    QStringList busyConnections = {}; //!< names of those that are connecting or being read
+    std::vector<FindGap> gaps = {}; //!< ordered by reason
+    std::vector<SideEffect> sideEffects = {};
+
+    [[nodiscard]] bool isComplete() const;
+    [[nodiscard]] bool needsConfirmation() const; //!< see Finder::confirmReads()
+    [[nodiscard]] bool canRetry() const; //!< see Finder::retry()
+    [[nodiscard]] QStringList connectionsWith(FindGap::Reason reason) const; //!< profile IDs
+};
+
+//! As in JSON output.
+[[nodiscard]] QString codeName(FindGap::Reason reason);
+[[nodiscard]] FindGap::Reason gapReasonOf(const Error &error);
+
+} // namespace dlo

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "find/hitmerge.h"
+
+namespace dlo {
+
+//! Chooses the field that the values of a list belong to, and tells which matches are in it. For a worker.
+class ListFields
+{
+public:
+    ListFields(const MergeInput &input, const std::vector<FindHits> &messages);
+
+    [[nodiscard]] const QString &chosen() const { return m_chosen; } //!< empty if no field fits
+    [[nodiscard]] const std::vector<FindField> &choices() const { return m_choices; }
+    [[nodiscard]] bool counts(const FindHit &hit, const FieldMatch &match) const;
+
+private:
+    [[nodiscard]] QString keyOf(const QString &field) const;
+    [[nodiscard]] bool refersToOtherMessage(const FindHit &hit, const FieldMatch &match) const;
+    void tally(const MergeInput &input, const std::vector<FindHits> &messages);
+    [[nodiscard]] QString propose() const;
+
+    FindQuery m_query;
+    QString m_chosen;
+    std::vector<FindField> m_choices;
+    QSet<QString> m_identifyingKeys;
+    mutable QHash<QString, QString> m_keys; //!< caches fieldKey()
+};
+
+} // namespace dlo

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "find/workspacesearch.h"
+
+#include "find/findsource.h"
+#include "masking/displaymask.h"
+#include "session/brokerkey.h"
+#include "session/historydecoder.h"
+#include "session/profilestore.h"
+#include "session/workspace.h"
+
+namespace dlo {
+
+namespace {
+
+FindSource closedFindSource(const ConnectionProfile &profile)
+{
+    return {.profile = profile, .broker = brokerKey(profile), .masks = DisplayMask::activeFor(profile.id)};
+}
+
+FindSource findSourceOf(const Session &session)
+{
+    return {.profile = session.profile(),
+            .broker = session.broker(),
+            .client = session.isReady() ? session.client() : nullptr,
+            .isConnecting = session.state() == Session::State::Connecting,
+            .error = session.state() == Session::State::Failed ? session.error() : std::nullopt,
+            .masks = DisplayMask::activeFor(session.profile().id)};
+}
+
+void setFindSources(Finder *finder, Workspace &workspace)
+{
+    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
+        if (const Session *session = workspace.session(profile.id))
+            finder->setSource(findSourceOf(*session));
+        else if (!profile.temporary)
+            finder->setSource(closedFindSource(profile));
+    }
+}
+
+} // namespace
+
+std::unique_ptr<Finder> searchWorkspace(Workspace &workspace, const FindQuery &query,
+                                        std::function<QString(const Change &)> describeFix,
+                                        std::shared_ptr<KeyRing> keys)
+{
+    const auto decoderFor = [&workspace, keys = std::move(keys)](const QString &broker, const QString &connection) {
+        return historyDecoder(workspace, broker, connection, keys);
+    };
+    const Finder::Options options{
+        .history
+        = {.decoderFor = decoderFor, .masksFor = DisplayMask::activeFor, .describeFix = std::move(describeFix)}};
+    auto owner = std::make_unique<Finder>(query, workspace.journal(), options);
+    Finder *finder = owner.get();
+
+    const auto follow = [finder](Session *session) {
+        QObject::connect(session, &Session::stateChanged, finder,
+                         [finder, session] { finder->setSource(findSourceOf(*session)); });
+        finder->setSource(findSourceOf(*session));
+    };
+    std::ranges::for_each(workspace.sessions(), follow);
+    setFindSources(finder, workspace);
+    QObject::connect(&workspace, &Workspace::sessionOpened, finder, follow);
+    QObject::connect(&workspace, &Workspace::sessionClosing, finder, [finder](Session *session) {
+        session->disconnect(finder);
+        finder->setSource(closedFindSource(session->profile()));
+    });
+    QObject::connect(&DisplayMask::instance(), &DisplayMask::changed, finder,
+                     [finder, &workspace] { setFindSources(finder, workspace); });
+    QObject::connect(finder, &Finder::retrying, &workspace, [&workspace] {
+        for (Session *session : workspace.sessions()) {
+            if (session->state() == Session::State::Failed)
+                session->refresh();
+        }
+    });
+    return owner;
+}
+
+} // namespace dlo
