@@ -87,8 +87,8 @@ WindowActions::WindowActions(QObject *parent)
                         tr("Publish messages from a file to this connection's queues")))
     , findLetters(add("actionFindLetters", "find", tr("&Find"), QKeySequence::Find,
                       tr("Filter the messages, or find text in the payload editor")))
-    , findQueue(add("actionFindQueue", "tree", tr("Find &queue"), keys("Ctrl+K"),
-                    tr("Find a queue or consumer group in all connections")))
+    , findQueue(add("actionFindQueue", "find", tr("&Search"), keys("Ctrl+K"),
+                    tr("Find a message, queue or consumer group in all connections")))
     , unlock(add("actionUnlock", "unlock", tr("Unloc&k…"), keys("Ctrl+L"),
                  tr("Allow sending and deleting on this connection for 15 minutes")))
     , lock(add("actionLock", "lock", tr("&Lock"), keys("Ctrl+Shift+L"), tr("Make this connection read-only again")))

@@ -47,7 +47,7 @@ QToolButton *bandButton(QAction *action, const QString &name, QWidget *parent)
     return button;
 }
 
-//! A button that looks like an empty search field.
+//! A button that looks like a search field.
 class SearchButton final : public QToolButton
 {
 public:
@@ -64,7 +64,7 @@ protected:
         const QRect inner = rect().adjusted(bandMargin, 0, -bandMargin, 0);
         painter.setPen(colours::muted(palette()));
         painter.drawText(inner, Qt::AlignLeading | Qt::AlignVCenter,
-                         fontMetrics().elidedText(text(), Qt::ElideRight, inner.width()));
+                         fontMetrics().elidedText(text().replace("&&"_L1, "&"_L1), Qt::ElideRight, inner.width()));
     }
 };
 
@@ -118,9 +118,7 @@ ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock,
     m_environment->setObjectName(u"bandEnvironment"_s);
     style::setFont(m_environment, style::Text::Caption);
     m_search->setObjectName(u"bandSearch"_s);
-    m_search->setText(
-        tr("Find a queue or command (%1)").arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText)));
-    m_search->setAccessibleName(m_search->text());
+    setSearch({});
     m_search->setCursor(Qt::IBeamCursor);
     style::setMuted(m_details);
     m_status->setObjectName(u"bandStatus"_s);
@@ -184,6 +182,26 @@ void ConnectionBand::reserveWidths()
     m_alerts->setMinimumWidth(pill::size(tr("%Ln alert(s)", nullptr, 99), font()).width() + style::smallGap);
     for (QToolButton *button : {m_unlock, m_lock})
         button->setMinimumWidth(qMax(m_unlock->sizeHint().width(), m_lock->sizeHint().width()));
+}
+
+void ConnectionBand::setSearch(const QString &summary)
+{
+    constexpr qsizetype maxLength = 200;
+    const QString prompt = tr("Find a message, queue or command (%1)")
+                               .arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText));
+    QString text = summary.isEmpty() ? prompt : summary.left(maxLength);
+    m_search->setAccessibleName(text);
+    m_search->setAccessibleDescription(summary.isEmpty() ? QString() : prompt);
+    m_search->setText(text.replace(u'&', "&&"_L1));
+}
+
+void ConnectionBand::setResultsAction(QAction *action)
+{
+    QToolButton *button = bandButton(action, u"bandResults"_s, m_stateArea);
+    qobject_cast<QBoxLayout *>(m_stateArea->layout())->insertWidget(0, button);
+    setTabOrder(m_search, button);
+    button->setVisible(action->isEnabled());
+    connect(action, &QAction::enabledChanged, button, &QWidget::setVisible);
 }
 
 QWidget *ConnectionBand::searchBox() const

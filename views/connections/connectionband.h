@@ -29,6 +29,8 @@ public:
     void setSession(Session *session);
     void addIndicator(QWidget *indicator); //!< before the alerts button; takes ownership and does not show it
     void setFiringAlerts(int count); //!< of all connections; 0 hides the button
+    void setSearch(const QString &summary); //!< shown in the search box; empty: there is none
+    void setResultsAction(QAction *action); //!< its button is shown while it is enabled
     [[nodiscard]] QWidget *searchBox() const;
 
 Q_SIGNALS:

@@ -53,10 +53,6 @@ ConnectionController::ConnectionController(Workspace &workspace, WindowActions &
     connect(actions.removeConnection, &QAction::triggered, this, [this] { askRemoval(); });
     connect(actions.connectNow, &QAction::triggered, this, [this] { connectTo(m_selected); });
     connect(actions.disconnectNow, &QAction::triggered, this, [this] { disconnectFrom(m_selected); });
-    connect(actions.refresh, &QAction::triggered, this, [this] {
-        if (Session *session = m_workspace.current())
-            session->refresh();
-    });
     connect(actions.unlock, &QAction::triggered, this, &ConnectionController::askUnlock);
     connect(actions.lock, &QAction::triggered, this, [this] {
         if (Session *session = m_workspace.current())

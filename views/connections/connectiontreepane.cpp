@@ -117,6 +117,8 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
         if (!m_openingInBackground.remove(session->profile().id))
             selectConnection(session->profile().id);
     });
+    connect(&workspace, &Workspace::secretNeeded, this,
+            [this](const QString &profileId) { m_openingInBackground.remove(profileId); });
     connect(&workspace, &Workspace::currentChanged, this, [this](const Session *session) {
         if (session && session->profile().id != currentProfileId())
             selectConnection(session->profile().id);
@@ -173,6 +175,13 @@ void ConnectionTreePane::setOverviewShown(bool shown)
     if (shown && !m_overview->isChecked())
         m_awaited.reset();
     m_overview->setChecked(shown);
+}
+
+void ConnectionTreePane::setSearchShown(bool shown)
+{
+    if (shown)
+        m_awaited.reset();
+    m_tree->setSelectionShown(!shown && !m_overview->isChecked());
 }
 
 void ConnectionTreePane::keepSelectionWhenOpened(const QString &profileId)

@@ -62,6 +62,7 @@ public:
     void focusFind(); //!< shows the name filter, which hides again when it is empty and loses the focus
     //! True highlights the Overview entry instead of the tree's selection, and cancels selectWhenListed().
     void setOverviewShown(bool shown);
+    void setSearchShown(bool shown); //!< likewise, but highlights nothing
     void setNewConnectionAction(QAction *action);
 
     QSize sizeHint() const override;

@@ -3,6 +3,10 @@
 
 #include "views/window/commandpalette.h"
 
+#include "core/displaytime.h"
+#include "letters/search/lettersearch.h"
+#include "letters/search/searchphrase.h"
+#include "letters/search/valuelist.h"
 #include "session/profilestore.h"
 #include "session/session.h"
 #include "session/workspace.h"
@@ -11,16 +15,18 @@
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/common/windowactions.h"
+#include "views/list/searchline.h"
+#include "views/text/searchsentences.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 
 #include <QApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLineEdit>
 #include <QMainWindow>
 #include <QMenu>
 #include <QMenuBar>
+#include <QRegularExpression>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
@@ -34,6 +40,7 @@ namespace dlo {
 namespace {
 
 constexpr int palettePlaceRole = Qt::UserRole + 1;
+constexpr int paletteSearchRole = Qt::UserRole + 2; //!< the text to search for; empty if it is refused
 constexpr qsizetype maxPalettePlaces = 100;
 
 QString withoutMnemonic(const QAction &action)
@@ -51,13 +58,37 @@ bool containsAllWords(const QString &text, const QStringList &words)
     return std::ranges::all_of(words, [&](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
 }
 
+bool startsWordIn(const QString &text, const QString &word)
+{
+    for (auto at = text.indexOf(word, 0, Qt::CaseInsensitive); at >= 0;
+         at = text.indexOf(word, at + 1, Qt::CaseInsensitive)) {
+        if (at == 0 || !text.at(at - 1).isLetterOrNumber())
+            return true;
+    }
+    return false;
+}
+
+//! Whether Enter should choose the matching \a item rather than search messages. An ID must be its whole name.
+bool isMeantBy(const QTreeWidgetItem &item, const QString &search)
+{
+    static const QRegularExpression id(uR"(\d{3}|^\d+$)"_s);
+    const QString name = item.text(0);
+    if (search.contains(id))
+        return name.split(u" › "_s).contains(search, Qt::CaseInsensitive);
+    if (item.data(0, palettePlaceRole).isValid() && std::ranges::none_of(search, [](QChar c) { return c.isDigit(); }))
+        return true;
+    return std::ranges::all_of(
+        search.split(u' ', Qt::SkipEmptyParts),
+        [text = name + u' ' + item.text(1)](const QString &word) { return startsWordIn(text, word); });
+}
+
 } // namespace
 
 CommandPalette::CommandPalette(QMainWindow &window, Workspace &workspace, Order order)
     : QFrame(&window, Qt::Popup)
     , m_order(order)
     , m_previousFocus(QApplication::focusWidget())
-    , m_search(new QLineEdit(this))
+    , m_search(new SearchLine(this))
     , m_list(new QTreeWidget(this))
     , m_detail(wrappedLabel("paletteDetail"_L1, this))
 {
@@ -67,8 +98,8 @@ CommandPalette::CommandPalette(QMainWindow &window, Workspace &workspace, Order 
     setAttribute(Qt::WA_WindowPropagation); // the window's text size
     setFrameShape(QFrame::StyledPanel);
     m_search->setObjectName(u"paletteSearch"_s);
-    m_search->setAccessibleName(tr("Search queues and commands"));
-    m_search->setPlaceholderText(tr("Search queues and commands, or paste a link"));
+    m_search->setAccessibleName(tr("Search messages, queues and commands"));
+    m_search->setPlaceholderText(tr("Enter an ID, filter, queue or command, or paste a list or link"));
     m_search->installEventFilter(this);
     m_list->setObjectName(u"paletteList"_s);
     m_list->setAccessibleName(tr("Queues and commands"));
@@ -91,7 +122,7 @@ CommandPalette::CommandPalette(QMainWindow &window, Workspace &workspace, Order 
     for (const QAction *menu : window.menuBar()->actions())
         collect(*menu->menu(), withoutMnemonic(*menu), {});
     collectPlaces(workspace);
-    connect(m_search, &QLineEdit::textChanged, this, &CommandPalette::filter);
+    connect(m_search, &SearchLine::fullTextChanged, this, &CommandPalette::filter);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &CommandPalette::explain);
     connect(m_list, &QTreeWidget::itemClicked, this, &CommandPalette::runCurrent);
     filter();
@@ -139,15 +170,81 @@ void CommandPalette::popup(const QWidget &anchor)
     m_search->setFocus();
 }
 
+void CommandPalette::setText(const QString &text)
+{
+    m_search->setFullText(text);
+    m_search->selectAll();
+    filter();
+}
+
+bool CommandPalette::hasLink() const
+{
+    return DeepLink::isIn(m_search->fullText().left(2 * DeepLink::longest));
+}
+
 void CommandPalette::filter()
 {
+    constexpr qsizetype lastOfferRow = 8; // visible without scrolling
     const QString search = m_search->text().simplified();
-    const QList<QTreeWidgetItem *> places = matchingPlaces(search);
-    const QList<QTreeWidgetItem *> commands = matchingCommands(search);
+    QList<QTreeWidgetItem *> items;
+    if (!m_search->holdsList()) {
+        const QList<QTreeWidgetItem *> places = matchingPlaces(search);
+        const QList<QTreeWidgetItem *> commands = matchingCommands(search);
+        items = m_order == Order::QueuesFirst ? places + commands : commands + places;
+    }
+    const auto meant = std::ranges::find_if(items, [&](const QTreeWidgetItem *item) {
+        return m_order == Order::CommandsFirst || isMeantBy(*item, search);
+    });
+    const bool isSearch = meant == items.end();
+    if (!isSearch)
+        items.move(meant - items.begin(), 0);
     m_list->clear();
-    m_list->addTopLevelItems(m_order == Order::QueuesFirst ? places + commands : commands + places);
+    m_list->addTopLevelItems(items);
+    m_list->insertTopLevelItems(isSearch ? 0 : int(std::min(items.size(), lastOfferRow)), searchOffers());
     m_list->setCurrentItem(m_list->topLevelItem(0));
     explain();
+    if (m_isEnterPending && isVisible())
+        runCurrent();
+}
+
+//! The search as it was entered, or else its corrections.
+QList<QTreeWidgetItem *> CommandPalette::searchOffers() const
+{
+    constexpr qsizetype maxLabelLength = 200;
+    QList<QTreeWidgetItem *> items;
+    const auto offer = [&](const QString &label, const QString &search, const QString &detail) {
+        auto *item = new QTreeWidgetItem(
+            QStringList{tr("Search all messages for %1").arg(visible(label.left(maxLabelLength).simplified()))});
+        item->setIcon(0, lineIcon(u"find"_s));
+        item->setData(0, paletteSearchRole, search);
+        item->setData(0, Qt::AccessibleDescriptionRole, detail);
+        if (search.isEmpty())
+            item->setForeground(0, colours::muted(palette()));
+        items.append(item);
+    };
+    const QString text = m_search->fullText();
+    const QString scope = tr("Searches the DLQs of all connections, and the history.");
+    if (const auto error = m_search->listError()) {
+        offer(m_search->text(), {}, sentences::ofSearchError(*error));
+        return items;
+    }
+    if (QStringView(text).trimmed().isEmpty() || hasLink())
+        return items;
+    if (m_search->holdsList() || ValueList::isList(text)) {
+        offer(m_search->text(), text, scope);
+        return items;
+    }
+    const auto search = LetterSearch::read(text, QDateTime::currentDateTime(DisplayTime::timeZone()));
+    const QString detail = search ? scope : sentences::ofSearchErrorAt(search.error());
+    if (search)
+        offer(text, text, (scope + u' ' + sentences::ofSearchReading(*search)).trimmed());
+    else if (const QString &corrected = search.error().corrected; !corrected.isEmpty())
+        offer(corrected, corrected, tr("%1 Press Enter to use this correction.").arg(detail));
+    else
+        offer(text, {}, detail);
+    if (const auto phrase = phraseSearch(text))
+        offer(*phrase, *phrase, tr("Searches for the text exactly as typed."));
+    return items;
 }
 
 //! Exact names come first, then queues and connections, then consumer groups.
@@ -224,19 +321,20 @@ const CommandPalette::Place *CommandPalette::currentPlace() const
 QAction *CommandPalette::currentAction() const
 {
     const QTreeWidgetItem *item = m_list->currentItem();
-    return item && !currentPlace() ? m_commands.at(item->data(0, Qt::UserRole).toInt()).action.data() : nullptr;
+    const QVariant index = item ? item->data(0, Qt::UserRole) : QVariant();
+    return index.isValid() ? m_commands.at(index.toInt()).action.data() : nullptr;
 }
 
 void CommandPalette::explain()
 {
     const QAction *action = currentAction();
-    if (DeepLink::isIn(m_search->text()))
+    if (hasLink())
         m_detail->setText(tr("Press Enter to open this link."));
     else if (const Place *place = currentPlace())
         m_detail->setText(place->queue.isEmpty() ? tr("Open this connection")
                                                  : tr("Open it in %1").arg(place->connection));
     else if (!action)
-        m_detail->setText(tr("No matching command, and no such queue in the open connections."));
+        m_detail->setText(m_list->currentIndex().siblingAtColumn(0).data(Qt::AccessibleDescriptionRole).toString());
     else
         m_detail->setText(action->isEnabled() ? action->statusTip() : WindowActions::whyDisabled(*action));
     m_search->setAccessibleDescription(
@@ -245,9 +343,18 @@ void CommandPalette::explain()
 
 void CommandPalette::runCurrent()
 {
-    if (const QString text = m_search->text(); DeepLink::isIn(text)) {
+    m_isEnterPending = m_search->isReadingList();
+    if (m_isEnterPending)
+        return;
+    if (hasLink()) {
         close();
-        Q_EMIT linkEntered(text);
+        Q_EMIT linkEntered(m_search->fullText());
+        return;
+    }
+    if (const QString search = m_list->currentIndex().siblingAtColumn(0).data(paletteSearchRole).toString();
+        !search.isEmpty()) {
+        close();
+        Q_EMIT searchRequested(search);
         return;
     }
     if (const Place *place = currentPlace()) {

@@ -6,7 +6,6 @@
 #include <QFrame>
 #include <QPointer>
 
-class QLineEdit;
 class QMainWindow;
 class QMenu;
 class QTreeWidget;
@@ -15,11 +14,11 @@ class QTreeWidgetItem;
 namespace dlo {
 
 class PlainLabel;
+class SearchLine;
 class Workspace;
 
-/*! A popup that searches the queues of all connections and the actions of a window's menus. Enter returns the focus and
-    then opens the queue or runs the action. It
-    deletes itself when it closes. objectName "commandPalette", with "paletteSearch", "paletteList" and
+/*! A popup that finds the queues of all connections and the actions of a window's menus, and offers a search of all
+    messages. It deletes itself when it closes. objectName "commandPalette", with "paletteSearch", "paletteList" and
     "paletteDetail". */
 class CommandPalette final : public QFrame
 {
@@ -33,9 +32,11 @@ public:
 
     CommandPalette(QMainWindow &window, Workspace &workspace, Order order);
 
+    void setText(const QString &text); //!< selected, so that typing replaces it
     void popup(const QWidget &anchor); //!< over \a anchor
 
 Q_SIGNALS:
+    void searchRequested(const QString &text); //!< a filter or a list of values
     void linkEntered(const QString &text);
     void placeChosen(const QString &profileId, const QString &queue, const QString &group);
 
@@ -65,6 +66,8 @@ private:
     void filter();
     [[nodiscard]] QList<QTreeWidgetItem *> matchingCommands(const QString &search) const;
     [[nodiscard]] QList<QTreeWidgetItem *> matchingPlaces(const QString &search) const;
+    [[nodiscard]] QList<QTreeWidgetItem *> searchOffers() const;
+    [[nodiscard]] bool hasLink() const;
     void explain();
     void runCurrent();
     [[nodiscard]] QAction *currentAction() const;
@@ -74,9 +77,10 @@ private:
     QList<Place> m_places;
     QList<Command> m_commands;
     QPointer<QWidget> m_previousFocus;
-    QLineEdit *m_search;
+    SearchLine *m_search;
     QTreeWidget *m_list;
     PlainLabel *m_detail;
+    bool m_isEnterPending = false; //!< until a pasted list has been read
 };
 
 } // namespace dlo

@@ -5,6 +5,7 @@
 
 #include "platform/autostart.h"
 #include "repeats/repeatfailuremonitor.h"
+#include "session/decryptionkeys.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
 #include "views/alerts/alertscontroller.h"
@@ -22,9 +23,13 @@
 #include "views/connections/updatedlabel.h"
 #include "views/consumers/consumergroupscontroller.h"
 #include "views/export/exportcontroller.h"
+#include "views/find/backgroundconnector.h"
+#include "views/find/findcontroller.h"
+#include "views/find/findpage.h"
 #include "views/help/manualwindow.h"
 #include "views/letter/letteractions.h"
 #include "views/letter/letterpane.h"
+#include "views/list/filterbar.h"
 #include "views/list/lettercolumns.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
@@ -34,7 +39,9 @@
 #include "views/overview/overviewcontroller.h"
 #include "views/overview/presencemonitor.h"
 #include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/combinedredrivecontroller.h"
 #include "views/redrive/runcard.h"
+#include "views/redrive/runcardlist.h"
 #include "views/sharing/filecontroller.h"
 #include "views/sharing/incidentcontroller.h"
 #include "views/sharing/linkcontroller.h"
@@ -150,6 +157,7 @@ void MainWindow::addPages()
     });
     m_layout->setPage(Page::Overview, [this] { return m_overview->page(); });
     m_layout->setPage(Page::Queue, [this] { return createQueuePage(); });
+    m_layout->setPage(Page::Find, [this] { return createFindPage(); });
     m_layout->setDock(Pane::Activity, [this] {
         m_activity = new ActivityPane(this);
         m_activity->setSession(m_workspace.current());
@@ -169,10 +177,64 @@ QWidget *MainWindow::createQueuePage()
 {
     m_queuePanes = new QueuePanes(m_services, *m_links, *m_consumers);
     m_queuePanes->list().readNotice()->setMarkAction(m_marks->markListedAction());
+    connect(m_queuePanes->list().findChild<FilterBar *>(), &FilterBar::searchEverywhereRequested, this,
+            &MainWindow::search);
     if (m_alerts)
         m_queuePanes->setAlerts(*m_alerts);
     m_zoom->apply();
     return m_queuePanes->page();
+}
+
+QWidget *MainWindow::createFindPage()
+{
+    auto *page = new FindPage(m_findActions, this);
+    auto *connector = new BackgroundConnector(m_workspace, *m_services.connections, *m_services.tree, this);
+    auto *redrives = new CombinedRedriveController(m_workspace, *m_services.redrives, this);
+    auto *runs = new RunCardList(m_workspace, *m_services.runCard, page);
+    page->addFooter(runs);
+    m_find = new FindController(m_workspace, m_services.settings, m_services.keys->ring(), m_findActions, *connector,
+                                *page);
+    m_services.band->setResultsAction(m_findActions.showResults);
+
+    connect(m_find, &FindController::started, this, [this, runs](const QString &summary) {
+        runs->removeFinished();
+        m_services.band->setSearch(summary);
+        m_navigator->goTo(Pane::Results);
+    });
+    connect(m_find, &FindController::closed, this, [this] {
+        m_services.band->setSearch({});
+        if (m_layout->page() == Page::Find)
+            m_layout->showPage(m_workspace.current() ? Page::Overview : Page::Start);
+    });
+    connect(m_findActions.showResults, &QAction::triggered, this, [this] { m_navigator->goTo(Pane::Results); });
+    connect(m_find, &FindController::messageRequested, m_links, &LinkController::openFound);
+    connect(m_find, &FindController::entryRequested, m_services.trash, &TrashController::openAt);
+    connect(m_find, &FindController::connectRequested, m_services.connections, &ConnectionController::connectTo);
+    connect(m_find, &FindController::redriveRequested, redrives, &CombinedRedriveController::ask);
+    connect(redrives, &CombinedRedriveController::runStarted, runs, &RunCardList::add);
+    connect(m_find, &FindController::notified, m_services.notice, &WindowNotice::showOutcome);
+    connect(m_find, &FindController::exported, this,
+            [this](const QString &sentence) { statusBar()->showMessage(sentence, 10'000); });
+    connect(m_layout, &WindowLayout::changed, this, &MainWindow::followFindPage);
+    return page;
+}
+
+//! On that page, the Redrive and Export entries act on the search results.
+void MainWindow::followFindPage()
+{
+    const bool isShown = m_layout->page() == Page::Find;
+    for (const auto &[ofList, ofResults] : {std::pair(m_services.letterActions->redrive(), m_findActions.redrive),
+                                            std::pair(m_actions->exportLetters, m_findActions.exportCsv)})
+        replaceMenuEntry(*this, isShown ? ofList : ofResults, isShown ? ofResults : ofList);
+    m_services.tree->setSearchShown(isShown);
+    m_find->setPageShown(isShown);
+}
+
+void MainWindow::search(const QString &text)
+{
+    m_presence->cancelWatch();
+    m_layout->buildPage(Page::Find);
+    m_find->search(text);
 }
 
 QueuePanes &MainWindow::queuePanes()
@@ -303,6 +365,8 @@ void MainWindow::connectQueueActions()
         if (m_layout->page() == Page::Queue) {
             showPane(Pane::Messages);
             queuePanes().list().focusFilter();
+        } else if (m_layout->page() == Page::Find) {
+            m_actions->findQueue->trigger();
         } else {
             showPane(Pane::Connections);
             m_services.tree->focusFind();
@@ -342,6 +406,7 @@ void MainWindow::addBars()
                 .panes = m_layout->toggleActions(),
                 .goTo = m_navigator->actions(),
                 .fixes = m_services.fixActions,
+                .find = m_findActions,
                 .openFile = m_files->action(),
                 .masking = {m_services.masking->rulesAction(), m_services.masking->revealAction()}});
     // These appear with setAlerts(), or with a broker that has them.
@@ -365,6 +430,12 @@ void MainWindow::addBars()
 
 void MainWindow::connectWindowActions()
 {
+    connect(m_actions->refresh, &QAction::triggered, this, [this] {
+        if (m_layout->page() == Page::Find)
+            m_find->refresh();
+        else if (Session *session = m_workspace.current())
+            session->refresh();
+    });
     connect(m_actions->practice, &QAction::triggered, this, &MainWindow::practiceRequested);
     connect(m_actions->startPage, &QAction::triggered, this, &MainWindow::showStartPage);
     connect(m_actions->quit, &QAction::triggered, this, [this] {
@@ -391,6 +462,9 @@ void MainWindow::connectPalette()
         auto *popup = new CommandPalette(*this, m_workspace, order);
         connect(popup, &CommandPalette::linkEntered, m_links, &LinkController::openText);
         connect(popup, &CommandPalette::placeChosen, this, &MainWindow::openPlace);
+        connect(popup, &CommandPalette::searchRequested, this, &MainWindow::search);
+        if (order == CommandPalette::Order::QueuesFirst && m_layout->page() == Page::Find)
+            popup->setText(m_find->filterText());
         popup->popup(*m_services.band->searchBox());
     };
     connect(m_actions->commandPalette, &QAction::triggered, this,

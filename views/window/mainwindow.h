@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "views/find/findactions.h"
 #include "views/window/pane.h"
 #include "views/window/windowservices.h"
 
@@ -18,6 +19,7 @@ class AlertWatch;
 class ConsumerGroupsController;
 class EditCommands;
 class FileController;
+class FindController;
 class FirstStepNotice;
 class LastPlace;
 class LetterPane;
@@ -51,6 +53,7 @@ public:
     void showPane(Pane pane); //!< with its page and tab
     //! Comes to the front and opens a dlo:// link or a file, if any, once no dialog is waiting for an answer.
     void openLinkOrFile(const QString &target);
+    void search(const QString &text); //!< in all connections and the history, for a filter or a list of values
     //! The desktop may end the process without closing the window. False: work would be lost, and the user is asked.
     [[nodiscard]] bool prepareForSignOut();
     //! Alerts get a pane beside Activity, their actions, and the tray. At most once, before the window is
@@ -89,6 +92,8 @@ private:
     void connectPalette();
     void connectPreferences();
     [[nodiscard]] QWidget *createQueuePage();
+    [[nodiscard]] QWidget *createFindPage();
+    void followFindPage();
     QueuePanes &queuePanes(); //!< builds them if necessary
     void showQueuePage(); //!< on its current tab
     void focusQueuePage();
@@ -116,6 +121,8 @@ private:
     FirstStepNotice *m_firstStep;
     LimitationNotice *m_limitation;
     UpdatedLabel *m_updated;
+    FindActions m_findActions{this};
+    FindController *m_find = nullptr;
     QueuePanes *m_queuePanes = nullptr;
     ActivityPane *m_activity = nullptr;
     AlertWatch *m_alerts = nullptr;

@@ -3,6 +3,7 @@
 
 #include "views/window/menus.h"
 
+#include "views/find/findactions.h"
 #include "views/fixes/fixactions.h"
 #include "views/letter/letteractions.h"
 #include "views/window/editcommands.h"
@@ -48,10 +49,14 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     const auto sub = [&window](const QString &title, const QString &name, const Groups &groups) {
         return makeMenu(window, title, name, groups)->menuAction();
     };
+    QAction *results = sub(Menus::tr("S&earch results"), u"menuResults"_s,
+                           {{parts.find.showResults, parts.find.open},
+                            {parts.find.searchMore, parts.find.retry, parts.find.connectMore, parts.find.details},
+                            {parts.find.cancel, parts.find.close}});
     QAction *edit = sub(Menus::tr("&Edit"), u"menuEdit"_s,
                         {parts.edit.historyActions(),
                          parts.edit.selectionActions(),
-                         {actions.findLetters, actions.findQueue},
+                         {actions.findLetters, actions.findQueue, results},
                          {actions.preferences}});
     QObject::connect(edit->menu(), &QMenu::aboutToShow, &parts.edit, &EditCommands::update);
     QAction *connection = sub(Menus::tr("Connec&tion"), u"menuConnection"_s,
@@ -95,6 +100,18 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
              {actions.alertRules, actions.alertForQueue}}),
         sub(Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}}),
     });
+}
+
+void replaceMenuEntry(QMainWindow &window, QAction *entry, QAction *replacement)
+{
+    for (QObject *holder : entry->associatedObjects()) {
+        if (auto *menu = qobject_cast<QMenu *>(holder); menu && menu->parent() == window.menuBar()) {
+            replacement->setText(entry->text());
+            replacement->setShortcuts(entry->shortcuts());
+            menu->insertAction(entry, replacement);
+            menu->removeAction(entry);
+        }
+    }
 }
 
 } // namespace dlo

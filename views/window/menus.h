@@ -11,6 +11,7 @@ class QMainWindow;
 namespace dlo {
 
 class EditCommands;
+struct FindActions;
 struct FixActions;
 class LetterActions;
 class WindowActions;
@@ -22,11 +23,15 @@ struct MenuParts
     QList<QAction *> panes; //!< show or hide one
     QList<QAction *> goTo;
     const FixActions &fixes;
+    const FindActions &find;
     QAction *openFile;
     QList<QAction *> masking;
 };
 
 //! The menus File, Edit, Message, Redrive, View and Help of \a window.
 void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts);
+
+//! Puts \a replacement in the place of \a entry, with the same text and keys. Does nothing if no menu has \a entry.
+void replaceMenuEntry(QMainWindow &window, QAction *entry, QAction *replacement);
 
 } // namespace dlo

@@ -18,7 +18,8 @@ enum class Pane : std::uint8_t
     Depth,
     Activity,
     Alerts,
-    Overview
+    Overview,
+    Results //!< of a search; it has no such shortcut
 };
 
 //! What the main window shows beside the sidebar.
@@ -26,7 +27,8 @@ enum class Page : std::uint8_t
 {
     Start,
     Overview,
-    Queue
+    Queue,
+    Find
 };
 
 } // namespace dlo

@@ -20,8 +20,8 @@ namespace dlo {
 namespace {
 
 //! From left to right and from top to bottom.
-constexpr std::array paneOrder{Pane::Connections,    Pane::Overview, Pane::Depth,    Pane::Causes, Pane::Messages,
-                               Pane::ConsumerGroups, Pane::Message,  Pane::Activity, Pane::Alerts};
+constexpr std::array paneOrder{Pane::Connections, Pane::Overview,       Pane::Results, Pane::Depth,    Pane::Causes,
+                               Pane::Messages,    Pane::ConsumerGroups, Pane::Message, Pane::Activity, Pane::Alerts};
 constexpr int paneCount = int(paneOrder.size());
 
 //! The largest table, tree or editor of \a pane, or else its first control. Null if nothing takes the focus.
@@ -54,7 +54,7 @@ PaneNavigator::PaneNavigator(WindowLayout &layout, QMainWindow &window)
     connect(add(u"actionPreviousPane"_s, icon, tr("&Previous pane"), u"Shift+F6"_s,
                 tr("Move the focus to the previous pane")),
             &QAction::triggered, this, [this] { step(-1); });
-    for (int number = 1; number <= paneCount; ++number) {
+    for (int number = 1; number <= int(Pane::Overview) + 1; ++number) {
         const auto pane = Pane(number - 1);
         const QString title = WindowLayout::title(pane);
         QAction *action = add(u"actionGoToPane%1"_s.arg(number), WindowLayout::icon(pane), title,

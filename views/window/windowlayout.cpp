@@ -73,16 +73,16 @@ WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
 
 QString WindowLayout::title(Pane pane)
 {
-    const std::array titles{tr("Connections"),     tr("Failure causes"), tr("Messages"),
-                            tr("Consumer groups"), tr("Message"),        tr("DLQ depth"),
-                            tr("Activity"),        tr("Alerts"),         tr("Overview")};
+    const std::array titles{tr("Connections"), tr("Failure causes"), tr("Messages"), tr("Consumer groups"),
+                            tr("Message"),     tr("DLQ depth"),      tr("Activity"), tr("Alerts"),
+                            tr("Overview"),    tr("Search results")};
     return titles.at(size_t(pane));
 }
 
 QIcon WindowLayout::icon(Pane pane)
 {
-    constexpr std::array names{"tree"_L1,  "warning"_L1,  "queue"_L1, "group"_L1,   "letter"_L1,
-                               "depth"_L1, "activity"_L1, "alert"_L1, "overview"_L1};
+    constexpr std::array names{"tree"_L1,  "warning"_L1,  "queue"_L1, "group"_L1,    "letter"_L1,
+                               "depth"_L1, "activity"_L1, "alert"_L1, "overview"_L1, "find"_L1};
     return lineIcon(names.at(size_t(pane)));
 }
 
@@ -174,6 +174,8 @@ QWidget *WindowLayout::content(Pane pane) const
         return m_sidebar;
     if (pane == Pane::Overview)
         return m_pages.value(Page::Overview);
+    if (pane == Pane::Results)
+        return m_pages.value(Page::Find);
     return queuePage() ? queuePage()->content(pane) : nullptr;
 }
 
@@ -183,6 +185,8 @@ void WindowLayout::show(Pane pane)
         return showDock(pane);
     if (pane == Pane::Overview)
         return showPage(Page::Overview);
+    if (pane == Pane::Results)
+        return showPage(Page::Find);
     if (pane == Pane::Connections) {
         m_sizes.isSidebarOpen = true;
         return applySizes();

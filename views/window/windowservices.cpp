@@ -64,6 +64,8 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , moves(new MoveController(*actions, &window))
     , trash(new TrashController(workspace, settings, *redrives, &window))
 {
+    trash->setKeyRing(keys->ring());
+    shareKeys();
     connectTree();
     connectRuns();
 }
@@ -71,6 +73,18 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
 QString WindowServices::dataFile(const QString &name) const
 {
     return QFileInfo(workspace.journal().file()).absolutePath() + u'/' + name;
+}
+
+//! A search reads and redrives on connections that have never been the current one.
+void WindowServices::shareKeys() const
+{
+    const auto share = [source = QPointer(keys)](Session *session) {
+        session->runs().setKeySource([source] { return DecryptionKeys::values(source); });
+        session->setKeyRing(source->ring());
+        QObject::connect(source, &DecryptionKeys::changed, session, &Session::reloadDecoders);
+    };
+    QObject::connect(&workspace, &Workspace::sessionOpened, keys, share);
+    std::ranges::for_each(workspace.sessions(), share);
 }
 
 void WindowServices::connectTree() const
@@ -107,11 +121,6 @@ void WindowServices::connectRuns() const
 
 void WindowServices::setSession(Session *session) const
 {
-    if (session) {
-        session->runs().setKeySource([source = QPointer(keys)] { return DecryptionKeys::values(source); });
-        session->setKeyRing(keys->ring());
-        QObject::connect(keys, &DecryptionKeys::changed, session, &Session::reloadDecoders, Qt::UniqueConnection);
-    }
     band->setSession(session);
     letterActions->setSession(session);
     redrives->setSession(session);

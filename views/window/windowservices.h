@@ -71,6 +71,7 @@ struct WindowServices
     TrashController *trash;
 
 private:
+    void shareKeys() const;
     void connectTree() const;
     void connectRuns() const;
 };

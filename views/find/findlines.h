@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "find/findresults.h"
+#include "views/redrive/foundletters.h"
+
+#include <QSet>
+
+namespace dlo {
+
+//! The lines of the results table: one for each row, and one for each message of an expanded row. Any thread.
+struct FindLines
+{
+    struct Line
+    {
+        int row = 0;
+        int hit = -1; //!< -1: the row itself
+    };
+    using Ranges = std::vector<std::pair<int, int>>; //!< first and last lines
+
+    std::shared_ptr<const FindResults> results = std::make_shared<FindResults>();
+    std::vector<Line> lines = {};
+    std::vector<int> moves = {}; //!< where each previous line is now, or -1; empty if all have kept their places
+
+    //! With \a keepOrder, the rows of \a previous keep their order and new ones follow. For a worker.
+    [[nodiscard]] static FindLines arrange(std::shared_ptr<const FindResults> results, const FindLines &previous,
+                                           const QSet<QString> &expanded, bool keepOrder);
+
+    [[nodiscard]] FindRow at(int line) const; //!< the line of a message has only that hit
+    //! What can be redriven in \a selection, or in all results if it is empty. Each message once. For a worker.
+    [[nodiscard]] std::vector<FoundLetters> openMessages(const Ranges &selection) const;
+};
+
+} // namespace dlo
