@@ -58,6 +58,14 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         serialindex.h
         search/jsontest.cpp
         search/jsontest.h
+        search/fieldproposal.cpp search/fieldproposal.h
+        search/listparser.cpp search/listparser.h
+        search/listsurvey.cpp search/listsurvey.h
+        search/listtest.cpp search/listtest.h
+        search/messagefields.cpp search/messagefields.h
+        search/valuelist.cpp search/valuelist.h
+        search/valueset.cpp search/valueset.h
+        search/valuetable.cpp search/valuetable.h
         search/lettersearch.cpp
         search/lettersearch.h
         search/searchcontext.cpp
@@ -106,6 +114,19 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         columnsurvey.h
         cellvalue.cpp
         cellvalue.h
+        names/messagenamer.cpp
+        names/messagenamer.h
+        names/namecache.cpp
+        names/namecache.h
+        names/nameguess.cpp
+        names/nameguess.h
+        names/namescore.cpp
+        names/namescore.h
+        names/namesurvey.cpp
+        names/namesurvey.h
+        names/namevalue.cpp
+        names/namevalue.h
     OPTIMISE entrylist.cpp letterordering.cpp lettersorter.cpp letterstore.cpp serialindex.cpp textorder.cpp
         groups/groupreader.cpp groups/lettergroups.cpp search/jsontest.cpp search/lettersearch.cpp search/textpattern.cpp
+        search/fieldproposal.cpp search/listtest.cpp search/messagefields.cpp search/valueset.cpp
     LINK dlo_diagnosis dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -101,7 +101,8 @@ LettersHead ExportController::headOf(Session &session)
                                            .generation = info.generation,
                                            .version = info.version},
             .query = session.loader().query(),
-            .filter = session.letters().filter()};
+            .filter
+            = session.letters().filter().left(LetterSearch::maxText)}; // a list can exceed the file's first line
 }
 
 std::shared_ptr<const CsvColumns> ExportController::columnsOf(LettersPane &pane, const Session &session)

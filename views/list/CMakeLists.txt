@@ -12,6 +12,8 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         filterbar.h
         filterchip.cpp
         filterchip.h
+        filterlistrow.cpp
+        filterlistrow.h
         filtermenu.cpp
         filtermenu.h
         filternamedialog.cpp
@@ -28,6 +30,8 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         listnotices.h
         liststatus.cpp
         liststatus.h
+        namefieldmenu.cpp
+        namefieldmenu.h
         payloadcolumndialog.cpp
         payloadcolumndialog.h
         rangebutton.cpp

@@ -6,10 +6,12 @@
 #include "letters/groups/searchline.h"
 #include "letters/search/searchmemory.h"
 #include "letters/search/searchphrase.h"
+#include "letters/search/valuelist.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/style.h"
 #include "views/list/failedchip.h"
+#include "views/list/filterlistrow.h"
 #include "views/list/filtermenu.h"
 #include "views/list/searchhint.h"
 #include "views/list/searchline.h"
@@ -33,6 +35,7 @@ FilterBar::FilterBar(QSettings &settings, QWidget *parent)
     , m_menu(new FilterMenu(*m_memory, this))
     , m_suggester(new SearchSuggester(m_line))
     , m_hint(new SearchHint(this))
+    , m_listRow(new FilterListRow(this))
 {
     setObjectName(u"filterBar"_s);
     setUpDelay(m_delay, 120ms, this, &FilterBar::apply);
@@ -40,7 +43,7 @@ FilterBar::FilterBar(QSettings &settings, QWidget *parent)
     setUpDelay(m_useDelay, 2s, this, &FilterBar::use);
     buildLine();
     build();
-    connect(m_line, &QLineEdit::textChanged, this, [this] {
+    connect(m_line, &SearchLine::fullTextChanged, this, [this] {
         m_useDelay.stop();
         m_delay.start();
         m_isTyped = true;
@@ -50,6 +53,28 @@ FilterBar::FilterBar(QSettings &settings, QWidget *parent)
     connect(m_hint, &SearchHint::chosen, this, &FilterBar::correctLine);
     connect(m_line, &QLineEdit::returnPressed, this, &FilterBar::enter);
     connect(m_failed, &QToolButton::clicked, this, &FilterBar::left);
+    connectLists();
+}
+
+void FilterBar::connectLists()
+{
+    m_line->setListsAsTerms(true);
+    connect(m_line, &SearchLine::listPasted, this, [this] {
+        apply();
+        m_listRow->startProposing();
+    });
+    connect(m_listRow, &FilterListRow::lineChanged, this, [this](const QString &from, const QString &to) {
+        if (from != m_line->fullText())
+            return;
+        m_line->setFullText(to);
+        apply();
+    });
+    connect(m_listRow, &FilterListRow::searchEverywhereRequested, this, &FilterBar::searchEverywhereRequested);
+}
+
+bool FilterBar::hasUnreadList() const
+{
+    return m_line->isReadingList() || m_line->listError();
 }
 
 void FilterBar::buildLine()
@@ -104,18 +129,20 @@ void FilterBar::build()
     auto *column = innerColumn(this, 0);
     column->addLayout(row);
     column->addWidget(m_hint);
+    column->addWidget(m_listRow);
 }
 
 void FilterBar::setLetters(LetterTableModel *letters)
 {
     m_letters = letters;
     const QSignalBlocker quiet(m_line);
-    m_line->setText(letters ? letters->filter() : QString());
+    m_line->setFullText(letters ? letters->filter() : QString());
     m_hidden = {};
     m_isTyped = false;
     m_line->setEnabled(letters);
     m_menu->setEnabled(letters);
     m_suggester->setLetters(letters);
+    m_listRow->setLetters(letters);
     m_useDelay.stop();
     reflect();
     m_failed->setLetters(letters);
@@ -140,9 +167,11 @@ bool FilterBar::isTooLong() const
 void FilterBar::enter()
 {
     apply();
-    if (m_letters && m_letters->filterError()) {
+    if (m_line->listError() || (m_letters && m_letters->filterError())) {
         showProblem();
     } else {
+        if (ValueList::isList(m_line->text()))
+            m_listRow->startProposing();
         use();
         Q_EMIT left();
     }
@@ -150,7 +179,7 @@ void FilterBar::enter()
 
 void FilterBar::searchAsPhrase()
 {
-    if (const auto phrase = isTooLong() ? std::nullopt : phraseSearch(m_line->text(), PhraseOffer::Always))
+    if (const auto phrase = isTooLong() ? std::nullopt : phraseSearch(m_line->fullText(), PhraseOffer::Always))
         correctLine(*phrase);
 }
 
@@ -166,12 +195,12 @@ void FilterBar::use()
 void FilterBar::setLine(const QString &line)
 {
     replaceText(line);
-    correctLine(m_line->text());
+    correctLine(m_line->fullText());
 }
 
 void FilterBar::correctLine(const QString &line)
 {
-    m_line->setText(line);
+    m_line->setFullText(line);
     apply();
     use();
     m_line->setFocus(Qt::PopupFocusReason);
@@ -188,7 +217,7 @@ void FilterBar::replaceText(const QString &line)
 {
     const HiddenTerm former = m_hidden;
     m_hidden = {};
-    m_line->setText(line);
+    m_line->setFullText(line);
     m_isTyped = false;
     m_delay.start();
     hideTerm(former.clause);
@@ -196,7 +225,9 @@ void FilterBar::replaceText(const QString &line)
 
 QString FilterBar::text() const
 {
-    QString line = m_line->text();
+    if (hasUnreadList())
+        return m_letters ? m_letters->filter() : QString();
+    QString line = m_line->fullText();
     if (m_hidden.clause.isEmpty())
         return line;
     if (line == m_hidden.rest)
@@ -216,14 +247,16 @@ void FilterBar::hideTerm(const QString &clause)
     if (!rest && m_hidden.clause.isEmpty())
         return;
     m_hidden = rest ? HiddenTerm{.clause = clause, .whole = whole, .rest = *rest} : HiddenTerm();
-    m_line->setText(rest.value_or(whole));
+    m_line->setFullText(rest.value_or(whole));
     m_isTyped = wasTyped;
 }
 
 void FilterBar::apply()
 {
     m_delay.stop();
-    if (!isTooLong()) {
+    if (m_line->listError())
+        showProblem();
+    if (!isTooLong() && !hasUnreadList()) {
         if (const QString whole = text(); m_letters && m_letters->filter() != whole)
             m_letters->setFilter(whole);
         reflect();
@@ -239,17 +272,21 @@ void FilterBar::reflect()
         return m_problemDelay.start();
     m_problemDelay.stop();
     m_line->unmark();
-    m_hint->showReading(m_line->text());
+    const QString line = hasUnreadList() ? QString() : m_line->fullText();
+    m_hint->showReading(line);
+    m_listRow->setLine(line);
 }
 
 void FilterBar::showProblem()
 {
     m_problemDelay.stop();
+    if (const auto refusal = m_line->listError())
+        return m_hint->showProblem({}, *refusal);
     const auto error = m_letters ? m_letters->filterError() : std::nullopt;
-    if (!error || m_letters->filter() != m_line->text())
+    if (!error || m_letters->filter() != m_line->fullText())
         return;
     m_line->mark(*error);
-    m_hint->showProblem(m_line->text(), *error);
+    m_hint->showProblem(m_line->fullText(), *error);
 }
 
 } // namespace dlo

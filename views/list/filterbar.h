@@ -14,6 +14,7 @@ class QSettings;
 namespace dlo {
 
 class FailedChip;
+class FilterListRow;
 class FilterMenu;
 class SearchHint;
 class SearchLine;
@@ -45,6 +46,7 @@ public:
 Q_SIGNALS:
     void applied(); //!< the line was looked at; the rows may come later
     void left(); //!< the person is done here and goes to the letters
+    void searchEverywhereRequested(const QString &text); //!< the filter's list, for FindQuery::parse()
 
 private:
     struct HiddenTerm
@@ -58,6 +60,8 @@ private:
     void correctLine(const QString &line); //!< the hidden term stays
     void build();
     void buildLine();
+    void connectLists();
+    [[nodiscard]] bool hasUnreadList() const;
     void enter();
     void searchAsPhrase();
     void use();
@@ -71,6 +75,7 @@ private:
     FilterMenu *m_menu;
     SearchSuggester *m_suggester;
     SearchHint *m_hint;
+    FilterListRow *m_listRow;
     HiddenTerm m_hidden;
     bool m_isTyped = false;
     QTimer m_delay;

@@ -71,9 +71,11 @@ void FilterMenu::addNamed()
 
 void FilterMenu::addChanges()
 {
-    QAction *save = m_menu->addAction(tr("&Save filter…"));
+    const bool fits = m_line.size() <= SearchMemory::maxSavedLine;
+    QAction *save = m_menu->addAction(
+        fits ? tr("&Save filter…") : tr("Too long to save (limit: %L1 characters)").arg(SearchMemory::maxSavedLine));
     save->setObjectName(u"filterSave"_s);
-    save->setEnabled(m_readable && !m_line.trimmed().isEmpty());
+    save->setEnabled(fits && m_readable && !m_line.trimmed().isEmpty());
     connect(save, &QAction::triggered, this, &FilterMenu::askToSave);
     if (m_memory.named().empty())
         return;

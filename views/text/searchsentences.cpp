@@ -4,9 +4,12 @@
 #include "views/text/searchsentences.h"
 
 #include "letters/search/lettersearch.h"
+#include "letters/search/valuelist.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
+
+#include <QLocale>
 
 namespace dlo::sentences {
 
@@ -48,6 +51,19 @@ QString ofSearchError(const SearchError &error)
         return Tr::tr("Write the time zone as an offset, such as +02:00.");
     case Code::UnknownField:
         return Tr::tr("Unknown field. A payload field starts with / or $.");
+    case Code::TooManyValues:
+        return Tr::tr("The list is too long (limit: %L1 values). Split it into shorter lists.")
+            .arg(ValueList::maxValues);
+    case Code::NoValues:
+        return Tr::tr("The list has no values.");
+    case Code::RoundedValue:
+        return Tr::tr("A spreadsheet has rounded a long number to %1. Import the column as text, and copy it again.")
+            .arg(visible(error.reason));
+    case Code::UnknownColumn:
+        return Tr::tr("No column is named like the field. Keep only one of these columns: %1.")
+            .arg(visible(error.reason));
+    case Code::BadList:
+        return Tr::tr("Expected values with commas between them. Put a value that contains brackets in quotes.");
     case Code::BadExpression:
         break;
     }
@@ -56,7 +72,27 @@ QString ofSearchError(const SearchError &error)
 
 QString ofSearchErrorAt(const SearchError &error)
 {
+    using Code = SearchError::Code;
+    if (error.code == Code::TooManyValues || error.code == Code::NoValues || error.code == Code::RoundedValue
+        || error.code == Code::UnknownColumn)
+        return ofSearchError(error);
     return Tr::tr("Column %1: %2").arg(QString::number(error.offset + 1), ofSearchError(error));
+}
+
+QString ofValues(const QStringList &values, qsizetype count)
+{
+    constexpr qsizetype maxLength = 40;
+    QString shown;
+    qsizetype remaining = std::max(count, values.size());
+    for (const QString &value : values.mid(0, 3)) {
+        if (!shown.isEmpty() && shown.size() + value.size() > maxLength)
+            break;
+        if (!shown.isEmpty())
+            shown += u", ";
+        shown += visible(value.size() > maxLength ? value.first(maxLength) + u'…' : value);
+        --remaining;
+    }
+    return remaining == 0 ? shown : Tr::tr("%1 and %2 more").arg(shown, QLocale().toString(remaining));
 }
 
 QString ofSearchReading(const LetterSearch &search)

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include <QString>
+#include <QStringList>
 
 namespace dlo {
 
@@ -17,6 +17,8 @@ namespace sentences {
 [[nodiscard]] QString ofSearchReading(const LetterSearch &search);
 //! "Column 7: Missing value." SearchError::corrected and phraseSearch() are the lines to offer with it.
 [[nodiscard]] QString ofSearchErrorAt(const SearchError &error);
+//! "ORD-8812, ORD-8813, ORD-8820 and 197 more". \a count is needed if \a values are only the first of the list.
+[[nodiscard]] QString ofValues(const QStringList &values, qsizetype count = 0);
 
 } // namespace sentences
 

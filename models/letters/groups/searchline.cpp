@@ -313,6 +313,11 @@ QString narrowed(const QString &line, const QString &previous, const QString &cl
     const auto node = SearchParser(before, QDateTime::currentDateTime()).read();
     if (!node)
         return clause;
+    static const QRegularExpression commaSeparated(uR"(\A[\w.@-]++(?:, ?[\w.@-]++)++\z)"_s);
+    // A pasted column or array is a list only at the end of a line.
+    if (node->list && node->valuesSpan.offset + node->valuesSpan.size == before.size()
+        && !QStringView(before).sliced(node->valuesSpan.offset).contains(commaSeparated))
+        return node->list->term() + u" and "_s + clause;
     return (node->kind == SearchNode::Kind::Or ? u"("_s + before + u")"_s : before) + u" and "_s + clause;
 }
 

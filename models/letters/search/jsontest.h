@@ -31,10 +31,10 @@ public:
     [[nodiscard]] const FieldPath &place() const { return m_place; }
     //! Sets \a isIncomparable if it had to order a string and a number, or could not evaluate the path.
     [[nodiscard]] bool holds(FieldReader &message, bool *isIncomparable) const;
-
-private:
+    //! Compares one scalar. \a isIncomparable may be null.
     [[nodiscard]] bool fits(QByteArrayView token, bool *isIncomparable) const;
 
+private:
     FieldPath m_place;
     Is m_is;
     QByteArrayList m_literals;

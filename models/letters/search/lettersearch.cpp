@@ -155,6 +155,8 @@ public:
             return hasNumber(m_letter, node.field, node.numbers);
         case SearchNode::Kind::Time:
             return hasTime(m_letter, node.field, node.stretch);
+        case SearchNode::Kind::List:
+            return testList(node);
         case SearchNode::Kind::Json:
             break;
         }
@@ -193,6 +195,16 @@ private:
         return result;
     }
 
+    SearchMatch testList(const SearchNode &node)
+    {
+        const ListTest::Outcome outcome = node.list->find(m_message);
+        bool isIncomparable = false;
+        if (!outcome.hits.empty() || (node.json && node.json->holds(m_message, &isIncomparable))
+            || (node.pattern && testText(node.field, *node.pattern).value() == Observed::Yes))
+            return SearchMatch(true);
+        return outcome.isComplete ? SearchMatch(false) : SearchMatch::unknown(SearchGap::Payload);
+    }
+
     SearchMatch testText(SearchField field, const TextPattern &pattern)
     {
         const bool isFound = hasText(m_letter, field, pattern, m_decoder);
@@ -229,6 +241,11 @@ bool usesAny(const SearchNode &node, std::initializer_list<SearchField> fields)
     return std::ranges::any_of(node.operands, [fields](const SearchNode &operand) { return usesAny(operand, fields); });
 }
 
+bool hasLongList(const SearchNode &node)
+{
+    return node.valuesSpan.size > LetterSearch::maxText || std::ranges::any_of(node.operands, hasLongList);
+}
+
 QString spellOut(const SearchNode &node, const QString &exists)
 {
     if (node.operands.empty())
@@ -249,13 +266,13 @@ LetterSearch::LetterSearch() = default;
 
 std::expected<LetterSearch, SearchError> LetterSearch::read(const QString &line, const QDateTime &now)
 {
-    if (line.size() > maxText)
-        return std::unexpected(SearchError{.code = SearchError::Code::TooLong, .offset = maxText});
     LetterSearch search;
     if (SearchLexer(line).atEnd())
         return search;
     SearchParser parser(line, now);
     auto root = parser.read();
+    if (parser.isTooLong())
+        return std::unexpected(SearchError{.code = SearchError::Code::TooLong, .offset = maxText});
     if (!root)
         return std::unexpected(root.error());
     search.m_root = std::make_shared<const SearchNode>(*std::move(root));
@@ -281,6 +298,8 @@ QString LetterSearch::spelledOut(const QString &exists) const
 
 bool LetterSearch::isQuickFor(const LetterEntry &letter) const
 {
+    if (m_root && hasLongList(*m_root))
+        return false; // the first test builds its hash table
     return needsPayload() ? m_decoder.isQuick(letter) : !m_decoder.hasChain(letter);
 }
 

@@ -36,6 +36,7 @@ enum class SearchGap : std::uint8_t
         expires:24h                           the same, ahead
         /customer/id = 17  $.items[*].sku = "A"  /amount > 100.50  /note   JSON, see JsonTest; the last: it is there
         ~"v\d+ not known"  error:~"^HTTP 5"  /name ~ "^M"              regular expressions
+        /orderId in (a, b)  /orderId = a,b  any in (a, b)  a,b         whole values, see ListTest
         not, and (may be left out), or, brackets
 
    Common spellings of other languages are read too: retries>=3, queue=a,b, -queue:a, && and ||, any kind of quotes.
@@ -44,7 +45,7 @@ enum class SearchGap : std::uint8_t
 class LetterSearch
 {
 public:
-    static constexpr qsizetype maxText = 10'000; //!< characters of a line
+    static constexpr qsizetype maxText = 10'000; //!< characters of a line, apart from its lists
     static constexpr int maxNesting = 100;
 
     LetterSearch(); //!< matches every letter
@@ -52,6 +53,7 @@ public:
     [[nodiscard]] static std::expected<LetterSearch, SearchError> read(const QString &line, const QDateTime &now);
 
     [[nodiscard]] bool isEmpty() const { return m_root == nullptr; }
+    [[nodiscard]] const SearchNode *root() const { return m_root.get(); } //!< null if it is empty
     //! Does a term look at the payload or its size?
     [[nodiscard]] bool needsPayload() const;
     [[nodiscard]] bool needsCauses() const; //!< and with them the expectations of the queue

@@ -32,11 +32,16 @@ struct SearchError
         AmbiguousDate, //!< "01/02/2026"
         UnknownZone,
         UnknownField, //!< a comparison with a name that is neither a field nor a JSON path
+        TooManyValues, //!< a list of more than ValueList::maxValues values or ValueList::maxText characters
+        NoValues, //!< a list that is empty, or has only a header
+        RoundedValue, //!< a long number that a spreadsheet has turned into "1.23457E+17"; see reason
+        UnknownColumn, //!< a table has no column for the field; reason lists its headers
+        BadList, //!< a list in brackets has something other than values and commas
     };
     Code code = Code::TooLong;
     qsizetype offset = 0; //!< in UTF-16 units
     qsizetype size = 0; //!< of the piece concerned; 0: what is missing would stand here
-    QString reason = {}; //!< of BadExpression: PCRE2's own words
+    QString reason = {}; //!< PCRE2's own words for BadExpression; otherwise the text concerned
     QString corrected = {}; //!< the whole line as it was probably meant; empty if there is no guess
 
     bool operator==(const SearchError &) const = default;

@@ -37,6 +37,7 @@ public:
 
     [[nodiscard]] bool atEnd(); //!< but for white space
     [[nodiscard]] qsizetype offset() const { return m_at; }
+    void seek(qsizetype offset) { m_at = offset; }
     [[nodiscard]] bool take(QStringView text); //!< if that comes next
     [[nodiscard]] bool takeWord(QStringView word); //!< in any case, and as a word of its own
     [[nodiscard]] bool isNext(char16_t character);

@@ -5,6 +5,7 @@
 
 #include "letters/search/legacysearch.h"
 #include "letters/search/lettersearch.h"
+#include "letters/search/listparser.h"
 #include "letters/textorder.h"
 
 #include <QSettings>
@@ -26,6 +27,8 @@ constexpr int currentSyntax = 2;
 constexpr auto namedKey = "search/named"_L1;
 constexpr auto nameKey = "name"_L1;
 constexpr auto lineKey = "line"_L1;
+// A saved filter without this mark keeps the meaning that it had before "a,b" was a list.
+constexpr auto commaListsKey = "commaLists"_L1;
 
 bool isSame(const QString &a, const QString &b)
 {
@@ -54,6 +57,8 @@ void SearchMemory::read()
         Named named{m_settings.value(nameKey).toString(), m_settings.value(lineKey).toString()};
         if (!m_settings.contains(syntaxKey))
             named.line = fromLegacySearch(named.line);
+        else if (!m_settings.contains(commaListsKey))
+            named.line = withLiteralCommas(named.line);
         if (isName(named.name) && !find(named.name))
             m_named.push_back(std::move(named));
     }
@@ -72,6 +77,7 @@ void SearchMemory::write()
         m_settings.setValue(nameKey, m_named[i].name);
         m_settings.setValue(lineKey, m_named[i].line);
         m_settings.setValue(syntaxKey, currentSyntax);
+        m_settings.setValue(commaListsKey, true);
     }
     m_settings.endArray();
     Q_EMIT changed();
@@ -114,7 +120,7 @@ bool SearchMemory::isName(const QString &name)
 
 bool SearchMemory::save(const QString &name, const QString &line)
 {
-    if (!isName(name) || (!find(name) && qsizetype(m_named.size()) >= mostNamed))
+    if (!isName(name) || line.size() > maxSavedLine || (!find(name) && qsizetype(m_named.size()) >= mostNamed))
         return false;
     std::erase_if(m_named, [&name](const Named &one) { return isSame(one.name, name); });
     m_named.push_back({name, line});

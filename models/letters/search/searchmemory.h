@@ -23,6 +23,7 @@ public:
     static constexpr qsizetype mostLines = 50;
     static constexpr qsizetype mostNamed = 200;
     static constexpr qsizetype longestName = 100; //!< characters
+    static constexpr qsizetype maxSavedLine = 100'000; //!< characters; the settings are read at every start
 
     struct Named
     {
@@ -43,7 +44,7 @@ public:
         const QString &name) const; //!< null: none has it; upper and lower case are the same
     //! Can this be a name: not empty, not too long, one line.
     [[nodiscard]] static bool isName(const QString &name);
-    //! In the place of one that has this name. False: no name, or there are too many.
+    //! In the place of one that has this name. False: no name, too long a line, or there are too many.
     bool save(const QString &name, const QString &line);
     bool rename(const QString &from, const QString &to); //!< false: no such one, no name, or another one has it
     void remove(const QString &name);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "letters/search/jsontest.h"
+#include "letters/search/listtest.h"
 #include "letters/search/searchfield.h"
 #include "letters/search/searchtimes.h"
 #include "letters/search/textpattern.h"
@@ -23,6 +24,13 @@ struct SearchNumbers
     bool operator==(const SearchNumbers &) const = default;
 };
 
+//! A part of a search line, in UTF-16 units.
+struct SearchSpan
+{
+    qsizetype offset = 0;
+    qsizetype size = 0;
+};
+
 //! What was read of a search line: a tree. Which members count says kind.
 struct SearchNode
 {
@@ -34,7 +42,8 @@ struct SearchNode
         Text, //!< pattern, in field
         Numbers, //!< Size or Retries
         Time, //!< Failed or Enqueued
-        Json
+        Json,
+        List, //!< list; pattern or json, if set, also match its text as one value with commas in it
     };
     Kind kind = Kind::And;
     std::vector<SearchNode> operands = {};
@@ -44,6 +53,9 @@ struct SearchNode
     SearchStretch stretch = {};
     std::optional<JsonTest> json = std::nullopt;
     QString spelled = {}; //!< of a term: its standard spelling
+    std::optional<ListTest> list = std::nullopt;
+    SearchSpan termSpan = {}; //!< of a list
+    SearchSpan valuesSpan = {};
 };
 
 } // namespace dlo

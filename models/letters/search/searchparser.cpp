@@ -6,6 +6,7 @@
 #include "content/jsonpath/parser.h"
 #include "letters/search/jsonliteral.h"
 #include "letters/search/lettersearch.h"
+#include "letters/search/listparser.h"
 #include "letters/search/searchnumbers.h"
 
 #include <QRegularExpression>
@@ -67,6 +68,11 @@ SearchParser::Read SearchParser::read()
 {
     if (m_lexer.atEnd())
         return SearchNode{};
+    if (auto list = ListParser(m_line, 0).readPasted()) {
+        m_listLength = m_line.size();
+        m_isDoubtful = true;
+        return *std::move(list);
+    }
     auto node = either();
     if (node && !m_lexer.atEnd())
         return failHere(Code::UnexpectedBracket);
@@ -76,6 +82,11 @@ SearchParser::Read SearchParser::read()
 bool SearchParser::isObvious() const
 {
     return !m_isDoubtful && !(m_hasWord && (m_hasOperator || m_hasLonePointer)) && (m_hasOperator || !m_hasLonePointer);
+}
+
+bool SearchParser::isTooLong() const
+{
+    return m_line.size() - m_listLength > LetterSearch::maxText;
 }
 
 qsizetype SearchParser::scopeLength()
@@ -139,6 +150,8 @@ SearchParser::Read SearchParser::all()
 
 SearchParser::Read SearchParser::negated()
 {
+    if (m_lexer.offset() - m_listLength > LetterSearch::maxText)
+        return failHere(Code::TooLong);
     if (atTermEnd()) {
         const bool opened = m_depth > 0 || m_lexer.atEnd();
         return failHere(opened ? Code::MissingTerm : Code::UnexpectedBracket);
@@ -179,6 +192,14 @@ SearchParser::Read SearchParser::term()
     if (m_lexer.atQuote()) {
         m_previous = Previous::Complete;
         return textTerm(SearchField::Anywhere, TextPattern::Kind::Contains);
+    }
+    ListParser listParser(m_line, m_lexer.offset());
+    if (auto list = listParser.readTerm(m_previous == Previous::Word)) {
+        m_listLength += (*list ? listParser.end() : m_line.size()) - m_lexer.offset();
+        m_lexer.seek(listParser.end());
+        m_isDoubtful |= !listParser.isObvious();
+        m_previous = Previous::Complete;
+        return *std::move(list);
     }
     SearchLexer ahead = m_lexer;
     const auto withColon = ahead.fieldName(isField);
@@ -239,6 +260,8 @@ SearchParser::Read SearchParser::textTerm(SearchField field, TextPattern::Kind k
         = m_lexer.value(isListField(field) && !isExpression ? SearchLexer::Comma::Ends : SearchLexer::Comma::IsText);
     if (!piece)
         return std::unexpected(piece.error());
+    if (m_lexer.offset() - m_listLength > LetterSearch::maxText)
+        return fail(Code::TooLong, *piece);
     SearchNode node{.kind = SearchNode::Kind::Text, .field = field};
     node.pattern.emplace(piece->text, kind);
     if (!node.pattern->isValid()) {

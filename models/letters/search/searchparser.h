@@ -23,6 +23,8 @@ public:
     [[nodiscard]] Read read();
     //! After read(): is there no sign that the line was meant otherwise?
     [[nodiscard]] bool isObvious() const;
+    //! After read(): does the line exceed LetterSearch::maxText even without its lists?
+    [[nodiscard]] bool isTooLong() const;
     //! Instead of read(): the length of the terms at the start that choose a queue, group, partition, number or time.
     [[nodiscard]] qsizetype scopeLength();
 
@@ -61,6 +63,7 @@ private:
     QStringView m_line;
     SearchLexer m_lexer;
     QDateTime m_now;
+    qsizetype m_listLength = 0;
     int m_depth = 0;
     int m_negations = 0; //!< around the term being read
     Previous m_previous = Previous::Complete;

@@ -27,9 +27,14 @@ qsizetype phraseFieldLength(QStringView text)
 
 std::optional<QString> phraseSearch(const QString &line, PhraseOffer offer)
 {
+    constexpr qsizetype shortList = 80;
+    if (line.size() > LetterSearch::maxText)
+        return std::nullopt;
     const QDateTime now = QDateTime::currentDateTime();
     const auto search = LetterSearch::read(line, now);
-    if (line.size() > LetterSearch::maxText || (offer == PhraseOffer::IfDoubtful && search && search->isObvious()))
+    const bool isClearlyList = (line.size() > shortList || line.contains(u'\n'))
+        && (search ? search->root() && search->root()->list : search.error().code == SearchError::Code::RoundedValue);
+    if (offer == PhraseOffer::IfDoubtful && (isClearlyList || (search && search->isObvious())))
         return std::nullopt;
     qsizetype kept = SearchParser(line, now).scopeLength();
     kept += phraseFieldLength(QStringView(line).sliced(kept));

@@ -127,6 +127,16 @@ qsizetype TextPattern::reasonOffset() const
     return std::clamp<qsizetype>(m_expression.patternErrorOffset() - matchLimit.size(), 0, m_text.size());
 }
 
+QStringView TextPattern::firstIn(QStringView text) const
+{
+    if (m_kind != Kind::Contains)
+        return m_expression.matchView(text).capturedView();
+    const qsizetype at = text.indexOf(m_text, 0, Qt::CaseInsensitive);
+    if (at >= 0)
+        return text.mid(at, m_text.size());
+    return m_plainForm ? m_plainForm->firstIn(text) : QStringView();
+}
+
 bool TextPattern::isIn(const QString &text) const
 {
     if (m_kind == Kind::Contains)

@@ -34,6 +34,10 @@ public:
     //! accents.
     [[nodiscard]] static QString plainForm(const QString &text);
 
+    [[nodiscard]] const QString &text() const { return m_text; }
+    //! The first match in \a text, for display. Null if it has none, or only in another spelling.
+    [[nodiscard]] QStringView firstIn(QStringView text) const;
+
     //! Of an Expression.
     [[nodiscard]] bool isValid() const { return m_kind == Kind::Contains || m_expression.isValid(); }
     [[nodiscard]] QString reason() const { return m_expression.errorString(); }

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/blocks/letterentry.h"
+#include "content/fieldpath.h"
+#include "content/messagedecoder.h"
+#include "letters/search/valuelist.h"
+#include "masking/maskrules.h"
+
+#include <QDateTime>
+
+#include <memory>
+#include <vector>
+
+namespace dlo {
+
+//! How closely a value matches the text 8812, best first.
+enum class MatchRank : std::uint8_t
+{
+    Exact, //!< 8812, or a condition with "="
+    Word, //!< ORD-8812
+    Part, //!< 188123, a part of a UUID, or any other condition
+};
+
+//! Where a message matches a query.
+struct FieldMatch
+{
+    qsizetype value = 0; //!< index into FindQuery::values()
+    //! A FieldPath text, or the filter language's name for another part ("error:", "id:"). Empty if there is none.
+    QString field = {};
+    QString excerpt = {}; //!< the field's value, shortened around the match, and masked
+    bool isExact = false;
+    bool isDecrypted = false; //!< the excerpt must not reach the disk unasked
+    MatchRank rank = MatchRank::Part; //!< Exact if and only if isExact
+};
+
+struct MatchOutcome
+{
+    std::vector<FieldMatch> matches = {}; //!< the best one for a filter; one per value and field for a list
+    bool isUntested = false; //!< there is no match, but the message could not be read completely
+    //! The field of this message that FindQuery::header() names, even without a match. proposeField() needs its tally.
+    QString headerField = {};
+};
+
+//! What a search looks for: a filter, or a list of values. Immutable and cheap to copy; any thread.
+class FindQuery
+{
+public:
+    FindQuery(); //!< matches nothing
+    //! A list if ValueList::isList() or the filter is only "PATH in (…)", and otherwise a filter.
+    [[nodiscard]] static std::expected<FindQuery, SearchError> parse(const QString &text, const QDateTime &now);
+    //! Without \a field, a value matches any field, header or ID that equals it.
+    [[nodiscard]] static FindQuery ofList(ValueList list, std::optional<FieldPath> field);
+
+    [[nodiscard]] bool isList() const;
+    [[nodiscard]] const QStringList &values() const; //!< of a filter: its text alone
+    [[nodiscard]] const QString &header() const; //!< ValueList::header
+    [[nodiscard]] const std::optional<FieldPath> &field() const;
+
+    //! For a worker. Its cost does not depend on the number of values. \a masks apply to the excerpts.
+    [[nodiscard]] MatchOutcome match(const LetterEntry &letter, const MessageDecoder &decoder,
+                                     const MaskRules &masks = {}) const;
+
+private:
+    struct Private;
+    std::shared_ptr<const Private> m_private;
+};
+
+} // namespace dlo

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "content/fieldreader.h"
+#include "find/findquery.h"
+
+namespace dlo {
+
+struct SearchNode;
+
+//! The field that best explains why \a message matches \a filter. It is empty if no condition concerns a field.
+[[nodiscard]] FieldMatch locateMatch(const SearchNode &filter, FieldReader &message);
+/*! For "orderId=8812": the best field of that \a name that has the text of \a term as a whole word. In a message
+   without such a field, a distinctive text may be in any field. */
+[[nodiscard]] std::optional<FieldMatch> locateNamedMatch(const QString &name, const SearchNode &term,
+                                                         FieldReader &message);
+
+} // namespace dlo

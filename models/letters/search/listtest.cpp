@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "letters/search/listtest.h"
+
+#include "content/exactstring.h"
+#include "content/headerfield.h"
+#include "letters/search/fieldproposal.h"
+#include "letters/search/messagefields.h"
+#include "letters/search/searchcontext.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+ListScope ListScope::ofPath(const FieldPath &path)
+{
+    return {.kind = Kind::Path, .name = path.text(), .path = path};
+}
+
+ListScope ListScope::ofHeader(const QString &header)
+{
+    const QString key = fieldKey(header);
+    if (key.isEmpty() || !key.front().isLetter())
+        return {};
+    const bool isWord = std::ranges::all_of(header, [](QChar c) { return c.isLetterOrNumber() || c == u'_'; });
+    return {.kind = Kind::Name, .name = isWord ? header : key};
+}
+
+ListScope ListScope::ofField(const QString &name)
+{
+    if (name.startsWith(u'/') || name.startsWith(u'$') || !headerNameIn(name).isEmpty()) {
+        if (const auto path = FieldPath::parse(name))
+            return ofPath(*path);
+    }
+    return {.kind = name.isEmpty() ? Kind::Any : Kind::Part, .name = name};
+}
+
+QString ListScope::text() const
+{
+    if (kind == Kind::Any)
+        return u"any"_s;
+    return path.header().isEmpty() ? name : u"header:"_s + SearchContext::written(path.header());
+}
+
+ListTest::ListTest(ListScope scope, ValueSet::Pointer values)
+    : m_scope(std::move(scope))
+    , m_values(std::move(values))
+    , m_key(fieldKey(m_scope.name))
+    , m_subject(fieldSubject(m_scope.name))
+{ }
+
+QString ListTest::term() const
+{
+    return m_scope.text() + u" in ("_s + m_values->text() + u')';
+}
+
+ListTest::Outcome ListTest::find(FieldReader &message) const
+{
+    Outcome outcome = m_scope.kind == ListScope::Kind::Path ? findAtPath(message) : findInFields(message);
+    std::ranges::sort(outcome.hits);
+    const auto repeats = std::ranges::unique(outcome.hits);
+    outcome.hits.erase(repeats.begin(), repeats.end());
+    return outcome;
+}
+
+ListTest::Outcome ListTest::findAtPath(FieldReader &message) const
+{
+    Outcome outcome;
+    const auto lookUp = [&](QByteArrayView value) {
+        if (const qsizetype index = m_values->indexOf(value); index >= 0)
+            outcome.hits.push_back({index, m_scope.name});
+    };
+    if (const QString &header = m_scope.path.header(); !header.isEmpty()) {
+        if (const auto value = headerValue(message.letter().headers(), header))
+            lookUp(*value);
+        return outcome;
+    }
+    const FieldReader::Found found = message.find(m_scope.path);
+    const auto lookUpToken = [&](JsonIndex::Token, JsonIndex::Token value) {
+        if (found.json->isString(value))
+            lookUp(exactstring::unescape(found.json->token(value)));
+        else if (!found.json->isContainer(value))
+            lookUp(found.json->token(value));
+        return true;
+    };
+    for (const JsonIndex::Token value : found.values) {
+        if (found.json->isArray(value))
+            found.json->forEach(value, lookUpToken);
+        else
+            lookUpToken(value, value);
+    }
+    outcome.isComplete = found.isComplete;
+    if (!found.values.empty() || !message.mayHideFields())
+        return outcome;
+    // Broken JSON and XML have no paths, but the field's name may still stand before its value.
+    outcome.isComplete = false;
+    visitPayloadFields(message, [&](const MessageField &field) {
+        if (field.part == MessageField::Part::Word && !field.label.isEmpty() && !m_subject.isEmpty()
+            && fieldKey(field.name()) == m_key) {
+            outcome.isComplete = found.isComplete;
+            lookUp(field.value);
+        }
+    });
+    return outcome;
+}
+
+ListTest::Outcome ListTest::findInFields(FieldReader &message) const
+{
+    Outcome outcome;
+    const bool isPart = m_scope.kind == ListScope::Kind::Part;
+    const FieldVisitor lookUp = [&](const MessageField &field) {
+        const qsizetype index = m_values->indexOf(field.value);
+        if (index < 0)
+            return;
+        QString name = field.name();
+        if (!isPart || name == m_scope.name || m_scope.name == u"payload:"
+            || (m_scope.name == u"header:" && field.part == MessageField::Part::Header))
+            outcome.hits.push_back({index, std::move(name)});
+    };
+    const bool isPayload = isPart && m_scope.name.startsWith(u"payload:");
+    if (!isPayload)
+        visitMetadataFields(message.letter(), lookUp);
+    if (isPayload || !isPart) {
+        visitPayloadFields(message, lookUp);
+        const DecodedMessage *decoded = message.decoded();
+        outcome.isComplete
+            = decoded && decoded->unreadFields().isEmpty() && (decoded->json() || decoded->text().isValidUtf8());
+    }
+    if (m_scope.kind == ListScope::Kind::Name && !outcome.hits.empty())
+        keepNamed(outcome.hits, message);
+    return outcome;
+}
+
+void ListTest::keepNamed(std::vector<Hit> &hits, FieldReader &message) const
+{
+    const QString named = fieldWithSubject(message, m_subject);
+    std::erase_if(hits, [&](const Hit &hit) {
+        if (fieldKey(hit.field) == m_key || hit.field == named || (m_key == u"id" && hit.field == u"id:"))
+            return false;
+        return !isDistinctive(m_values->values()[hit.value])
+            || (!named.isEmpty() && fieldSubject(hit.field) != m_subject);
+    });
+}
+
+} // namespace dlo
