@@ -25,8 +25,9 @@ namespace dlo {
 namespace {
 
 //! The keys and groups that hold sizes and positions.
-constexpr std::array layoutSettings{"window"_L1, "overview/geometry"_L1, "letters/columns-2"_L1, "letters/columns-3"_L1,
-                                    "groups/columns"_L1};
+constexpr std::array layoutSettings{
+    "window"_L1,        "overview/geometry"_L1, "letters/columns-2"_L1, "letters/columns-3"_L1, "letters/columns-4"_L1,
+    "groups/columns"_L1};
 
 //! Other instances may be starting right now; their markers are locked.
 QStringList abandonedMarkers(const QDir &folder)

@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "command/nameoutput.h"
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "core/typedvalue.h"
@@ -16,7 +17,7 @@ namespace dlo {
 
 namespace {
 
-QStringList rowOf(const JournalEntry &entry)
+QStringList rowOf(const JournalEntry &entry, const MessageName &name)
 {
     const VerdictCode rescue = rescueCodeOf(entry);
     const bool isRescued = rescue != VerdictCode::None;
@@ -27,7 +28,7 @@ QStringList rowOf(const JournalEntry &entry)
             entry.connectionName,
             entry.letter.queue,
             entry.letter.group,
-            entry.letter.rowId + (entry.diedAgainAt ? u"  failed again"_s : QString())
+            nameoutput::afterId(entry.letter.rowId, name) + (entry.diedAgainAt ? u"  failed again"_s : QString())
                 + (isRescued ? u"  "_s + codeName(rescue) : QString())};
 }
 
@@ -46,7 +47,8 @@ CommandPage journalPage()
               "push), step (planned, sending, sent, removing, done, refused, failed, gone, duplicate, unknown), open, "
               "broker, connection, connectionId, letter (rowId, queue, partitionId, group, transactionId, "
               "failedAtMs), to (queue, partition), newTransactionId, newMessageId, who, run (the run it belongs to), "
-              "note and diedAgain. A message that was saved on its last delivery has the action remove and the note "
+              "note, diedAgain and, as for `list`, name and nameField. A message that was saved on its last delivery "
+              "has the action remove and the note "
               "rescue-unknown, rescue-failed or rescue-doubled.\n\n"
               "If the message was seen to fail again, the object also has diedAgainAtMs (null if not "
               "reported), diedAs (the same fields as letter) and diedBy (how it was matched: transaction-id, "
@@ -70,14 +72,15 @@ QCoro::Task<ExitCode> runJournal(CommandContext *context)
     if (!entries)
         co_return context->out().fail(entries.error(), context->journalFile());
     QList<QStringList> rows{u"ENTRY,BEGUN (UTC),ACTION,STEP,CONNECTION,QUEUE,GROUP,ID"_s.split(u',')};
+    const auto names = co_await nameoutput::ofEntries(&journal, *entries, nullptr);
     int listed = 0;
     for (const JournalEntry &entry : *entries) {
         if (listed++ == limit)
             break;
         if (context->out().isJson())
-            context->out().record(redriverecord::ofEntry(entry));
+            context->out().record(nameoutput::withName(redriverecord::ofEntry(entry), names.value(entry.id)));
         else
-            rows.append(rowOf(entry));
+            rows.append(rowOf(entry, names.value(entry.id)));
     }
     if (rows.size() > 1)
         printTable(context->out(), rows);

@@ -13,9 +13,9 @@ namespace dlo {
 namespace lettertext {
 
 //! Above the rows.
-[[nodiscard]] QString heading(bool withState = false);
+[[nodiscard]] QString heading(bool withState, bool withName);
 //! Columns apart by two blanks or more, nothing cut, the error text last.
-[[nodiscard]] QString row(const DeadLetter &letter, bool withState = false);
+[[nodiscard]] QString row(const DeadLetter &letter, bool withState, const std::optional<QString> &name);
 //! All of one letter, its payload last.
 void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure);
 //! The line of an export file, plus "failure" if the message states one.

@@ -6,6 +6,7 @@
 #include "command/counted.h"
 #include "command/letterfilter.h"
 #include "command/lettertext.h"
+#include "command/nameoutput.h"
 #include "command/queuecheck.h"
 #include "command/lettersink.h"
 #include "command/readwarnings.h"
@@ -30,6 +31,7 @@ CommandPage listPage()
               "payload is "
               "in \"payload\" as a string, or in \"payloadBase64\" if it is not valid UTF-8. Decrypted payloads are "
               "omitted unless you pass --decrypted. If the message states why it failed, \"failure\" has the details. "
+              "If it has the queue's identifying field, name is its value and nameField its path. "
               "A handled message has handled (redriven or discarded), handledBy, handledAtMs and handledReason.\n\n"
               "Exit code 6 means that some messages were unreadable or not visible and are missing from the list."_s,
             .options
@@ -75,6 +77,8 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
                         limit ? ReadAhead::None : ReadAhead::Allowed);
     const FailureRules rules = (*opened)->broker->failureRules();
     const bool withState = stream.query().range.states != StateFilter::Open;
+    const MessageNamer namer = nameoutput::namerFor((*opened)->broker.get(), decrypted);
+    bool withName = false;
     bool hasHeading = false;
     while (true) {
         const auto letters = co_await filter.next(&stream);
@@ -82,19 +86,23 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
             co_return letters.error();
         if (letters->empty())
             break;
+        const auto names = co_await nameOnWorker(namer, *letters);
         if (context->out().isJson()) {
             const auto decoded = co_await filter.decoded(&*letters);
-            for (const auto &[letter, text] : std::views::zip(*letters, decoded)) {
+            for (const auto &[letter, text, name] : std::views::zip(*letters, decoded, names)) {
                 QByteArray line = lettertext::json(letter, rules, payloadUse(letter, decrypted));
                 if (text)
                     letterline::addDecoded(line, *text);
-                context->out().record(line);
+                context->out().record(nameoutput::withName(std::move(line), name));
             }
         } else {
-            if (!std::exchange(hasHeading, true))
-                context->out().line(lettertext::heading(withState));
-            for (const DeadLetter &letter : *letters)
-                context->out().line(lettertext::row(letter, withState));
+            if (!std::exchange(hasHeading, true)) {
+                withName = !std::ranges::all_of(names, &QString::isEmpty, &MessageName::field);
+                context->out().line(lettertext::heading(withState, withName));
+            }
+            for (const auto &[letter, name] : std::views::zip(*letters, names))
+                context->out().line(
+                    lettertext::row(letter, withState, withName ? std::optional(name.value()) : std::nullopt));
         }
         if (!context->out().drain()) // so that a reader who stops reading does not fill the memory
             co_return ExitCode::Output;

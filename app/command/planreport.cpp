@@ -6,12 +6,15 @@
 #include "command/commandcontext.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
+#include "command/nameoutput.h"
 #include "command/redriverecord.h"
 #include "command/repeatedoptions.h"
 #include "views/text/componentsentences.h"
 #include "command/preflightoutput.h"
 #include "views/text/preflightsentences.h"
 #include "core/errorcode.h"
+
+#include <QDeadlineTimer>
 
 #include <array>
 
@@ -96,27 +99,47 @@ PlanReport::PlanReport(CommandContext &context, qsizetype letters)
     , m_told(std::size_t(letters))
 { }
 
+QCoro::Task<> PlanReport::loadNames(const Broker *broker, PlannedLetters letters)
+{
+    constexpr size_t pageSize = 500;
+    m_namer = nameoutput::namerFor(broker);
+    const size_t count = std::min(letters.size(), namedInAdvance);
+    const QDeadlineTimer deadline(std::chrono::seconds(5)); // A slow decoder must not hold up the run.
+    for (size_t first = 0; first < count && !deadline.hasExpired(); first += pageSize) {
+        std::vector<DeadLetter> page;
+        for (size_t at = first; at < std::min(count, first + pageSize); ++at)
+            page.push_back(letters[at]);
+        const auto names = co_await nameOnWorker(m_namer, std::move(page));
+        for (size_t at = 0; at < names.size(); ++at)
+            m_names.insert(letters.key(first + at), names[at]);
+    }
+}
+
 void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)
 {
     if (m_told[std::size_t(index)] || !hasEnded(row.state))
         return;
     m_deferred.remove(index);
     if (row.state == RowState::SentNotRemoved && row.code == VerdictCode::RemovalDeferred)
-        m_deferred.insert(index, {letter.key(), row});
+        m_deferred.insert(index, {letter, row});
     else
-        print(index, letter.key(), row, isDryRun);
+        print(index, letter, row, isDryRun);
 }
 
-void PlanReport::print(qsizetype index, const LetterKey &letter, const RedriveRow &row, bool isDryRun)
+void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)
 {
     m_told[std::size_t(index)] = true;
     m_withOthers += row.code == VerdictCode::TakenAlong || row.code == VerdictCode::SentWithOther ? 1 : 0;
     m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == VerdictCode::Unresolved);
+    const LetterKey key = letter.key();
+    const MessageName name
+        = !m_names.contains(key) && m_namer.isQuick(letter) ? m_namer.nameOf(letter) : m_names.value(key);
     if (m_out.isJson()) {
-        m_out.record(redriverecord::ofRow(index, letter, row));
+        m_out.record(nameoutput::withName(redriverecord::ofRow(index, key, row), name));
         return;
     }
-    m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + letter.rowId + u"  "_s + sentenceOf(row, isDryRun));
+    m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + nameoutput::afterId(letter.rowId, name) + u"  "_s
+               + sentenceOf(row, isDryRun));
 }
 
 QString PlanReport::progressText(const RedriveCounts &counts, double perSecond,
@@ -165,7 +188,7 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
         return;
     }
     if (preflight)
-        preflightoutput::print(m_out, *preflight);
+        preflightoutput::print(m_out, *preflight, m_names);
     if (preflight && counts.alsoRemoved > 0)
         m_out.line(u"Would also delete: %1"_s.arg(sentences::groupCounts(alsoRemoved)));
     else if (const QString besides = sentences::sideEffects(counts, alsoRemoved); !besides.isEmpty())

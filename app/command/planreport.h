@@ -4,6 +4,7 @@
 #pragma once
 
 #include "command/commandoutput.h"
+#include "letters/names/messagenamer.h"
 #include "redrive/redriveplan.h"
 #include "journal/redriveresult.h"
 #include "redrive/preflight/preflightreport.h"
@@ -21,6 +22,9 @@ class PlanReport
 public:
     PlanReport(CommandContext &context, qsizetype letters);
 
+    //! Before the first row(). Later messages than the first namedInAdvance are named only if that is quick.
+    QCoro::Task<> loadNames(const Broker *broker, PlannedLetters letters);
+    static constexpr size_t namedInAdvance = 10'000;
     //! Where a letter stands; told when it has come to its end and was not told before.
     void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun = false);
     [[nodiscard]] static QString progressText(const RedriveCounts &counts, double perSecond,
@@ -36,12 +40,14 @@ public:
                                   QString why = {});
 
 private:
-    void print(qsizetype index, const LetterKey &letter, const RedriveRow &row, bool isDryRun);
+    void print(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun);
 
-    QMap<qsizetype, std::pair<LetterKey, RedriveRow>>
+    QMap<qsizetype, std::pair<DeadLetter, RedriveRow>>
         m_deferred; //!< may still become Done; otherwise sum() prints them
     CommandOutput &m_out;
     QString m_connectionOptions; //!< for the commands that it suggests
+    MessageNamer m_namer;
+    QHash<LetterKey, MessageName> m_names;
     std::vector<bool> m_told;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
     qsizetype m_withOthers = 0; //!< rows whose message was handled through another of its dead letters

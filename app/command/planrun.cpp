@@ -96,6 +96,7 @@ QCoro::Task<bool> PlanRun::review()
 
 QCoro::Task<ExitCode> PlanRun::run()
 {
+    co_await m_report.loadNames(m_connection.broker.get(), m_preflight.preflight().plan().letters);
     const RunLauncher::Review reviewing = std::bind_front(&PlanRun::review, this);
     const auto launched = co_await m_launcher->launchAfter(m_preflight.begin(), reviewing);
     if (m_refusal)

@@ -64,6 +64,7 @@ void PlanTrial::showNotes()
 
 QCoro::Task<ExitCode> PlanTrial::run()
 {
+    co_await m_report.loadNames(m_broker, m_trial.plan().letters);
     connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
     co_await begin()->runToEnd();
     co_await warn(preflightoutput::Skipping::Possible);

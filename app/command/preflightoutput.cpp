@@ -5,6 +5,7 @@
 
 #include "command/counted.h"
 #include "command/jsonrecord.h"
+#include "command/nameoutput.h"
 #include "command/redriverecord.h"
 #include "json/jsontext.h"
 #include "payload/linediff.h"
@@ -125,7 +126,7 @@ void warn(CommandOutput &out, const PreflightReport &report, RedriveAction actio
                  "--side-effects force to override."_s.arg(counted(count, u"message", u"messages")));
 }
 
-void print(CommandOutput &out, const PreflightReport &report)
+void print(CommandOutput &out, const PreflightReport &report, const QHash<LetterKey, MessageName> &names)
 {
     if (!report.destinations.isEmpty())
         out.line(sentences::destinations(report));
@@ -134,7 +135,8 @@ void print(CommandOutput &out, const PreflightReport &report)
     if (report.changed > 0)
         out.line(u"%1 would change. For example:"_s.arg(counted(report.changed, u"payload", u"payloads")));
     for (const PreflightReport::Sample &sample : report.samples) {
-        out.line(u"  "_s + sample.letter.rowId + (sample.isEncrypted ? u" (encrypted: not shown)"_s : QString()));
+        out.line(u"  "_s + nameoutput::afterId(sample.letter.rowId, names.value(sample.letter))
+                 + (sample.isEncrypted ? u" (encrypted: not shown)"_s : QString()));
         for (const QString &line : diffOf(sample))
             out.line(u"    "_s + line);
     }

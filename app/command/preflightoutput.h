@@ -5,6 +5,7 @@
 
 #include "command/commandoutput.h"
 #include "command/jsonrecord.h"
+#include "letters/names/messagenamer.h"
 #include "redrive/preflight/preflightreport.h"
 
 //! A PreflightReport on the command line.
@@ -26,7 +27,7 @@ void show(CommandOutput &out, const Finding &finding);
 //! The warnings, on standard error.
 void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action, Skipping skipping);
 //! For people: destinations, example diffs and, with --verbose, the notes.
-void print(CommandOutput &out, const PreflightReport &report);
+void print(CommandOutput &out, const PreflightReport &report, const QHash<LetterKey, MessageName> &names);
 [[nodiscard]] QByteArray json(const PreflightReport &report);
 //! [{"group":"audit","letters":24}]
 [[nodiscard]] QByteArray json(const QMap<QString, qsizetype> &groups);

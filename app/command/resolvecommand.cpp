@@ -5,6 +5,7 @@
 
 #include "command/connectionchoice.h"
 #include "command/jsonrecord.h"
+#include "command/nameoutput.h"
 #include "command/redriverecord.h"
 #include "command/repeatedoptions.h"
 #include "command/resolvejob.h"
@@ -159,11 +160,12 @@ QCoro::Task<CommandContext::Opened> connectionFor(CommandContext *context, Journ
     co_return co_await context->open(*profile, which);
 }
 
-void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report, const QString &messageId)
+void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report, const QString &messageId,
+                  const MessageName &name)
 {
     const Verdict &verdict = report.verdict;
     if (out.isJson()) {
-        out.record(redriverecord::ofVerdict(verdict, report.entry, messageId));
+        out.record(nameoutput::withName(redriverecord::ofVerdict(verdict, report.entry, messageId), name));
         return;
     }
     QString what = report.status == UnfinishedBatch::Status::KnownSent
@@ -173,10 +175,12 @@ void tellResolved(CommandOutput &out, const UnfinishedBatch::Report &report, con
     if (verdict.code == VerdictCode::TooLate || verdict.code == VerdictCode::CopyUnprovable
         || verdict.code == VerdictCode::ScanFailed)
         what += u" Check the destination, then use `resolve %1 --as sent|not-sent`."_s.arg(report.entry);
-    out.line(
-        QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
-        + (report.status == UnfinishedBatch::Status::Closed || messageId.isEmpty() ? verdict.letter.rowId : messageId)
-        + u"  "_s + what);
+    out.line(QString::number(report.entry).leftJustified(8) + redriverecord::nameOf(verdict.outcome).leftJustified(18)
+             + nameoutput::afterId(report.status == UnfinishedBatch::Status::Closed || messageId.isEmpty()
+                                       ? verdict.letter.rowId
+                                       : messageId,
+                                   name)
+             + u"  "_s + what);
 }
 
 void warnOfWrongAnswer(CommandOutput &out, UnfinishedBatch::Mode mode)
@@ -265,6 +269,7 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
         co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
     const Capabilities can = connection.broker->info().capabilities;
     const LoggedIds ids = co_await readLoggedIds(&context->journal(), &entries, can);
+    const auto names = co_await nameoutput::ofEntries(&context->journal(), entries, connection.broker.get());
     std::optional<ArrivalSplit> split;
     if (arguments.has(u"arrived-up-to"_s)) {
         const auto found = entryOfMessage(arguments.value(u"arrived-up-to"_s), entries, ids);
@@ -286,7 +291,7 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
     auto code = ExitCode::Done;
     int undecided = 0;
     QObject::connect(&batch, &UnfinishedBatch::reported, &batch, [&](const UnfinishedBatch::Report &report) {
-        tellResolved(context->out(), report, ids.value(report.entry));
+        tellResolved(context->out(), report, ids.value(report.entry), names.value(report.entry));
         code = worse(code, codeFor(report));
         undecided += report.verdict.outcome == Outcome::Unknown && !report.verdict.error ? 1 : 0;
         if (context->out().isBroken())

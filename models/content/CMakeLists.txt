@@ -59,6 +59,8 @@ dlo_add_library(NAME content ROOT ${PROJECT_SOURCE_DIR}/models
         messagedecoder.h
         messagepart.cpp
         messagepart.h
+        namefields.cpp
+        namefields.h
         payloadspelling.cpp
         payloadspelling.h
         pointerpath.cpp

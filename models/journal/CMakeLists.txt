@@ -3,6 +3,13 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         alertrecord.h
         entries/causeactions.cpp
         entries/causeactions.h
+        entries/runentries.cpp
+        entries/runentries.h
+        entries/entryfate.cpp
+        entries/entryfate.h
+        entries/fate.h
+        entries/storedmessage.cpp
+        entries/storedmessage.h
         entries/knownbrokers.cpp
         entries/knownbrokers.h
         repeatedfailure.h
@@ -50,8 +57,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         trash/trashkeeper.h
         trash/trashquery.cpp
         trash/trashquery.h
-        trash/trashwords.cpp
-        trash/trashwords.h
+        trash/trashfilter.cpp
+        trash/trashfilter.h
         verdict.h
         verdictcode.cpp
         verdictcode.h

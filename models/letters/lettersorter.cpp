@@ -6,6 +6,7 @@
 #include "letters/groups/chunks.h"
 #include "letters/lettercell.h"
 #include "letters/lettertablemodel.h"
+#include "letters/names/namevalue.h"
 #include "letters/textorder.h"
 
 #include <QHash>
@@ -126,13 +127,22 @@ Observed LetterSorter::test(const LetterEntry &letter) const
     return m_search.test(letter).value();
 }
 
+bool LetterSorter::sortsByPayload() const
+{
+    return m_column.path || m_column.column == LetterTableModel::Name;
+}
+
+PayloadValue LetterSorter::fieldValue(const LetterEntry &letter) const
+{
+    FieldReader message(letter, m_search.decoder());
+    return m_column.path ? sortValue(message, *m_column.path)
+                         : nameValue(message, savedNameField(letter, m_search.decoder()));
+}
+
 bool LetterSorter::isBefore(const LetterEntry &a, const LetterEntry &b) const
 {
-    if (m_column.path) {
-        FieldReader first(a, m_search.decoder());
-        FieldReader second(b, m_search.decoder());
-        return isValueBefore(sortValue(first, *m_column.path), sortValue(second, *m_column.path), m_column.order);
-    }
+    if (sortsByPayload())
+        return isValueBefore(fieldValue(a), fieldValue(b), m_column.order);
     const int column = m_column.column;
     const auto result = isNumberColumn(column) ? numberOf(a, column) <=> numberOf(b, column)
                                                : compareTexts(textOf(a, column), textOf(b, column), column);
@@ -193,10 +203,8 @@ void LetterSorter::sortByField(Rows &rows, const Letters &letters, const std::at
     std::vector<PayloadValue> values(rows.size());
     QThreadPool &pool = *QThreadPool::globalInstance();
     forEachChunk(pool, chunksOf(rows.size(), pool), [&](const Chunk &chunk) {
-        for (size_t at = chunk.from; at < chunk.to && !cancelled; ++at) {
-            FieldReader message(letters[rows[at]], m_search.decoder());
-            values[at] = sortValue(message, *m_column.path);
-        }
+        for (size_t at = chunk.from; at < chunk.to && !cancelled; ++at)
+            values[at] = fieldValue(letters[rows[at]]);
     });
     const Qt::SortOrder order = m_column.order;
     // A key ends at its first character beyond ASCII, so it does no harm to cut a later one in half.
@@ -231,7 +239,7 @@ void LetterSorter::sortByField(Rows &rows, const Letters &letters, const std::at
 
 void LetterSorter::sort(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const
 {
-    if (m_column.path)
+    if (sortsByPayload())
         return sortByField(rows, letters, cancelled);
     const int column = m_column.column;
     if (isNumberColumn(column)) {

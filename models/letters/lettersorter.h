@@ -36,7 +36,7 @@ public:
                  std::optional<QueueTail> tail = std::nullopt);
 
     [[nodiscard]] bool hasFilter() const { return !m_search.isEmpty() || m_failedBetween || m_tail; }
-    [[nodiscard]] bool sortsByPayload() const { return m_column.path.has_value(); }
+    [[nodiscard]] bool sortsByPayload() const;
     [[nodiscard]] bool readsPayloads() const { return !m_search.isEmpty() || sortsByPayload(); }
     [[nodiscard]] Observed test(const LetterEntry &letter) const;
     //! The rows from \a from to \a to that match. Adds those that cannot be tested to \a untested.
@@ -52,6 +52,7 @@ private:
     template <typename Key, typename KeyOf, typename Before>
     void sortBy(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled, const KeyOf &keyOf,
                 const Before &before) const;
+    [[nodiscard]] PayloadValue fieldValue(const LetterEntry &letter) const;
     void sortByField(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const;
     void sortByText(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const;
 

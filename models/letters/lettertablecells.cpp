@@ -65,6 +65,15 @@ QString LetterTableModel::errorCell(int row, bool isToolTip) const
     return m_cells->isMasking() ? cells->error : shown(row).error;
 }
 
+void LetterTableModel::refreshNames()
+{
+    m_cells->clear();
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, Error), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole, PreviewRole});
+    if (m_sortColumn == Name)
+        reorder();
+}
+
 void LetterTableModel::removePayloadColumn(int at)
 {
     const int column = ColumnCount + at;
@@ -94,6 +103,8 @@ std::optional<QString> LetterTableModel::payloadCell(const QModelIndex &index) c
         return std::nullopt;
     if (index.column() >= ColumnCount)
         return cells->ofPaths.at(index.column() - ColumnCount);
+    if (index.column() == Name)
+        return cells->name.isEmpty() ? shown(index.row()).name() : cells->name;
     return index.column() == Key ? cells->key : previewText(cells->preview);
 }
 

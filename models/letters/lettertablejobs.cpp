@@ -5,6 +5,7 @@
 
 #include "letters/lettertablemodel.h"
 
+#include "content/namefields.h"
 #include "core/displaytime.h"
 #include "letters/letterordering.h"
 #include "letters/lettersorter.h"
@@ -48,6 +49,7 @@ LetterTableModel::LetterTableModel(QThreadPool *pool, QObject *parent)
     , m_cells(std::make_unique<PayloadCells>(*m_pool))
 {
     connect(m_cells.get(), &PayloadCells::found, this, &LetterTableModel::showPayloadCells);
+    connect(NameFields::notifier(), &NameFieldsNotifier::changed, this, &LetterTableModel::refreshNames);
     m_cells->setMasks(DisplayMask::active());
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         m_cells->setMasks(DisplayMask::active());

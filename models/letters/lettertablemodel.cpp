@@ -315,6 +315,12 @@ void LetterTableModel::setRedriveCounter(std::function<int(const DeadLetter &)> 
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1), {RedrivesRole});
 }
 
+void LetterTableModel::setNameTitle(const QString &title)
+{
+    if (std::exchange(m_nameTitle, title) != title)
+        Q_EMIT headerDataChanged(Qt::Horizontal, Name, Name);
+}
+
 void LetterTableModel::setHasTopics(bool has)
 {
     if (std::exchange(m_hasTopics, has) != has)
@@ -376,6 +382,8 @@ QVariant LetterTableModel::headerData(int section, Qt::Orientation orientation, 
         return tr("Key", "of a Kafka record");
     case Preview:
         return tr("Payload");
+    case Name:
+        return m_nameTitle.isEmpty() ? tr("Message") : m_nameTitle;
     case ColumnCount:
         break;
     }

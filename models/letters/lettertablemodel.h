@@ -56,6 +56,7 @@ public:
         State, //!< DeadLetter::handling
         Key, //!< of a log record
         Preview, //!< the start of the payload
+        Name, //!< the value of the queue's identifying field, or else the ID
         ColumnCount //!< without those of payloadPaths()
     };
     enum Role
@@ -113,6 +114,7 @@ public:
     void setFaultField(const QString &field);
     [[nodiscard]] const QString &faultField() const;
     void setPartitionTitle(const QString &title) { m_partitionTitle = title; }
+    void setNameTitle(const QString &title); //!< empty: a general one
     void setHasTopics(bool has); //!< renames the Queue column
     //! For RedrivesRole, which is DeadLetter::redrives without one. It is called for each row that is painted.
     void setRedriveCounter(std::function<int(const DeadLetter &)> counter);
@@ -176,6 +178,7 @@ private:
     [[nodiscard]] std::optional<QString> payloadCell(const QModelIndex &index) const;
     [[nodiscard]] QString errorCell(int row, bool isToolTip) const;
     void removePayloadColumn(int at);
+    void refreshNames();
     void showPayloadCells(quint64 serial);
     void noteExpiry(bool known);
     [[nodiscard]] bool isSmall(qsizetype firstRow, bool readsPayloads) const;
@@ -216,6 +219,7 @@ private:
     LetterSearch m_search; //!< of m_filter, or of the last one that could be read
     MessageDecoder m_decoder;
     QString m_partitionTitle = tr("Partition");
+    QString m_nameTitle;
     bool m_countsOnlyReceives = false;
     bool m_hasTopics = false;
     qsizetype m_untested = 0;

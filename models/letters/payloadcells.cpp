@@ -7,6 +7,7 @@
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/cause.h"
 #include "core/workerresult.h"
+#include "letters/names/namevalue.h"
 #include "masking/maskedmessage.h"
 #include "content/maskmarker.h"
 #include "letters/lettercell.h"
@@ -46,6 +47,7 @@ PayloadCells::Cells cellsOf(const LetterEntry &letter, const MessageDecoder &dec
     else if (const ErrorSignatures &cause = signaturesOf(letter, decoder); cause.isRule)
         cells.fault = masks.isEmpty() ? cause.current : maskedCause(cause.current, letter.error(), cells.error);
     FieldReader real(letter, decoder);
+    cells.name = nameText(masks.isEmpty() ? *shown : real, *shown, savedNameField(letter, decoder));
     for (const FieldPath &path : paths) {
         const PayloadValue value = cellValue(*shown, path);
         const bool isInMaskedValue = !masks.isEmpty() && value == PayloadValue() && cellValue(real, path) != value;
@@ -64,6 +66,11 @@ PayloadCells::PayloadCells(QThreadPool &pool, QObject *parent)
 void PayloadCells::setPaths(const std::vector<FieldPath> &paths)
 {
     m_paths = paths;
+    clear();
+}
+
+void PayloadCells::clear()
+{
     m_rows.clear();
     m_asked.clear();
     ++m_generation;
@@ -72,13 +79,13 @@ void PayloadCells::setPaths(const std::vector<FieldPath> &paths)
 void PayloadCells::setFaultField(const QString &field)
 {
     m_faultField = field;
-    setPaths(m_paths);
+    clear();
 }
 
 void PayloadCells::setMasks(const MaskRules &masks)
 {
     m_masks = masks;
-    setPaths(m_paths);
+    clear();
 }
 
 std::optional<PayloadCells::Cells> PayloadCells::of(quint64 serial, const LetterStore::Entry &letter)
@@ -115,7 +122,7 @@ void PayloadCells::ask(quint64 serial, const LetterStore::Entry &letter)
 void PayloadCells::setDecoder(const MessageDecoder &decoder)
 {
     m_decoder = decoder;
-    setPaths(m_paths);
+    clear();
 }
 
 } // namespace dlo

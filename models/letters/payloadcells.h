@@ -36,6 +36,7 @@ public:
 
     void setPaths(const std::vector<FieldPath> &paths);
     [[nodiscard]] const std::vector<FieldPath> &paths() const { return m_paths; }
+    void clear(); //!< drops the cached cells
     void setMasks(const MaskRules &masks);
     void setDecoder(const MessageDecoder &decoder);
     void setFaultField(const QString &field);
@@ -48,6 +49,7 @@ public:
         QStringList ofPaths = {}; //!< see PayloadValue::shown()
         QString error = {}; //!< only while isMasking()
         QString key = {};
+        QString name = {}; //!< empty if the identifying field is missing or masked
         PayloadPreview preview = {};
         QString fault = {}; //!< the value at faultField(), or else the cause if that is a rule
     };

@@ -1,5 +1,7 @@
 dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        foreignredrives.cpp
+        foreignredrives.h
         arrivalsplit.cpp
         arrivalsplit.h
         fidelity.cpp
@@ -8,6 +10,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         planneddestinations.h
         plannedletters.cpp
         plannedletters.h
+        plannames.h
         preflight/presencecheck.cpp
         preflight/presencecheck.h
         preflight/copypairs.h

@@ -6,6 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
+#include "letters/names/namecache.h"
 #include "redrive/redriverunner.h"
 #include "session/brokerkey.h"
 #include "content/chain/queuedecoders.h"
@@ -57,6 +58,7 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     , m_journal(journal)
     , m_letters(pool)
     , m_writeLock(m_profile, unlockFor)
+    , m_names(std::make_unique<NameCache>(m_profile.id))
     , m_heldFixes(std::make_unique<HeldFixes>(*this))
     , m_healthySamples(std::make_unique<HealthySamples>(*this))
     , m_failures(std::make_unique<FailureSurvey>(*this))
@@ -106,6 +108,7 @@ Result<void> Session::setFailureMapping(const QString &mapping)
         return {};
     m_broker->setFailureRules(FailureRules::fromOptions(m_profile.options));
     m_letters.setDecoder(MessageDecoder::of(m_broker.get()));
+    m_names->setDecoder(m_letters.decoder());
     m_letters.clear();
     loader().refresh();
     return {};
@@ -269,6 +272,7 @@ void Session::attachDecoders(Broker &broker)
                                                        SchemaStore::filesOf(m_journal.file(), {m_profile.id})));
     broker.setExpectations(m_healthySamples->expectations());
     m_letters.setDecoder(MessageDecoder::of(&broker));
+    m_names->setDecoder(m_letters.decoder());
 }
 
 void Session::setKeyRing(const std::shared_ptr<KeyRing> &keys)
@@ -280,6 +284,7 @@ void Session::setKeyRing(const std::shared_ptr<KeyRing> &keys)
 void Session::reloadDecoders()
 {
     m_letters.setDecoder(m_letters.decoder());
+    m_names->setDecoder(m_letters.decoder());
     Q_EMIT decodersChanged();
 }
 

@@ -32,6 +32,7 @@ class FailureSurvey;
 class HealthySamples;
 class HeldFixes;
 class KeyRing;
+class NameCache;
 class ProfileStore;
 
 //! The broker of \a profile, with its handled marks in \a journal.
@@ -122,6 +123,7 @@ public:
     [[nodiscard]] auto &runs(this auto &self) { return self.m_runs; }
     [[nodiscard]] FailureSurvey &failures() const { return *m_failures; }
     [[nodiscard]] BlockageWatch &blockages() const { return *m_blockages; }
+    [[nodiscard]] NameCache &names() const { return *m_names; }
     [[nodiscard]] HeldFixes &heldFixes() const { return *m_heldFixes; }
     [[nodiscard]] HealthySamples &healthySamples() const { return *m_healthySamples; }
 
@@ -186,6 +188,7 @@ private:
     ListUpdater m_listUpdater{*this};
     ActionPolicy m_policy{*this};
     RunRegistry m_runs{*this};
+    std::unique_ptr<NameCache> m_names;
     std::unique_ptr<HeldFixes> m_heldFixes;
     std::unique_ptr<HealthySamples> m_healthySamples;
     std::unique_ptr<FailureSurvey> m_failures;

@@ -14,6 +14,7 @@
 
 #include <QLayout>
 #include <QMenu>
+#include <QMouseEvent>
 
 using namespace Qt::StringLiterals;
 
@@ -27,6 +28,7 @@ EditorPane::EditorPane(TextEditor *editor, QWidget *parent)
     setObjectName("editorPane"_L1);
     layout()->addWidget(m_pointer);
     m_findBar->setReadOnly(editor->isReadOnly());
+    editor->viewport()->installEventFilter(this);
     const auto on = [this](QAction *action, auto &&act) { connect(action, &QAction::triggered, this, act); };
     on(m_actions->format, [typing = new JsonTyping(editor)] { typing->format(); });
     on(m_actions->bracket, [this] { m_editor->place()->jumpToBracket(); });
@@ -46,6 +48,12 @@ EditorPane::EditorPane(TextEditor *editor, QWidget *parent)
 
 bool EditorPane::eventFilter(QObject *watched, QEvent *event)
 {
+    if (event->type() == QEvent::MouseButtonPress && watched == m_editor->viewport()) {
+        // The context menu's actions for a field apply to the one that was clicked.
+        const auto *press = static_cast<QMouseEvent *>(event);
+        if (press->button() == Qt::RightButton && !m_editor->textCursor().hasSelection())
+            m_editor->setTextCursor(m_editor->cursorForPosition(press->position().toPoint()));
+    }
     if (watched == m_editor && event->type() == QEvent::ReadOnlyChange) {
         m_findBar->setReadOnly(m_editor->isReadOnly());
         for (QAction *action : {m_actions->replace, m_actions->format})
@@ -69,6 +77,7 @@ void EditorPane::showMenu(const QPoint &point)
     m_actions->addTo(menu);
     for (auto *action : {m_actions->nextProblem, m_actions->previousProblem})
         action->setVisible(problems);
+    Q_EMIT menuAboutToShow(menu);
     menu->popup(m_editor->mapToGlobal(point));
 }
 

@@ -6,6 +6,8 @@
 #include "views/editor/finder.h"
 #include "views/editor/searchablepane.h"
 
+class QMenu;
+
 namespace dlo {
 
 class PointerLine;
@@ -20,6 +22,9 @@ public:
     [[nodiscard]] TextEditor *editor() const { return m_editor; }
     [[nodiscard]] Finder *finder() const { return qobject_cast<Finder *>(m_finder); }
     [[nodiscard]] PointerLine *pointerLine() const { return m_pointer; } //!< may be moved into a status line
+
+Q_SIGNALS:
+    void menuAboutToShow(QMenu *menu); //!< the context menu
 
 private:
     bool eventFilter(QObject *watched, QEvent *event) override;

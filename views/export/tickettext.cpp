@@ -6,6 +6,7 @@
 #include "diagnosis/cause.h"
 #include "content/chain/decoderchain.h"
 #include "letters/groups/maskedgroups.h"
+#include "letters/names/messagenamer.h"
 #include "masking/markdown.h"
 #include "masking/masksurvey.h"
 #include "views/text/causetexts.h"
@@ -86,11 +87,16 @@ QStringList ticketCounts(const Ticket &ticket)
 QStringList ticketSample(const Ticket &ticket, const MaskScan &scan, const MaskedMessage &masked)
 {
     const DeadLetter &letter = scan.letter();
-    QStringList blocks{
-        "### "_L1 + TicketTr::tr("Sample message"),
-        markdown::table({{TicketTr::tr("ID"), TicketTr::tr("Failed"), TicketTr::tr("Retries")},
-                         {visible(MessageMasker(scan).text(letter.name())), ticketTime(letter.failureTime()),
-                          letter.retries ? QString::number(*letter.retries) : u"–"_s}})};
+    QStringList titles{TicketTr::tr("ID"), TicketTr::tr("Failed"), TicketTr::tr("Retries")};
+    QStringList facts{visible(MessageMasker(scan).text(letter.name())), ticketTime(letter.failureTime()),
+                      letter.retries ? QString::number(*letter.retries) : u"–"_s};
+    const auto decrypted = ticket.includesDecrypted ? MessageNamer::Decrypted::Shown : MessageNamer::Decrypted::Omitted;
+    if (const auto name = MessageNamer(ticket.decoder, ticket.rules, decrypted).nameOf(ticket.sample);
+        !name.field.isEmpty()) {
+        titles.prepend(visible(MessageNamer::titleOf(name.field)));
+        facts.prepend(visible(name.text));
+    }
+    QStringList blocks{"### "_L1 + TicketTr::tr("Sample message"), markdown::table({titles, facts})};
     if (!masked.error.isEmpty())
         blocks << TicketTr::tr("Error:") << ticketBlock(masked.error);
     if (isDecrypted(letter.protection) && !ticket.includesDecrypted)

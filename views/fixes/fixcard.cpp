@@ -3,6 +3,7 @@
 
 #include "views/fixes/fixcard.h"
 
+#include "letters/names/messagenamer.h"
 #include "masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
@@ -162,8 +163,12 @@ QString FixCard::noteOf(const FixOffer &offer, const Context &context)
 {
     if (offer.question && !DisplayMask::active().isEmpty())
         return tr("Reveal the masked values to see the results.");
-    if (offer.question)
-        return tr("For message %1:").arg(visible(cutForCard(offer.question->message.letter().name(), 40)));
+    if (offer.question) {
+        const DeadLetter letter = offer.question->message.letter();
+        const MessageNamer namer(DisplayMask::decoderFor());
+        const QString name = namer.isQuick(letter) ? namer.nameOf(letter).text : letter.name();
+        return tr("For message %1:").arg(visible(cutForCard(name, 40)));
+    }
     if (offer.noFix == NoFix::Unchanged && offer.headersEdited)
         return tr("Header edits cannot be applied to similar messages.");
     if (offer.noFix)

@@ -35,6 +35,8 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         linkbar.h
         maskedtabs.cpp
         maskedtabs.h
+        namecontroller.cpp
+        namecontroller.h
         schemaloader.cpp
         schemaloader.h
         sendcontroller.cpp

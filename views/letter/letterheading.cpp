@@ -133,8 +133,6 @@ void LetterHeading::showLetter(const DeadLetter &letter)
 {
     const auto error = letter.error.trimmed();
     const bool same = error == m_errorText;
-    m_name->setText(visible(letter.name()));
-    updateSizes();
     m_errorText = error;
     m_failedAt = letter.failureTime();
     m_retries = letter.retries;
@@ -151,6 +149,13 @@ void LetterHeading::showLetter(const DeadLetter &letter)
         parts << shortName(sentences::groupName(address.group));
     m_address = parts.join(u" / "_s);
     updateFacts();
+}
+
+void LetterHeading::showName(const QString &name, const QString &field)
+{
+    m_name->setText(visible(name));
+    m_name->setAccessibleDescription(field.isEmpty() ? tr("Message") : field);
+    updateSizes();
 }
 
 void LetterHeading::showDiagnosis(const QString &diagnosis)

@@ -24,6 +24,7 @@ class LetterHeading : public QWidget
 public:
     explicit LetterHeading(QWidget *parent = nullptr);
     void showLetter(const DeadLetter &letter);
+    void showName(const QString &name, const QString &field); //!< \a field is empty for the broker's ID
     void showDiagnosis(const QString &diagnosis); //!< in place of the error's first line, unless empty
     void showHint(const QString &hint); //!< below the error
     void offerHealthyFile(bool offered);

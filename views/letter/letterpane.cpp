@@ -22,6 +22,7 @@
 #include "views/letter/letterheading.h"
 #include "views/letter/letternotice.h"
 #include "views/letter/maskedtabs.h"
+#include "views/letter/namecontroller.h"
 #include "views/letter/sendcontroller.h"
 #include "views/letter/linkbar.h"
 #include "views/letter/sentbefore.h"
@@ -90,6 +91,7 @@ LetterPane::LetterPane(LetterActions *actions, QWidget *parent)
                                                  *m_flow, *m_notice);
     m_verdicts = std::make_unique<VerdictController>(*m_current, *m_actions, *m_flow, *m_verdictBanner, this);
     m_diagnosis = std::make_unique<DiagnosisController>(*m_current, *m_heading, *m_payload, *m_masked, *m_notice);
+    m_names = std::make_unique<NameController>(*m_current, *m_heading, *m_payload);
     m_fixApplier = std::make_unique<FixApplier>(*m_current, *m_payload, *m_drafts, *m_notice);
     connectControllers();
     connectWidgets();
@@ -208,6 +210,7 @@ void LetterPane::connectWidgets()
                 && session->policy().partitionKind() == PartitionKind::Number) // the heading names the place in the DLQ
                 letter->address.partition = letter->address.partitionId;
             m_heading->showLetter(*letter);
+            m_names->showName();
         }
     });
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &LetterPane::updateMasking);

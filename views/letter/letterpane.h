@@ -41,6 +41,7 @@ class LetterHeading;
 class LetterNotice;
 class LinkBar;
 class MaskedTabs;
+class NameController;
 class PayloadPanel;
 class PlainLabel;
 class GroupNotes;
@@ -155,6 +156,7 @@ private:
     std::unique_ptr<SendController> m_sending;
     std::unique_ptr<VerdictController> m_verdicts;
     std::unique_ptr<DiagnosisController> m_diagnosis;
+    std::unique_ptr<NameController> m_names;
     std::unique_ptr<FixApplier> m_fixApplier;
     std::optional<LetterKey> m_goneByRun;
 };

@@ -3,6 +3,8 @@
 
 #include "views/letter/verdictcontroller.h"
 
+#include "letters/names/namecache.h"
+#include "masking/displaymask.h"
 #include "repeats/redrivesummary.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
@@ -124,14 +126,24 @@ void VerdictController::clear()
 void VerdictController::show(const Verdict &verdict, Subject subject)
 {
     m_subject = verdict.letter;
+    const QString name = nameOf(verdict.letter);
+    Verdict named = verdict;
+    m_named.reset();
+    if (!name.isEmpty()) {
+        named.name = name;
+        m_named.emplace(verdict, subject);
+        connect(&m_current.session()->names(), &NameCache::invalidated, this, &VerdictController::updateName,
+                Qt::UniqueConnection);
+    }
     auto message = sentences::ofVerdict(verdict);
     if (subject == Subject::Previous)
-        message.what = tr("Previous message (%1): %2", "which dead letter, and what happened to it")
-                           .arg(entrytexts::letterInShort(verdict.letter), message.what);
+        message.what
+            = tr("Previous message (%1): %2", "which dead letter, and what happened to it")
+                  .arg(name.isEmpty() ? entrytexts::letterInShort(verdict.letter) : visible(name), message.what);
     else if (subject == Subject::Other)
         message.what = tr("Another message (%1): %2", "which dead letter, and what happened to it")
-                           .arg(entrytexts::letterName(verdict.letter, verdict.name), message.what);
-    if (const auto summary = sentences::summaryOf(verdict); summary.isEmpty())
+                           .arg(entrytexts::letterName(verdict.letter, verdict.name, name), message.what);
+    if (const auto summary = sentences::summaryOf(named); summary.isEmpty())
         m_banner.showFull(kindOf(verdict), message, actionFor(verdict, subject));
     else
         m_banner.showSummary(summary, message, actionFor(verdict, subject));
@@ -141,6 +153,20 @@ void VerdictController::show(const Verdict &verdict, Subject subject)
     connect(&m_current.session()->journal(), &Journal::changed, this, &VerdictController::readVerificationSoon,
             Qt::UniqueConnection);
     readVerification();
+}
+
+QString VerdictController::nameOf(const LetterKey &letter) const
+{
+    return m_current.session() ? m_current.session()->names().recentLabel(letter) : QString();
+}
+
+//! The value in the banner may be masked now.
+void VerdictController::updateName()
+{
+    if (!m_named || m_banner.isHidden() || DisplayMask::active().isEmpty())
+        return;
+    const auto shown = std::exchange(m_named, std::nullopt);
+    show(shown->first, shown->second);
 }
 
 void VerdictController::readVerificationSoon()

@@ -53,6 +53,8 @@ private:
     };
     void show(const Verdict &verdict, Subject subject);
     [[nodiscard]] QAction *actionFor(const Verdict &verdict, Subject subject) const;
+    void updateName();
+    [[nodiscard]] QString nameOf(const LetterKey &letter) const; //!< empty if it has only an ID
     void readVerificationSoon();
     QCoro::Task<> readVerification();
     void openUnfinished();
@@ -66,6 +68,7 @@ private:
     QAction *m_showLetter;
     QAction *m_showTrash;
     QPointer<UnfinishedDialog> m_unfinished;
+    std::optional<std::pair<Verdict, Subject>> m_named; //!< the banner's content, while it shows a payload value
     LetterKey m_subject; //!< of the banner
     bool m_showsRedrive = false; //!< the banner is about a message that was sent on the current connection
     QTimer m_later;

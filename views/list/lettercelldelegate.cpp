@@ -113,6 +113,7 @@ void LetterCellDelegate::initStyleOption(QStyleOptionViewItem *option, const QMo
         option->text = visible(name());
         break;
     case LetterTableModel::Key:
+    case LetterTableModel::Name:
         option->textElideMode = Qt::ElideMiddle;
         break;
     default:
@@ -154,7 +155,8 @@ void LetterCellDelegate::paintPreview(QPainter &painter, const QStyleOptionViewI
                                       const QModelIndex &index) const
 {
     QStringList shown;
-    for (const int column : {LetterTableModel::Key, LetterTableModel::TransactionId, LetterTableModel::MessageId}) {
+    for (const int column : {LetterTableModel::Name, LetterTableModel::Key, LetterTableModel::TransactionId,
+                             LetterTableModel::MessageId}) {
         if (m_columns.isShown(column))
             shown.append(index.siblingAtColumn(column).data().toString());
     }

@@ -4,6 +4,7 @@
 #include "views/list/lettercolumns.h"
 
 #include "letters/lettertablemodel.h"
+#include "views/list/namefieldmenu.h"
 #include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
 #include "views/common/style.h"
@@ -56,6 +57,7 @@ constexpr std::array<std::pair<Model::Column, int>, Model::ColumnCount> defaultW
     {Model::State, 12},
     {Model::Key, 12},
     {Model::Preview, usefulPreviewCharacters},
+    {Model::Name, 14},
 }};
 
 //! The columns that are as wide as their content, up to so many average characters.
@@ -168,10 +170,10 @@ void LetterColumns::apply()
     } else {
         if (m_isLegacy)
             adoptLegacyState();
-        if (m_savedColumns < Model::ColumnCount) {
+        if (m_savedColumns < Model::ColumnCount)
             addNewerColumns();
+        if (m_savedColumns <= Model::Preview)
             adoptLegacyWidths();
-        }
     }
     m_isLegacy = false;
     m_savedColumns = Model::ColumnCount;
@@ -216,7 +218,14 @@ void LetterColumns::addNewerColumns()
         head->setSortIndicator(sorted + added, head->sortIndicatorOrder());
     for (int column = m_savedColumns; column < Model::ColumnCount; ++column)
         head->resizeSection(column, defaultWidths.at(size_t(column)).second * m_view->fontMetrics().averageCharWidth());
-    placeKey();
+    const QSet<int> resized = std::exchange(m_resized, {});
+    for (const int column : resized) {
+        if (column < m_savedColumns + mostPaths)
+            m_resized.insert(column < m_savedColumns ? column : column + added);
+    }
+    if (m_savedColumns <= Model::Preview)
+        placeKey();
+    head->moveSection(head->visualIndex(Model::Name), 0);
 }
 
 //! Earlier releases did not record which widths the user had set: those that differ from their defaults.
@@ -305,6 +314,7 @@ void LetterColumns::setDefaults()
     int place = 1; // times and IDs come before the error
     for (const int column : {Model::EnqueuedAt, Model::TransactionId, Model::MessageId, Model::Key})
         header()->moveSection(header()->visualIndex(column), place++);
+    header()->moveSection(header()->visualIndex(Model::Name), 0);
     setDefaultWidths();
 }
 
@@ -413,8 +423,39 @@ void LetterColumns::setSurvey(const ColumnSurvey &survey)
     m_view->viewport()->update();
 }
 
+void LetterColumns::setNames(const NameSurvey &names)
+{
+    const bool hasChanged = std::exchange(m_names, names) != names;
+    if (m_letters)
+        m_letters->setNameTitle(visible(names.title()));
+    if (hasChanged)
+        arrange();
+}
+
+bool LetterColumns::showsName() const
+{
+    return !m_names.fields.isEmpty() && m_choices.value(Model::Name, true);
+}
+
+void LetterColumns::fitName()
+{
+    constexpr int minCharacters = 10;
+    constexpr int maxCharacters = 24;
+    if (m_resized.contains(Model::Name))
+        return;
+    const QFontMetrics metrics = m_view->fontMetrics();
+    const int character = metrics.averageCharWidth();
+    const int content = std::clamp(metrics.horizontalAdvance(m_names.longest) + 2 * character,
+                                   minCharacters * character, maxCharacters * character);
+    header()->resizeSection(Model::Name,
+                            std::max(content + 2 * style::cellPadding(m_view->font()), leastWidth(Model::Name)));
+}
+
 bool LetterColumns::isRedundant(int column) const
 {
+    if ((column == Model::TransactionId || column == Model::MessageId) && showsName()
+        && header()->sortIndicatorSection() != column)
+        return true;
     return m_survey.empty.contains(column) || m_survey.constant.contains(column)
         || (column == Model::Queue && m_scope.oneQueue) || (column == Model::Group && m_scope.oneGroup);
 }
@@ -466,13 +507,16 @@ void LetterColumns::arrange()
         return;
     const QScopedValueRollback arranging(m_arranging, true);
     fitToContent();
+    fitName();
     Choices shown = m_choices;
     // The expiry gives way to the state and to the error, unless the user asked for it.
     const bool isExpiryWanted
         = m_choices.value(Model::ExpiresAt) || header()->sortIndicatorSection() == Model::ExpiresAt;
     shown.insert(Model::ExpiresAt, showsExpiry() && isExpiryWanted);
     shown.insert(Model::State, m_scope.withHandled);
-    shown.insert(Model::Key, m_choices.value(Model::Key, m_survey.varied.contains(Model::Key)));
+    shown.insert(Model::Name, showsName());
+    const bool isKeyTheName = showsName() && m_names.repeatsKey && header()->sortIndicatorSection() != Model::Key;
+    shown.insert(Model::Key, m_choices.value(Model::Key, m_survey.varied.contains(Model::Key) && !isKeyTheName));
     shown.insert(Model::Preview, m_choices.value(Model::Preview, m_survey.empty.contains(Model::Error)));
     if (!m_letters->faultField().isEmpty())
         shown.insert(Model::Error, true);
@@ -625,10 +669,15 @@ void LetterColumns::fillMenu()
     if (!m_letters)
         return;
     for (int column = 0; column < m_letters->columnCount(); ++column) {
-        if (column != Model::State && (m_hasHeaders || !isHeaderColumn(column)))
+        if (column != Model::State && (column != Model::Name || !m_names.fields.isEmpty())
+            && (m_hasHeaders || !isHeaderColumn(column)))
             addColumnAction(column);
     }
     m_menu->addSeparator();
+    if (m_letters->rowCount() > 0) {
+        const LetterEntry &current = m_letters->entry(std::max(0, m_view->currentIndex().row()));
+        m_menu->addMenu(new NameFieldMenu(*m_letters, current, m_names, m_hasHeaders, m_menu));
+    }
     addPathActions();
     m_menu->addSeparator();
     connect(m_menu->addAction(tr("Restore &default columns")), &QAction::triggered, this,

@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "letters/columnsurvey.h"
 #include "letters/cellvalue.h"
+#include "letters/names/namesurvey.h"
 
 #include <QByteArray>
 #include <QMap>
@@ -52,6 +53,7 @@ public:
     void arrange(); //!< for the view's width
     void fitHeaders(); //!< widens columns whose title or time does not fit
     void setSurvey(const ColumnSurvey &survey);
+    void setNames(const NameSurvey &names);
     [[nodiscard]] const ColumnSurvey &survey() const { return m_survey; }
     [[nodiscard]] bool isShown(int column) const;
     //! Carries a row's marks: the error, or else the preview, the message ID or the queue.
@@ -78,6 +80,8 @@ private:
     void adoptLegacyWidths();
     void placeKey(); //!< before the error
     void fitToContent();
+    void fitName();
+    [[nodiscard]] bool showsName() const;
     [[nodiscard]] bool isRedundant(int column) const;
     [[nodiscard]] int room() const; //!< for the error and the preview
     void showIfRoom(int column, int charactersLeft);
@@ -111,6 +115,7 @@ private:
     int m_savedColumns = LetterTableModel::ColumnCount; //!< of the release that saved m_header, without payload fields
     QSet<int> m_resized; //!< by the user; these do not follow their content
     ColumnSurvey m_survey;
+    NameSurvey m_names;
     std::vector<ListColumn> m_automatic = defaultDescriptor().listColumns();
     Scope m_scope;
     bool m_arranging = false;

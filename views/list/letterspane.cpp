@@ -31,8 +31,10 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr auto columnsKey = "letters/columns-3"_L1; // raise the number when columns change their meaning
-constexpr auto formerColumnsKey = "letters/columns-2"_L1; // only read, so that earlier releases can still use it
+constexpr auto columnsKey = "letters/columns-4"_L1; // raise the number when columns change their meaning
+// These are only read, so that earlier releases can still use them.
+constexpr auto formerColumnsKey = "letters/columns-3"_L1;
+constexpr auto oldestColumnsKey = "letters/columns-2"_L1;
 
 } // namespace
 
@@ -42,6 +44,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     , m_filter(new FilterBar(settings, this))
     , m_range(new RangeButton(this))
     , m_surveyor(new ColumnSurveyor(this))
+    , m_nameSurveyor(new NameSurveyor(this))
     , m_table(new LetterTableView(this))
     , m_empty(wrappedLabel("lettersEmpty"_L1, this))
     , m_untimed(new UntimedOffer(this))
@@ -68,6 +71,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
         m_summaryDelay.start();
     });
     connect(m_surveyor, &ColumnSurveyor::surveyed, &m_table->columns(), &LetterColumns::setSurvey);
+    connect(m_nameSurveyor, &NameSurveyor::surveyed, &m_table->columns(), &LetterColumns::setNames);
     connect(m_untimed, &UntimedOffer::accepted, this, [this] { m_table->setFocus(Qt::OtherFocusReason); });
     connect(m_table, &LetterTableView::editRequested, this, [this] {
         chooseLetter(); // a double click comes before the delayed look at the selection
@@ -85,7 +89,8 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     });
     connect(m_notices, &ListNotices::rebindRequested, this, &LettersPane::rebindRequested);
     connect(m_notices, &ListNotices::retryRequested, this, &LettersPane::retryRequested);
-    m_table->columns().restore(settings.value(columnsKey, settings.value(formerColumnsKey)).toByteArray());
+    const QVariant formerColumns = settings.value(formerColumnsKey, settings.value(oldestColumnsKey));
+    m_table->columns().restore(settings.value(columnsKey, formerColumns).toByteArray());
     setSession(nullptr);
 }
 
@@ -161,6 +166,7 @@ void LettersPane::setSession(Session *session)
     m_table->columns().setSurvey({});
     m_surveyor->setLetters(nullptr); // the same list is surveyed again too
     m_surveyor->setLetters(letters);
+    m_nameSurveyor->setLetters(letters);
     m_untimed->setSession(session);
     m_notices->setSession(session);
     m_status->setSession(session);

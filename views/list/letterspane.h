@@ -17,6 +17,7 @@ class QSettings;
 namespace dlo {
 
 class ColumnSurveyor;
+class NameSurveyor;
 class FilterBar;
 class LetterTableView;
 class ListNotices;
@@ -86,6 +87,7 @@ private:
     FilterBar *m_filter;
     RangeButton *m_range;
     ColumnSurveyor *m_surveyor;
+    NameSurveyor *m_nameSurveyor;
     LetterTableView *m_table;
     PlainLabel *m_empty;
     UntimedOffer *m_untimed;

@@ -54,6 +54,14 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Messa
     reflect();
 }
 
+void PayloadColumnDialog::setTexts(const QString &title, const QString &button, const QString &hint)
+{
+    setWindowTitle(title);
+    m_add->setText(button);
+    m_hint = hint;
+    reflect();
+}
+
 void PayloadColumnDialog::build()
 {
     m_path->setObjectName(u"payloadColumnPath"_s);
@@ -106,8 +114,7 @@ void PayloadColumnDialog::reflect()
     m_add->setEnabled(fine && !isSearch);
     const QString invalid = m_hasHeaders ? tr("Invalid path. Enter a JSON Pointer, a JSONPath or header:NAME.")
                                          : tr("Invalid path. Enter a JSON Pointer or a JSONPath.");
-    m_note->setText(fine || typed.isEmpty() ? tr("Numbers sort before text. Messages without this field come last.")
-                                            : invalid);
+    m_note->setText(fine || typed.isEmpty() ? m_hint : invalid);
 }
 
 void PayloadColumnDialog::choose()

@@ -24,6 +24,7 @@ class PayloadColumnDialog final : public QDialog
     Q_OBJECT
 public:
     PayloadColumnDialog(const LetterStore &letters, const MessageDecoder &decoder, bool hasHeaders, QWidget *parent);
+    void setTexts(const QString &title, const QString &button, const QString &hint); //!< for another use of the field
 
 Q_SIGNALS:
     void chosen(const dlo::FieldPath &path);
@@ -38,6 +39,7 @@ private:
     void choose();
 
     bool m_hasHeaders;
+    QString m_hint = tr("Numbers sort before text. Messages without this field come last.");
     QLineEdit *m_path;
     QListView *m_list;
     QStringListModel *m_offered;

@@ -92,6 +92,16 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     updateActions();
 }
 
+void FieldsView::offerNaming()
+{
+    QAction *action = m_table->addAction(tr("Name messages b&y this field"), this, [this] {
+        if (currentRow() >= 0)
+            Q_EMIT namingRequested(m_model->field(currentRow()).pointer);
+    });
+    action->setObjectName("fieldsNameField"_L1);
+    updateActions();
+}
+
 void FieldsView::clear()
 {
     ++m_generation;
@@ -163,7 +173,8 @@ void FieldsView::updateNote()
 void FieldsView::updateActions()
 {
     const bool any = currentRow() >= 0;
-    for (auto *action : {m_copyPointer, m_copyValue, m_show})
+    const auto actions = m_table->actions();
+    for (auto *action : actions)
         action->setEnabled(any);
 }
 

@@ -32,12 +32,15 @@ public:
     void refresh();
     //! Forgets what it shows.
     void clear();
+    void offerNaming(); //!< in the context menu
     [[nodiscard]] bool isReading() const { return m_reading; }
 
 Q_SIGNALS:
     void showRequested(qsizetype position); //!< in the text of the editor
     void refused(const QString &why);
     void leaveRequested();
+
+    void namingRequested(const QString &pointer);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -40,6 +40,7 @@ public:
     void addBelow(QWidget *widget); //!< below the status line
 
     [[nodiscard]] PayloadEditor *editor() const { return m_editor; }
+    [[nodiscard]] EditorPane *editorPane() const { return m_editorPane; }
     [[nodiscard]] Protection protection() const { return m_protection; }
     [[nodiscard]] QString keyName() const { return m_keyName; } //!< see DeadLetter::keyName
     //! The bytes behind the text are those of the letter on the screen, whole and ready to be edited or sent.

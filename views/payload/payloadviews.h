@@ -53,6 +53,7 @@ public:
     void clear();
     [[nodiscard]] PayloadBar *bar() const { return m_bar; }
 
+    [[nodiscard]] FieldsView *fieldsView() const { return m_fields; }
     [[nodiscard]] PayloadView view() const { return m_view; }
     [[nodiscard]] bool showsEditor() const; //!< and not the hex, fields or large text view
     [[nodiscard]] const PayloadController &controller() const { return m_controller; }

@@ -6,8 +6,17 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         bulkredrivecontroller.h
         columnfitter.cpp
         columnfitter.h
+        combinedredrivecontroller.cpp
+        combinedredrivecontroller.h
+        combinedreviewdialog.cpp
+        combinedreviewdialog.h
+        connectionreview.cpp
+        connectionreview.h
+        connectionreviewdelegate.cpp
+        connectionreviewdelegate.h
         fileworkdialog.cpp
         fileworkdialog.h
+        foundletters.h
         importdialog.cpp
         importdialog.h
         lookthrough.h
@@ -23,6 +32,12 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         movetexts.h
         paceform.cpp
         paceform.h
+        pastrundialog.cpp
+        pastrundialog.h
+        pastrunmodel.cpp
+        pastrunmodel.h
+        runexportbutton.cpp
+        runexportbutton.h
         plancontroller.cpp
         plancontroller.h
         planreview.cpp
@@ -43,6 +58,8 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runactions.h
         runcard.cpp
         runcard.h
+        runcardlist.cpp
+        runcardlist.h
         runlistmodel.cpp
         runlistmodel.h
         runpane.cpp

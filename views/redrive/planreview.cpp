@@ -7,6 +7,7 @@
 #include "core/displaytime.h"
 #include "core/workerresult.h"
 #include "letters/manyletters.h"
+#include "letters/names/namecache.h"
 #include "plan/runlauncher.h"
 #include "redrive/changerefusal.h"
 #include "session/session.h"
@@ -157,8 +158,9 @@ void PlanReview::addOffers()
         m_dialog->fields().addWidget(button, 0, Qt::AlignLeading);
     offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
     const QString queue = m_given.letters.anyKey().queue;
-    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix && m_session->policy().hasDlqs()
-                      && m_session->loader().query().queue == queue && m_session->policy().mayMoveAll(queue)
+    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix && !m_given.letters.foundAt()
+                      && m_session->policy().hasDlqs() && m_session->loader().query().queue == queue
+                      && m_session->policy().mayMoveAll(queue)
                       && MoveDialog::whyNotMarked(*m_session, queue).isEmpty());
     connect(offer, &QPushButton::clicked, this, [this] {
         m_dialog->reject();
@@ -192,6 +194,7 @@ void PlanReview::connectFields()
     connect(m_advanced, &AdvancedForm::effectsChanged, this, &PlanReview::recheck);
     connect(m_advanced, &AdvancedForm::changed, this, &PlanReview::updateButtons);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanReview::showDryRun);
+    connect(&m_session->names(), &NameCache::changed, this, &PlanReview::showSubject);
     m_preflight->effects().offerSkipping();
     connect(&m_preflight->effects(), &EffectsView::skipRequested, this, &PlanReview::leaveOut);
     connect(m_session, &Session::permissionsChanged, this, [this] {
@@ -255,7 +258,7 @@ void PlanReview::findScope()
 void PlanReview::takeScope(const PlanScope &scope)
 {
     const bool isFirst = !m_scope;
-    const bool changed = !m_scope || m_scope->leftAloneRows != scope.leftAloneRows;
+    const bool hasChanged = !m_scope || m_scope->leftAloneRows != scope.leftAloneRows;
     m_scope = scope;
     m_dialog->dryRun().setLeftAlone(scope.leftAlone);
     if (isFirst) {
@@ -267,7 +270,7 @@ void PlanReview::takeScope(const PlanScope &scope)
     }
     m_isScopeStale = false;
     showScope();
-    chooseLetters(changed);
+    chooseLetters(hasChanged);
 }
 
 //! The settings that depend on the messages.
@@ -290,7 +293,7 @@ void PlanReview::takeDefaults()
             const QString dlq = *totals.queues.keyBegin();
             m_advanced->setDestination(
                 Destination{hasDefault(dlq) ? defaultDestinationOf(queues, dlq) : soleSourceOf(queues, dlq), {}});
-        } else if (!std::ranges::all_of(totals.queues.keys(), hasDefault)) {
+        } else if (!m_given.letters.foundAt() && !std::ranges::all_of(totals.queues.keys(), hasDefault)) {
             m_advanced->setDestination(Destination());
         }
     } else if (const QString source = impliedDestination(m_session->info().capabilities, m_session->queues(), totals);
@@ -310,7 +313,7 @@ void PlanReview::keepOrderFor(const QString &destination)
     m_advanced->setPace(pace);
 }
 
-void PlanReview::showScope()
+void PlanReview::showSubject()
 {
     const RedriveAction action = m_given.head.action;
     const auto count = std::ssize(m_scope ? m_scope->letters : m_given.letters);
@@ -318,9 +321,14 @@ void PlanReview::showScope()
         = m_session ? m_session->info().capabilities.settlementOf(m_given.letters.anyKey()) : Settlement::Delete;
     m_dialog->setWindowTitle(runtexts::title(action, count, settlement));
     QString facts = m_scope ? sentences::size(m_scope->totals.bytes) : QString();
-    if (m_scope && count == 1)
-        facts.prepend(visible(m_scope->letters.front().name().left(100)) + u" · "_s);
+    if (m_scope && m_session && count == 1)
+        facts.prepend(visible(m_session->names().nameOf(m_scope->letters.front()).label().left(100)) + u" · "_s);
     m_dialog->setSubject(count, m_scope ? m_scope->totals.queues.keys() : QStringList(), settlement, facts);
+}
+
+void PlanReview::showScope()
+{
+    showSubject();
     if (!m_scope || !m_session)
         return;
     const PlanTotals &totals = m_scope->totals;
@@ -330,7 +338,7 @@ void PlanReview::showScope()
     });
     m_advanced->setDetails(
         plantexts::period(totals) + u' '
-        + (hasSources ? plantexts::sources(totals, action, hasDefault) : plantexts::partitions(totals)));
+        + (hasSources ? plantexts::sources(totals, m_given.head.action, hasDefault) : plantexts::partitions(totals)));
 }
 
 //! Where each dead letter makes a copy, those of one message would make several, so the user chooses.
@@ -457,22 +465,48 @@ void PlanReview::updateButtons()
 {
     if (!m_session)
         return;
-    const PreflightReport *report = m_preflight->report();
-    const auto processed
-        = std::ssize(m_letters) - (report ? std::reduce(report->refusals.cbegin(), report->refusals.cend()) : 0);
     m_dialog->setConfirmation(
-        runtexts::confirm(m_given.head.action, processed, m_session->info().capabilities.settlement),
-        whyNot(processed));
+        runtexts::confirm(m_given.head.action, unrefused(), m_session->info().capabilities.settlement), whyNot());
     m_dialog->setDestination(m_advanced->destination().value_or(Destination()).queue);
     m_dialog->setOptionsSummary(m_advanced->summary());
     m_dialog->setCanSwitch(!m_advanced->hasChanges() && m_steps->isEmpty() && !m_keep->isChecked());
     m_save->setEnabled(isComplete()); // also while nothing may be sent
     if (!m_advanced->problem().isEmpty())
         m_dialog->expandOptions();
+    Q_EMIT changed();
 }
 
-QString PlanReview::whyNot(qsizetype processed) const
+Session *PlanReview::session() const
 {
+    return m_session;
+}
+
+void PlanReview::setObstacle(const QString &text)
+{
+    if (std::exchange(m_obstacle, text) != text)
+        updateButtons();
+}
+
+bool PlanReview::isChecking() const
+{
+    const Preflight *check = m_preflight->preflight();
+    return m_isScopeStale || (!m_change && m_changeError.isEmpty())
+        || (check && check->state() == Preflight::State::Running);
+}
+
+qsizetype PlanReview::unrefused() const
+{
+    const PreflightReport *report = m_preflight->report();
+    return std::ssize(m_letters) - (report ? std::reduce(report->refusals.cbegin(), report->refusals.cend()) : 0);
+}
+
+QString PlanReview::whyNot() const
+{
+    if (!m_obstacle.isEmpty())
+        return m_obstacle;
+    if (!m_session)
+        return sentences::whyNot(Reason::NotProbed);
+    const qsizetype processed = unrefused();
     const RedriveAction action = m_given.head.action;
     if (const auto reason = m_session->policy().may(action, nullptr).reason; reason != Reason::NothingSelected)
         return sentences::whyNot(reason);
@@ -535,6 +569,8 @@ SavedPlan PlanReview::plan() const
     head.name = m_given.head.name;
     if (m_session)
         stampPlan(head, m_session->broker(), m_session->info(), m_session->profile().name, m_session->profile().url);
+    if (const EpochMs foundAt = m_letters.foundAt().value_or(0); foundAt > 0)
+        head.madeAt = foundAt; // a message that was removed since must not be replaced by an identical one
     head.account = m_given.head.account;
     head.payloadsAtBroker = m_given.head.payloadsAtBroker && !pushes();
     head.ids = m_given.head.ids;

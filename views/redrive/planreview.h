@@ -43,6 +43,11 @@ public:
     PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *window);
 
     [[nodiscard]] ReviewDialog *dialog() const { return m_dialog; }
+    [[nodiscard]] Session *session() const;
+    [[nodiscard]] RedriveAction action() const { return m_given.head.action; }
+    [[nodiscard]] bool isChecking() const; //!< the result of the dry run is still to come
+    [[nodiscard]] QString whyNot() const; //!< empty: it may be confirmed now
+    void setObstacle(const QString &text); //!< the caller's own reason against confirming; empty: none
     //! As the fields are now.
     [[nodiscard]] SavedPlan plan() const;
     //! The same, to be run now: with no side effects but those that are shown.
@@ -55,6 +60,7 @@ public:
     void prepareLookup(const QStringList &fields);
 
 Q_SIGNALS:
+    void changed(); //!< whyNot() or the dry run
     void saveRequested();
     void moveRequested(); //!< a server-side redrive of the listed queue, instead of this plan
     void replacementRequested(const dlo::SavedPlan &plan); //!< to be reviewed instead of this plan
@@ -75,6 +81,7 @@ private:
     void leaveOut(const QSet<quint32> &rows);
     void keepOrderFor(const QString &destination);
     void chooseLetters(bool scopeChanged);
+    void showSubject();
     void showScope();
     void recheck();
     void showFidelity();
@@ -83,7 +90,7 @@ private:
 
     [[nodiscard]] bool pushes() const;
     [[nodiscard]] bool isComplete() const; //!< the fields make a plan
-    [[nodiscard]] QString whyNot(qsizetype processed) const;
+    [[nodiscard]] qsizetype unrefused() const;
     [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
 
     ReviewDialog *m_dialog;
@@ -98,6 +105,7 @@ private:
     PlannedLetters m_letters; //!< of the plan
     std::optional<Change> m_change; //!< nothing: it is being typed, or invalid
     QString m_changeError;
+    QString m_obstacle;
 
     SaveFixForm *m_fix = nullptr; //!< null unless a fix is reviewed
     StepList *m_steps = nullptr;

@@ -100,7 +100,13 @@ void RunPane::buildLayout()
     column->addLayout(filters);
     column->addWidget(m_table, 1);
     column->addWidget(m_empty);
-    column->addWidget(buttonRow({m_pause, m_stop, m_again}));
+    auto *exported = hiddenBanner("runExported"_L1, this);
+    auto *save = new RunExportButton([this] { return m_rows->results(); }, this);
+    connect(save, &RunExportButton::finished, exported, [exported](const QString &sentence, bool isSaved) {
+        exported->show(isSaved ? Banner::Kind::Info : Banner::Kind::Error, {sentence, {}});
+    });
+    column->addWidget(exported);
+    column->addWidget(buttonRow({m_pause, m_stop, m_again, save}));
 }
 
 bool RunPane::isOpen() const

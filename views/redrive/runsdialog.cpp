@@ -9,6 +9,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/rowtable.h"
 #include "views/redrive/columnfitter.h"
+#include "views/redrive/pastrundialog.h"
 #include "views/redrive/runlistmodel.h"
 #include "views/redrive/runstatus.h"
 #include "views/text/runtexts.h"
@@ -33,6 +34,7 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     , m_empty(wrappedLabel("runsEmpty"_L1, this))
     , m_details(wrappedLabel("runsDetails"_L1, this))
     , m_onlyDied(checkBox("runsOnlyDied"_L1, tr("Only runs with repeat &failures"), this))
+    , m_messages(plainButton("runsMessages"_L1, tr("&Messages…"), this))
     , m_goOn(plainButton("runsGoOn"_L1, tr("&Resume…"), this))
     , m_giveUp(plainButton("runsGiveUp"_L1, tr("&Abandon…"), this))
 {
@@ -49,6 +51,11 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] { reflect(); });
     connect(m_runs, &QAbstractItemModel::dataChanged, this, [this] { reflect(); });
+    connect(m_messages, &QPushButton::clicked, this, [this] {
+        if (const auto run = current())
+            (new PastRunDialog(m_journal, *run, this))->open();
+    });
+    connect(m_table, &QAbstractItemView::doubleClicked, m_messages, &QPushButton::click);
     connect(m_goOn, &QPushButton::clicked, this, [this] {
         if (const auto run = current())
             Q_EMIT resumeRequested(*run);
@@ -78,7 +85,7 @@ void RunsDialog::buildLayout()
     connect(m_onlyDied, &QCheckBox::toggled, this, &RunsDialog::fill);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    for (auto *button : {m_goOn, m_giveUp})
+    for (auto *button : {m_messages, m_goOn, m_giveUp})
         ways->addWidget(button);
     ways->addStretch(1);
     auto *column = dialogColumn(this);
@@ -162,6 +169,7 @@ void RunsDialog::reflect()
     m_table->setVisible(any);
     const auto run = current();
     const bool interrupted = run && RunListModel::isInterrupted(*run);
+    m_messages->setVisible(any);
     m_goOn->setVisible(any);
     m_giveUp->setVisible(any);
     const auto whyNot = run ? runtexts::whyNotResume(*run, m_session) : QString();

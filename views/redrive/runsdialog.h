@@ -59,6 +59,7 @@ private:
     PlainLabel *m_details;
     QCheckBox *m_onlyDied;
     std::vector<RedriveSummary> m_all;
+    QPushButton *m_messages;
     QPushButton *m_goOn;
     QPushButton *m_giveUp;
     QTimer m_later; //!< the journal changes often while a run goes on

@@ -3,6 +3,7 @@
 
 #include "views/redrive/runtablemodel.h"
 
+#include "redrive/plannames.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/runtexts.h"
@@ -17,8 +18,37 @@ namespace dlo {
 RunTableModel::RunTableModel(RedriveRunner *run, QObject *parent)
     : QAbstractTableModel(parent)
     , m_run(run)
+    , m_decoder(MessageDecoder::of(run->redriver().broker()))
+    , m_names(new NameCache(run->redriver().origin().connection, m_decoder, this))
 {
+    connect(m_names, &NameCache::changed, this, [this] {
+        if (rowCount() > 0)
+            Q_EMIT dataChanged(index(0, Letter), index(rowCount() - 1, Letter));
+    });
     connect(run, &RedriveRunner::progressed, this, &RunTableModel::take);
+}
+
+RunResults RunTableModel::results() const
+{
+    RunResults results{.page = std::bind_front(&RunTableModel::resultPage, QPointer(this)), .decoder = m_decoder};
+    if (m_run) {
+        results.run = m_run->run();
+        results.count = std::ssize(m_run->plan().letters);
+        results.connection = m_run->redriver().origin().connection;
+        results.whole = m_run->plan().whole;
+    }
+    return results;
+}
+
+QCoro::Task<RunResults::Page> RunTableModel::resultPage(QPointer<const RunTableModel> model, qsizetype first)
+{
+    if (!model || !model->m_run)
+        co_return fail({.kind = ErrorKind::Cancelled});
+    const PlannedLetters &letters = model->m_run->plan().letters;
+    std::vector<RunResultRow> rows;
+    for (qsizetype at = first; at < first + RunResults::pageSize && at < std::ssize(letters); ++at)
+        rows.push_back({letters[std::size_t(at)], model->text(at, Outcome), model->text(at, Why)});
+    co_return rows;
 }
 
 bool RunTableModel::isTrouble(RowState state)
@@ -139,6 +169,8 @@ QVariant RunTableModel::data(const QModelIndex &index, int role) const
         return {};
     if (role == Qt::DisplayRole)
         return text(letterOf(index.row()), index.column());
+    if (role == Qt::ToolTipRole && index.column() == Letter)
+        return PlainLabel::literalToolTip(m_run->plan().letters[std::size_t(letterOf(index.row()))].name());
     if (role == Qt::ToolTipRole)
         return PlainLabel::literalToolTip(text(letterOf(index.row()), index.column()));
     if (role == Qt::TextAlignmentRole && index.column() == Tries)
@@ -152,7 +184,7 @@ QString RunTableModel::text(qsizetype letter, int column) const
     const auto &row = m_run->row(letter);
     switch (column) {
     case Letter:
-        return dead.name();
+        return m_names->nameOf(dead, payloadLoader(m_run->plan().whole)).text;
     case Place:
         return sentences::destination({dead.address.queue, dead.address.partition.value_or(QString())});
     case Outcome:

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/redriverunner.h"
+#include "views/redrive/runexportbutton.h"
 
 #include <QAbstractTableModel>
 #include <QPointer>
@@ -13,6 +14,8 @@
 #include <vector>
 
 namespace dlo {
+
+class NameCache;
 
 /*! The letters of a run, a row each, in the plan's order: which, where it stands, and why. GUI thread. */
 class RunTableModel : public QAbstractTableModel
@@ -41,6 +44,7 @@ public:
     [[nodiscard]] Show shown() const { return m_show; }
     //! Those of which what was sent died again.
     void setDied(QSet<LetterKey> died);
+    [[nodiscard]] RunResults results() const; //!< of all messages, whatever is shown
     //! Letters in trouble, whatever is shown.
     [[nodiscard]] static bool isTrouble(RowState state);
 
@@ -54,10 +58,13 @@ private:
     void reflect(qsizetype letter);
     [[nodiscard]] bool belongs(qsizetype letter) const;
     void fill();
+    static QCoro::Task<RunResults::Page> resultPage(QPointer<const RunTableModel> model, qsizetype first);
     [[nodiscard]] qsizetype letterOf(int row) const;
     [[nodiscard]] QString text(qsizetype letter, int column) const;
 
     QPointer<RedriveRunner> m_run;
+    MessageDecoder m_decoder;
+    NameCache *m_names;
     Show m_show = Show::All;
     std::vector<qsizetype> m_some; //!< when not all are shown: letters, ascending
     QSet<LetterKey> m_died;

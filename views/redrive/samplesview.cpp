@@ -7,6 +7,7 @@
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
+#include "redrive/plannames.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
@@ -36,21 +37,11 @@ constexpr qsizetype mostText = 300; // characters of an error
 constexpr qsizetype mostBytesAtOnce = qsizetype(16) * 1024; // of a payload that is changed and compared at once
 constexpr int indexRole = Qt::UserRole;
 
-void showSampleError(QTreeWidgetItem &item, const DeadLetter &letter)
-{
-    const auto &id = letter.name();
-    const QString error = quickMaskedError(DisplayMask::active(), letter, DisplayMask::decoderFor()).left(mostText);
-    item.setText(4, visible(error.section(u'\n', 0, 0)));
-    item.setToolTip(0, PlainLabel::literalToolTip(id + u": "_s + error));
-}
-
 QTreeWidgetItem *itemOf(const DeadLetter &letter, qsizetype index)
 {
-    const auto &id = letter.name();
     auto *item
-        = new QTreeWidgetItem({visible(id), visible(letter.address.partition.value_or(QString())),
+        = new QTreeWidgetItem({QString(), visible(letter.address.partition.value_or(QString())),
                                sentences::groupName(letter.failedGroup()), sentences::size(letter.payload.size())});
-    showSampleError(*item, letter);
     item->setData(0, indexRole, index);
     return item;
 }
@@ -91,12 +82,27 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         if (m_showsExcerpt && m_session)
             showChosen();
-        for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
-            auto *item = m_list->topLevelItem(row);
-            if (const auto index = item->data(0, indexRole); index.isValid())
-                showSampleError(*item, m_letters[std::size_t(index.toLongLong())]);
-        }
     });
+    connect(&session->names(), &NameCache::changed, this, [this] {
+        showNamesAndErrors();
+        arrange();
+    });
+}
+
+void SamplesView::showNamesAndErrors()
+{
+    const MaskRules masks = DisplayMask::activeFor(m_session->profile().id);
+    for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
+        QTreeWidgetItem *item = m_list->topLevelItem(row);
+        const QVariant index = item->data(0, indexRole);
+        if (!index.isValid())
+            continue;
+        const DeadLetter letter = m_letters[std::size_t(index.toLongLong())];
+        const QString error = quickMaskedError(masks, letter, m_session->letters().decoder()).left(mostText);
+        item->setText(0, visible(m_session->names().nameOf(letter, payloadLoader(m_whole)).text));
+        item->setText(4, visible(error.section(u'\n', 0, 0)));
+        item->setToolTip(0, PlainLabel::literalToolTip(letter.name() + u": "_s + error));
+    }
 }
 
 //! With a change, the list shrinks to its IDs and the diff takes the room beside it.
@@ -123,7 +129,7 @@ void SamplesView::setLetters(const PlannedLetters &letters)
     m_letters = letters;
     m_list->setHidden(letters.size() == 1);
     const auto listing = ++m_listing;
-    onWorker(spreadSamples, letters, mostSamples, DisplayMask::decoderFor())
+    onWorker(spreadSamples, letters, mostSamples, m_session->letters().decoder())
         .then(this, [this, listing](const std::vector<qsizetype> &samples) {
             if (listing == m_listing)
                 fillList(samples);
@@ -134,6 +140,7 @@ void SamplesView::fillList(const std::vector<qsizetype> &samples)
 {
     for (const auto index : samples)
         m_list->addTopLevelItem(itemOf(m_letters[std::size_t(index)], index));
+    showNamesAndErrors();
     const auto count = std::ssize(samples);
     m_list->headerItem()->setText(
         0, count < std::ssize(m_letters) ? tr("Sample: %L1 of %L2").arg(count).arg(m_letters.size()) : tr("Message"));
@@ -238,7 +245,7 @@ void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNo
     using Trouble = SamplePreview::Trouble;
     // That it is closed is why it may not be sent.
     QStringList lines{preview.trouble == Trouble::Closed ? QString() : whyNot, words(preview)};
-    if (m_showsExcerpt && !preview.isChanged && !DisplayMask::active().masksPayloads())
+    if (m_showsExcerpt && !preview.isChanged && !DisplayMask::activeFor(m_session->profile().id).masksPayloads())
         lines += visible(sentences::payloadExcerpt(preview.sent));
     lines.removeAll(QString());
     showLine(m_words, lines.join(u'\n'));
@@ -251,7 +258,8 @@ void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNo
                          .sent = preview.sent,
                          .normaliser = preview.isDecoded ? Broker::Normaliser() : m_session->normaliser(),
                          .broker = sentences::generation(m_session->info()),
-                         .wrapper = preview.wrapper});
+                         .wrapper = preview.wrapper,
+                         .connection = m_session->profile().id});
     }
     Q_EMIT shown();
 }

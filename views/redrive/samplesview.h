@@ -58,6 +58,7 @@ Q_SIGNALS:
 
 private:
     void fillList(const std::vector<qsizetype> &samples);
+    void showNamesAndErrors();
     void arrange();
     void showPreview(const SamplePreview &preview, const QString &whyNot);
     [[nodiscard]] std::optional<DeadLetter> chosen() const;

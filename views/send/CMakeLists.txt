@@ -18,6 +18,8 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         leftoutmodel.h
         messagereview.cpp
         messagereview.h
+        namechoice.cpp
+        namechoice.h
         preflightpanel.cpp
         preflightpanel.h
         questiondialog.cpp

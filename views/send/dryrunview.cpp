@@ -108,6 +108,11 @@ DryRunView::DryRunView(QWidget *parent)
     showDryRun(nullptr);
 }
 
+void DryRunView::setNames(NameCache &names)
+{
+    m_leftOut->setNames(names);
+}
+
 void DryRunView::showDryRun(const Preflight *dryRun)
 {
     m_dryRun = dryRun;

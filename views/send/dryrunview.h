@@ -14,6 +14,7 @@ class QTreeView;
 namespace dlo {
 
 class LeftOutModel;
+class NameCache;
 class PlainLabel;
 
 /*! The result of the review's dry run: how many messages are ready, where they go, and which are left out and
@@ -24,6 +25,7 @@ class DryRunView final : public QWidget
 public:
     explicit DryRunView(QWidget *parent);
 
+    void setNames(NameCache &names);
     void showDryRun(const Preflight *dryRun); //!< whenever its state changes; null: none is running
     void setLeftAlone(const PlannedLetters &messages) { m_leftAlone = messages; } //!< that a fix does not match
 

@@ -3,6 +3,7 @@
 
 #include "views/send/leftoutmodel.h"
 
+#include "redrive/plannames.h"
 #include "views/common/plainlabel.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/runtexts.h"
@@ -15,6 +16,21 @@ namespace {
 //! A tree view lays out every row on the GUI thread. The last row counts the rest.
 constexpr std::size_t mostLeftOutRows = 10'000;
 } // namespace
+
+void LeftOutModel::setNames(NameCache &names)
+{
+    m_names = &names;
+    connect(&names, &NameCache::changed, this, [this] {
+        if (rowCount() > 0)
+            Q_EMIT dataChanged(index(0, Message), index(rowCount() - 1, Message));
+    });
+}
+
+QString LeftOutModel::nameOf(const DeadLetter &letter) const
+{
+    return m_names ? m_names->nameOf(letter, m_dryRun ? payloadLoader(m_dryRun->plan().whole) : nullptr).text
+                   : letter.name();
+}
 
 void LeftOutModel::setMessages(const Preflight *dryRun, const PlannedLetters &leftAlone)
 {
@@ -54,14 +70,14 @@ QString LeftOutModel::text(std::size_t row, int column) const
         return column == Message ? tr("and %Ln more message(s)", nullptr, int(rest)) : QString();
     if (row >= m_rows.size()) {
         if (column == Message)
-            return m_leftAlone[row - m_rows.size()].name();
+            return nameOf(m_leftAlone[row - m_rows.size()]);
         return column == Outcome ? tr("Left alone") : tr("The fix does not match this payload.");
     }
     if (!m_dryRun)
         return {};
     const RedriveRow &checked = m_dryRun->row(m_rows[row]);
     if (column == Message)
-        return m_dryRun->plan().letters[m_rows[row]].name();
+        return nameOf(m_dryRun->plan().letters[m_rows[row]]);
     if (column == Outcome && (checked.code == VerdictCode::TakenAlong || checked.code == VerdictCode::SentWithOther))
         return tr("Handled together");
     if (column == Outcome)

@@ -12,6 +12,8 @@
 
 namespace dlo {
 
+class NameCache;
+
 //! The messages that a run would not process, with the reason for each. GUI thread.
 class LeftOutModel final : public QAbstractTableModel
 {
@@ -26,6 +28,7 @@ public:
     };
     using QAbstractTableModel::QAbstractTableModel;
 
+    void setNames(NameCache &names); //!< without them, messages have their IDs
     //! The rows of \a dryRun, which has finished or is null, followed by \a leftAlone, which a fix does not match.
     void setMessages(const Preflight *dryRun, const PlannedLetters &leftAlone);
 
@@ -35,8 +38,10 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    [[nodiscard]] QString nameOf(const DeadLetter &letter) const;
     [[nodiscard]] QString text(std::size_t row, int column) const;
 
+    QPointer<NameCache> m_names;
     QPointer<const Preflight> m_dryRun;
     std::vector<quint32> m_rows; //!< of m_dryRun
     PlannedLetters m_leftAlone;

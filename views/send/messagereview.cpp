@@ -7,6 +7,7 @@
 #include "brokers/queueroles.h"
 #include "brokers/redrivesearch.h"
 #include "core/workerresult.h"
+#include "letters/names/namecache.h"
 #include "redrive/plantotals.h"
 #include "session/session.h"
 #include "views/common/colours.h"
@@ -93,12 +94,18 @@ MessageReview::MessageReview(const SendPlan &plan, Session *session, QSettings *
     connect(&m_dialog->reason(), &QLineEdit::textChanged, this, &MessageReview::updateConfirmation);
     connect(&m_dialog->preflight(), &PreflightPanel::changed, this, &MessageReview::updateConfirmation);
     connect(session, &Session::permissionsChanged, this, &MessageReview::updateConfirmation);
+    connect(&session->names(), &NameCache::changed, this, [this] {
+        showSubject(m_bytes);
+        if (m_plan.action == RedriveAction::Remove)
+            describeDelete();
+    });
     recheck();
 }
 
 void MessageReview::showSubject(std::optional<qsizetype> bytes)
 {
-    const QString name = visible(m_plan.letter.name().left(100));
+    m_bytes = bytes;
+    const QString name = visible(m_session->names().nameOf(row()).label().left(100));
     m_dialog->setSubject(1, {row().address.queue}, m_session->info().capabilities.settlementOf(row().key()),
                          bytes ? name + u" · "_s + sentences::size(*bytes) : name);
 }
@@ -107,7 +114,7 @@ void MessageReview::describeDelete()
 {
     const DeadLetter &letter = m_plan.letter;
     const auto &address = letter.address;
-    const QString id = visible(letter.name());
+    const QString id = visible(m_session->names().nameOf(row()).text);
     if (m_session->policy().marksHandled(letter.key())) {
         m_dialog->setWindowTitle(tr("Discard message"));
         const auto marked = m_session->policy().listsHandled()
@@ -115,8 +122,7 @@ void MessageReview::describeDelete()
                  "retention removes it, and can be reopened.")
             : tr("Marks message %1 in %2 as discarded without redriving it. It stays on the broker until "
                  "retention removes it.");
-        m_dialog->setNotice(
-            marked.arg(letter.messageId.isEmpty() ? id : visible(letter.messageId), visible(address.queue)));
+        m_dialog->setNotice(marked.arg(id, visible(address.queue)));
         return;
     }
     m_dialog->setWindowTitle(tr("Delete message"));

@@ -80,6 +80,7 @@ private:
     ReviewDialog *m_dialog;
     SendPlan m_plan;
     QPointer<Session> m_session;
+    std::optional<qsizetype> m_bytes; //!< as the subject states them
     // A delete has none of these.
     PlainLabel *m_hidden = nullptr; //!< the invisible characters in the destination
     QCheckBox *m_envelope = nullptr;

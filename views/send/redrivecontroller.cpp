@@ -72,16 +72,14 @@ void RedriveController::askToResolve(const JournalEntry &entry, QWidget *over)
     if (!m_session || isAsking())
         return;
     const bool mayResend = m_session->info().capabilities.deduplication != Deduplication::None;
-    const auto *dialog
-        = ask({.name = u"resolve"_s,
-               .title = tr("Resolve unknown outcome"),
-               .subject = tr("%1: %2").arg(
-                   entrytexts::action(entry),
-                   entrytexts::letterName(entry.letter, entrytexts::listedName(m_session, entry.letter))),
-               .lines = entrytexts::findingOut(entry, mayResend),
-               .confirm = tr("&Resolve"),
-               .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }},
-              over);
+    const auto *dialog = ask(
+        {.name = u"resolve"_s,
+         .title = tr("Resolve unknown outcome"),
+         .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterNameIn(m_session, entry.letter)),
+         .lines = entrytexts::findingOut(entry, mayResend),
+         .confirm = tr("&Resolve"),
+         .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }},
+        over);
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, entry] {
         if (m_session)
             follow(m_session->redriver().resolve(entry), entry.letter);
@@ -105,16 +103,14 @@ void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QW
     const auto busy = [this, key = entry.letter] {
         return m_session && m_session->redriver().isBusy(key) ? sentences::whyNot(Reason::Busy) : QString();
     };
-    const auto *dialog
-        = ask({.name = u"settle"_s,
-               .title = tr("Set outcome manually"),
-               .subject = tr("%1: %2").arg(
-                   entrytexts::action(entry),
-                   entrytexts::letterName(entry.letter, entrytexts::listedName(m_session, entry.letter))),
-               .lines = entrytexts::settling(entry, happened),
-               .confirm = confirm,
-               .whyNot = busy},
-              over);
+    const auto *dialog = ask(
+        {.name = u"settle"_s,
+         .title = tr("Set outcome manually"),
+         .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterNameIn(m_session, entry.letter)),
+         .lines = entrytexts::settling(entry, happened),
+         .confirm = confirm,
+         .whyNot = busy},
+        over);
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, entry, happened] {
         if (m_session)
             follow(m_session->redriver().settle(entry, happened), entry.letter);
@@ -134,7 +130,7 @@ void RedriveController::askToSendAgain(const LetterKey &letter)
     const auto *dialog
         = ask({.name = u"sendAgain"_s,
                .title = tr("Send again?"),
-               .subject = entrytexts::letterName(letter, entrytexts::listedName(m_session, letter)),
+               .subject = entrytexts::letterNameIn(m_session, letter),
                .lines = {tr("This message, or one with the same origin, was already sent."),
                          tr("Sending it again delivers a duplicate, unless the broker still recognises its ID.")},
                .confirm = tr("&Send again"),

@@ -145,6 +145,7 @@ void ReviewDialog::buildHead(QVBoxLayout *column)
 
     column->addWidget(m_causes = new CauseNotesView(m_session->profile().id, this));
     column->addWidget(m_dryRun = new DryRunView(this));
+    m_dryRun->setNames(m_session->names());
     m_lost = addHiddenLine(column, m_name + u"Lost"_s);
     column->addWidget(m_preflight = new PreflightPanel(m_session, m_name + u"Effects"_s, this));
 }
@@ -357,7 +358,7 @@ void ReviewDialog::fit()
     const int content = m_content->sizeHint().height() + style::gap;
     const int others = heightOfLayout(*layout(), width()) - (m_content->isHidden() ? 0 : content)
         + heightOfLayout(*m_body->widget()->layout(), width() - 2 * style::largeGap);
-    const int highest = (screen()->availableSize() - reviewFrame).height();
+    const int highest = isWindow() ? (screen()->availableSize() - reviewFrame).height() : height();
     m_content->setHidden(m_toggle->isChecked() && others <= highest && others + content > highest);
     growTo({m_body->widget()->minimumSizeHint().width() + 2 * style::largeGap,
             others + (m_content->isHidden() ? 0 : content)});
@@ -366,6 +367,8 @@ void ReviewDialog::fit()
 //! As far as the screen allows. The dialog never shrinks.
 void ReviewDialog::growTo(QSize wanted)
 {
+    if (!isWindow())
+        return;
     const QRect available = screen()->availableGeometry();
     const QSize grown = wanted.boundedTo(available.size() - reviewFrame).expandedTo(size());
     if (grown == size())

@@ -5,6 +5,8 @@
 
 #include "core/displaytime.h"
 #include "journal/entries/journalrescues.h"
+#include "letters/names/namecache.h"
+#include "masking/displaymask.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/send/unfinishedbatchpane.h"
@@ -19,6 +21,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -65,6 +68,14 @@ UnfinishedDialog::UnfinishedDialog(Session *session, QWidget *parent)
     connect(session, &Session::permissionsChanged, this, &UnfinishedDialog::fill);
     connect(session, &Session::stateChanged, this, &UnfinishedDialog::updateButtons);
     connect(&session->redriver(), &Redriver::busyChanged, this, &UnfinishedDialog::updateButtons);
+    connect(&session->names(), &NameCache::invalidated, this, [this] {
+        ++m_naming;
+        if (!DisplayMask::activeFor(m_session->profile().id).isEmpty()) // It may quote a value.
+            m_banner->dismiss();
+        m_values.clear();
+        updateRows();
+        loadNames(m_entries);
+    });
     connect(session, &QObject::destroyed, this, &QDialog::reject);
     fill();
     m_list->setFocus();
@@ -191,13 +202,14 @@ void UnfinishedDialog::fill()
 QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
 {
     const QPointer self(this);
-    const qsizetype known = m_names.size();
+    const quint64 naming = m_naming;
+    std::vector<DeadLetter> letters;
     for (const JournalEntry &entry : std::as_const(entries)) {
-        if (m_names.contains(entry.letter))
+        if (m_values.contains(entry.letter))
             continue;
-        m_names.insert(entry.letter, {});
+        m_values.insert(entry.letter, {});
         const auto letter = co_await m_session->journal().kept(entry.id);
-        if (!self || !m_session)
+        if (!self || !m_session || naming != m_naming)
             co_return;
         if (!letter)
             continue;
@@ -205,9 +217,25 @@ QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
         if (const QString id = loggedId(entry, *letter, m_session->info().capabilities);
             entry.run != 0 && id != letter->name())
             m_loggedIds.insert(entry.letter, id);
+        letters.push_back(*letter);
     }
-    if (m_names.size() == known)
+    if (letters.empty())
         co_return;
+    updateRows(); // The IDs do not wait for a decoder.
+    const auto names = co_await nameOnWorker(m_session->names().namer(), letters);
+    if (!self || !m_session || naming != m_naming)
+        co_return;
+    for (const auto &[letter, name] : std::views::zip(letters, names)) {
+        if (name.field.isEmpty())
+            continue;
+        m_values.insert(letter.key(), name.label());
+        m_session->names().insert(letter.key(), name);
+    }
+    updateRows();
+}
+
+void UnfinishedDialog::updateRows()
+{
     for (int row = 0; row < m_entries.size(); ++row)
         m_list->item(row)->setText(rowText(m_entries.at(row)));
     showCurrent();
@@ -216,7 +244,8 @@ QCoro::Task<> UnfinishedDialog::loadNames(QList<JournalEntry> entries)
 QString UnfinishedDialog::messageName(const LetterKey &letter) const
 {
     const QString name = m_names.value(letter);
-    return entrytexts::letterName(letter, name.isEmpty() ? entrytexts::listedName(m_session, letter) : name);
+    return entrytexts::letterName(letter, name.isEmpty() ? entrytexts::listedName(m_session, letter) : name,
+                                  m_values.value(letter));
 }
 
 QString UnfinishedDialog::rowText(const JournalEntry &entry) const

@@ -50,6 +50,7 @@ private:
     QCoro::Task<> askArrivedUpTo();
     void fill();
     QCoro::Task<> loadNames(QList<JournalEntry> entries);
+    void updateRows();
     [[nodiscard]] QString messageName(const LetterKey &letter) const;
     [[nodiscard]] QString rowText(const JournalEntry &entry) const;
     void reselect(const std::vector<JournalEntry> &entries);
@@ -58,7 +59,9 @@ private:
 
     QPointer<Session> m_session;
     QList<JournalEntry> m_entries; //!< as listed
-    QHash<LetterKey, QString> m_names; //!< from the trash; empty while it is being read
+    QHash<LetterKey, QString> m_names; //!< from the trash
+    QHash<LetterKey, QString> m_values; //!< of the identifying fields
+    quint64 m_naming = 0; //!< changes with the masking rules and the fields, so that late values are dropped
     QHash<LetterKey, QString> m_loggedIds; //!< of the copies of a run, where they differ from the names
     qint64 m_chosen = 0; //!< the entry that a person chose or is shown first; it leaves the list while it is worked on
     Banner *m_banner;

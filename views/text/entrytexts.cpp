@@ -6,6 +6,7 @@
 #include "core/displaytime.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/outcometable.h"
+#include "letters/names/namecache.h"
 #include "session/session.h"
 #include "session/brokerkey.h"
 #include "views/text/sentences.h"
@@ -50,6 +51,17 @@ QString letterName(const LetterKey &key, const QString &name)
     if (key.group.isEmpty())
         return Tr::tr("%1, message %2").arg(visible(key.queue), visible(id));
     return Tr::tr("%1 › %2, transaction %3").arg(visible(key.queue), sentences::groupName(key.group), visible(id));
+}
+
+QString letterName(const LetterKey &key, const QString &name, const QString &value)
+{
+    return value.isEmpty() || value == name ? letterName(key, name)
+                                            : visible(value) + QStringLiteral(" · ") + letterName(key, name);
+}
+
+QString letterNameIn(Session *session, const LetterKey &key)
+{
+    return letterName(key, listedName(session, key), session ? session->names().recentLabel(key) : QString());
 }
 
 QString listedName(Session *session, const LetterKey &key)

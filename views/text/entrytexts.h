@@ -18,6 +18,10 @@ namespace entrytexts {
 
 //! "orders › billing, transaction tx-1": which dead letter.
 [[nodiscard]] QString letterName(const LetterKey &key, const QString &name = {});
+//! The same after \a value, the MessageName::label(), unless that is empty or is the ID.
+[[nodiscard]] QString letterName(const LetterKey &key, const QString &name, const QString &value);
+//! The same with what \a session knows of the message.
+[[nodiscard]] QString letterNameIn(Session *session, const LetterKey &key);
 //! DeadLetter::name() if the message is in the list, else an ID from its key.
 [[nodiscard]] QString listedName(Session *session, const LetterKey &key);
 //! "orders › billing, failed 10:32": the same for who has just seen it.

@@ -404,11 +404,12 @@ QString summaryOf(const Verdict &verdict)
     if (verdict.outcome != Outcome::Done || verdict.code != VerdictCode::None)
         return {};
     constexpr qsizetype longestId = 20;
+    constexpr qsizetype longestName = 31; // shorter than any UUID
     const auto &key = verdict.letter;
     const auto &whole = !verdict.name.isEmpty() ? verdict.name
         : key.transactionId.isEmpty()           ? key.rowId
                                                 : key.transactionId;
-    const auto id = visible(whole.size() > longestId ? whole.left(longestId - 1) + u'…' : whole);
+    const auto id = visible(whole.size() > longestName ? whole.left(longestId - 1) + u'…' : whole);
     QString summary;
     if (verdict.action == RedriveAction::Replay)
         summary = Tr::tr("Replayed %1.", "a message ID").arg(id);

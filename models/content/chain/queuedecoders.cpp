@@ -6,6 +6,7 @@
 #include "content/chain/decryption.h"
 #include "content/chain/encryptedvalue.h"
 #include "content/chain/keyring.h"
+#include "content/namefields.h"
 #include "storage/lockedfile.h"
 
 #include <QCryptographicHash>
@@ -30,6 +31,8 @@ QueueDecoders::QueueDecoders(const QString &journalFile, const QString &brokerKe
     : m_folder(QFileInfo(journalFile).absolutePath() + "/decoders/"_L1 + hashedName(brokerKey))
     , m_keys(std::move(keys))
     , m_schemaFiles(std::move(schemaFiles))
+    , m_nameFields(std::make_shared<NameFields>(QFileInfo(journalFile).absolutePath() + "/names/"_L1
+                                                + hashedName(brokerKey) + ".json"_L1))
     , m_automatic(std::make_shared<DecoderChain>(ChainSettings(), m_keys))
     , m_hasFolder(QFileInfo::exists(QFileInfo(m_folder).path()) && mayExist(m_folder))
 { }
@@ -38,6 +41,7 @@ std::shared_ptr<QueueDecoders> QueueDecoders::detached() const
 {
     auto copy = std::make_shared<QueueDecoders>(m_folder, QString(), m_keys, m_schemaFiles);
     copy->m_folder = m_folder;
+    copy->m_nameFields = m_nameFields;
     copy->m_hasFolder = m_hasFolder.load();
     return copy;
 }

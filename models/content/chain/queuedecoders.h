@@ -11,6 +11,8 @@
 
 namespace dlo {
 
+class NameFields;
+
 /*! The decoder chains of one broker's queues. Each is a file in the user's data folder, read when it is first needed.
  * These files are the only source of a codec's command. Thread-safe. */
 class QueueDecoders
@@ -45,6 +47,7 @@ public:
     [[nodiscard]] bool hasDecrypted() const;
     //! Of the JSON Schemas that are attached to queues.
     [[nodiscard]] const SchemaFiles &schemaFiles() const { return m_schemaFiles; }
+    [[nodiscard]] const std::shared_ptr<NameFields> &nameFields() const { return m_nameFields; }
 
 private:
     [[nodiscard]] QString fileOf(const QString &queue) const;
@@ -54,6 +57,7 @@ private:
     QString m_folder;
     std::shared_ptr<KeyRing> m_keys;
     SchemaFiles m_schemaFiles;
+    std::shared_ptr<NameFields> m_nameFields;
     Chain m_automatic;
     std::atomic_bool m_hasFolder;
     mutable QMutex m_mutex;

@@ -79,6 +79,22 @@ class TestCommandSettle : public QObject, test::CommandRedriveFixture
     static QStringList allBodies() { return {u"{\"n\":0}"_s, u"{\"n\":1}"_s, u"{\"n\":2}"_s}; }
 
 private Q_SLOTS:
+    void messagesAreNamedBesideTheirIds()
+    {
+        serve();
+        m_broker->addDeadLetter(u"refunds"_s, u"0"_s, u"g"_s, u"letter-0"_s, R"({"orderId":"ORD-8812"})", u"broken"_s);
+        const QJsonObject listed = object(command(u"list refunds --json"_s).lines().value(0));
+        QCOMPARE(listed[u"name"].toString(), u"ORD-8812"_s);
+        QCOMPARE(listed[u"nameField"].toString(), u"/orderId"_s);
+        QVERIFY(command(u"list refunds"_s).out.contains("  ORD-8812  "));
+        QCOMPARE(command(u"plan refunds PLAN --action republish"_s).code, 0);
+        QVERIFY(command(u"redrive PLAN"_s).out.contains("  ORD-8812  "));
+        arm("commit-then-drop");
+        QCOMPARE(object(command(u"redrive PLAN --run --json"_s).lines().value(0))[u"name"].toString(), u"ORD-8812"_s);
+        QVERIFY(m_program->run({u"journal"_s, u"--unfinished"_s}).out.contains("  ORD-8812"));
+        QVERIFY(command(u"resolve --all"_s).out.contains("  ORD-8812  "));
+    }
+
     void init()
     {
         serve();

@@ -128,7 +128,7 @@ private Q_SLOTS:
                          find<QWidget>(u"buttonRedrive"_s)->mapTo(m_pane.get(), QPoint())};
         };
         const QList<QPoint> before = positions();
-        QCOMPARE(find<PlainLabel>(u"letterName"_s)->fullText(), u"tx-1"_s);
+        QTRY_COMPARE(find<PlainLabel>(u"letterName"_s)->fullText(), u"orderId 1"_s);
         republish();
         auto *line = find<PlainLabel>(u"verdictVerification"_s);
         QTRY_VERIFY(line->isVisible());
@@ -146,7 +146,7 @@ private Q_SLOTS:
         show(1);
         republish();
         const auto *text = find<QWidget>(u"verdictBanner"_s)->findChild<QLabel *>(u"bannerText"_s);
-        QCOMPARE(find<QLabel>(u"verdictSummary"_s)->text(), u"Republished tx-1."_s);
+        QCOMPARE(find<QLabel>(u"verdictSummary"_s)->text(), u"Republished orderId 1."_s);
         QVERIFY(!text->isVisible());
         find<QToolButton>(u"verdictDetails"_s)->click();
         QVERIFY(text->isVisible());

@@ -113,7 +113,7 @@ private Q_SLOTS:
             m_view->columns().restore(state);
             QCOMPARE(header()->sectionSize(first), 171);
             QCOMPARE(header()->sectionSize(first + 1), 93);
-            QCOMPARE(header()->visualIndex(first + 1), 0);
+            QCOMPARE(shownColumns().first(), first + 1);
             QCOMPARE(header()->sortIndicatorSection(), first);
             QVERIFY(header()->isSectionHidden(LetterTableModel::State));
             state = m_view->columns().state();
