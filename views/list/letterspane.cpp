@@ -101,6 +101,18 @@ void LettersPane::build()
     m_clear->setObjectName(u"lettersClearFilter"_s);
     m_clear->setAccessibleName(tr("Clear filter"));
     m_clear->hide();
+    QPushButton *everywhere = plainButton("lettersSearchEverywhere"_L1, tr("Search everywhere"), this);
+    everywhere->hide();
+    setTabOrder(m_clear, everywhere);
+    connect(everywhere, &QPushButton::clicked, this, [this] {
+        if (m_session)
+            Q_EMIT m_filter->searchEverywhereRequested(m_session->letters().filter());
+    });
+    connect(this, &LettersPane::shownChanged, everywhere, [this, everywhere] {
+        // The row below a pasted list has this button already.
+        everywhere->setVisible(m_session && !m_clear->isHidden() && !m_session->letters().filter().isEmpty()
+                               && m_filter->findChild<QWidget *>("filterList"_L1)->isHidden());
+    });
 
     // On top of the table, so that the table keeps the focus while a list is read again. Not inside it: screen readers
     // see only the cells of a table.
@@ -112,6 +124,7 @@ void LettersPane::build()
     overlay->addWidget(m_empty);
     overlay->addWidget(m_untimed, 0, Qt::AlignHCenter);
     overlay->addWidget(m_clear, 0, Qt::AlignHCenter);
+    overlay->addWidget(everywhere, 0, Qt::AlignHCenter);
     overlay->addStretch();
     auto *layers = new QGridLayout;
     layers->addWidget(m_table, 0, 0);
