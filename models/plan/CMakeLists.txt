@@ -1,5 +1,6 @@
 dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        foundplan.cpp foundplan.h
         keptplan.cpp keptplan.h
         lettersimport.cpp lettersimport.h
         planfault.h

@@ -60,6 +60,16 @@ PlannedLetters PlannedLetters::of(const LetterList &letters)
     return planned;
 }
 
+PlannedLetters PlannedLetters::found(const LetterList &letters, EpochMs readAt)
+{
+    PlannedLetters planned;
+    planned.setSize(letters.size());
+    planned.m_foundAt = readAt;
+    planned.m_storedAt = [letters](size_t at) { return &letters[at]; };
+    planned.m_anyKey = letters.empty() ? LetterKey() : letters.front().key();
+    return planned;
+}
+
 PlannedLetters PlannedLetters::without(const QSet<quint32> &rows) const
 {
     std::vector<quint32> rest;
@@ -82,6 +92,7 @@ PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
     PlannedLetters some;
     some.setSize(rows.size());
     some.m_isFromList = m_isFromList;
+    some.m_foundAt = m_foundAt;
     const auto shared = sharedList(std::move(rows));
     some.m_storedAt = [storedAt = m_storedAt, shared](size_t at) { return storedAt((*shared)[at]); };
     some.m_anyKey = some.empty() ? LetterKey() : some.key(0);

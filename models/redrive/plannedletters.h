@@ -29,6 +29,8 @@ public:
     //! In the broker's order (LetterEntry::listPosition()), whatever order \a letters has. The first access sorts them.
     [[nodiscard]] static PlannedLetters of(const LetterList &letters);
 
+    //! The results of a search that began at \a readAt, in the given order. No loaded list stands for their DLQs.
+    [[nodiscard]] static PlannedLetters found(const LetterList &letters, EpochMs readAt);
     //! Those at \a rows, which are in range.
     [[nodiscard]] PlannedLetters only(std::vector<quint32> rows) const;
     [[nodiscard]] PlannedLetters without(const QSet<quint32> &rows) const;
@@ -39,6 +41,7 @@ public:
     [[nodiscard]] size_t size() const { return m_size; }
     [[nodiscard]] bool empty() const { return m_size == 0; }
     [[nodiscard]] bool isFromList() const { return m_isFromList; } //!< made by of()
+    [[nodiscard]] std::optional<EpochMs> foundAt() const { return m_foundAt; } //!< set by found()
     [[nodiscard]] DeadLetter operator[](size_t at) const;
     //! Calls \a read with the LetterEntry of a list, or with the DeadLetter of a file.
     template <typename Read>
@@ -100,6 +103,7 @@ private:
 
     size_t m_size = 0;
     bool m_isFromList = false;
+    std::optional<EpochMs> m_foundAt;
     LetterKey m_anyKey;
     QSet<LetterKey> m_sentEarlier;
     std::function<std::variant<const LetterEntry *, const DeadLetter *>(size_t)> m_storedAt;

@@ -103,8 +103,10 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     const EpochMs readAt = m_session.info().capabilities.newestFirst ? loader.startedAt() : loader.readAt();
     const bool hasGrown
         = m_session.counts().isListOutdated() && m_session.counts().ofList() > m_session.letters().total();
-    preflight->setListed(
-        {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
+    // The loaded list may be of another DLQ than search results, or older.
+    if (!preflight->plan().letters.foundAt())
+        preflight->setListed(
+            {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
     preflight->setBlockages(m_session.blockages().blockages());
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;

@@ -14,6 +14,36 @@
 
 namespace dlo {
 
+namespace {
+
+/*! The search results that stand behind a message which stays, by their positions in DLQs that keep the order. The
+    source of that message is known only if the DLQ has no other. */
+Finding::Rows rowsBehindGaps(const PlannedLetters &letters, const std::vector<Queue> &queues)
+{
+    const auto positionOf = []<typename Stored>(const Stored &stored) -> quint32 {
+        if constexpr (std::is_same_v<Stored, LetterEntry>)
+            return stored.listPosition();
+        else
+            return 0;
+    };
+    Finding::Rows rows;
+    QString dlq;
+    bool hasOneSource = false;
+    quint32 planned = 0;
+    for (quint32 row = 0; row < letters.size(); ++row) {
+        if (const QString queue = letters.columns(row).queue; std::exchange(dlq, queue) != queue) {
+            hasOneSource = !soleSourceOf(queues, dlq).isEmpty();
+            planned = 0;
+        }
+        ++planned;
+        if (hasOneSource && letters.visit(row, positionOf) > planned)
+            rows.push_back(row);
+    }
+    return rows;
+}
+
+} // namespace
+
 OrderCheck::OrderCheck(PreflightContext &shared)
     : PreflightCheck(shared)
     , m_isSent(plan().letters.size())
@@ -140,8 +170,12 @@ QCoro::Task<> OrderCheck::findOvertaken()
         const Overtaking listed = co_await compareWithLoadedList();
         m_afterRedrive.merge(listed);
     }
-    auto comparing = QtConcurrent::run([this, &read] {
+    const bool hasOnlyResults = read.empty() && plan().letters.foundAt();
+    const auto queues = hasOnlyResults && can().listsInQueueOrder ? context().readings->queues : std::nullopt;
+    auto comparing = QtConcurrent::run([this, &read, &queues] {
         Overtaking found = std::move(m_afterRedrive);
+        if (queues)
+            found.merge({.sameQueue = {.certain = rowsBehindGaps(plan().letters, *queues)}});
         found.merge(m_withinPlan.result(plan().letters));
         for (const auto &check : read)
             found.merge(check->result(plan().letters));
@@ -158,6 +192,7 @@ QCoro::Task<> OrderCheck::findOvertaken()
         && plan().pace.keepOrder && !isPush && std::none_of(list.entries->begin(), list.entries->end(), isPlanned);
     const bool isUnread
         = isFreeToRead && context().isPresenceUnchecked && list.coverage != LoadedList::Coverage::Queues;
+    isIncomplete |= hasOnlyResults && plan().pace.keepOrder && !described.contains(finding::overtakes);
     findings().addIf(!described.warnsOf(finding::overtakes)
                          && (isIncomplete || isUnlisted || isUnread || presence->hasUnreadableRows()),
                      finding::mayOvertake);

@@ -6,6 +6,9 @@
 #include "brokers/broker.h"
 #include "brokers/findingtypes.h"
 
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
 #include <algorithm>
 #include <ranges>
 
@@ -41,10 +44,23 @@ QCoro::Task<Findings> Overtaking::describe(Overtaking found, QPointer<Broker> br
 {
     const Finding::Rows &any = found.sameQueue.certain.empty() ? found.sameQueue.afterRedrive : found.sameQueue.certain;
     if (!any.empty() && broker && broker->info().capabilities.listsInQueueOrder) {
-        const QStringList names{letters[any.front()].home().queue};
-        const auto sources = (co_await broker->queuesNamed(names)).value_or(std::vector<Queue>());
-        if (std::ranges::any_of(sources, &Queue::hasSingleActiveConsumer))
-            std::swap(found.sameKey, found.sameQueue);
+        auto grouping = QtConcurrent::run([letters, rows = found.sameQueue] {
+            QMap<QString, Rows> grouped;
+            for (const auto list : {&Rows::certain, &Rows::afterRedrive}) {
+                for (const quint32 row : rows.*list)
+                    (grouped[letters.columns(row).originQueue()].*list).push_back(row);
+            }
+            return grouped;
+        });
+        const auto bySource = co_await qCoro(grouping).takeResult();
+        const QStringList names = bySource.keys();
+        std::vector<Queue> sources;
+        if (broker)
+            sources = (co_await broker->queuesNamed(names)).value_or(sources);
+        for (const Queue &source : sources) {
+            if (source.hasSingleActiveConsumer)
+                found.merge({.sameKey = bySource.value(source.name)});
+        }
     }
     Findings findings;
     const auto add = [&](const FindingType &type, Finding::Rows Rows::*list) {

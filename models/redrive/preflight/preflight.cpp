@@ -72,6 +72,32 @@ void prefetchPayloads(const PlannedLetters &letters, const std::vector<RedriveLa
             __builtin_prefetch(payload.data() + at);
     }
 }
+//! Reads the DLQ of each of \a waiting, unless another call takes it first.
+QCoro::Task<> readWaitingDlqs(std::shared_ptr<PreflightContext> context, std::shared_ptr<QList<DeadLetter>> waiting)
+{
+    while (!waiting->isEmpty() && !context->stop.stop_requested()) {
+        std::ignore = co_await context->readings->presence->lookUp(context->broker, waiting->takeFirst(), readingAge,
+                                                                   Redriver::listTimeout);
+    }
+}
+
+//! Reads the DLQs of search results side by side. The lookups of their messages join these passes.
+QCoro::Task<> readDlqsAhead(std::shared_ptr<PreflightContext> context)
+{
+    constexpr int concurrentReads = 4;
+    auto listing = QtConcurrent::run([letters = context->plan->letters] {
+        QList<DeadLetter> first;
+        for (size_t row = 0; row < letters.size(); ++row) {
+            if (first.isEmpty() || first.constLast().address.queue != letters.columns(row).queue)
+                first.append(letters[row]);
+        }
+        return first;
+    });
+    const auto waiting = std::make_shared<QList<DeadLetter>>(co_await qCoro(listing).takeResult());
+    for (int read = 0; read < concurrentReads; ++read)
+        readWaitingDlqs(context, waiting);
+}
+
 } // namespace
 
 Preflight::Preflight(RedrivePlan plan, Redriver::Origin origin, Journal &journal, QObject *parent)
@@ -285,6 +311,8 @@ QCoro::Task<bool> Preflight::prepare()
     if (letters.size() > fewLetters && plan().action != RedriveAction::Push && can().reading == ReadEffect::None
         && !m_context->usesLoadedList())
         presence->lookUp(m_context->broker, letters.front(), readingAge, Redriver::listTimeout);
+    if (letters.foundAt() && can().reading == ReadEffect::None)
+        readDlqsAhead(m_context);
     auto lanes = co_await qCoro(ordering).takeResult();
     if (!self || !isRunning())
         co_return false;

@@ -98,9 +98,11 @@ QCoro::Task<> RepeatFailureCheck::checkRecentRedrives()
     if (recent.undecided.empty() || context().readings->hasSearchedForCopies)
         co_return;
     const bool hasGrown = context().listed.hasGrown;
-    findings().addIf(hasGrown || m_planned.readAt() < recent.lastUndecidedAt,
+    findings().addIf(hasGrown || m_planned.readAt() < recent.lastUndecidedAt || plan().letters.foundAt(),
                      Finding(finding::trialUnchecked)
-                         .because(hasGrown ? tr("The DLQ has new messages.") : tr("The DLQ has not been read since."))
+                         .because(hasGrown                       ? tr("The DLQ has new messages.")
+                                      : plan().letters.foundAt() ? QString()
+                                                                 : tr("The DLQ has not been read since."))
                          .warnsIf(hasGrown));
 }
 
@@ -127,9 +129,11 @@ QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
     if (m_unchanged.empty())
         co_return;
     const bool isCurrent = context().startedAt - reads.front().readAt() <= longestCurrent;
+    // The gaps between search results are longer than those between all failures, so they prove too little.
+    const bool isSample = !isRead && plan().letters.foundAt();
     findings().add(Finding::about(finding::stillOccurring, std::move(m_unchanged))
                        .because(isCurrent ? QString() : tr("That was so when the DLQ was last read."))
-                       .warnsIf(isCurrent && !plan().pace.canary));
+                       .warnsIf(isCurrent && !isSample && !plan().pace.canary));
 }
 
 QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
