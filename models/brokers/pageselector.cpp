@@ -5,6 +5,13 @@
 
 namespace dlo {
 
+void PageSelector::Selected::add(DeadLetter letter, qint64 position)
+{
+    bytes += LetterBlock::contentSize(letter);
+    positions.push_back(quint32(position));
+    letters.push_back(std::move(letter));
+}
+
 void PageSelector::Selected::pack()
 {
     entries = LetterEntry::ofAll(std::exchange(letters, {}));
@@ -42,19 +49,12 @@ bool PageSelector::isNew(const LetterKey &key)
     return m_recent.insert(key) && !m_older.contains(key);
 }
 
-void PageSelector::add(Selected &selected, DeadLetter letter) const
-{
-    selected.bytes += LetterBlock::contentSize(letter);
-    selected.positions.push_back(quint32(m_read));
-    selected.letters.push_back(std::move(letter));
-}
-
 void PageSelector::addMatches(Selected &selected, const std::vector<LetterEntry> &entries)
 {
     for (const LetterEntry &entry : entries) {
         ++m_read;
         if ((*m_filter)(entry) && m_selected.insert(entry.key()))
-            add(selected, entry.letter());
+            selected.add(entry.letter(), entry.listPosition() > 0 ? entry.listPosition() : m_read);
     }
 }
 
@@ -63,7 +63,7 @@ PageSelector::Selected PageSelector::select(LetterPage &page)
     const qint64 unreadableBefore = unreadable();
     m_unreadable += QSet<LetterKey>(page.unreadable.begin(), page.unreadable.end());
     m_read += page.filteredOut;
-    bool hasProgress = page.filteredOut > 0 || unreadable() > unreadableBefore;
+    bool hasProgress = page.isProvisional || page.filteredOut > 0 || unreadable() > unreadableBefore;
     Selected selected;
     // Packed pages never overlap, and their columns suffice to check a query without a group or a time range.
     if (page.packed && m_filter && !m_query.group && !m_query.range.since && !m_query.range.until) {
@@ -83,10 +83,8 @@ PageSelector::Selected PageSelector::select(LetterPage &page)
             addMatches(selected, LetterEntry::ofAll(std::move(letters)));
         } else {
             selected.letters.reserve(letters.size());
-            for (DeadLetter &letter : letters) {
-                ++m_read;
-                add(selected, std::move(letter));
-            }
+            for (DeadLetter &letter : letters)
+                selected.add(std::move(letter), ++m_read);
         }
     }
     m_stalePages = hasProgress ? 0 : m_stalePages + 1;

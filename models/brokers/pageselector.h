@@ -21,6 +21,7 @@ public:
         std::vector<LetterEntry> entries = {};
         qint64 bytes = 0;
 
+        void add(DeadLetter letter, qint64 position);
         void pack(); //!< moves \c letters into \c entries
     };
 
@@ -39,7 +40,6 @@ public:
 
 private:
     [[nodiscard]] bool isNew(const LetterKey &key);
-    void add(Selected &selected, DeadLetter letter) const;
     void addMatches(Selected &selected, const std::vector<LetterEntry> &entries);
 
     LetterQuery m_query;

@@ -35,53 +35,20 @@ class SourceResolver final : public LetterReader
 public:
     SourceResolver(std::shared_ptr<LetterReader> reader, QueueLookup lookUp)
         : m_reader(std::move(reader))
-        , m_lookUp(std::move(lookUp))
+        , m_sources(std::move(lookUp))
     { }
 
 private:
     QCoro::Task<Result<LetterPage>> fetch() override
     {
-        constexpr qsizetype mostSources = 200; // any publisher can name one, and each may cost a request
         auto page = co_await m_reader->nextPacked();
-        if (!page)
-            co_return page;
-        const auto isLive = [this](const LetterEntry &entry) {
-            const QString &source = entry.sourceQueue();
-            const auto known = m_live.constFind(source);
-            return source.isEmpty() || (known != m_live.cend() && known->contains(source));
-        };
-        if (page->packed && !std::ranges::all_of(*page->packed, isLive))
-            co_await QtConcurrent::run([&page] { unpack(*page); });
-        for (DeadLetter &letter : page->letters) {
-            auto known = m_live.constFind(letter.sourceQueue);
-            if (known == m_live.cend() && !letter.sourceQueue.isEmpty() && m_live.size() < mostSources) {
-                const QStringList live = co_await liveQueuesBehind(letter.sourceQueue);
-                known = m_live.insert(letter.sourceQueue, live);
-            }
-            if (known != m_live.cend() && !known->contains(letter.sourceQueue))
-                replaceSource(letter, *known);
-        }
+        if (page)
+            co_await m_sources.resolve(&*page);
         co_return page;
     }
 
-    QCoro::Task<QStringList> liveQueuesBehind(QString source)
-    {
-        QStringList names{source};
-        QStringList live;
-        for (qsizetype at = 0; at < names.size(); ++at) {
-            const auto queue = co_await m_lookUp(names[at]);
-            if (queue && (queue->isDeadLetterQueue() || !queue->retriesTo.isEmpty()))
-                names += queue->sources + queue->retriesTo;
-            else
-                live += names[at];
-            names.removeDuplicates();
-        }
-        co_return live;
-    }
-
     std::shared_ptr<LetterReader> m_reader;
-    QueueLookup m_lookUp;
-    QHash<QString, QStringList> m_live; //!< by stated source
+    LiveSources m_sources;
 };
 
 QCoro::Task<std::optional<Queue>> queueNamed(QPointer<Broker> broker, QString name)
@@ -94,6 +61,65 @@ QCoro::Task<std::optional<Queue>> queueNamed(QPointer<Broker> broker, QString na
 }
 
 } // namespace
+
+bool LiveSources::needsLookup(const QString &source) const
+{
+    constexpr qsizetype maxSources = 200; // any publisher can name one, and each may cost a request
+    return m_lookUp && !source.isEmpty() && m_live.size() < maxSources && !m_live.contains(source);
+}
+
+bool LiveSources::isIndirect(const QString &source) const
+{
+    const auto known = m_live.constFind(source);
+    return known != m_live.cend() && !known->contains(source);
+}
+
+QCoro::Task<> LiveSources::lookUp(QString source)
+{
+    QStringList names{source};
+    QStringList live;
+    for (qsizetype at = 0; at < names.size(); ++at) {
+        const auto queue = co_await m_lookUp(names[at]);
+        if (queue && (queue->isDeadLetterQueue() || !queue->retriesTo.isEmpty()))
+            names += queue->sources + queue->retriesTo;
+        else
+            live += names[at];
+        names.removeDuplicates();
+    }
+    m_live.insert(source, live);
+}
+
+void LiveSources::replaceIn(std::vector<DeadLetter> &letters) const
+{
+    for (DeadLetter &letter : letters) {
+        if (isIndirect(letter.sourceQueue))
+            replaceSource(letter, m_live.value(letter.sourceQueue));
+    }
+}
+
+QCoro::Task<> LiveSources::resolve(LetterPage *page)
+{
+    const auto packed = page->packed;
+    bool needsChange = false;
+    for (size_t index = 0; index < (packed ? packed->size() : page->letters.size()); ++index) {
+        const QString &source = packed ? (*packed)[index].sourceQueue() : page->letters[index].sourceQueue;
+        if (needsLookup(source))
+            co_await lookUp(source);
+        needsChange = needsChange || isIndirect(source);
+    }
+    if (!needsChange)
+        co_return;
+    if (!packed)
+        co_return replaceIn(page->letters);
+    co_await QtConcurrent::run([&] {
+        unpack(*page);
+        replaceIn(page->letters);
+        const auto entries = LetterEntry::ofAll(std::exchange(page->letters, {}));
+        for (size_t index = 0; LetterEntry & entry : *packed)
+            entry = entries[index++].withListPosition(entry.listPosition());
+        page->packed = packed;
+    });
+}
 
 QueueLookup queueLookupOf(Broker *broker)
 {

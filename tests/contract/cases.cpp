@@ -5,6 +5,7 @@
 
 #include "redrive/redriver.h"
 #include "support/await.h"
+#include "support/scanning.h"
 
 #include <QTest>
 
@@ -156,6 +157,31 @@ void droppedReaderHoldsNothing(Harness &harness)
     pass.reset();
     QTRY_COMPARE(harness.held(), 0);
     QCOMPARE(harness.deadPayloads().size(), harness.manyLetters);
+}
+
+void filteredScanAgreesWithTheList(Harness &harness)
+{
+    fill(harness, harness.manyLetters);
+    harness.addDeadLetter(R"("wanted")");
+    DlqScan scan(harness.broker.get(), {.query = {.queue = harness.queue}, .filter = payloadFilter("wanted")});
+    const auto found = scanToEnd(scan);
+    QCOMPARE(found.size(), 1U);
+    QVERIFY(scan.outcome().isComplete());
+    QCOMPARE(scan.outcome().read, harness.manyLetters + 1);
+    expectNothingHeld(harness);
+    QCOMPARE(readAll(harness).at(found[0].listPosition() - 1).key(), found[0].key());
+    QCOMPARE(settle(*harness.broker->lease(), found[0].letter()), RemoveStatus::Removed);
+    QVERIFY(!onServer(harness).join().contains("wanted"));
+}
+
+void cancelledScanHoldsNothing(Harness &harness)
+{
+    fill(harness, harness.manyLetters);
+    DlqScan scan(harness.broker.get(), {.query = {.queue = harness.queue}, .filter = payloadFilter("absent")});
+    QVERIFY(await(scan.nextEntries()));
+    scan.cancel();
+    QTRY_COMPARE(harness.held(), 0);
+    QCOMPARE(std::ssize(readAll(harness)), harness.manyLetters);
 }
 
 void droppedLeaseHoldsNothing(Harness &harness)
@@ -372,6 +398,8 @@ void addRows(const std::vector<std::pair<const char *, MakeHarness>> &brokers)
         {"listsEveryLetterWithItsBytes", listsEveryLetterWithItsBytes},
         {"missesNoneWhenLettersAreRemoved", missesNoneWhenLettersAreRemoved},
         {"droppedReaderHoldsNothing", droppedReaderHoldsNothing},
+        {"filteredScanAgreesWithTheList", filteredScanAgreesWithTheList},
+        {"cancelledScanHoldsNothing", cancelledScanHoldsNothing},
         {"droppedLeaseHoldsNothing", droppedLeaseHoldsNothing},
         {"giveBackReleasesOpenReadersAndLeases", giveBackReleasesOpenReadersAndLeases},
         {"settlingTakesExactlyThatLetter", settlingTakesExactlyThatLetter},

@@ -25,6 +25,9 @@ namespace {
 constexpr qint64 readerMiB = qint64(1024) * 1024;
 constexpr qint64 firstWindowOffsets = 400; //!< of all partitions together, like the next
 constexpr qint64 allWindowsBytes = 96 * readerMiB; //!< large, because each window ends with wasted prefetch
+// Many searches run at once, and none needs an early first page.
+constexpr qint64 firstSearchOffsets = 2000;
+constexpr qint64 searchWindowsBytes = 8 * readerMiB;
 constexpr size_t lettersInPage = 2000;
 constexpr qint64 payloadBytesInPage = 16 * readerMiB;
 
@@ -190,11 +193,12 @@ private:
             topics.push_back({.log = *std::move(log)});
         }
         const qint64 count = std::max<qint64>(std::ssize(partitions), 1);
-        m_windowBytes = std::max(allWindowsBytes / count, readerMiB);
+        const qint64 firstOffsets = m_query.prefilter ? firstSearchOffsets : firstWindowOffsets;
+        m_windowBytes = std::max((m_query.prefilter ? searchWindowsBytes : allWindowsBytes) / count, readerMiB);
         for (auto &[topic, offsets] : partitions) {
             const int partition = offsets.constFirst().partition;
-            topics[topic].cursors.try_emplace(partition, std::move(offsets),
-                                              std::max<qint64>(firstWindowOffsets / count, 8), m_windowBytes);
+            topics[topic].cursors.try_emplace(partition, std::move(offsets), std::max<qint64>(firstOffsets / count, 8),
+                                              m_windowBytes);
         }
         m_topics = std::move(topics);
         m_unstable = unstable;

@@ -363,7 +363,7 @@ Result<std::shared_ptr<RdClient>> RdContext::takeConsumer()
 
 void RdContext::returnConsumer(std::shared_ptr<RdClient> client)
 {
-    constexpr std::size_t maxIdle = 8;
+    constexpr std::size_t maxIdle = 16;
     const std::scoped_lock lock(m_mutex);
     m_wasConsumerUsed = true;
     if (!calls->isClosed() && isCurrent(*client) && m_consumers.size() < maxIdle)

@@ -259,7 +259,7 @@ private:
     RdCaller m_caller;
     std::shared_ptr<RdProducer> m_producer;
     std::shared_ptr<RdLane> m_adminLane = std::make_shared<RdLane>(32); //!< they share their connections
-    std::shared_ptr<RdLane> m_fetchLane = std::make_shared<RdLane>(8);
+    std::shared_ptr<RdLane> m_fetchLane = std::make_shared<RdLane>(16); //!< a search leaves room for the list
     std::shared_ptr<TopicBatch<std::vector<OffsetRange>>> m_offsets = batchOf(&RdAdmin::allOffsets);
     std::shared_ptr<TopicBatch<std::vector<qint64>>> m_highWatermarks = batchOf(&RdAdmin::allHighWatermarks);
     std::shared_ptr<TopicBatch<std::vector<Record>>> m_samples = batchOf(&fetchSamples);

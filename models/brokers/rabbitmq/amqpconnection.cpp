@@ -324,8 +324,11 @@ Result<void> AmqpConnection::publish(quint16 channel, QByteArrayView exchange, Q
 Result<AmqpEvent> AmqpConnection::call(quint16 channel, amqp_method_number_t id, void *method,
                                        amqp_method_number_t response)
 {
-    if (const auto sent = send(channel, id, method); !sent)
-        return fail(sent.error());
+    return send(channel, id, method).and_then([&] { return receive(channel, response); });
+}
+
+Result<AmqpEvent> AmqpConnection::receive(quint16 channel, amqp_method_number_t response)
+{
     QDeadlineTimer deadline(timeout());
     for (;;) {
         std::optional<AmqpEvent> event;

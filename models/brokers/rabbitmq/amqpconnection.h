@@ -88,6 +88,8 @@ public:
     Result<void> send(quint16 channel, amqp_method_number_t id, void *method);
     //! Sends \a method and waits for \a response. A timeout ends the connection.
     Result<AmqpEvent> call(quint16 channel, amqp_method_number_t id, void *method, amqp_method_number_t response);
+    //! The second half of call(), for requests that were sent together.
+    Result<AmqpEvent> receive(quint16 channel, amqp_method_number_t response);
     //! With `mandatory`.
     Result<void> publish(quint16 channel, QByteArrayView exchange, QByteArrayView routingKey,
                          const amqp_basic_properties_t *properties, QByteArrayView body);

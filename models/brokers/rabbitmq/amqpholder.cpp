@@ -20,8 +20,10 @@ struct AmqpHolder::State
     QCoro::Task<Result<T>> call(Job job)
     {
         return AmqpWorker::call<T, AmqpHoldSession>(
-            worker,
-            [job = std::move(job)](AmqpHoldSession &session, AmqpWorker::Reply<T> reply) { reply(job(session)); });
+            worker, [job = std::move(job)](AmqpHoldSession &session, AmqpWorker::Reply<T> reply) {
+                session.answerCounts(); // they were requested first
+                reply(job(session));
+            });
     }
 
     std::shared_ptr<Loss> loss = std::make_shared<Loss>();
@@ -61,8 +63,10 @@ void AmqpHolder::setTimeout(std::chrono::milliseconds timeout)
 
 QCoro::Task<Result<QueueCounts>> AmqpHolder::counts(QString queue)
 {
-    return m_state->call<QueueCounts>(
-        [queue = std::move(queue)](AmqpHoldSession &session) { return session.counts(queue); });
+    return AmqpWorker::call<QueueCounts, AmqpHoldSession>(
+        m_state->worker, [queue = std::move(queue)](AmqpHoldSession &session, AmqpWorker::Reply<QueueCounts> reply) {
+            session.counts(queue, std::move(reply));
+        });
 }
 
 QCoro::Task<Result<void>> AmqpHolder::checkWrite(QString exchange, QStringList routingKeys)

@@ -53,9 +53,37 @@ Result<ServerFacts> AmqpHoldSession::open()
     });
 }
 
-Result<QueueCounts> AmqpHoldSession::counts(const QString &queue)
+void AmqpHoldSession::counts(const QString &queue, AmqpWorker::Reply<QueueCounts> reply)
 {
-    return connect().and_then([&] { return declare(queue); });
+    m_countRequests.emplace_back(queue, std::move(reply));
+}
+
+void AmqpHoldSession::answerCounts()
+{
+    if (m_countRequests.empty())
+        return;
+    QStringList queues;
+    for (const auto &[queue, reply] : m_countRequests)
+        queues += queue;
+    queues.removeDuplicates();
+    const auto connected = connect();
+    const auto counted = declareTogether(connected && queues.size() > 1 ? queues : QStringList());
+    for (auto &[queue, reply] : std::exchange(m_countRequests, {}))
+        reply(connected.and_then([&] { return counted.contains(queue) ? counted[queue] : declare(queue); }));
+}
+
+//! A failed declare closes the channel, so that queue and the later ones are missing from the result.
+QHash<QString, QueueCounts> AmqpHoldSession::declareTogether(const QStringList &queues)
+{
+    QHash<QString, QueueCounts> counted;
+    qsizetype sent = 0;
+    while (sent < queues.size() && sendDeclare(queues[sent]))
+        ++sent;
+    const QString last = queues.value(sent - 1);
+    // Responses are matched by name, because a token renewal between two requests consumes the earlier ones.
+    for (; sent > 0 && m_declareChannel != 0 && !counted.contains(last) && receiveDeclare(); --sent)
+        counted.insert(m_lastCount.queue, m_lastCount.counts);
+    return counted;
 }
 
 Result<void> AmqpHoldSession::checkWrite(const QString &exchange, const QStringList &routingKeys)
@@ -82,7 +110,7 @@ Result<void> AmqpHoldSession::checkWrite(const QString &exchange, const QStringL
     return result;
 }
 
-Result<QueueCounts> AmqpHoldSession::declare(const QString &queue)
+Result<void> AmqpHoldSession::sendDeclare(const QString &queue)
 {
     const QByteArray name = queue.toUtf8();
     if (name.size() > maxNameBytes)
@@ -98,14 +126,26 @@ Result<QueueCounts> AmqpHoldSession::declare(const QString &queue)
     amqp_queue_declare_t method{};
     method.queue = bytesOfView(name);
     method.passive = 1;
-    const auto response
-        = m_connection.call(m_declareChannel, AMQP_QUEUE_DECLARE_METHOD, &method, AMQP_QUEUE_DECLARE_OK_METHOD);
-    if (response) {
-        const auto &ok = response->as<amqp_queue_declare_ok_t>();
-        m_lastCount
-            = {queue, {.ready = ok.message_count, .consumers = ok.consumer_count}, QDeadlineTimer(countLifetime)};
-        return m_lastCount.counts;
-    }
+    return m_connection.send(m_declareChannel, AMQP_QUEUE_DECLARE_METHOD, &method);
+}
+
+Result<QueueCounts> AmqpHoldSession::receiveDeclare()
+{
+    return m_connection.receive(m_declareChannel, AMQP_QUEUE_DECLARE_OK_METHOD)
+        .transform([this](const AmqpEvent &event) {
+            const auto &ok = event.as<amqp_queue_declare_ok_t>();
+            m_lastCount = {QString::fromUtf8(viewOfBytes(ok.queue)),
+                           {.ready = ok.message_count, .consumers = ok.consumer_count},
+                           QDeadlineTimer(countLifetime)};
+            return m_lastCount.counts;
+        });
+}
+
+Result<QueueCounts> AmqpHoldSession::declare(const QString &queue)
+{
+    const auto response = sendDeclare(queue).and_then([this] { return receiveDeclare(); });
+    if (response)
+        return *response;
     m_lastCount = {};
     const auto holdsFromIt = [&queue](const Channel &each) { return each.queue == queue && !each.held.empty(); };
     if (response.error().code == amqperror::notFound && std::ranges::any_of(m_channels, holdsFromIt))
@@ -492,6 +532,7 @@ void AmqpHoldSession::checkQueues()
 
 void AmqpHoldSession::serve()
 {
+    answerCounts();
     commitAcknowledgements();
     if (m_nextQueueCheck.hasExpired()) {
         closeEmptyChannels();

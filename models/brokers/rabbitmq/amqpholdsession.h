@@ -24,7 +24,9 @@ public:
 
     Result<ServerFacts> open();
     void setTimeout(std::chrono::milliseconds timeout) { m_connection.setTimeout(timeout); }
-    Result<QueueCounts> counts(const QString &queue);
+    //! Only queues the request: answerCounts() sends all that are queued in one round trip.
+    void counts(const QString &queue, AmqpWorker::Reply<QueueCounts> reply);
+    void answerCounts();
     Result<void> checkWrite(const QString &exchange, const QStringList &routingKeys);
     Result<std::vector<Delivery>> take(const TakeRequest &request);
     //! Only queues it: serve() commits all that are queued.
@@ -73,7 +75,10 @@ private:
     void onDisconnected(const Error &error) override;
 
     Result<void> connect();
+    Result<void> sendDeclare(const QString &queue);
+    Result<QueueCounts> receiveDeclare();
     Result<QueueCounts> declare(const QString &queue);
+    QHash<QString, QueueCounts> declareTogether(const QStringList &queues);
     Result<std::optional<qint64>> readyCount(const QString &queue);
     Result<std::optional<qint64>> countBefore(const TakeRequest &request);
     Result<Channel *> channelFor(const TakeRequest &request);
@@ -97,6 +102,7 @@ private:
     LossReport m_reportLoss;
     std::optional<Error> m_lost;
     std::list<Channel> m_channels; //!< oldest first
+    std::vector<std::pair<QString, AmqpWorker::Reply<QueueCounts>>> m_countRequests;
     std::vector<Acknowledgement> m_acknowledgements;
     std::optional<AmqpTransaction> m_transaction; //!< waiting for its commit-ok
     std::optional<QString> m_alarm; //!< why the broker has blocked the connection

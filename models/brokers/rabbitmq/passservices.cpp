@@ -6,6 +6,7 @@
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbitsender.h"
+#include "core/turns.h"
 
 namespace dlo::rabbitmq {
 
@@ -77,11 +78,16 @@ public:
     [[nodiscard]] bool acceptsRisks() const override { return m_rabbit->acceptsReadRisks(); }
     QCoro::Task<Topology> topology() override
     {
-        if (m_topologyExpiry.hasExpired() && m_rabbit->hasManagement()) {
+        // Concurrent reads share one request, also if it fails.
+        const quint64 reads = m_topologyReads;
+        co_await Turns::enter(m_topologyTurns);
+        if (reads == m_topologyReads && m_topologyExpiry.hasExpired() && m_rabbit->hasManagement()) {
             const auto read = co_await m_rabbit->management->topology();
             m_topology = read.value_or(Topology());
             m_topologyExpiry.setRemainingTime(std::chrono::seconds(read ? 10 : 0));
+            ++m_topologyReads;
         }
+        Turns::leave(m_topologyTurns);
         co_return Topology(m_topology);
     }
 
@@ -89,6 +95,8 @@ private:
     std::shared_ptr<RabbitConnection> m_rabbit;
     Topology m_topology;
     QDeadlineTimer m_topologyExpiry;
+    std::shared_ptr<Turns> m_topologyTurns = std::make_shared<Turns>();
+    quint64 m_topologyReads = 0;
 };
 
 } // namespace

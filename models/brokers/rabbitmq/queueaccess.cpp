@@ -15,6 +15,7 @@ namespace {
 
 //! A wait for statistics counts responses and not time, because a stalled server collects none.
 constexpr int statisticsPolls = 24;
+constexpr qint64 maxTakenForOrder = 100'000;
 
 std::unexpected<Error> passConflict(QLatin1StringView code)
 {
@@ -175,9 +176,8 @@ void QueueAccess::startIdleTimer()
 //! Takes the rest of the messages that were returned before, unless that is risky or takes long.
 QCoro::Task<> QueueAccess::keepOrder()
 {
-    constexpr qint64 maxMessages = 100'000;
     const auto pass = m_pass;
-    if (!pass || pass->untaken() > maxMessages || pass->terms().acceptsLoss
+    if (!pass || pass->untaken() > maxTakenForOrder || pass->terms().acceptsLoss
         || (!pass->terms().mayRenew && assumedLimit(pass->terms().facts)))
         co_return;
     while (pass->wouldReorder() && !pass->isLost() && !pass->isOverdue() && m_reserved.isEmpty()
@@ -240,11 +240,20 @@ QCoro::Task<Result<void>> QueueAccess::takeAll(std::shared_ptr<QueuePass> pass, 
     const qint64 maxBytes = m_context->services().limits().snapshotBytes;
     Result<void> progress;
     bool toppedUp = false;
-    while (progress && pass->hasMore() && !pass->isOverdue() && pass->keptBytes() < maxBytes && !isInterrupted()
-           && !hasReached(*pass, request.until)) {
+    qint64 consumedBytes = 0;
+    while (progress && pass->hasMore() && !pass->isOverdue() && pass->keptBytes() + consumedBytes < maxBytes
+           && !isInterrupted() && !hasReached(*pass, request.until)) {
+        if (request.stop.stop_requested() && (!pass->wouldReorder() || pass->untaken() > maxTakenForOrder))
+            co_return fail(closedError());
         if (request.onProgress && pass->present() > 0 && !request.onProgress(snapshotOf(*pass)))
             request.onProgress = {};
         progress = co_await pass->step(maxBytes);
+        if (progress && pass->isExclusive()) {
+            Snapshot step{
+                .messages = pass->drain(), .deliveryLimit = knownLimit(pass->terms().facts), .unseen = pass->untaken()};
+            if (!request.stop.stop_requested())
+                consumedBytes = co_await request.consume(std::move(step));
+        }
         // Once only, for messages that were on their way back at the first count. Later arrivals are not chased.
         if (progress && pass->untaken() == 0 && pass->terms().counts && !std::exchange(toppedUp, true))
             progress = co_await pass->recount();
@@ -267,6 +276,8 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(PassRead request)
     if (!progress || !current)
         co_return fail(progress.error_or(closedError()));
 
+    if (request.consume && !shared)
+        current->setExclusive();
     progress = co_await takeAll(current, request);
     if (!progress) {
         if (m_reserved.isEmpty())
@@ -293,7 +304,7 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(PassRead request)
     // With a limit of 0, ending the pass renews every message, which must not wait for the caller.
     if (request.onTaken && assumedLimit(current->terms().facts) != 0)
         request.onTaken(snapshot);
-    if (m_reserved.isEmpty() && !m_idle.isActive())
+    if (current->isExclusive() || (m_reserved.isEmpty() && !m_idle.isActive()))
         co_await endPass();
     snapshot.report.renewals = current->renewals();
     if (snapshot.isPartial) {
@@ -403,7 +414,7 @@ std::optional<Result<Reservation>> QueueAccess::reserveAtOnce(Claimant &claimant
     const QString row = id.toString();
     if (const auto settled = m_settled.constFind(row); settled != m_settled.cend())
         return settled->isCertain ? Result<Reservation>(Reservation::Gone) : passConflict("not-seen"_L1);
-    if (!m_pass || m_pass->isLost())
+    if (!m_pass || m_pass->isLost() || m_pass->isExclusive())
         return std::nullopt;
     if (const auto reserved = m_reserved.constFind(row); reserved != m_reserved.cend()) {
         const bool isOurs = reserved->claimant == &claimant && !reserved->settling;

@@ -32,6 +32,10 @@ struct PassRead
     std::function<void(Snapshot)> onTaken = {};
     //! Called before each further step with the messages so far. Returns whether it wants to be called again.
     std::function<bool(Snapshot)> onProgress = {};
+    //! Receives the messages of each step in place of the result, and returns the bytes that it has kept in all. It is
+    //! not used over HTTP, or if a lease has already started the pass.
+    std::function<QCoro::Task<qint64>(Snapshot)> consume = {};
+    std::stop_token stop = {}; //!< cancels the read between two steps
 };
 
 //! The identity of one lease, and the latest pass that it used on each queue.

@@ -9,6 +9,7 @@
 #include "brokers/rabbitmq/rabbitcopy.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::rabbitmq {
 
@@ -81,6 +82,7 @@ qsizetype QueuePass::admit(const std::shared_ptr<const Delivery> &delivery, bool
         return *renewed;
     }
     m_untaken = std::max<qint64>(0, m_untaken - 1);
+    ++m_admitted;
     m_keptBytes += keep ? memoryOf(*delivery) : 0;
     m_entries.push_back({.message = {delivery->fingerprint, keep ? delivery : nullptr}, .tag = delivery->tag});
     return std::ssize(m_entries) - 1;
@@ -116,7 +118,7 @@ QCoro::Task<Result<void>> QueuePass::step(qint64 keepBytes)
     m_silent = std::ssize(*deliveries) < wanted;
     if (m_silent && !m_terms.counts)
         m_untaken = 0;
-    m_stepSize = nextStepSize(m_stepSize, *deliveries, m_limit, std::ssize(m_entries));
+    m_stepSize = nextStepSize(m_stepSize, *deliveries, m_limit, m_admitted);
     if (!endangered.empty())
         co_await rescue(std::move(endangered));
     if (const auto lost = m_holder->isLost())
@@ -238,11 +240,23 @@ Error QueuePass::withCause(const Error &error) const
 std::vector<SeenMessage> QueuePass::seen() const
 {
     std::vector<SeenMessage> messages;
-    messages.reserve(size_t(present()));
-    for (const Entry &entry : m_entries) {
+    messages.reserve(m_entries.size() - m_drained);
+    for (const Entry &entry : m_entries | std::views::drop(m_drained)) {
         if (!entry.removed)
             messages.push_back(entry.message);
     }
+    return messages;
+}
+
+std::vector<SeenMessage> QueuePass::drain()
+{
+    auto messages = seen();
+    while (m_entries.size() > m_drained && !m_entries.back().message.renewed)
+        m_entries.pop_back();
+    for (; m_drained < m_entries.size(); ++m_drained)
+        m_entries[m_drained].message.delivery.reset();
+    m_free.clear();
+    m_keptBytes = 0;
     return messages;
 }
 
@@ -255,6 +269,8 @@ QCoro::Task<> QueuePass::end()
         co_return;
     m_free.clear();
     m_entries = {};
+    m_drained = 0;
+    m_admitted = 0;
 
     if (m_terms.mayRenew && m_limit == 0) {
         constexpr size_t batchSize = 100;

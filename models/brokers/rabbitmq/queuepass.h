@@ -56,6 +56,11 @@ public:
     [[nodiscard]] int frameLimit() const { return m_holder ? m_holder->amqp()->frameLimit() : 0; }
 
     [[nodiscard]] std::vector<SeenMessage> seen() const; //!< without those removed
+    //! No lease may use the pass, so it need not remember its messages. Call it before the first step.
+    void setExclusive() { m_isExclusive = true; }
+    [[nodiscard]] bool isExclusive() const { return m_isExclusive; }
+    //! Hands over the new messages of an exclusive pass. They stay held, but are no longer in seen().
+    [[nodiscard]] std::vector<SeenMessage> drain();
     [[nodiscard]] qsizetype freeCount(const QByteArray &fingerprint) const { return m_free.value(fingerprint).size(); }
     [[nodiscard]] bool awaitsCopyOf(const QByteArray &fingerprint) const { return m_copies.contains(fingerprint); }
     [[nodiscard]] const PassTerms &terms() const { return m_terms; }
@@ -70,7 +75,7 @@ public:
     [[nodiscard]] bool isAboutToTimeOut() const { return m_lastMoment.hasExpired(); }
     [[nodiscard]] bool stoppedAtLimit() const { return m_stoppedAtLimit; }
     [[nodiscard]] qint64 keptBytes() const { return m_keptBytes; }
-    [[nodiscard]] qint64 present() const { return std::ssize(m_entries) - m_removed; } //!< held or renewed
+    [[nodiscard]] qint64 present() const { return m_admitted - m_removed; } //!< held or renewed
     [[nodiscard]] qint64 removed() const { return m_removed; }
     [[nodiscard]] qint64 untaken() const { return m_untaken; } //!< by the latest count
 
@@ -100,6 +105,8 @@ private:
     std::vector<Entry> m_entries;
     Index m_free;
     Index m_copies; //!< renewed entries, whose copies wait at the tail of the queue
+    size_t m_drained = 0; //!< entries that drain() has kept for their renewed copies
+    qint64 m_admitted = 0;
     qint64 m_copyCount = 0;
     qint64 m_untaken = 0;
     qint64 m_removed = 0;
@@ -108,6 +115,7 @@ private:
     QDeadlineTimer m_due;
     QDeadlineTimer m_lastMoment;
     std::optional<Error> m_linkError; //!< after end()
+    bool m_isExclusive = false;
     bool m_silent = false;
     bool m_amongReturned = false; //!< the latest delivery was not a first one
     bool m_stoppedAtLimit = false;

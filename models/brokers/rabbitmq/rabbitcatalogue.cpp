@@ -129,8 +129,10 @@ QCoro::Task<Result<bool>> RabbitCatalogue::mayDropFailures(QString name)
 QCoro::Task<std::optional<Queue>> RabbitCatalogue::cachedQueue(QString name)
 {
     const auto self = shared_from_this();
+    co_await Turns::enter(m_cacheTurns);
     if (m_management && m_cacheExpiry.hasExpired() && !co_await read(Refresh::Counts))
         m_cacheExpiry.setRemainingTime(statisticsLag);
+    Turns::leave(m_cacheTurns);
     if (const auto found = std::ranges::find(m_cached, name, &Queue::name); found != m_cached.end())
         co_return std::as_const(*found);
     co_return m_marks.contains(name) ? std::optional(Queue{.name = name, .marked = true}) : std::nullopt;
@@ -205,16 +207,20 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh, s
     const bool lacksPolicies = !std::ranges::all_of(*facts, &QByteArray::isEmpty, &QueueFacts::arguments);
     const QDeadlineTimer patience(refresh == Refresh::Everything ? longestStatisticsWait : 0s);
     bool changed = false;
-    for (const size_t place : toRecount(described, ifIdle, refresh, only)) {
+    struct Recount
+    {
+        size_t place;
+        std::optional<qint64> reportedHeld;
+        QCoro::Task<Result<bool>> task;
+    };
+    std::vector<Recount> recounts; // they share a round trip
+    for (const size_t place : toRecount(described, ifIdle, refresh, only))
+        recounts.push_back({place, (*facts)[place].unacknowledged, recount(&(*facts)[place])});
+    bool isCancelled = false;
+    for (auto &[place, reportedHeld, task] : recounts) {
         QueueFacts &queue = (*facts)[place];
-        const auto reportedHeld = queue.unacknowledged;
-        const auto corrected = co_await recount(&queue);
-        if (!corrected && corrected.error().kind == ErrorKind::Cancelled)
-            co_return fail(corrected.error());
-        // The statistics will do. Only an error that concerns one queue is worth trying the next.
-        if (!corrected && corrected.error().kind != ErrorKind::NotFound
-            && corrected.error().kind != ErrorKind::Forbidden)
-            break;
+        const auto corrected = co_await task; // if it fails, the statistics will do
+        isCancelled |= !corrected && corrected.error().kind == ErrorKind::Cancelled;
         changed |= corrected.value_or(false);
         if (described[place].isDeadLetterQueue() && queue.consumers == 0 && reportedHeld
             && queue.unacknowledged > reportedHeld)
@@ -222,7 +228,7 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh, s
     }
     if (changed)
         described = co_await classify(std::move(*facts));
-    if (api->http().isClosed())
+    if (isCancelled || api->http().isClosed())
         co_return fail(closedError());
     m_withDrainedDlq.clear();
     for (size_t i = 0; i < ifIdle.size(); ++i) {

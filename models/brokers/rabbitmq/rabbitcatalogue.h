@@ -7,6 +7,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/rabbitmq/amqpholder.h"
 #include "brokers/rabbitmq/rabbitmanagement.h"
+#include "core/turns.h"
 
 #include <QDeadlineTimer>
 
@@ -89,6 +90,7 @@ private:
     QDeadlineTimer m_topologyExpiry;
     std::vector<Queue> m_cached;
     QDeadlineTimer m_cacheExpiry;
+    std::shared_ptr<Turns> m_cacheTurns = std::make_shared<Turns>(); //!< concurrent lookups share one refresh
 };
 
 } // namespace dlo::rabbitmq

@@ -15,7 +15,6 @@
 #include "brokers/rabbitmq/rabbitprogressreader.h"
 #include "brokers/rabbitmq/rabbitsender.h"
 #include "brokers/rabbitmq/rabbitpreview.h"
-#include "brokers/sourceresolver.h"
 #include "core/errorcode.h"
 #include "brokers/rabbitmq/rabbittargets.h"
 
@@ -201,8 +200,7 @@ Result<QString> RabbitClient::canonicalName(const QString &queue) const
 
 std::shared_ptr<LetterReader> RabbitClient::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
 {
-    return withLiveSources(m_passes->read(std::move(query)),
-                           std::bind_front(&RabbitCatalogue::cachedQueue, m_rabbit->catalogue()));
+    return m_passes->read(std::move(query), std::bind_front(&RabbitCatalogue::cachedQueue, m_rabbit->catalogue()));
 }
 
 //! A delivery has everything, and another one would count against the delivery limit.

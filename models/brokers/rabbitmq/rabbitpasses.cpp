@@ -21,9 +21,9 @@ RabbitPasses::~RabbitPasses()
     close();
 }
 
-std::shared_ptr<LetterReader> RabbitPasses::read(LetterQuery query)
+std::shared_ptr<LetterReader> RabbitPasses::read(LetterQuery query, const QueueLookup &lookUp)
 {
-    return makeRabbitReader(m_queues, std::move(query));
+    return withLiveSources(makeRabbitReader(m_queues, std::move(query), lookUp), lookUp);
 }
 
 std::shared_ptr<Lease> RabbitPasses::lease()

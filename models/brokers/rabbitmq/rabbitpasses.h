@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/lease.h"
-#include "brokers/letterreader.h"
+#include "brokers/sourceresolver.h"
 
 #include <memory>
 
@@ -23,7 +23,7 @@ public:
     ~RabbitPasses(); //!< calls close()
     Q_DISABLE_COPY_MOVE(RabbitPasses)
 
-    [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query);
+    [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, const QueueLookup &lookUp = {});
     [[nodiscard]] std::shared_ptr<Lease> lease();
     [[nodiscard]] const std::shared_ptr<QueueAccesses> &queues() const { return m_queues; }
     //! Ends every pass, after renewing the messages that would not survive it.

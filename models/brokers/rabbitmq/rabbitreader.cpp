@@ -4,6 +4,7 @@
 #include "brokers/rabbitmq/rabbitreader.h"
 
 #include "brokers/rabbitmq/passerrors.h"
+#include "brokers/rabbitmq/passfilter.h"
 #include "brokers/rabbitmq/streamreader.h"
 #include "brokers/blocks/letterentry.h"
 
@@ -109,8 +110,24 @@ struct PendingRead
     std::optional<Snapshot> progress = std::nullopt;
     std::optional<Result<Snapshot>> taken = std::nullopt;
     Snapshot end = {};
-    Wakeup hasNews = {}; //!< \c progress or \c taken
+    Wakeup hasNews = {}; //!< \c progress, \c taken or a filtered step
     Wakeup hasEnded = {};
+    std::optional<PassFilter> filter = std::nullopt;
+    qint64 filtered = 0;
+    qint64 expected = 0; //!< messages in the queue, as of the last filtered step
+    LetterContext context = {};
+    Wakeup hasContext = {};
+
+    QCoro::Task<qint64> filterStep(Snapshot step)
+    {
+        co_await hasContext;
+        context.deliveryLimit = step.deliveryLimit;
+        filtered += std::ssize(step.messages);
+        expected = filtered + step.unseen;
+        co_await filter->add(std::move(step.messages), context);
+        hasNews.open();
+        co_return filter->keptBytes();
+    }
 
     static QCoro::Task<> run(std::shared_ptr<PendingRead> self, std::shared_ptr<QueueAccess> access, PassRead request,
                              bool reportsProgress)
@@ -119,7 +136,9 @@ struct PendingRead
             self->taken = std::move(snapshot);
             self->hasNews.open();
         };
-        if (reportsProgress) {
+        if (self->filter) {
+            request.consume = std::bind_front(&PendingRead::filterStep, self.get());
+        } else if (reportsProgress) {
             request.onProgress = [&self](Snapshot snapshot) {
                 const bool wantsMore = snapshot.messages.size() < ProvisionalPages::mostMessages;
                 self->progress = std::move(snapshot);
@@ -140,11 +159,17 @@ struct PendingRead
 class RabbitReader final : public LetterReader
 {
 public:
-    RabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query)
+    RabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query, QueueLookup lookUp)
         : m_queues(std::move(queues))
         , m_context(m_queues->context())
         , m_query(std::move(query))
+        , m_lookUp(std::move(lookUp))
     { }
+    ~RabbitReader() override
+    {
+        if (m_query.prefilter)
+            m_stop.request_stop();
+    }
 
 private:
     QCoro::Task<Result<LetterPage>> fetch() override { return PassContext::untilClosed(m_context, nextPage()); }
@@ -167,13 +192,18 @@ private:
         if (!m_pages) {
             co_await m_read->hasNews;
             m_read->hasNews = {};
+            if (!m_read->taken && m_read->filter)
+                co_return progressPage();
             if (!m_read->taken)
                 co_return co_await provisionalPage(*std::exchange(m_read->progress, std::nullopt));
             if (const auto taken = takeSnapshot(); !taken)
                 co_return fail(taken.error());
         }
-        auto future = QtConcurrent::run([pages = m_pages] { return pages->next(); });
-        LetterPage page = co_await qCoro(future).takeResult();
+        LetterPage page;
+        if (m_read->filter && !m_read->filter->isEmpty())
+            page = co_await m_read->filter->nextPage();
+        else
+            co_await QtConcurrent::run([&] { page = m_pages->next(); });
         noteListed(page, m_settlements);
         if (!page.next) {
             co_await m_read->hasEnded;
@@ -200,17 +230,31 @@ private:
             access->acceptRisks();
         auto describing = services.letterContext(queue, std::nullopt);
         m_read = std::make_shared<PendingRead>();
-        PendingRead::run(m_read, access, {.facts = *facts, .until = RowId::parse(m_query.onlyRow)},
+        if (m_query.prefilter && m_query.onlyRow.isEmpty() && !m_query.group && !m_query.range.since
+            && !m_query.range.until)
+            m_read->filter.emplace(m_query.prefilter, m_lookUp);
+        PendingRead::run(m_read, access,
+                         {.facts = *facts, .until = RowId::parse(m_query.onlyRow), .stop = m_stop.get_token()},
                          m_query.acceptsProvisional);
-        m_letterContext = co_await std::move(describing);
-        m_letterContext.messageTtl = facts->messageTtl;
+        m_read->context = co_await std::move(describing);
+        m_read->context.messageTtl = facts->messageTtl;
+        m_read->hasContext.open();
         co_return {};
+    }
+
+    //! Matches have their row IDs only at the end of the pass, so this page has just the counts.
+    LetterPage progressPage()
+    {
+        return {.next = LetterCursor(),
+                .total = m_read->expected,
+                .isProvisional = true,
+                .filteredOut = m_read->filter->takeRejected()};
     }
 
     QCoro::Task<LetterPage> provisionalPage(Snapshot snapshot)
     {
-        m_letterContext.deliveryLimit = snapshot.deliveryLimit;
-        auto future = QtConcurrent::run([this, &snapshot] { return m_provisional.next(snapshot, m_letterContext); });
+        m_read->context.deliveryLimit = snapshot.deliveryLimit;
+        auto future = QtConcurrent::run([this, &snapshot] { return m_provisional.next(snapshot, m_read->context); });
         LetterPage page = co_await qCoro(future).takeResult();
         noteListed(page, snapshot.settlements);
         co_return page;
@@ -226,9 +270,9 @@ private:
             return fail(error);
         }
         m_read->progress.reset();
-        m_letterContext.deliveryLimit = snapshot->deliveryLimit;
+        m_read->context.deliveryLimit = snapshot->deliveryLimit;
         m_settlements = snapshot->settlements;
-        m_pages = std::make_shared<SnapshotPages>(std::exchange(snapshot->messages, {}), m_letterContext,
+        m_pages = std::make_shared<SnapshotPages>(std::exchange(snapshot->messages, {}), m_read->context,
                                                   snapshot->isPartial ? RowId::parse(m_query.onlyRow) : std::nullopt);
         return {};
     }
@@ -243,8 +287,9 @@ private:
     std::shared_ptr<QueueAccesses> m_queues;
     std::shared_ptr<PassContext> m_context;
     LetterQuery m_query;
+    QueueLookup m_lookUp;
+    std::stop_source m_stop;
     std::shared_ptr<LetterReader> m_stream;
-    LetterContext m_letterContext;
     ProvisionalPages m_provisional;
     std::shared_ptr<SnapshotPages> m_pages;
     std::shared_ptr<PendingRead> m_read;
@@ -253,9 +298,10 @@ private:
 
 } // namespace
 
-std::shared_ptr<LetterReader> makeRabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query)
+std::shared_ptr<LetterReader> makeRabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query,
+                                               QueueLookup lookUp)
 {
-    return std::make_shared<RabbitReader>(std::move(queues), std::move(query));
+    return std::make_shared<RabbitReader>(std::move(queues), std::move(query), std::move(lookUp));
 }
 
 } // namespace dlo::rabbitmq

@@ -5,10 +5,12 @@
 
 #include "brokers/letterreader.h"
 #include "brokers/rabbitmq/queueaccess.h"
+#include "brokers/sourceresolver.h"
 
 namespace dlo::rabbitmq {
 
-//! Serves the pages of a queue from a snapshot, and those of a stream by offset.
-[[nodiscard]] std::shared_ptr<LetterReader> makeRabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query);
+//! Serves the pages of a queue from a snapshot, and those of a stream by offset. \a lookUp serves the prefilter.
+[[nodiscard]] std::shared_ptr<LetterReader> makeRabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query,
+                                                             QueueLookup lookUp);
 
 } // namespace dlo::rabbitmq

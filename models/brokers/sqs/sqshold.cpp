@@ -218,6 +218,17 @@ QCoro::Task<bool> SqsHold::extend(QStringList rowIds)
     co_return !change.allFailed();
 }
 
+void SqsHold::discardContent(const QString &rowId)
+{
+    const auto held = m_held.find(rowId);
+    if (held == m_held.end() || m_readers > 1 || !m_reserved.isEmpty() || m_visibilityDenied)
+        return;
+    Received &message = held->message;
+    message.letter = {.rowId = rowId, .retries = message.letter.retries};
+    message.isDiscarded = true;
+    m_hasDiscarded = true;
+}
+
 void SqsHold::removeReader()
 {
     --m_readers;
@@ -267,6 +278,7 @@ QCoro::Task<> SqsHold::giveBack()
 {
     const auto self = shared_from_this();
     co_await Turns::enter(m_visibilityTurns);
+    m_hasDiscarded = false;
     std::vector<Held> leaving;
     for (const auto &[number, rowId] : std::exchange(m_order, {})) {
         if (m_reserved.contains(rowId) || m_held[rowId].releaseDenied) {

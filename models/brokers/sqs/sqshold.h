@@ -82,6 +82,10 @@ public:
     void forgetAll();
     void release(const QString &rowId);
 
+    //! Frees the payload and headers of a message that the only reader has passed on. It stays hidden and deletable.
+    void discardContent(const QString &rowId);
+    [[nodiscard]] bool hasDiscardedContent() const { return m_hasDiscarded; } //!< since giveBack()
+
     void addReader() { ++m_readers; }
     void removeReader();
 
@@ -132,6 +136,7 @@ private:
     quint64 m_uses = 0;
     int m_readers = 0;
     int m_interruptions = 0;
+    bool m_hasDiscarded = false;
     bool m_keepsHidden = false; //!< keepHidden() runs
     bool m_visibilityDenied = false; //!< since begin()
 };

@@ -3,6 +3,7 @@
 
 #include "brokers/sqs/sqsreader.h"
 
+#include "brokers/blocks/letterblock.h"
 #include "core/errorcode.h"
 
 #include <QElapsedTimer>
@@ -88,12 +89,26 @@ void SqsReader::deliver(LetterPage &page)
             continue;
         m_inPage.insert(letter.rowId);
         m_pageBytes += letter.payload.size();
-        if (!received->readable) {
+        if (received->isDiscarded) { // it could not be released and received again
+            noteUnseen(1, UnseenReason::Hidden);
+        } else if (!received->readable) {
             page.unreadable.push_back(letter.key());
         } else if (m_query.matches(letter)) {
             m_sqs->noteIds(letter);
             page.letters.push_back(letter);
         }
+    }
+}
+
+//! A filtered read keeps only the start of a queue for other readers, who otherwise have to receive it again.
+void SqsReader::limitMemory(const LetterPage &page)
+{
+    constexpr qint64 maxSharedBytes = qint64(2) * 1024 * 1024;
+    for (const DeadLetter &letter : page.letters) {
+        if (m_sharedBytes < maxSharedBytes)
+            m_sharedBytes += LetterBlock::contentSize(letter);
+        else
+            m_queues[m_at]->discardContent(letter.rowId);
     }
 }
 
@@ -109,6 +124,8 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
 {
     const auto hold = m_queues[m_at];
     if (!m_drain) {
+        if (hold->hasDiscardedContent())
+            co_await hold->giveBack();
         const auto facts = co_await hold->begin();
         if (!facts)
             co_return fail(facts.error());
@@ -131,7 +148,7 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
         co_return fail(end.error());
     if (!*end)
         co_return Ended::PageFull;
-    m_report.areUnseenBehindGroups = (*end)->isBehindGroups && m_query.queue;
+    m_report.areUnseenBehindGroups = (*end)->isBehindGroups && m_query.queue && m_unseen == 0;
     noteUnseen((*end)->missed, (*end)->reason);
     co_return Ended::Queue;
 }
@@ -152,6 +169,8 @@ QCoro::Task<Result<LetterPage>> SqsReader::fetch()
         const auto hold = m_queues[m_at];
         co_await Turns::enter(hold->turns());
         const auto ended = co_await readQueue(&page);
+        if (ended && m_query.prefilter)
+            limitMemory(page);
         Turns::leave(hold->turns());
         if (!ended) {
             m_from = 0; // the page is lost, so its letters are due again

@@ -28,6 +28,7 @@ private:
     [[nodiscard]] QCoro::Task<Result<Ended>> readQueue(LetterPage *page);
     void deliver(LetterPage &page);
     [[nodiscard]] bool isFull(const LetterPage &page) const;
+    void limitMemory(const LetterPage &page);
     void noteUnseen(qint64 count, UnseenReason reason);
 
     std::shared_ptr<SqsConnection> m_sqs;
@@ -42,6 +43,7 @@ private:
     qint64 m_pageBytes = 0; //!< of their payloads
     quint64 m_from = 0; //!< what is held was looked through up to this number
     qint64 m_delivered = 0;
+    qint64 m_sharedBytes = 0; //!< see limitMemory()
     qint64 m_unseen = 0;
     ReadReport m_report;
 };

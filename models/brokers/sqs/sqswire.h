@@ -38,6 +38,7 @@ struct Received
     QString handle = {}; //!< with which it is deleted or given back; good until its time is over
     //! False: no body, digests that do not match, members of another type.
     bool readable = true;
+    bool isDiscarded = false; //!< see SqsHold::discardContent()
 };
 
 /*! The messages of an answer; none when there is no such member. \a queue is where they lie: its name, retention and

@@ -127,6 +127,17 @@ private Q_SLOTS:
             all.insert(all.end(), taken.begin(), taken.end());
         }
         QCOMPARE(amqpOutcome(holder.counts(u"missing"_s)), amqperror::notFound);
+        // Concurrent counts share a round trip, and one that fails does not affect the others.
+        const QString other = queue + u"-other"_s;
+        m_server->declareQueue(other, QueueType::Classic);
+        m_server->publish(other, RabbitServer::numbered(3));
+        for (const auto &names : {QStringList{queue, other, queue, other}, {other, queue, u"missing"_s, other}}) {
+            std::vector<QCoro::Task<Result<QueueCounts>>> counts;
+            std::ranges::transform(names, std::back_inserter(counts), std::bind_front(&AmqpHolder::counts, &holder));
+            const QHash<QString, qint64> ready{{queue, 0}, {other, 3}};
+            for (size_t index = 0; const QString &name : names)
+                QCOMPARE(await(std::move(counts[index++])).value_or(QueueCounts{-1}).ready, ready.value(name, -1));
+        }
         QVERIFY(!holder.isLost());
 
         QByteArrayList kept;

@@ -7,6 +7,8 @@
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/passrules.h"
 #include "brokers/rabbitmq/rabbitpasses.h"
+#include "brokers/rabbitmq/passfilter.h"
+#include "support/scanning.h"
 
 #include <QSet>
 #include <QTest>
@@ -29,6 +31,11 @@ class TestRabbitPasses : public QObject
         return readWhole(m_passes->read({.queue = u"dlq"_s, .whateverItDoes = anyway}));
     }
     std::vector<DeadLetter> letters() { return read().value_or(LetterPage()).letters; }
+    DlqScan search(const DlqScan::Filter &filter)
+    {
+        return {[this](const LetterQuery &query, ReadAhead) { return m_passes->read(query); },
+                {.query = {.queue = u"dlq"_s}, .filter = filter}};
+    }
     void giveBack() { await(m_passes->giveBack()); }
 
 private Q_SLOTS:
@@ -54,6 +61,104 @@ private Q_SLOTS:
         QCOMPARE(bodiesOf(page->letters), before);
         QCOMPARE(m_queue->bodies(), before);
         QCOMPARE(m_queue->steps, (std::vector{1, 16, 256, 1000, 1000, 227}));
+    }
+
+    void onlyMatchesCountTowardsTheSizeLimit()
+    {
+        m_queue->fill(1500);
+        m_queue->passLimits.snapshotBytes = 4096;
+        const auto before = m_queue->bodies();
+        auto one = search(payloadFilter("1499"));
+        QCOMPARE(scanToEnd(one).at(0).listPosition(), 1500U);
+        QVERIFY(one.outcome().isComplete());
+        QCOMPARE(one.outcome().read, 1500);
+        QCOMPARE(m_queue->bodies(), before);
+        auto many = search(payloadFilter("1"));
+        scanToEnd(many);
+        QVERIFY(!many.outcome().isComplete());
+        QCOMPARE(many.outcome().report.unseenReason, UnseenReason::SizeLimit);
+    }
+
+    void aSearchFindsIdenticalMessagesByRowId()
+    {
+        m_queue->fill(30);
+        m_queue->ready[0] = m_queue->ready[5] = m_queue->ready[25] = {"twin"};
+        const auto listed = letters();
+        for (const quint32 index : {0U, 5U, 25U}) {
+            auto scan = search(
+                scanFilter([row = listed[index].rowId](const LetterEntry &entry) { return entry.rowId() == row; }));
+            const auto found = scanToEnd(scan);
+            QCOMPARE(found.size(), 1U);
+            QCOMPARE(found[0].listPosition(), index + 1);
+            QCOMPARE(scan.outcome().read, 30);
+        }
+    }
+
+    void theFilterSeesTheFailureAndTheLiveSource()
+    {
+        const auto matches = [](const LetterEntry &entry) {
+            return entry.sourceQueue() == u"orders" && entry.error().contains(u"boom");
+        };
+        PassFilter filter(std::make_shared<LetterPredicate>(matches),
+                          [](const QString &name) -> QCoro::Task<std::optional<Queue>> {
+                              co_return name == u"wait" ? std::optional(Queue{.name = name, .retriesTo = {u"orders"_s}})
+                                                        : std::nullopt;
+                          });
+        const AmqpMessage message{.headers = {{u"NServiceBus.FailedQ"_s, u"string"_s, "wait"},
+                                              {u"NServiceBus.ExceptionInfo.Message"_s, u"string"_s, "boom"}}};
+        const auto delivery
+            = std::make_shared<Delivery>(Delivery{.message = message, .fingerprint = QByteArray(32, 'a')});
+        await(filter.add({{.delivery = delivery}}, {.queue = u"dlq"_s}).then([] { return true; }));
+        QCOMPARE(await(filter.nextPage()).packed->size(), 1U);
+        QCOMPARE(delivery.use_count(), 1);
+    }
+
+    void repeatedSearchesRenewWhatDoesNotMatch_data() { repeatedReadsLoseAndDoubleNothing_data(); }
+
+    void repeatedSearchesRenewWhatDoesNotMatch()
+    {
+        QFETCH(const int, limit);
+        m_queue->settings.deliveryLimit = limit;
+        m_queue->ready = {{"a", limit}, {"twin", limit}, {"b", 0}, {"twin", 0}, {"twin", limit / 2}, {"c", 0}};
+        const auto before = inAnyOrder(m_queue->bodies());
+        for (int i = 0; i < 25; ++i) {
+            auto scan = search(payloadFilter("twin"));
+            const auto found = scanToEnd(scan);
+            QCOMPARE(found.size(), 3U);
+            QVERIFY(found[0].rowId().endsWith(u"-1-of-3") && scan.outcome().isComplete());
+            QCOMPARE(scan.outcome().read, 6);
+            QCOMPARE(inAnyOrder(m_queue->bodies()), before);
+        }
+    }
+
+    void aCancelledSearchStopsUnlessThatWouldReorder()
+    {
+        for (const int earlierDeliveries : {0, 1}) {
+            init();
+            m_queue->fill(1500, earlierDeliveries);
+            auto scan = search(payloadFilter("absent"));
+            m_queue->onTake = [&scan] { scan.cancel(); };
+            QVERIFY(!await(scan.nextEntries()));
+            QTRY_COMPARE(m_queue->ready.size(), 1500U);
+            QCOMPARE(m_queue->ready.back().count, 2 * earlierDeliveries);
+        }
+    }
+
+    void searchesListsAndLeasesDoNotDisturbEachOther()
+    {
+        m_queue->fill(300);
+        const DeadLetter first = letters().front();
+        const auto lease = m_passes->lease();
+        auto before = search(payloadFilter("299"));
+        QVERIFY(await(before.nextEntries()));
+        QCOMPARE(await(lease->reserve(first)), Reservation::Held);
+        auto during = search(payloadFilter("299"));
+        for (DlqScan *scan : {&before, &during}) {
+            QCOMPARE(scanToEnd(*scan).at(0).listPosition(), 300U);
+            QVERIFY(scan->outcome().isComplete());
+        }
+        QCOMPARE(letters().size(), 300U);
+        QCOMPARE(settled(*lease, first), RemoveStatus::Removed);
     }
 
     void repeatedReadsLoseAndDoubleNothing_data()

@@ -3,6 +3,8 @@
 
 #include "stubbedsqs.h"
 
+#include "support/scanning.h"
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -85,6 +87,34 @@ private Q_SLOTS:
             QVERIFY(await(kept->next()));
         for (const auto &message : sqs.stub.queue(u"orders-dlq"_s).messages)
             QCOMPARE(message.received, 1);
+    }
+
+    void aListReceivesAgainWhatASearchHasDiscarded()
+    {
+        StubbedSqs sqs;
+        constexpr qsizetype size = 250'000;
+        for (int i = 0; i < 25; ++i)
+            sqs.stub.put(u"orders-dlq"_s, QString::number(i), QString(i < 10 ? size : 1, QChar(u'a' + i)));
+        sqs.client->setPatience({.poll = 0s, .linger = 1h});
+        sqs.client->setPageRows(10);
+        DlqScan scan(sqs.client.get(), {.query = {.queue = u"orders-dlq"_s}, .filter = payloadFilter("y")});
+        QVERIFY(await(scan.nextEntries())->empty());
+        const auto list = sqs.all();
+        QVERIFY(list && list->tellsAll());
+        QCOMPARE(list->letters.size(), 25U);
+        QCOMPARE(list->letters[9].payload.size(), size);
+        QCOMPARE(sqs.stub.queue(u"orders-dlq"_s).messages.front().received, 2);
+        QCOMPARE(scanToEnd(scan).size(), 1U);
+        QVERIFY(scan.outcome().isComplete());
+        QCOMPARE(scan.outcome().read, 25);
+    }
+
+    void aScanAcceptsTheArnOfAQueue()
+    {
+        const StubbedSqs sqs(3);
+        QVERIFY(await(sqs.client->probe()));
+        DlqScan scan(sqs.client.get(), {.query = {.queue = SqsStub::arn(u"orders-dlq"_s)}});
+        QCOMPARE(scanToEnd(scan).size(), 3U);
     }
 
     void aDroppedLeaseLeavesAnotherLeasesLetterReserved()
