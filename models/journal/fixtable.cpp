@@ -60,6 +60,21 @@ Result<std::vector<Row>> newest(JournalFile &file, const QString &broker)
         });
 }
 
+Result<StoredFix> find(JournalFile &file, qint64 run, qint64 entry)
+{
+    const auto exists = hasFixTable(file, onDisk);
+    if (!exists)
+        return fail(exists.error());
+    if (*exists) {
+        auto fix
+            = file.query(u"SELECT change, has_values FROM main.applied_fixes WHERE run=? AND entry=?"_s, {run, entry});
+        if (fix.next())
+            return StoredFix{.change = fix.value(0).toByteArray(), .hasValues = fix.value(1).toBool()};
+    }
+    auto note = file.query(u"SELECT patch FROM run_notes WHERE run=?"_s, {run});
+    return note.result(StoredFix{.summary = note.next() ? note.value(0).toString() : QString()});
+}
+
 Result<void> eraseValues(JournalFile &file, const std::vector<qint64> &entries)
 {
     if (const auto exists = hasFixTable(file, onDisk); !exists || !*exists)

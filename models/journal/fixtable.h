@@ -29,6 +29,14 @@ struct Row
 [[nodiscard]] Result<void> add(JournalFile &file, const QString &broker, const Row &row, Retention retention);
 //! The most recent ones, newest first.
 [[nodiscard]] Result<std::vector<Row>> newest(JournalFile &file, const QString &broker);
+//! The fix of a run or a single redrive, as far as it is on disk.
+struct StoredFix
+{
+    QByteArray change = {}; //!< Change::toJson(); may be empty
+    QString summary = {}; //!< RunNote::patch, if there is no \c change
+    bool hasValues = true;
+};
+[[nodiscard]] Result<StoredFix> find(JournalFile &file, qint64 run, qint64 entry);
 //! Erases the rows with Retention::WithTrash of the journal's \a entries and their runs.
 [[nodiscard]] Result<void> eraseValues(JournalFile &file, const std::vector<qint64> &entries);
 

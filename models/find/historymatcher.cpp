@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "find/historymatcher.h"
+
+#include "diagnosis/cause.h"
+#include "letters/groups/maskedgroups.h"
+#include "masking/messagemasker.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+QString shownHistoryCause(const LetterEntry &letter, const HistoryMatcher::Reading &reading)
+{
+    QString cause = causeOf(letter, reading.decoder);
+    if (reading.masks.isEmpty())
+        return cause;
+    const MaskScan scan(reading.masks, letter.letter(), reading.decoder);
+    const MessageMasker masker(scan);
+    cause = maskedCause(cause, letter.error(), masker.failure(letter.error()));
+    return scan.isHidden() ? masker.failure(cause) : scan.values().removedFrom(cause);
+}
+
+} // namespace
+
+HistoryMatcher::HistoryMatcher(FindQuery query)
+    : m_query(std::move(query))
+{ }
+
+void HistoryMatcher::follow(std::vector<FindHit> hits)
+{
+    for (FindHit &hit : hits) {
+        hit.letter = {};
+        m_followed.insert({hit.broker, hit.key}, hit);
+    }
+}
+
+void HistoryMatcher::addMatchesOfCopy(MatchOutcome &outcome, DeadLetter copy, const Reading &reading) const
+{
+    const bool isEdited = copy.payload.isPresent();
+    auto &matches = outcome.matches;
+    for (FieldMatch &match : m_query.match(LetterEntry::of(std::move(copy)), reading.decoder, reading.masks).matches) {
+        // An unedited copy adds only IDs and headers. What it lacks must not satisfy a negation.
+        if (!isEdited && match.rank == MatchRank::Part)
+            continue;
+        const auto rival = std::ranges::find_if(matches, [&](const FieldMatch &other) {
+            return !m_query.isList() || (other.value == match.value && other.field == match.field);
+        });
+        if (rival == matches.end())
+            matches.push_back(std::move(match));
+        else if (match.rank < rival->rank)
+            *rival = std::move(match);
+    }
+}
+
+std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const Reading &reading,
+                                             HistoryPage &page) const
+{
+    HistoryCoverage &coverage = page.coverage;
+    if (isOfAll(message.action)) {
+        ++(message.action == RedriveAction::Purge ? coverage.purges : coverage.serverSideRedrives);
+        return std::nullopt;
+    }
+    ++coverage.searched;
+    const auto original = message.original(reading.decoder);
+    if (!original) {
+        ++coverage.undecodable;
+        return std::nullopt;
+    }
+    const LetterEntry letter = LetterEntry::of(*original);
+    MatchOutcome outcome = m_query.match(letter, reading.decoder, reading.masks);
+    if (!outcome.headerField.isEmpty())
+        page.headerFields.insert(outcome.headerField);
+    const auto listed = m_followed.constFind({message.broker, letter.key()});
+    if (listed != m_followed.cend())
+        outcome.matches = listed->matches;
+    if (auto copy = message.copyOf(*original))
+        addMatchesOfCopy(outcome, *std::move(copy), reading);
+    if (outcome.matches.empty()) {
+        if (message.kept == TrashKept::Emptied)
+            ++coverage.emptied;
+        else if (outcome.isUntested && message.kept != TrashKept::NoPayload)
+            ++(message.kept == TrashKept::LeftOut ? coverage.encrypted : coverage.undecodable);
+        return std::nullopt;
+    }
+    FindHit hit = listed != m_followed.cend()
+        ? *listed
+        : FindHit{.broker = message.broker,
+                  .key = letter.key(),
+                  .failedAt = letter.failureTime(),
+                  .cause = shownHistoryCause(letter, reading),
+                  .name = m_query.field() ? MessageName() : reading.namer.nameOf(letter)};
+    hit.connection = message.connection;
+    hit.connectionName = message.connectionName;
+    hit.matches = std::move(outcome.matches);
+    return hit;
+}
+
+} // namespace dlo
