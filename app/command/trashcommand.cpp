@@ -12,6 +12,9 @@
 #include "journal/trash/journalarchive.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
+#include "journal/trash/trashfilter.h"
+#include "session/historydecoder.h"
+#include "views/text/searchsentences.h"
 #include "views/text/sentences.h"
 #include "redrive/republishrules.h"
 
@@ -45,6 +48,22 @@ QStringList trashRow(const TrashedLetter &found)
             entry.letter.queue,        entry.letter.rowId,           entry.note};
 }
 
+//! Scripts pass ordinary text to --search, which must not be refused or read as a negation.
+std::expected<QString, ExitCode> trashFilterOf(const QString &text, CommandOutput &out)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const auto search = LetterSearch::read(text, now);
+    if (search && !TrashFilter::isProse(*search))
+        return text;
+    const QString why = search ? u"To use it as a filter, put its words in quotes or name a field."_s
+                               : sentences::ofSearchErrorAt(search.error());
+    if (!TrashFilter::parse(text, now))
+        return std::unexpected(out.fail(ExitCode::Usage, u"Invalid filter. "_s + why, {.code = u"invalid-filter"_s}));
+    if (!out.isJson())
+        out.warn(u"searched-as-words"_s, u"The text is searched as plain words. "_s + why);
+    return TrashFilter::asWords(text);
+}
+
 QCoro::Task<ExitCode> listTrash(CommandContext *context)
 {
     const CommandArguments &arguments = context->arguments();
@@ -53,7 +72,10 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
         = arguments.has(u"limit"_s) ? typedvalue::count(arguments.value(u"limit"_s)).value_or(0) : 500;
     if (limit < 1)
         co_return out.failUsage(u"--limit must be a number, 1 or greater."_s);
-    TrashQuery query{.words = arguments.value(u"search"_s)};
+    const auto filter = trashFilterOf(arguments.value(u"search"_s), out);
+    if (!filter)
+        co_return filter.error();
+    TrashQuery query{.words = *filter};
     if (connectionchoice::isNamed(arguments)) {
         const auto profile = context->chosen();
         if (!profile)
@@ -61,6 +83,15 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
         query.broker = co_await context->journalKey(context->matcher(*profile));
     }
     JournalArchive archive(context->journalForReading());
+    if (!filter->isEmpty()) {
+        const auto keys = context->keyRing();
+        if (!keys)
+            co_return keys.error();
+        archive.setDecoders([context, keys](const QString &broker, const QString &connection) {
+            return offlineDecoder(context->journalFile(), broker, context->savedProfile(connection), *keys);
+        });
+    }
+    qint64 untested = 0;
     std::optional<qint64> below;
     qsizetype listed = 0;
     do {
@@ -79,9 +110,14 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
         }
         printTable(out, rows);
         below = page->next;
+        untested += page->untested;
     } while (below && listed < limit && !context->isInterrupted() && !out.isBroken());
     if (listed == 0 && !query.words.isEmpty() && !out.isJson())
-        out.warn(u"searched-as-stored"_s, u"No matches. Encrypted and encoded payloads are not searched."_s);
+        out.note(u"No matches."_s);
+    if (untested > 0 && !out.isJson())
+        out.warn(
+            u"searched-as-stored"_s,
+            u"Entries not fully searched because they are erased, encrypted or not decodable: %1."_s.arg(untested));
     co_return ExitCode::Done;
 }
 
@@ -180,9 +216,9 @@ CommandPage trashPage()
         .options
         = std::vector<
               CommandOption>{{.name = u"search"_s,
-                              .value = u"WORDS"_s,
+                              .value = u"FILTER"_s,
                               .meaning
-                              = u"List only entries that contain all these words. Payloads are searched as stored, not decoded or decrypted."_s,
+                              = u"List only entries that match this filter or list of values. Plain words also find the reason, user and connection. Text that is not a filter is searched as words."_s,
                               .mayStartWithSlash = true},
                              {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s},
                              {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s}}

@@ -5,6 +5,7 @@
 
 #include "journal/trash/journalarchive.h"
 #include "journal/trash/trashkeeper.h"
+#include "session/historydecoder.h"
 #include "session/workspace.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/planreview.h"
@@ -30,7 +31,15 @@ TrashController::TrashController(Workspace &workspace, QSettings &settings, Bulk
         if (m_dialog && run->plan().action == RedriveAction::Push)
             m_dialog->followRun(run);
     });
+    setKeyRing(nullptr);
     m_keeper->start();
+}
+
+void TrashController::setKeyRing(std::shared_ptr<KeyRing> keys)
+{
+    m_archive->setDecoders([this, keys = std::move(keys)](const QString &broker, const QString &connection) {
+        return historyDecoder(m_workspace, broker, connection, keys);
+    });
 }
 
 void TrashController::open()

@@ -16,6 +16,7 @@ namespace dlo {
 
 class JournalArchive;
 class BulkRedriveController;
+class KeyRing;
 class TrashKeeper;
 class TrashWindow;
 class Workspace;
@@ -28,6 +29,7 @@ class TrashController final : public QObject
 public:
     TrashController(Workspace &workspace, QSettings &settings, BulkRedriveController &many, QWidget *window);
 
+    void setKeyRing(std::shared_ptr<KeyRing> keys); //!< for the messages of closed connections
     void open();
     void openAt(qint64 entry); //!< and shows the letter of this entry of the journal; 0: the newest entries
     [[nodiscard]] JournalArchive &archive() { return *m_archive; }

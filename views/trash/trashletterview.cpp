@@ -95,14 +95,16 @@ void TrashLetterView::showNone(const QString &why)
     m_tabs->hide();
 }
 
-void TrashLetterView::showLetter(const TrashedLetter &letter)
+void TrashLetterView::showLetter(const TrashedLetter &letter, const QString &name)
 {
+    m_heading->setText(name == letter.letter.name()
+                           ? entrytexts::letterName(letter.letter.key(), name)
+                           : u"%1 · %2"_s.arg(visible(name), visible(letter.letter.address.queue)));
     m_what->setText(historytexts::when(letter.entry.at, letter.entry.who) + u'\n' + historytexts::action(letter.entry));
     if (m_shown == letter.entry.id && m_tabs->isVisibleTo(this))
         return;
     ++m_generation;
     m_shown = letter.entry.id;
-    m_heading->setText(entrytexts::letterName(letter.letter.key(), letter.letter.name()));
     m_what->show();
     m_letter = letter.letter;
     m_connection = letter.entry.connection;

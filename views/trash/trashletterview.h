@@ -31,7 +31,7 @@ class TrashLetterView : public QWidget
 public:
     TrashLetterView(JournalArchive &archive, QWidget *parent);
 
-    void showLetter(const TrashedLetter &letter);
+    void showLetter(const TrashedLetter &letter, const QString &name);
     //! Nothing, or several.
     void showNone(const QString &why);
 

@@ -11,6 +11,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/trashtexts.h"
+#include "views/trash/trashnames.h"
 
 #include <algorithm>
 
@@ -21,7 +22,12 @@ namespace dlo {
 TrashModel::TrashModel(JournalArchive &archive, QObject *parent)
     : QAbstractTableModel(parent)
     , m_archive(&archive)
+    , m_names(new TrashNames(archive, this))
 {
+    connect(m_names, &TrashNames::changed, this, [this] {
+        if (!m_letters.empty())
+            Q_EMIT dataChanged(index(0, Letter), index(int(m_letters.size()) - 1, Letter));
+    });
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         if (!m_letters.empty())
             Q_EMIT dataChanged(index(0, WhatError), index(int(m_letters.size()) - 1, WhatError));
@@ -53,6 +59,7 @@ void TrashModel::refresh()
     m_begun = false;
     m_error.reset();
     m_reached = 0;
+    m_untested = 0;
     endResetModel();
     begin();
 }
@@ -80,6 +87,7 @@ QCoro::Task<void> TrashModel::search(std::stop_token stop)
         }
         m_begun = true;
         m_next = page->next;
+        m_untested += page->untested;
         if (page->reached != 0)
             m_reached = page->reached;
         wanted -= qsizetype(page->letters.size());
@@ -159,7 +167,7 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
     case Group:
         return dead.address.group.isEmpty() ? QString() : sentences::groupName(dead.address.group);
     case Letter:
-        return dead.name();
+        return m_names->nameOf(letter);
     case WhatError:
         return quickMaskedError(DisplayMask::activeFor(letter.entry.connection), dead,
                                 DisplayMask::decoderFor(letter.entry.connection))

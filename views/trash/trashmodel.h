@@ -17,6 +17,7 @@
 namespace dlo {
 
 class JournalArchive;
+class TrashNames;
 
 /*! The letters in the trash that a question finds, newest first, read page by page as the table is scrolled. GUI
    thread. */
@@ -57,6 +58,8 @@ public:
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
     [[nodiscard]] EpochMs reached() const { return m_reached; } //!< how far back the search has looked; 0: not yet
     [[nodiscard]] const TrashedLetter &at(int row) const { return m_letters[std::size_t(row)]; }
+    [[nodiscard]] qint64 untested() const { return m_untested; } //!< TrashPage::untested of the pages so far
+    [[nodiscard]] TrashNames &names() const { return *m_names; }
     //! -1: not here.
     [[nodiscard]] int rowOf(qint64 entry) const;
 
@@ -79,6 +82,7 @@ private:
     [[nodiscard]] QString text(const TrashedLetter &letter, int column) const;
 
     QPointer<JournalArchive> m_archive;
+    TrashNames *m_names;
     TrashQuery m_query;
     std::vector<TrashedLetter> m_letters;
     std::optional<qint64> m_next; //!< where it goes on
@@ -86,6 +90,7 @@ private:
     std::optional<Error> m_error;
     State m_state = State::Complete;
     EpochMs m_reached = 0;
+    qint64 m_untested = 0;
     std::stop_source m_stop;
 };
 

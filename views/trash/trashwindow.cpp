@@ -6,6 +6,8 @@
 #include "core/displaytime.h"
 #include "journal/trash/journalarchive.h"
 #include "journal/trash/trashkeeper.h"
+#include "letters/search/lettersearch.h"
+#include "letters/search/searchlexer.h"
 #include "redrive/republishrules.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
@@ -13,6 +15,8 @@
 #include "views/common/dialogparts.h"
 #include "views/common/rowtable.h"
 #include "views/common/visibledelegate.h"
+#include "views/list/searchhint.h"
+#include "views/list/searchline.h"
 #include "views/redrive/columnfitter.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
@@ -20,10 +24,12 @@
 #include "views/text/visibletext.h"
 #include "views/trash/trashletterview.h"
 #include "views/trash/trashmodel.h"
+#include "views/trash/trashnames.h"
 #include "views/trash/trashruledialog.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
+#include <QCoroFuture>
 #include <QDateTime>
 #include <QDialogButtonBox>
 #include <QFileDialog>
@@ -36,6 +42,7 @@
 #include <QScreen>
 #include <QSplitter>
 #include <QVBoxLayout>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -51,9 +58,10 @@ TrashWindow::TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKee
     , m_archive(&archive)
     , m_keeper(&keeper)
     , m_model(new TrashModel(archive, this))
-    , m_search(new QLineEdit(this))
+    , m_search(new SearchLine(this))
     , m_connection(new QComboBox(this))
     , m_time(new QComboBox(this))
+    , m_hint(new SearchHint(this))
     , m_amount(wrappedLabel("trashAmount"_L1, this))
     , m_state(elidedLabel("trashState"_L1, this))
     , m_banner(hiddenBanner("trashBanner"_L1, this))
@@ -76,7 +84,16 @@ TrashWindow::TrashWindow(Workspace &workspace, JournalArchive &archive, TrashKee
     buildLayout();
     setUpDelay(m_searchLater, 250ms, this, &TrashWindow::searchNow);
     setUpDelay(m_countLater, 400ms, this, &TrashWindow::count);
-    connect(m_search, &QLineEdit::textChanged, this, [this] { m_searchLater.start(); });
+    connect(m_search, &SearchLine::fullTextChanged, this, [this] {
+        m_hint->disableOffers();
+        m_searchLater.start();
+    });
+    connect(m_hint, &SearchHint::chosen, this, [this](const QString &line) {
+        m_search->setFullText(line);
+        m_search->setFocus();
+        searchNow();
+    });
+    connect(&m_model->names(), &TrashNames::changed, this, &TrashWindow::reflectSelection);
     connect(m_search, &QLineEdit::returnPressed, this, &TrashWindow::searchNow);
     for (auto *choice : {m_connection, m_time})
         connect(choice, &QComboBox::currentIndexChanged, this, &TrashWindow::searchNow);
@@ -120,7 +137,7 @@ void TrashWindow::buildTable()
     };
     connect(m_model, &TrashModel::rowsInserted, this, showGroups);
     connect(m_model, &TrashModel::modelReset, this, [this, showGroups] { showGroups({}, 0, m_model->rowCount() - 1); });
-    header->moveSection(header->visualIndex(TrashModel::WhatError), header->visualIndex(TrashModel::Letter));
+    header->moveSection(header->visualIndex(TrashModel::Letter), header->visualIndex(TrashModel::What));
     new ColumnFitter(m_table, TrashModel::WhatError);
 }
 
@@ -128,8 +145,9 @@ QWidget *TrashWindow::buildSearch()
 {
     auto *row = new QWidget(this);
     m_search->setObjectName("trashSearch"_L1);
+    m_search->setListsAsTerms(true);
     m_search->setClearButtonEnabled(true);
-    m_search->setPlaceholderText(tr("Queue, ID, error, reason, user or payload"));
+    m_search->setPlaceholderText(tr("Text, reason, user, a filter such as /orderId = 17, or pasted IDs"));
     m_search->setAccessibleName(tr("Search the trash"));
     m_connection->setObjectName("trashConnection"_L1);
     m_connection->setAccessibleName(tr("Connection"));
@@ -192,6 +210,9 @@ void TrashWindow::buildLayout()
     ways->addWidget(close);
     auto *column = dialogColumn(this);
     column->addWidget(buildSearch());
+    column->addWidget(m_hint);
+    for (auto *offer : m_hint->findChildren<QPushButton *>())
+        offer->setAutoDefault(false);
     column->addWidget(m_amount);
     column->addWidget(m_banner);
     column->addWidget(splitter, 1);
@@ -201,10 +222,32 @@ void TrashWindow::buildLayout()
     setWorking({});
 }
 
-void TrashWindow::searchNow()
+QCoro::Task<void> TrashWindow::searchNow()
 {
     m_searchLater.stop();
-    TrashQuery query{.words = m_search->text()};
+    const QPointer self(this);
+    const quint64 number = ++m_searchNumber;
+    if (m_search->isReadingList())
+        co_return;
+    TrashQuery query{.words = m_search->fullText(), .zone = DisplayTime::timeZone()};
+    std::optional<SearchError> error = m_search->listError();
+    if (!error && !query.words.isEmpty()) {
+        auto checking = QtConcurrent::run([text = query.words, now = QDateTime::currentDateTime(query.zone)] {
+            const auto search = LetterSearch::read(text, now);
+            return search ? std::nullopt : std::optional(search.error());
+        });
+        error = co_await checking;
+        if (!self || number != m_searchNumber || query.words != m_search->fullText())
+            co_return;
+    }
+    const QString typed = m_search->holdsList() ? QString() : query.words;
+    if (error) {
+        m_search->mark(*error);
+        co_return m_hint->showProblem(typed, *error);
+    }
+    m_search->unmark();
+    m_hint->showReading(typed);
+    m_unlisted.reset();
     if (const auto id = m_connection->currentData().toString(); !id.isEmpty())
         query.connection = id;
     if (const int days = m_time->currentData().toInt(); days > 0)
@@ -215,9 +258,10 @@ void TrashWindow::searchNow()
 void TrashWindow::showEntry(qint64 entry)
 {
     m_wanted = entry;
+    m_unlisted.reset();
     const bool filtered = !m_search->text().isEmpty() || m_connection->currentIndex() > 0 || m_time->currentIndex() > 0;
-    if (filtered || entry == 0) {
-        m_search->clear();
+    if (filtered || m_model->rowOf(entry) < 0) {
+        m_search->setFullText({});
         m_connection->setCurrentIndex(0);
         m_time->setCurrentIndex(0);
         searchNow();
@@ -228,6 +272,7 @@ void TrashWindow::showEntry(qint64 entry)
 //! Selects what is wanted, or reads on until it is here.
 void TrashWindow::showFirst()
 {
+    constexpr qsizetype maxRowsToScroll = 2 * TrashModel::atOnce;
     if (!m_wanted)
         return;
     const int newest = m_model->rowCount() > 0 ? 0 : -1;
@@ -236,9 +281,33 @@ void TrashWindow::showFirst()
         m_table->selectRow(row);
         m_table->scrollTo(m_model->index(row, 0));
         m_table->setFocus();
-    } else if (m_model->canFetchMore({})) {
+    } else if (m_model->canFetchMore({}) && m_model->rowCount() < maxRowsToScroll
+               && m_model->at(m_model->rowCount() - 1).entry.id > *m_wanted) {
         m_model->fetchMore({});
+    } else if (*m_wanted != 0 && m_model->state() != TrashModel::State::Searching) {
+        showUnlisted(*std::exchange(m_wanted, std::nullopt));
     }
+}
+
+QCoro::Task<void> TrashWindow::showUnlisted(qint64 entry)
+{
+    if (!m_archive)
+        co_return;
+    const QPointer self(this);
+    const quint64 number = m_searchNumber;
+    const auto found = co_await m_archive->entry(entry);
+    if (!self || number != m_searchNumber)
+        co_return;
+    if (!found)
+        co_return m_banner->show(Banner::Kind::Error, sentences::ofError(found.error()));
+    m_unlisted = *found;
+    if (fateOf(found->entry) && !m_model->query().until) { // it is too far down to scroll to
+        m_search->setFullText("id:"_L1 + SearchLexer::inQuotes(found->letter.rowId));
+        m_searchLater.stop();
+        m_wanted = entry;
+        m_model->setQuery({.words = m_search->fullText(), .from = found->entry.at, .until = found->entry.at + 1});
+    }
+    reflectSelection();
 }
 
 void TrashWindow::reflect()
@@ -262,8 +331,10 @@ void TrashWindow::reflect()
         m_state->setText(tr("Searching…"));
     else
         m_state->setText(state == State::More ? tr("%1 shown, scroll for more").arg(count) : tr("%1 shown").arg(count));
-    if (!m_search->text().trimmed().isEmpty())
-        m_state->setText(m_state->fullText() + u" · "_s + tr("Encrypted and encoded payloads are not searched."));
+    if (m_model->untested() > 0)
+        m_state->setText(m_state->fullText() + u" · "_s
+                         + tr("%Ln message(s) not fully searched: erased, encrypted or not decodable", nullptr,
+                              int(m_model->untested())));
     if (state == State::Failed)
         m_banner->show(Banner::Kind::Error, sentences::ofError(*m_model->error()));
     if (state == State::More || state == State::Complete)
@@ -276,8 +347,12 @@ void TrashWindow::reflect()
 void TrashWindow::reflectSelection()
 {
     const auto rows = selectedRows();
-    if (rows.size() == 1)
-        m_letter->showLetter(m_model->at(rows.front()));
+    if (!rows.empty())
+        m_unlisted.reset();
+    if (m_unlisted)
+        m_letter->showLetter(*m_unlisted, m_model->names().nameOf(*m_unlisted));
+    else if (rows.size() == 1)
+        m_letter->showLetter(m_model->at(rows.front()), m_model->names().nameOf(m_model->at(rows.front())));
     else if (rows.empty())
         m_letter->showNone(m_model->rowCount() == 0 ? QString() : tr("Select a message to view it."));
     else
@@ -307,7 +382,10 @@ void TrashWindow::connectButtons()
         dialog->open();
     });
     connect(m_keeper, &TrashKeeper::ruleChanged, this, &TrashWindow::reflectSelection);
-    connect(m_archive, &JournalArchive::emptied, m_model, &TrashModel::refresh);
+    connect(m_archive, &JournalArchive::emptied, this, [this] {
+        m_unlisted.reset();
+        m_model->refresh();
+    });
     connect(&m_workspace, &Workspace::currentChanged, this, &TrashWindow::watchSession);
     watchSession();
 }

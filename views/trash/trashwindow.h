@@ -18,7 +18,6 @@
 #include <vector>
 
 class QComboBox;
-class QLineEdit;
 class QProgressBar;
 class QPushButton;
 class QSettings;
@@ -31,6 +30,8 @@ class Banner;
 class JournalArchive;
 class PlainLabel;
 class RedriveRunner;
+class SearchHint;
+class SearchLine;
 class TrashKeeper;
 class TrashLetterView;
 class TrashModel;
@@ -63,7 +64,8 @@ private:
     void buildLayout();
     void buildTable();
     [[nodiscard]] QWidget *buildSearch();
-    void searchNow();
+    QCoro::Task<void> searchNow();
+    QCoro::Task<void> showUnlisted(qint64 entry);
     void reflect();
     void reflectSelection();
     void showFirst();
@@ -83,9 +85,10 @@ private:
     QPointer<JournalArchive> m_archive;
     QPointer<TrashKeeper> m_keeper;
     TrashModel *m_model;
-    QLineEdit *m_search;
+    SearchLine *m_search;
     QComboBox *m_connection;
     QComboBox *m_time;
+    SearchHint *m_hint;
     PlainLabel *m_amount;
     PlainLabel *m_state;
     Banner *m_banner;
@@ -104,6 +107,8 @@ private:
     QTimer m_countLater;
     std::optional<TrashSurvey> m_survey;
     std::optional<qint64> m_wanted; //!< entry to be selected as soon as it is here
+    std::optional<TrashedLetter> m_unlisted; //!< shown without a row: it is not in the trash, or far down
+    quint64 m_searchNumber = 0;
     std::stop_source m_stopCount;
     std::stop_source m_stop; //!< of what is under way
     bool m_isWorking = false;

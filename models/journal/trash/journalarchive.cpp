@@ -10,6 +10,7 @@
 #include "journal/journalworker.h"
 #include "journal/trash/trashemptying.h"
 #include "journal/trash/trashfile.h"
+#include "journal/trash/trashfilter.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -52,26 +53,76 @@ JournalArchive::JournalArchive(Journal &journal, QObject *parent)
     connect(&journal, &Journal::changed, this, &JournalArchive::changed);
 }
 
+struct JournalArchive::Search
+{
+    QString text;
+    TrashFilter filter;
+    QHash<std::pair<QString, QString>, MessageDecoder> decoders = {}; //!< by broker and connection
+};
+
+MessageDecoder JournalArchive::decoderFor(const JournalEntry &entry) const
+{
+    return m_decoders ? m_decoders(entry.broker, entry.connection) : MessageDecoder();
+}
+
+QCoro::Task<TrashPage> JournalArchive::filtered(TrashPage page, std::shared_ptr<Search> search, qsizetype limit,
+                                                std::stop_token stop)
+{
+    for (const TrashedLetter &each : page.letters) {
+        if (const std::pair key(each.entry.broker, each.entry.connection); !search->decoders.contains(key))
+            search->decoders.insert(key, decoderFor(each.entry));
+    }
+    auto testing = QtConcurrent::run([&, decoders = search->decoders] {
+        for (TrashedLetter &each : std::exchange(page.letters, {})) {
+            if (std::ssize(page.letters) >= limit || stop.stop_requested()) {
+                page.next = each.entry.id + 1;
+                break;
+            }
+            const Observed match
+                = search->filter.test(each, decoders.value({each.entry.broker, each.entry.connection}));
+            page.untested += match == Observed::Unknown ? 1 : 0;
+            each.letter.payload = {};
+            if (match == Observed::Yes)
+                page.letters.push_back(std::move(each));
+        }
+    });
+    co_await testing;
+    co_return page;
+}
+
 QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::optional<qint64> below, qsizetype most,
                                                      std::stop_token stop, QDeadlineTimer deadline)
 {
     const QPointer self(this);
     const auto journal = m_journal;
-    const auto words = std::make_shared<const TrashWords>(query.words);
+    auto search = below && m_search && m_search->text == query.words ? m_search : nullptr;
+    if (!search && !QStringView(query.words).trimmed().isEmpty()) {
+        auto parsing = QtConcurrent::run(&TrashFilter::parse, query.words, QDateTime::currentDateTime(query.zone));
+        const auto filter = co_await parsing;
+        if (!self)
+            co_return fail(stopped());
+        if (!filter)
+            co_return fail({.kind = ErrorKind::Rejected, .code = u"invalid-filter"_s, .component = Component::Program});
+        m_search = search = std::make_shared<Search>(query.words, *filter);
+    }
     TrashPage found{.next = below};
     do {
         if (stop.stop_requested())
             co_return fail(stopped());
         const qsizetype missing = most - qsizetype(found.letters.size());
-        auto part = co_await callJournal(journal, [query, words, from = found.next, missing](JournalFile &source) {
-            return trashfile::page(source, query, *words, from, missing, QDeadlineTimer(piece));
+        auto part = co_await callJournal(journal, [&, from = found.next](JournalFile &source) {
+            return trashfile::page(source, query, search != nullptr, from, search ? pageSize : missing,
+                                   QDeadlineTimer(piece));
         });
+        if (self && part && search)
+            part = co_await filtered(*std::move(part), search, missing, stop);
         if (!self)
             co_return fail(stopped());
         if (!part)
             co_return fail(part.error());
         std::ranges::move(part->letters, std::back_inserter(found.letters));
         found.next = part->next;
+        found.untested += part->untested;
         if (part->reached != 0)
             found.reached = part->reached;
     } while (found.next && qsizetype(found.letters.size()) < most && !deadline.hasExpired());
@@ -107,6 +158,11 @@ QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
 QCoro::Task<Result<DeadLetter>> JournalArchive::letter(qint64 id)
 {
     return callJournal(m_journal, entryreader::kept, id);
+}
+
+QCoro::Task<Result<TrashedLetter>> JournalArchive::entry(qint64 id)
+{
+    return callJournal(m_journal, trashfile::entry, id);
 }
 
 QCoro::Task<Result<std::optional<JournalEntry>>> JournalArchive::cameOf(QString broker, LetterKey letter)

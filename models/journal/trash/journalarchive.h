@@ -20,6 +20,8 @@
 
 namespace dlo {
 
+class MessageDecoder;
+
 /*! What the journal remembers, to be looked through: the trash, the history of one
    letter, and all of it into a file. Every call works in short pieces on the journal's
    worker, so that what is being sent meanwhile does not wait. A stop is looked for between the pieces: then the answer
@@ -31,6 +33,10 @@ public:
     explicit JournalArchive(Journal &journal, QObject *parent = nullptr);
 
     [[nodiscard]] Journal *journal() const { return m_journal; } //!< may be null
+    using DecoderSource = std::function<MessageDecoder(const QString &broker, const QString &connection)>;
+    //! Without a source, only encodings are detected.
+    void setDecoders(DecoderSource source) { m_decoders = std::move(source); }
+    [[nodiscard]] MessageDecoder decoderFor(const JournalEntry &entry) const;
 
     //! At most \a most letters in entries below \a below (nothing: from the newest); to be asked again with
     //! TrashPage::next until that is nothing. After \a deadline, the page ends with what has been found so far.
@@ -44,6 +50,8 @@ public:
                                             std::function<void(const TrashSurvey &)> told = {});
     //! The letter of an entry with its payload, as far as it is kept (Journal::kept()).
     QCoro::Task<Result<DeadLetter>> letter(qint64 id);
+    //! Any entry, also one that is not in the trash. Its TrashedLetter::fate means nothing then.
+    QCoro::Task<Result<TrashedLetter>> entry(qint64 id);
 
     //! These entries; others by nobody's hand. A stop leaves what was emptied before it so.
     QCoro::Task<Result<EmptiedTrash>> empty(std::vector<qint64> ids, std::stop_token stop = {});
@@ -72,12 +80,18 @@ Q_SIGNALS:
     void changed(); //!< an entry of the journal was added or advanced by this process
 
 private:
+    struct Search;
+    //! Keeps up to \a limit messages of \a page that match, and drops their payloads.
+    QCoro::Task<TrashPage> filtered(TrashPage page, std::shared_ptr<Search> search, qsizetype limit,
+                                    std::stop_token stop);
     //! The oldest up to now, until \a excess bytes are gone.
     QCoro::Task<Result<EmptiedTrash>> emptyOldest(EpochMs before, qint64 excess, std::stop_token stop);
     //! Shrinks the file and emits emptied().
     QCoro::Task<void> finishEmptying();
 
     QPointer<Journal> m_journal;
+    DecoderSource m_decoders;
+    std::shared_ptr<Search> m_search; //!< the latest one, for its further pages
 };
 
 } // namespace dlo

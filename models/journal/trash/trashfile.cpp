@@ -7,7 +7,6 @@
 #include "journal/entries/letterrecord.h"
 
 #include <algorithm>
-#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -17,29 +16,6 @@ namespace {
 
 //! Ids that one statement looks at: where hardly any is wanted it comes back all the same.
 constexpr qint64 window = 2000;
-
-bool areIn(const TrashWords &words, const TrashedLetter &found, const QByteArray &payload)
-{
-    const DeadLetter &letter = found.letter;
-    const JournalEntry &entry = found.entry;
-    const std::array texts{letter.address.queue,
-                           letter.address.partition.value_or(QString()),
-                           letter.address.group,
-                           letter.transactionId,
-                           letter.messageId,
-                           letter.rowId,
-                           letter.traceId,
-                           letter.producer,
-                           letter.error,
-                           entry.note,
-                           entry.who,
-                           entry.connectionName,
-                           entry.newTransactionId,
-                           entry.newMessageId,
-                           entry.to.queue,
-                           entry.to.partition};
-    return words.areIn(texts, payload);
-}
 
 struct Statement
 {
@@ -70,15 +46,11 @@ Statement statement(const TrashQuery &query, bool withPayload)
     return made;
 }
 
-//! Nothing if the row is not in the trash.
-std::optional<TrashedLetter> letterOf(const QSqlQuery &row)
+TrashedLetter letterOf(const QSqlQuery &row)
 {
     TrashedLetter found;
     found.entry = journalrow::entryOf(row);
-    const auto fate = fateOf(found.entry);
-    if (!fate)
-        return std::nullopt;
-    found.fate = *fate;
+    found.fate = fateOf(found.entry).value_or(TrashFate::MayBeRemoved);
     if (auto letter = readLetterRecord(row.value(u"letter"_s).toByteArray()))
         found.letter = std::move(*letter);
     found.kept = keptOf(row.value(u"payload_kept"_s).toInt());
@@ -102,7 +74,7 @@ TrashKept keptOf(int kept)
     }
 }
 
-Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWords &words, std::optional<qint64> below,
+Result<TrashPage> page(JournalFile &file, const TrashQuery &query, bool withPayloads, std::optional<qint64> below,
                        qsizetype most, const QDeadlineTimer &until)
 {
     if (!below) {
@@ -112,7 +84,8 @@ Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWo
         below = *newest + 1;
     }
     TrashPage page;
-    const Statement wanted = statement(query, !words.isEmpty());
+    const Statement wanted = statement(query, withPayloads);
+    qint64 bytes = 0;
     while (*below > 1) {
         const qint64 floor = std::max<qint64>(1, *below - window);
         auto rows = file.query(wanted.sql, QVariantList{*below, floor} + wanted.values);
@@ -120,10 +93,13 @@ Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWo
             below = rows.value(0).toLongLong();
             page.reached = rows.value(1).toLongLong();
             auto found = letterOf(rows.row());
-            const auto payload = words.isEmpty() ? QByteArray() : rows.value(u"payload"_s).toByteArray();
-            if (found && areIn(words, *found, payload))
-                page.letters.push_back(std::move(*found));
-            if (qsizetype(page.letters.size()) >= most || until.hasExpired()) {
+            if (withPayloads && found.kept == TrashKept::Whole) {
+                found.letter.payload = Slice::of(rows.value(u"payload"_s).toByteArray());
+                bytes += found.payloadBytes;
+            }
+            if (fateOf(found.entry))
+                page.letters.push_back(std::move(found));
+            if (qsizetype(page.letters.size()) >= most || bytes >= maxPageBytes || until.hasExpired()) {
                 page.next = below;
                 return page;
             }
@@ -137,6 +113,17 @@ Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWo
     if (*below > 1)
         page.next = below;
     return page;
+}
+
+Result<TrashedLetter> entry(JournalFile &file, qint64 id)
+{
+    auto row = file.query(
+        u"SELECT %1, payload_kept, length(payload) AS payload_bytes FROM entries WHERE id=?"_s.arg(journalrow::columns),
+        {id});
+    if (!row.next())
+        return fail(row.result().error_or(
+            Error{.kind = ErrorKind::NotFound, .code = u"no-entry"_s, .component = Component::Journal}));
+    return letterOf(row.row());
 }
 
 Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const QDeadlineTimer &until)

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "journal/trash/trashquery.h"
-#include "journal/trash/trashwords.h"
 #include "journal/journalfile.h"
 
 #include <QDeadlineTimer>
@@ -13,9 +12,15 @@
 //! its turn. On the thread of the database.
 namespace dlo::trashfile {
 
-//! Letters in entries below \a below (nothing: from the newest), at most \a most, until \a until.
-[[nodiscard]] Result<TrashPage> page(JournalFile &file, const TrashQuery &query, const TrashWords &words,
+inline constexpr qsizetype maxPageBytes = 4 << 20;
+
+//! Does not apply TrashQuery::words. Letters in entries below \a below (nothing: from the newest), at most \a most,
+//! until \a until.
+[[nodiscard]] Result<TrashPage> page(JournalFile &file, const TrashQuery &query, bool withPayloads,
                                      std::optional<qint64> below, qsizetype most, const QDeadlineTimer &until);
+
+//! See JournalArchive::entry().
+[[nodiscard]] Result<TrashedLetter> entry(JournalFile &file, qint64 id);
 
 //! Where counting goes on.
 struct Place

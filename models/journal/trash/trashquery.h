@@ -6,6 +6,7 @@
 #include "journal/journal.h"
 
 #include <QString>
+#include <QTimeZone>
 
 #include <cstdint>
 #include <optional>
@@ -16,11 +17,12 @@ namespace dlo {
 //! Which kept letters are wanted. A value.
 struct TrashQuery
 {
-    QString words = {}; //!< see TrashWords; empty: all
+    QString words = {}; //!< see TrashFilter; empty: all
     std::optional<QString> broker = std::nullopt; //!< JournalEntry::broker
     std::optional<QString> connection = std::nullopt; //!< profile id
     std::optional<EpochMs> from = std::nullopt; //!< the action was begun then or later
     std::optional<EpochMs> until = std::nullopt; //!< before
+    QTimeZone zone = QTimeZone::UTC; //!< of the times in \c words
 
     bool operator==(const TrashQuery &) const = default;
 };
@@ -63,6 +65,7 @@ struct TrashPage
     //! Where it goes on: entries with lower ids. Nothing: that was all.
     std::optional<qint64> next = std::nullopt;
     EpochMs reached = 0; //!< how far back it has looked; 0: not known
+    qint64 untested = 0; //!< messages that the filter could neither accept nor reject
 };
 
 //! How much the journal keeps.
