@@ -10,9 +10,11 @@
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "core/typedvalue.h"
+#include "journal/entries/entryfate.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
 #include "views/text/changesentences.h"
+#include "views/text/fatetexts.h"
 #include "views/text/sentences.h"
 #include "payload/decode/recordenvelope.h"
 #include "platform/console.h"
@@ -64,6 +66,16 @@ ExitCode tellSeveral(CommandContext *context, const std::vector<DeadLetter> &fou
                                u"%1 dead letters match: %2. Specify one by its ID or with --group."_s.arg(
                                    QString::number(found.size()), places.join(u"; "_s)),
                                {.code = u"ambiguous"_s});
+}
+
+//! Empty if the journal knows nothing about the message.
+QCoro::Task<QString> fateOfMissing(CommandContext *context, Broker *broker, QString queue, QString id)
+{
+    const auto [journal, key] = context->historyOf(*broker);
+    const QString group = queryOf(context->arguments()).group.value_or(QString());
+    const auto missing = co_await lookUpMissing(journal, key, queue, group, id);
+    co_return missing && (missing->action || missing->queueAction) ? fatetexts::ofMissing(*missing, sentences::utcTime)
+                                                                   : QString();
 }
 
 QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *context, Broker *broker)
@@ -122,8 +134,10 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
         if (const auto known = co_await checkQueue(context, broker, queue); known != ExitCode::Done)
             co_return std::unexpected(known);
     }
+    const QString fate = co_await fateOfMissing(context, broker, queue, id);
     co_return std::unexpected(context->out().fail(
-        ExitCode::NotFound, u"Queue \"%1\" has no dead letter with ID or transaction ID \"%2\"."_s.arg(queue, id),
+        ExitCode::NotFound,
+        u"Queue \"%1\" has no dead letter with ID or transaction ID \"%2\". %3"_s.arg(queue, id, fate).trimmed(),
         {.code = u"no-letter"_s}));
 }
 

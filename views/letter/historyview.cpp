@@ -10,6 +10,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/entrytexts.h"
+#include "views/text/fatetexts.h"
 #include "views/letter/historytexts.h"
 #include "masking/displaymask.h"
 #include "content/maskmarker.h"
@@ -90,6 +91,8 @@ void HistoryView::clear()
     m_history.reset();
     m_diedAgain.clear();
     m_traces = {};
+    m_foreignRedrive.reset();
+    m_isForeignRedriveDue = true;
     m_typedAt.reset();
     say({});
 }
@@ -106,8 +109,11 @@ void HistoryView::setDraft(std::optional<EpochMs> typedAt)
 void HistoryView::showEvent(QShowEvent *event)
 {
     QScrollArea::showEvent(event);
+    m_isForeignRedriveDue = true;
     if (m_wanted)
         readSoon();
+    else
+        readForeignRedrive();
 }
 
 void HistoryView::readSoon()
@@ -150,6 +156,43 @@ QCoro::Task<void> HistoryView::read()
     fill();
     lookForListed(generation);
     readTraces(generation);
+    readForeignRedrive();
+}
+
+//! This reads the destination, so it runs once each time a message is shown, and for one message at a time.
+QCoro::Task<void> HistoryView::readForeignRedrive()
+{
+    const QPointer self(this);
+    if (std::exchange(m_isReadingForeignRedrive, true))
+        co_return;
+    while (m_history && m_session && isVisible() && hidesForeignRedrives(m_session->client())
+           && std::exchange(m_isForeignRedriveDue, false)) {
+        const quint64 generation = m_generation;
+        const std::vector letters{LetterEntry::of(*m_letter)};
+        const auto found = co_await findForeignRedrives(m_session->client(), &m_session->journal(), m_broker, letters);
+        if (!self)
+            co_return;
+        if (generation == m_generation && !found.isEmpty() && m_foreignRedrive != *found.begin()) {
+            m_foreignRedrive = *found.begin();
+            fill();
+        }
+    }
+    m_isReadingForeignRedrive = false;
+}
+
+//! The message's mark, unless an action in this journal has set it.
+std::optional<HistoryView::Fact> HistoryView::handledMark() const
+{
+    const Handling &mark = m_letter->handling;
+    const auto hasSetMark = [&mark](const HistoryEntry &each) {
+        return each.kinship == Kinship::Own && fateOf(each.entry)
+            && (isOpen(each.entry.step) || each.entry.changedAt >= mark.at);
+    };
+    if (mark.isOpen() || std::ranges::any_of(m_history->entries, hasSetMark))
+        return std::nullopt;
+    return Fact{.at = mark.at,
+                .heading = mark.at > 0 ? historytexts::when(mark.at, mark.who) : tr("Time not reported"),
+                .text = fatetexts::ofMark(mark)};
 }
 
 QCoro::Task<void> HistoryView::readTraces(quint64 generation)
@@ -233,6 +276,10 @@ std::vector<HistoryView::Fact> HistoryView::facts() const
     add(m_typedAt, tr("Draft edited, not sent yet."));
     if (auto stated = statedRedrive())
         facts.push_back(*std::move(stated));
+    if (auto mark = handledMark())
+        facts.push_back(*std::move(mark));
+    if (m_foreignRedrive)
+        add(m_foreignRedrive->at, fatetexts::ofForeignRedrive(*m_foreignRedrive));
     const MessageTraces traces = m_traces.value_or(MessageTraces());
     for (const TraceEvent &event : traces.events)
         facts.push_back(factOf(event));

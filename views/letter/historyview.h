@@ -6,6 +6,7 @@
 #include "journal/entries/letterhistory.h"
 #include "letters/letterstore.h"
 #include "brokers/abilities.h"
+#include "redrive/foreignredrives.h"
 #include "repeats/redrivesummary.h"
 
 #include <QCoroTask>
@@ -67,6 +68,8 @@ private:
     QCoro::Task<void> read();
     QCoro::Task<void> lookForListed(quint64 generation);
     QCoro::Task<void> readTraces(quint64 generation);
+    QCoro::Task<void> readForeignRedrive();
+    [[nodiscard]] std::optional<Fact> handledMark() const;
     [[nodiscard]] Fact factOf(const TraceEvent &event) const;
     [[nodiscard]] std::optional<Fact> statedRedrive() const;
     void fill();
@@ -79,6 +82,9 @@ private:
     QPointer<Session> m_session;
     Result<MessageTraces> m_traces;
     quint64 m_tracesGeneration = 0; //!< they are requested once for each letter
+    std::optional<ForeignRedrive> m_foreignRedrive;
+    bool m_isForeignRedriveDue = true;
+    bool m_isReadingForeignRedrive = false;
     QString m_broker;
     std::optional<DeadLetter> m_letter;
     std::optional<EpochMs> m_typedAt;

@@ -4,6 +4,7 @@
 #include "views/sharing/linkcontroller.h"
 
 #include "brokers/descriptor.h"
+#include "journal/entries/entryfate.h"
 #include "masking/displaymask.h"
 #include "session/fileconnection.h"
 #include "session/profilestore.h"
@@ -14,6 +15,7 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
+#include "views/text/fatetexts.h"
 #include "views/text/visibletext.h"
 
 #include <QAction>
@@ -35,16 +37,17 @@ namespace dlo {
 namespace {
 
 //! The row ID decides. Without a match, a link that was written by hand may name another ID.
-std::optional<LetterKey> findLinkedMessage(const EntryList &all, const QString &id, const std::atomic_bool &cancelled)
+LetterEntry findLinkedMessage(const EntryList &all, const QString &id, const std::optional<LetterKey> &key,
+                              const std::atomic_bool &cancelled)
 {
-    std::optional<LetterKey> byOtherId;
+    LetterEntry byOtherId;
     for (const LetterEntry &entry : all) {
         if (cancelled)
             break;
-        if (entry.rowId() == id)
-            return entry.key();
-        if (!byOtherId && (entry.transactionId() == id || entry.messageId() == id))
-            byOtherId = entry.key();
+        if (entry.rowId() == id && (!key || entry.key() == key))
+            return entry;
+        if (!key && !byOtherId && (entry.transactionId() == id || entry.messageId() == id))
+            byOtherId = entry;
     }
     return byOtherId;
 }
@@ -115,6 +118,10 @@ void LinkController::copy()
         sentence = !filter.isEmpty() && mayBePrivate
             ? tr("Link to the list copied without the filter, which may contain masked or decrypted data.")
             : tr("Link to the filtered list copied.");
+        if (link.filter.size() > DeepLink::longest || link.toString().size() > DeepLink::longest) {
+            link.filter.clear();
+            sentence = tr("Link to the list copied without the filter, which is too long for a link.");
+        }
     }
     QGuiApplication::clipboard()->setText(link.toString());
     Q_EMIT copied(sentence);
@@ -198,9 +205,24 @@ void LinkController::chooseConnection(const DeepLink &link, const std::function<
 
 void LinkController::open(const DeepLink &link, const QString &profileId)
 {
+    start({.link = link, .profileId = profileId});
+}
+
+void LinkController::openFound(const QString &profileId, const LetterKey &key, bool isHandled)
+{
+    start({.link = {.queue = key.queue, .message = key.rowId},
+           .profileId = profileId,
+           .searchResult = key,
+           .isHandled = isHandled});
+}
+
+void LinkController::start(const Pending &pending)
+{
     m_search.cancel();
-    m_pending = {.link = link, .profileId = profileId, .openedAt = QDateTime::currentMSecsSinceEpoch()};
-    Q_EMIT connectRequested(profileId);
+    ++m_linkNumber;
+    m_pending = pending;
+    m_pending->openedAt = QDateTime::currentMSecsSinceEpoch();
+    Q_EMIT connectRequested(pending.profileId);
     m_soon.start();
 }
 
@@ -228,10 +250,18 @@ void LinkController::proceed()
         return m_pending.reset(); // the user has moved on
     if (list.isBusy())
         return;
-    if (const auto key = m_pending->message) {
+    if (const LetterEntry message = m_pending->message) {
+        const bool isFateKnown = m_pending->isHandled;
         m_pending.reset();
-        m_letters().showLetter(*key);
+        m_letters().showLetter(message.key());
         m_letters().focusList();
+        if (const Handling &mark = message.handling(); !mark.isOpen() && !isFateKnown)
+            Q_EMIT notified(Banner::Kind::Info,
+                            {fatetexts::ofMark(mark),
+                             mark.at > 0 ? fatetexts::recorded(sentences::localTime(mark.at), mark.who) : QString()});
+    } else if (m_pending->searchResult && loader.state() == LetterLoader::State::Held
+               && (loader.held() == LetterLoader::Held::Audited || loader.held() == LetterLoader::Held::Received)) {
+        session->loader().readAllTheSame();
     } else if (!link.message.isEmpty()) {
         findMessage(*session);
     } else if (link.cause.isEmpty()) {
@@ -265,8 +295,9 @@ bool LinkController::selectList(Session &session)
                loader.state() == LetterLoader::State::Complete && link.message.isEmpty()) {
         session.loader().refresh();
     }
-    if (!session.loader().query().range.isDefault())
-        session.loader().setRange({});
+    if (const ReadRange range{.states = m_pending && m_pending->isHandled ? StateFilter::All : StateFilter::Open};
+        session.loader().query().range != range)
+        session.loader().setRange(range);
     if (!m_pending)
         return false;
     m_pending->list = session.loader().query();
@@ -282,27 +313,48 @@ void LinkController::findMessage(Session &session)
     if (!m_pending || m_search.isRunning())
         return;
     const LetterLoader &loader = session.loader();
-    const auto search
-        = [all = session.letters().store().snapshot(), id = m_pending->link.message](
-              const std::atomic_bool &cancelled) { return std::make_optional(findLinkedMessage(*all, id, cancelled)); };
-    const auto take = [this, state = loader.state(), read = loader.read(),
-                       owner = QPointer(&session)](const std::optional<LetterKey> &key) {
-        if (!m_pending || !owner)
-            return;
-        m_pending->message = key;
-        LetterLoader &now = owner->loader();
-        if (key || now.state() != state || now.read() != read)
-            m_soon.start();
-        else if (state == LetterLoader::State::Complete && now.startedAt() < m_pending->openedAt)
-            now.refresh(); // the message may be newer than the list
-        else if (state == LetterLoader::State::Complete && owner->policy().listsHandled()
-                 && now.query().range.isDefault())
-            includeHandled(now);
-        else if (state == LetterLoader::State::Complete)
-            giveUp({tr("The linked message was not found in %1.").arg(visible(m_pending->link.queue)),
-                    tr("It may have been redriven or deleted.")});
+    const auto search = [all = session.letters().store().snapshot(), id = m_pending->link.message,
+                         key = m_pending->searchResult](const std::atomic_bool &cancelled) {
+        return std::make_optional(findLinkedMessage(*all, id, key, cancelled));
     };
+    const auto take
+        = [this, state = loader.state(), read = loader.read(), owner = QPointer(&session)](const LetterEntry &message) {
+              if (!m_pending || !owner)
+                  return;
+              m_pending->message = message;
+              LetterLoader &now = owner->loader();
+              if (message || now.state() != state || now.read() != read)
+                  m_soon.start();
+              else if (state == LetterLoader::State::Complete && now.startedAt() < m_pending->openedAt)
+                  now.refresh(); // the message may be newer than the list
+              else if (state == LetterLoader::State::Complete && owner->policy().listsHandled()
+                       && now.query().range.isDefault())
+                  includeHandled(now);
+              else if (state == LetterLoader::State::Complete)
+                  reportMissing(owner);
+          };
     m_search.start(*QThreadPool::globalInstance(), this, search, take);
+}
+
+QCoro::Task<> LinkController::reportMissing(Session *session)
+{
+    const QPointer self(this);
+    const quint64 number = m_linkNumber;
+    const Pending pending = *std::exchange(m_pending, std::nullopt);
+    const DeepLink &link = pending.link;
+    const bool hasSeenAll = session->loader().hasWholeRange();
+    const QString group = pending.searchResult ? pending.searchResult->group : link.group;
+    const auto missing
+        = co_await lookUpMissing(&session->journal(), session->broker(), link.queue, group, link.message);
+    if (!self || number != m_linkNumber)
+        co_return;
+    QString fate
+        = missing ? fatetexts::ofMissing(*missing, sentences::localTime) : sentences::ofError(missing.error()).what;
+    if (missing && !missing->action && !hasSeenAll)
+        fate = tr("It may be among the messages that could not be read.");
+    const QString heading
+        = pending.searchResult ? tr("The message was not found in %1.") : tr("The linked message was not found in %1.");
+    Q_EMIT notified(Banner::Kind::Info, {heading.arg(visible(link.queue)), fate});
 }
 
 void LinkController::includeHandled(LetterLoader &loader)

@@ -3,10 +3,12 @@
 
 #pragma once
 
+#include "brokers/blocks/letterentry.h"
 #include "core/latestjob.h"
 #include "sharing/deeplink.h"
 #include "views/common/sessioncontroller.h"
 
+#include <QCoroTask>
 #include <QTimer>
 
 class QAction;
@@ -34,6 +36,8 @@ public:
     //! Calls \a chosen with the ID of the link's connection, after asking the user if that is not clear.
     void chooseConnection(const DeepLink &link, const std::function<void(const QString &)> &chosen);
     void open(const DeepLink &link, const QString &profileId);
+    //! Shows a search result. The user has already agreed to reading its queue.
+    void openFound(const QString &profileId, const LetterKey &key, bool isHandled);
 
 Q_SIGNALS:
     void connectRequested(const QString &profileId);
@@ -50,7 +54,9 @@ private:
         QString profileId = {};
         EpochMs openedAt = 0;
         std::optional<LetterQuery> list = std::nullopt; //!< once it is selected
-        std::optional<LetterKey> message = std::nullopt; //!< once it is found
+        LetterEntry message = {}; //!< once it is found
+        std::optional<LetterKey> searchResult = std::nullopt;
+        bool isHandled = false; //!< of the search result
     };
 
     void updateUi() override;
@@ -59,9 +65,12 @@ private:
     void proceed();
     [[nodiscard]] bool selectList(Session &session);
     void findMessage(Session &session);
+    void start(const Pending &pending);
+    QCoro::Task<> reportMissing(Session *session);
     void includeHandled(LetterLoader &loader);
     void giveUp(const sentences::Message &message);
 
+    quint64 m_linkNumber = 0;
     Workspace &m_workspace;
     ConnectionTreePane &m_tree;
     std::function<LettersPane &()> m_letters;
@@ -69,7 +78,7 @@ private:
     QAction *m_copy;
     std::optional<Pending> m_pending;
     QTimer m_soon;
-    LatestJob<std::optional<LetterKey>> m_search;
+    LatestJob<LetterEntry> m_search;
 };
 
 } // namespace dlo
