@@ -3,6 +3,7 @@
 
 #include "views/find/coveragenotice.h"
 
+#include "views/common/style.h"
 #include "views/find/actionbutton.h"
 #include "views/find/findactions.h"
 #include "views/text/findtexts.h"

@@ -5,6 +5,7 @@
 
 #include "views/common/banner.h"
 #include "views/common/pointerhold.h"
+#include "views/common/style.h"
 #include "views/common/theme.h"
 #include "views/find/actionbutton.h"
 #include "views/find/coveragenotice.h"
