@@ -14,7 +14,7 @@ struct EditRejection
     QStringList individualFields = {};
 };
 
-/*! The fixes that \a edit may stand for, the most cautious first; see docs/reference/diagnosis.md. An edit that typed
+/*! The fixes that \a edit may stand for, the most cautious first; see docs/reference/payloads.md. An edit that typed
     steps cannot express becomes a guardedDiff(). \a faults are those of the original. Pure; for a worker. */
 [[nodiscard]] std::expected<std::vector<Change>, EditRejection> readEdit(const PayloadEdit &edit,
                                                                          const std::vector<PayloadFault> &faults = {},

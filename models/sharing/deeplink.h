@@ -12,8 +12,8 @@
 
 namespace dlo {
 
-/*! A dlo:// link (docs/reference/links.md). It names a broker and what to show there. It has no credential, and is
-   only ever matched against saved connections. All members are untrusted plain text. A value; any thread. */
+/*! A dlo:// link (docs/reference/file-formats.md). It names a broker and what to show there. It has no credential, and
+   is only ever matched against saved connections. All members are untrusted plain text. A value; any thread. */
 struct DeepLink
 {
     Q_DECLARE_TR_FUNCTIONS(DeepLink)

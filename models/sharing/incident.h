@@ -34,7 +34,7 @@ struct IncidentCause
     std::vector<CauseAction> runs = {};
 };
 
-//! The first line of an incident file (docs/reference/incident-files.md). Untrusted plain text. A value; any thread.
+//! The first line of an incident file (docs/reference/file-formats.md). Untrusted plain text. A value; any thread.
 struct Incident
 {
     Q_DECLARE_TR_FUNCTIONS(Incident)

@@ -32,7 +32,7 @@ TIME = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z")
 DATABASE_TIME = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+\+00:00")
 UNKNOWN_ID = "11111111-1111-4111-8111-111111111111"
 
-# More differences; all are listed in docs/development/practice-broker.md. Where
+# More differences; all are listed in docs/development/compatibility.md. Where
 # "status route member" matches one of these, only the type of the value is compared.
 TYPE_ONLY = (
     # The wording of errors about a malformed request.

@@ -5,7 +5,7 @@
 
 #include "brokers/failures/validation/patterntable.h"
 
-// docs/reference/validators.md lists what the rows were checked against.
+// docs/reference/failure-reasons.md lists what the rows were checked against.
 namespace dlo::validation {
 
 //! How validators arrange a place and a message. The first that matches is used.
