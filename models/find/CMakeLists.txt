@@ -11,8 +11,8 @@ dlo_add_library(NAME find ROOT ${PROJECT_SOURCE_DIR}/models
         dlqscheduler.h
         findcoverage.cpp
         findcoverage.h
-        finder.cpp
-        finder.h
+        messagefinder.cpp
+        messagefinder.h
         findresults.cpp
         findresults.h
         findsource.h
@@ -37,5 +37,9 @@ dlo_add_library(NAME find ROOT ${PROJECT_SOURCE_DIR}/models
         historysearch.cpp
         historysearch.h
         findhit.h
+        findquery.cpp
         findquery.h
+        matchlocator.cpp
+        matchlocator.h
+    OPTIMISE findquery.cpp matchlocator.cpp
     LINK dlo_plan dlo_repeats dlo_session)

@@ -19,7 +19,8 @@ int maxConcurrentReads(const Capabilities &can)
 {
     if (can.reading == ReadEffect::Audited) // Such reads are also rate-limited.
         return 2;
-    return can.deadLetterQueues ? 10 : HttpRequest().connections;
+    // One HTTP connection stays free for the open list and the polls.
+    return can.deadLetterQueues ? 10 : HttpRequest().connections - 1;
 }
 
 bool leadsToSameBroker(const FindSource &source, const FindSource &other, const QString &otherIdentity)

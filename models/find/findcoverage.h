@@ -71,8 +71,8 @@ struct FindCoverage
     std::vector<SideEffect> sideEffects = {};
 
     [[nodiscard]] bool isComplete() const;
-    [[nodiscard]] bool needsConfirmation() const; //!< see Finder::confirmReads()
-    [[nodiscard]] bool canRetry() const; //!< see Finder::retry()
+    [[nodiscard]] bool needsConfirmation() const; //!< see MessageFinder::confirmReads()
+    [[nodiscard]] bool canRetry() const; //!< see MessageFinder::retry()
     [[nodiscard]] QStringList connectionsWith(FindGap::Reason reason) const; //!< profile IDs
 };
 

@@ -52,11 +52,11 @@ struct FindResults
     std::vector<FindRow> rows = {}; //!< of a filter without matches: none
     std::array<qsizetype, 4> counts = {}; //!< rows by FindState, without those of unknown outcome
     qsizetype unknownOutcomes = 0;
-    qsizetype bestRows = 0; //!< of a filter: those with the MatchRank of the first
+    qsizetype bestRows = 0; //!< of a filter: those that are not incidental matches
     qsizetype exactRows = 0; //!< of a filter; they come first
     QString field = {}; //!< of a list; empty until one is known
-    std::vector<FindField> fields = {}; //!< the choices for Finder::setField(), the best first
-    //! Of a filter, only those of the best MatchRank. Messages in files and of unknown outcome are left out.
+    std::vector<FindField> fields = {}; //!< the choices for MessageFinder::setField(), the best first
+    //! Of a filter, only those of the \c bestRows. Messages in files and of unknown outcome are left out.
     std::vector<OpenMessages> open = {};
 
     [[nodiscard]] qsizetype count(FindState state) const { return counts[size_t(state)]; }

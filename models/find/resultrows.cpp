@@ -5,8 +5,11 @@
 
 #include "find/listfields.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <ranges>
+#include <span>
 
 namespace dlo {
 
@@ -20,12 +23,18 @@ std::tuple<bool, bool, bool, bool, EpochMs> precedenceOf(const FindHit &hit)
             !isUnknown, -(hit.action ? hit.action->at : hit.failedAt.value_or(0))};
 }
 
+bool matchesByName(const FindRow &row)
+{
+    const MessageName &name = row.hit()->name;
+    return !name.field.isEmpty() && (name.field == row.match.field || name.text == row.match.excerpt);
+}
+
 void addFilterRows(FindResults &results, const MergeInput &input, std::vector<FindHits> messages)
 {
     const auto bestMatch = [](const FindHits &hits) {
         return hits.front()->matches.empty() ? FieldMatch() : hits.front()->matches.front();
     };
-    std::ranges::stable_sort(messages, {}, [&bestMatch](const FindHits &hits) { return bestMatch(hits).rank; });
+
     for (FindHits &hits : messages) {
         const FindHit &hit = *hits.front();
         // A row keeps its ID when the journal reports that its message has failed again.
@@ -36,9 +45,30 @@ void addFilterRows(FindResults &results, const MergeInput &input, std::vector<Fi
                     .match = bestMatch(hits)};
         row.hits = std::move(hits);
         results.exactRows += row.match.isExact ? 1 : 0;
-        results.bestRows += results.rows.empty() || row.match.rank == results.rows.front().match.rank ? 1 : 0;
         results.rows.push_back(std::move(row));
     }
+    std::ranges::stable_partition(results.rows, matchesByName);
+    std::ranges::stable_sort(results.rows, {}, [](const FindRow &row) { return row.match.rank; });
+}
+
+//! The rows that the user most likely means. Order 8812 is neither customer 8812 nor order 188123.
+std::span<const FindRow> intendedRows(const FindResults &results)
+{
+    static const QRegularExpression singleWord(QStringLiteral("^[^\\s:=~/$\"']+$"));
+    const std::span rows(results.rows);
+    if (results.isList || rows.empty())
+        return rows;
+    if (const auto first = std::ranges::find_if(rows, matchesByName);
+        first != rows.end() && first->match.rank != MatchRank::Part) {
+        const auto isAlike
+            = [first](const FindRow &row) { return row.match.rank == first->match.rank && matchesByName(row); };
+        return {first, std::find_if_not(first, rows.end(), isAlike)};
+    }
+    if (results.exactRows > 0)
+        return rows.first(size_t(results.exactRows));
+    if (!rows.front().value.contains(singleWord))
+        return rows;
+    return {rows.begin(), std::ranges::find(rows, MatchRank::Part, [](const FindRow &row) { return row.match.rank; })};
 }
 
 void addListRows(FindResults &results, const MergeInput &input, const std::vector<FindHits> &messages)
@@ -74,9 +104,10 @@ FindResults buildResults(const MergeInput &input)
         addFilterRows(results, input, std::move(messages));
     for (const FindRow &row : results.rows)
         ++(row.isOutcomeUnknown() ? results.unknownOutcomes : results.counts[size_t(row.state())]);
+    const auto intended = intendedRows(results);
+    results.bestRows = std::ssize(intended);
     FindHits wanted;
-    for (const FindRow &row :
-         results.rows | std::views::take(results.isList ? std::ssize(results.rows) : results.bestRows))
+    for (const FindRow &row : intended)
         std::ranges::copy(row.hits, std::back_inserter(wanted));
     results.open = openMessagesOf(wanted, input.writers);
     return results;

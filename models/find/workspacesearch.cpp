@@ -29,7 +29,7 @@ FindSource findSourceOf(const Session &session)
             .masks = DisplayMask::activeFor(session.profile().id)};
 }
 
-void setFindSources(Finder *finder, Workspace &workspace)
+void setFindSources(MessageFinder *finder, Workspace &workspace)
 {
     for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
         if (const Session *session = workspace.session(profile.id))
@@ -41,18 +41,18 @@ void setFindSources(Finder *finder, Workspace &workspace)
 
 } // namespace
 
-std::unique_ptr<Finder> searchWorkspace(Workspace &workspace, const FindQuery &query,
-                                        std::function<QString(const Change &)> describeFix,
-                                        std::shared_ptr<KeyRing> keys)
+std::unique_ptr<MessageFinder> searchWorkspace(Workspace &workspace, const FindQuery &query,
+                                               std::function<QString(const Change &)> describeFix,
+                                               std::shared_ptr<KeyRing> keys)
 {
     const auto decoderFor = [&workspace, keys = std::move(keys)](const QString &broker, const QString &connection) {
         return historyDecoder(workspace, broker, connection, keys);
     };
-    const Finder::Options options{
+    const MessageFinder::Options options{
         .history
         = {.decoderFor = decoderFor, .masksFor = DisplayMask::activeFor, .describeFix = std::move(describeFix)}};
-    auto owner = std::make_unique<Finder>(query, workspace.journal(), options);
-    Finder *finder = owner.get();
+    auto owner = std::make_unique<MessageFinder>(query, workspace.journal(), options);
+    MessageFinder *finder = owner.get();
 
     const auto follow = [finder](Session *session) {
         QObject::connect(session, &Session::stateChanged, finder,
@@ -68,7 +68,7 @@ std::unique_ptr<Finder> searchWorkspace(Workspace &workspace, const FindQuery &q
     });
     QObject::connect(&DisplayMask::instance(), &DisplayMask::changed, finder,
                      [finder, &workspace] { setFindSources(finder, workspace); });
-    QObject::connect(finder, &Finder::retrying, &workspace, [&workspace] {
+    QObject::connect(finder, &MessageFinder::retrying, &workspace, [&workspace] {
         for (Session *session : workspace.sessions()) {
             if (session->state() == Session::State::Failed)
                 session->refresh();

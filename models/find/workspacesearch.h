@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "find/finder.h"
+#include "find/messagefinder.h"
 
 namespace dlo {
 
@@ -12,8 +12,8 @@ class Workspace;
 
 /*! Searches every connection of \a workspace, which must outlive the result. It opens none: a closed connection is
     FindGap::Reason::NotConnected, and joins the search when it is opened. The rows follow DisplayMask. */
-[[nodiscard]] std::unique_ptr<Finder> searchWorkspace(Workspace &workspace, const FindQuery &query,
-                                                      std::function<QString(const Change &)> describeFix = {},
-                                                      std::shared_ptr<KeyRing> keys = nullptr);
+[[nodiscard]] std::unique_ptr<MessageFinder> searchWorkspace(Workspace &workspace, const FindQuery &query,
+                                                             std::function<QString(const Change &)> describeFix = {},
+                                                             std::shared_ptr<KeyRing> keys = nullptr);
 
 } // namespace dlo

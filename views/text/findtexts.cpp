@@ -152,7 +152,8 @@ QString sentenceOf(std::span<const FindGap> gaps)
         return Tr::tr("The history has no readable payload for %Ln message(s).", nullptr, messages);
     default:
         if (gaps.front().queue.isEmpty())
-            return Tr::tr("%1 were not searched, %2.", nullptr, count).arg(names, because(reason));
+            return (count == 1 ? Tr::tr("%1 was not searched, %2.") : Tr::tr("%1 were not searched, %2."))
+                .arg(names, because(reason));
         return Tr::tr("%Ln DLQ(s) on %1 were not searched, %2.", nullptr, count).arg(names, because(reason));
     }
 }
@@ -205,7 +206,7 @@ QString summary(const FindResults &results, const FindCoverage &coverage)
     else if (missing > 0)
         parts += Tr::tr("%1 not found %2").arg(number(missing), extent(coverage));
     if (const int partial = int(std::ssize(results.rows) - results.bestRows); !results.isList && partial > 0)
-        parts += Tr::tr("including %Ln partial match(es)", nullptr, partial);
+        parts += Tr::tr("including %Ln incidental match(es)", nullptr, partial);
     return parts.join(u" · ");
 }
 

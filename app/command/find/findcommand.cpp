@@ -8,7 +8,7 @@
 #include "command/find/findoutput.h"
 #include "command/progressline.h"
 #include "command/shelldamage.h"
-#include "find/finder.h"
+#include "find/messagefinder.h"
 #include "find/findsource.h"
 #include "letters/search/lettersearch.h"
 #include "session/historydecoder.h"
@@ -91,9 +91,9 @@ std::expected<FindQuery, ExitCode> readFindQuery(CommandContext &context)
 }
 
 //! With \a only, the history of other brokers is left out.
-Finder &makeCommandFinder(CommandContext *context, const FindQuery &query, const CommandConnection *only)
+MessageFinder &makeCommandFinder(CommandContext *context, const FindQuery &query, const CommandConnection *only)
 {
-    Finder::Options options{.history = {.describeFix = describeChange}, .publishesPartialResults = false};
+    MessageFinder::Options options{.history = {.describeFix = describeChange}, .publishesPartialResults = false};
     if (only)
         options.history.brokers = QSet{*only->key};
     options.history.decoderFor = [context, only](const QString &broker, const QString &connection) {
@@ -101,25 +101,25 @@ Finder &makeCommandFinder(CommandContext *context, const FindQuery &query, const
                     : offlineDecoder(context->journalFile(), broker, context->savedProfile(connection),
                                      context->keyRing().value_or(nullptr));
     };
-    Finder &finder = context->keep(std::make_unique<Finder>(query, context->journalForReading(), options));
+    MessageFinder &finder
+        = context->keep(std::make_unique<MessageFinder>(query, context->journalForReading(), options));
     if (const QString field = context->arguments().value(u"field"_s); isBareFieldName(field))
         finder.setField(field);
-    QObject::connect(context, &CommandContext::interrupted, &finder, &Finder::cancel);
+    QObject::connect(context, &CommandContext::interrupted, &finder, &MessageFinder::cancel);
     if (context->isInterrupted())
         finder.cancel();
     return finder;
 }
 
-QCoro::Task<> awaitSearch(CommandContext *context, Finder *finder, QCoro::Task<> connecting)
+QCoro::Task<> awaitSearch(CommandContext *context, MessageFinder *finder, QCoro::Task<> connecting)
 {
-    if (!context->isInterrupted()
-        && (context->arguments().has(u"receive"_s) || context->arguments().has(u"read-anyway"_s)))
+    if (!context->isInterrupted() && (context->arguments().has(u"yes"_s) || context->arguments().has(u"read-anyway"_s)))
         finder->confirmReads();
     ProgressLine progress(context->out());
     progress.follow([finder] { return findtexts::progress(finder->coverage()); });
     co_await connecting;
     while (finder->isRunning())
-        co_await qCoro(finder, &Finder::finished);
+        co_await qCoro(finder, &MessageFinder::finished);
 }
 
 } // namespace
@@ -159,12 +159,12 @@ CommandPage findPage()
                              {u"field"_s, u"PATH"_s,
                               u"The field that holds the values. A name such as orderId also stands for order_id and /data/orderId. By default, the field that fits best."_s,
                               false, checkField, true},
-                             {u"receive"_s,
+                             {u"yes"_s,
                               {},
                               u"Also search the DLQs where reading counts as a delivery or is audited."_s},
                              {u"read-anyway"_s,
                               {},
-                              u"Like --receive, but even if a DLQ has other consumers, or reading may move, drop or rewrite its messages."_s},
+                              u"Like --yes, but even if a DLQ has other consumers, or reading may move, drop or rewrite its messages."_s},
                              {u"format"_s, u"FORMAT"_s, u"text (default) or csv."_s, false, checkFormat},
                              {u"decrypted"_s, {}, u"Include values from decrypted payloads."_s},
                              unlockOption()}
@@ -192,7 +192,7 @@ QCoro::Task<ExitCode> runFind(CommandContext *context)
     if (!only)
         co_return only.error();
 
-    Finder &finder = makeCommandFinder(context, *query, *only);
+    MessageFinder &finder = makeCommandFinder(context, *query, *only);
     if (*only)
         addToSearch(finder, **only);
     if (saved && !saved->faults().empty())

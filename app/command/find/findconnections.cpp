@@ -6,7 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/signin/namedsecrets.h"
 #include "brokers/signin/signinoptions.h"
-#include "find/finder.h"
+#include "find/messagefinder.h"
 #include "find/findsource.h"
 #include "session/brokerkey.h"
 
@@ -50,7 +50,7 @@ bool isEnvironmentFor(const ConnectionProfile &profile, const std::vector<Connec
     return !own.isEmpty() && !takesOtherLogin && std::ranges::none_of(all, competes);
 }
 
-QCoro::Task<> connectOneForSearch(CommandContext *context, Finder *finder, ConnectionProfile profile,
+QCoro::Task<> connectOneForSearch(CommandContext *context, MessageFinder *finder, ConnectionProfile profile,
                                   bool usesEnvironment, const QString *latestFailure)
 {
     using enum CommandContext::Credentials;
@@ -71,12 +71,12 @@ QCoro::Task<> connectOneForSearch(CommandContext *context, Finder *finder, Conne
 
 } // namespace
 
-void addToSearch(Finder &finder, const CommandConnection &connection)
+void addToSearch(MessageFinder &finder, const CommandConnection &connection)
 {
     finder.setSource({.profile = connection.profile, .broker = *connection.key, .client = connection.broker.get()});
 }
 
-QCoro::Task<> connectForSearch(CommandContext *context, Finder *finder, std::vector<ConnectionProfile> profiles)
+QCoro::Task<> connectForSearch(CommandContext *context, MessageFinder *finder, std::vector<ConnectionProfile> profiles)
 {
     QString latest;
     context->out().setFailureHandler([&latest](const QString &message, const Error &) {

@@ -7,12 +7,12 @@
 
 namespace dlo {
 
-class Finder;
+class MessageFinder;
 
 /*! Opens all \a profiles at once, and hands each to \a finder when it is ready or has failed. A secret from the
     environment is used only if it can be meant for no more than one of them. */
-QCoro::Task<> connectForSearch(CommandContext *context, Finder *finder, std::vector<ConnectionProfile> profiles);
+QCoro::Task<> connectForSearch(CommandContext *context, MessageFinder *finder, std::vector<ConnectionProfile> profiles);
 
-void addToSearch(Finder &finder, const CommandConnection &connection);
+void addToSearch(MessageFinder &finder, const CommandConnection &connection);
 
 } // namespace dlo

@@ -8,7 +8,7 @@
 #include "command/jsonrecord.h"
 #include "command/readwarnings.h"
 #include "command/texttable.h"
-#include "find/finder.h"
+#include "find/messagefinder.h"
 #include "platform/console.h"
 #include "views/text/findcsv.h"
 #include "views/text/findtexts.h"
@@ -79,7 +79,7 @@ void printFindTable(CommandOutput &out, const std::vector<FindRow> &rows, bool i
     printTable(out, table);
 }
 
-void printFindRows(CommandContext &context, const Finder &finder)
+void printFindRows(CommandContext &context, const MessageFinder &finder)
 {
     CommandOutput &out = context.out();
     const FindResults &results = *finder.results();
@@ -107,7 +107,7 @@ void reportFindGaps(CommandOutput &out, const FindCoverage &coverage, bool hasMi
         if (!details.isEmpty() && (gap.error || !gap.queue.isEmpty()))
             text += u" (%1)"_s.arg(details.join(u"; "));
         if (gap.needsConfirmation())
-            text += u" Use --receive to search there too."_s;
+            text += u" Use --yes to search there too."_s;
         if (!gap.isNote())
             out.warn(codeName(gap.reason), text);
         else if (hasMissingValues && !out.isJson())
@@ -144,7 +144,7 @@ QByteArray findSummaryJson(const FindResults &results, const FindCoverage &cover
 
 } // namespace
 
-ExitCode printSearch(CommandContext &context, const Finder &finder)
+ExitCode printSearch(CommandContext &context, const MessageFinder &finder)
 {
     CommandOutput &out = context.out();
     const FindResults &results = *finder.results();

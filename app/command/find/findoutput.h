@@ -8,9 +8,9 @@
 namespace dlo {
 
 class CommandContext;
-class Finder;
+class MessageFinder;
 
 //! Prints the rows of a finished search, and says on standard error what it has left out.
-[[nodiscard]] ExitCode printSearch(CommandContext &context, const Finder &finder);
+[[nodiscard]] ExitCode printSearch(CommandContext &context, const MessageFinder &finder);
 
 } // namespace dlo

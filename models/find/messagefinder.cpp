@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "find/finder.h"
+#include "find/messagefinder.h"
 
 #include "core/workerresult.h"
 #include "find/dlqscheduler.h"
@@ -25,7 +25,7 @@ void freeOnWorker(Value value)
 
 } // namespace
 
-Finder::Finder(FindQuery query, Journal &journal, Options options, QObject *parent)
+MessageFinder::MessageFinder(FindQuery query, Journal &journal, Options options, QObject *parent)
     : QObject(parent)
     , m_query(std::move(query))
     , m_publishesPartialResults(options.publishesPartialResults)
@@ -35,8 +35,8 @@ Finder::Finder(FindQuery query, Journal &journal, Options options, QObject *pare
     , m_results(std::make_shared<const FindResults>(FindResults{.isList = m_query.isList()}))
 {
     connect(m_dlqs.get(), &DlqScheduler::found, m_history.get(), &HistoryFollower::follow);
-    connect(m_dlqs.get(), &DlqScheduler::found, this, &Finder::invalidateRows);
-    connect(m_dlqs.get(), &DlqScheduler::progressed, this, &Finder::scheduleUpdate);
+    connect(m_dlqs.get(), &DlqScheduler::found, this, &MessageFinder::invalidateRows);
+    connect(m_dlqs.get(), &DlqScheduler::progressed, this, &MessageFinder::scheduleUpdate);
     connect(m_dlqs.get(), &DlqScheduler::masksChanged, this, [this] {
         m_history->restart();
         MergeInput input;
@@ -44,14 +44,14 @@ Finder::Finder(FindQuery query, Journal &journal, Options options, QObject *pare
         for (const auto &page : input.listed)
             m_history->follow(*page);
     });
-    connect(m_history.get(), &HistoryFollower::hitsChanged, this, &Finder::invalidateRows);
-    connect(m_history.get(), &HistoryFollower::progressed, this, &Finder::scheduleUpdate);
-    connect(&m_updateTimer, &QTimer::timeout, this, &Finder::update);
+    connect(m_history.get(), &HistoryFollower::hitsChanged, this, &MessageFinder::invalidateRows);
+    connect(m_history.get(), &HistoryFollower::progressed, this, &MessageFinder::scheduleUpdate);
+    connect(&m_updateTimer, &QTimer::timeout, this, &MessageFinder::update);
     m_updateTimer.setSingleShot(true);
     m_updateTimer.start(0);
 }
 
-Finder::~Finder()
+MessageFinder::~MessageFinder()
 {
     MergeInput hits;
     m_dlqs->addTo(hits);
@@ -61,19 +61,19 @@ Finder::~Finder()
     freeOnWorker(std::pair(std::move(hits), std::move(m_results)));
 }
 
-void Finder::setSource(const FindSource &source)
+void MessageFinder::setSource(const FindSource &source)
 {
     m_dlqs->setSource(source);
     markRunning();
 }
 
-void Finder::confirmReads()
+void MessageFinder::confirmReads()
 {
     m_dlqs->confirmReads();
     markRunning();
 }
 
-void Finder::retry()
+void MessageFinder::retry()
 {
     Q_EMIT retrying();
     m_history->retry();
@@ -81,25 +81,25 @@ void Finder::retry()
     markRunning();
 }
 
-void Finder::cancel()
+void MessageFinder::cancel()
 {
     m_history->cancel();
     m_dlqs->cancel();
     scheduleUpdate();
 }
 
-void Finder::setField(const QString &path)
+void MessageFinder::setField(const QString &path)
 {
     m_field = path;
     invalidateRows();
 }
 
-bool Finder::isReading() const
+bool MessageFinder::isReading() const
 {
     return m_history->isRunning() || m_dlqs->isRunning();
 }
 
-void Finder::markRunning()
+void MessageFinder::markRunning()
 {
     if (!isReading())
         return;
@@ -108,13 +108,13 @@ void Finder::markRunning()
     m_updateTimer.start(0);
 }
 
-void Finder::invalidateRows()
+void MessageFinder::invalidateRows()
 {
     m_areRowsStale = true;
     scheduleUpdate();
 }
 
-void Finder::scheduleUpdate()
+void MessageFinder::scheduleUpdate()
 {
     // A long result is rebuilt less often, which leaves the workers to the reads.
     constexpr int intervalMs = 100;
@@ -126,7 +126,7 @@ void Finder::scheduleUpdate()
         m_updateTimer.start(intervalMs + int(m_results->rows.size() / rowsPerMs));
 }
 
-void Finder::update()
+void MessageFinder::update()
 {
     if (m_isMerging)
         return;
@@ -156,7 +156,7 @@ void Finder::update()
     });
 }
 
-void Finder::publish(std::shared_ptr<const FindResults> results, FindCoverage coverage)
+void MessageFinder::publish(std::shared_ptr<const FindResults> results, FindCoverage coverage)
 {
     auto replaced = results ? std::exchange(m_results, std::move(results)) : nullptr;
     if (m_limit->wasExceeded(m_results->field))

@@ -20,7 +20,7 @@ struct FindSource;
 
 /*! One search through the DLQs of several connections and through the history. Set the sources before returning to the
     event loop. Its rows follow the journal for as long as it lives. Destroying it cancels it. GUI thread. */
-class Finder final : public QObject
+class MessageFinder final : public QObject
 {
     Q_OBJECT
 public:
@@ -31,8 +31,8 @@ public:
         qsizetype maxPartialMatches = 10'000; //!< see HitLimit
     };
 
-    Finder(FindQuery query, Journal &journal, Options options, QObject *parent = nullptr);
-    ~Finder() override;
+    MessageFinder(FindQuery query, Journal &journal, Options options, QObject *parent = nullptr);
+    ~MessageFinder() override;
 
     //! Adds a connection, or updates the one with the same ID.
     void setSource(const FindSource &source);
