@@ -62,6 +62,7 @@ dlo_add_suite(models/drafts LINK dlo_drafts DEFINE DRAFT_HELPER="$<TARGET_FILE:d
 dlo_add_suite(models/depth LINK dlo_depth dlo_fakebroker)
 dlo_add_suite(models/alerts LINK dlo_alerts)
 dlo_add_suite(models/session LINK dlo_session dlo_practice dlo_sqsstub dlo_fakebroker)
+dlo_add_suite(models/find LINK dlo_find dlo_fakebroker)
 dlo_add_suite(models/sharing LINK dlo_sharing dlo_repair dlo_fakebroker)
 dlo_add_suite(models/watch LINK dlo_watch dlo_repair dlo_practice dlo_fakebroker)
 
@@ -93,9 +94,13 @@ dlo_add_suite(views/overview LINK dlo_views_overview dlo_fakebroker)
 dlo_add_suite(views/editor LINK dlo_views_letter)
 dlo_add_suite(views/letter LINK dlo_views_letter dlo_fakebroker)
 dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_practice dlo_fakebroker)
+dlo_add_suite(views/combinedredrive
+    LINK dlo_views_window dlo_views_redrive dlo_find dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant)
+dlo_add_suite(views/list LINK dlo_views_list dlo_fakebroker)
 dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
 dlo_add_suite(views/causes LINK dlo_views_causes dlo_fakebroker)
+dlo_add_suite(views/find LINK dlo_views_window dlo_practice dlo_fakebroker)
 dlo_add_suite(views/help LINK dlo_views_help DEFINE DLO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 dlo_add_suite(views/window LINK Qt6::DBus dlo_views_window dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures
     LIVE tst_windowsignin)

@@ -136,7 +136,14 @@ ListTest::Outcome ListTest::findInFields(FieldReader &message) const
 
 void ListTest::keepNamed(std::vector<Hit> &hits, FieldReader &message) const
 {
-    const QString named = fieldWithSubject(message, m_subject);
+    QString named = fieldWithSubject(message, m_subject);
+    // "orderNumber" stands in for "orderId" only in a message that lacks it.
+    if (!named.isEmpty() && fieldKey(named) != m_key) {
+        visitPayloadFields(message, [&](const MessageField &field) {
+            if (fieldKey(field.name()) == m_key)
+                named = field.name();
+        });
+    }
     std::erase_if(hits, [&](const Hit &hit) {
         if (fieldKey(hit.field) == m_key || hit.field == named || (m_key == u"id" && hit.field == u"id:"))
             return false;

@@ -22,6 +22,16 @@ namespace dlo {
 
 namespace {
 
+//! Turns the enumeration "8812, 8813 and 8814." into "8812, 8813, 8814".
+QString withoutConjunction(QString text)
+{
+    static const QRegularExpression ending(uR"((, [#\w-]*\d),? (?:and|und|&) ([#\w][\w-]*\d)\.?\s*\z)"_s);
+    static const QRegularExpression fullStop(uR"((, [#\w-]*\d)\.\s*\z)"_s);
+    QString end = text.right(200);
+    text.chop(end.size());
+    return text + end.replace(ending, u"\\1, \\2"_s).replace(fullStop, u"\\1"_s);
+}
+
 QString withPlainSpacing(QString text)
 {
     text.removeIf([](QChar c) { return c == u'\x1a' || (c.unicode() >= 0x80 && typedvalue::isInvisible(c)); });
@@ -100,7 +110,7 @@ bool endsWithCondition(QStringView text)
     static const QRegularExpression condition(
         uR"re((?i)\s[-!(]?(?:(\p{L}+):\S|[/$]\S+ ?[=<>~!])|\n(?:and|or|not)\s)re"_s);
     static const QRegularExpression wordsAfterValue(uR"(,\s*[^\s,]+ +[^\s,)\]])"_s);
-    const QString end = text.right(1000).trimmed().toString();
+    const QString end = withoutConjunction(text.right(1000).trimmed().toString());
     const QString lastLine = end.mid(end.lastIndexOf(u'\n'));
     for (const auto &match : condition.globalMatch(lastLine)) {
         if (!match.hasCaptured(1) || isField(match.capturedView(1)))
@@ -199,7 +209,7 @@ std::expected<ValueList, SearchError> ValueList::parse(const QString &text, cons
     if (const auto values = jsonArrayValues(plain)) {
         added = collector.add(*values);
     } else {
-        ValueTable table(asRows(plain), field);
+        ValueTable table(asRows(withoutConjunction(plain)), field);
         collector.list.header = table.header();
         while (added && !table.atEnd())
             added = table.next().and_then([&collector](const QStringList &row) { return collector.add(row); });

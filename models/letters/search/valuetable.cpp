@@ -39,16 +39,18 @@ QString bareCell(QString cell)
 std::optional<QStringList> readTableRow(CsvReader &reader)
 {
     static const QRegularExpression decoration(
-        uR"(\A(?:[-+=:|]{3,}|```\w*|\(\d+ rows?.*\)|\d+ rows? in set.*|sep=.?|# .*)\z)"_s);
+        uR"(\A(?:[-+=:|]{3,}|```\w*|\(\d+ rows?.*\)|\d+ rows? in set.*|sep=.?|# \p{L}.*)\z)"_s);
     const auto cells = reader.next();
     if (!cells)
         return std::nullopt;
     const auto first = std::ranges::find_if_not(*cells, &QByteArray::isEmpty);
     QStringList row;
-    if (first == cells->end() || QString::fromUtf8(*first).contains(decoration))
+    if (first == cells->end())
         return row;
     for (const QByteArray &cell : *cells)
         row.append(bareCell(QString::fromUtf8(cell).trimmed()));
+    if (QString::fromUtf8(*first).contains(decoration) && std::ranges::none_of(row, ValueTable::looksLikeId))
+        row.clear();
     return row;
 }
 

@@ -118,10 +118,13 @@ private Q_SLOTS:
         QCOMPARE(window.bar.text(), filter);
     }
 
-    void refusesTooManyValues()
+    void explainsRefusals()
     {
         Bar window;
-        paste(window.line, column(2000, ValueList::maxValues + 1));
+        paste(window.line, u"1000\n1.23457E+17"_s);
+        QTRY_VERIFY(window.label("filterProblem").contains(u"1.23457E+17"));
+        window.line->selectAll();
+        paste(window.line, u"/a in (%1)"_s.arg(u"1,"_s.repeated(ValueList::maxValues + 1)));
         QTRY_VERIFY(window.label("filterProblem").contains(QLocale().toString(ValueList::maxValues)));
         QCOMPARE(window.letters.filter(), QString());
     }

@@ -27,7 +27,7 @@ class TestListFilter : public QObject
                                       R"({"orderId":"8813","name":"a,b"})",
                                       R"({"orderId":188123,"name":"New York","customerId":8812})",
                                       R"({"orderId":"007","tags":["x","y"]})",
-                                      R"({"orderId":7})",
+                                      R"({"orderNo":5,"orderId":7})",
                                       R"({"data":{"order_id":8813}})",
                                       R"({"orderId":"ORD-6",})",
                                       R"(<o><orderId>ORD-7</orderId></o>)"};
@@ -73,6 +73,7 @@ private Q_SLOTS:
         rows("1", {"\"a,b\"", "/name = \"a,b\"", "/name === a,b", "payload:\"a,b\"", "/name in (\"a,b\")"});
         rows("2", {"/name in (New York, Paris)", "/name != a,b"});
         rows("3", {"/orderId in (007)", "/tags in (y)"});
+        rows("", {"orderId in (5)"});
         rows("234", {"/orderId not in (8812, 8813)"});
         rows("67", {"/orderId in (ORD-6, ORD-7)", "Bestellnummer\nORD-6\nORD-7", "payload:orderId in (ORD-6, ORD-7)"});
         rows("error", {"/orderId in ()", "/orderId in (1, 2", "/orderId in (1.23457E+17)", "/amount = 100,50"});

@@ -82,6 +82,8 @@ private Q_SLOTS:
         row("A-1, A-2,\nA-3, A-4", "", "A-1|A-2|A-3|A-4");
         row("ORD-1 ORD-2 ORD-3 ORD-4 ORD-5", "", "ORD-1|ORD-2|ORD-3|ORD-4|ORD-5");
         row("E-Mail\nana@example.org\nAna@example.org", "E-Mail", "ana@example.org");
+        row("A-1, A-2 and A-3.", "", "A-1|A-2|A-3");
+        row("---\t007\nAna\t8812");
         row("a,b", "", "a|b");
     }
     void readsPastedText()
