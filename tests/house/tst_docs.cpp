@@ -32,6 +32,17 @@ QStringList filesBelow(const QStringList &folders, const QStringList &patterns)
     return files;
 }
 
+//! Counts as wc -w does.
+qsizetype wordCount(const QString &text)
+{
+    return text.simplified().split(u' ', Qt::SkipEmptyParts).size();
+}
+
+QString withoutTablesAndCode(QString page)
+{
+    return page.remove(QRegularExpression(u"(?ms)^```.*?^```|^[|][^\n]*"_s));
+}
+
 } // namespace
 
 class DocsTest : public QObject
@@ -54,14 +65,23 @@ private Q_SLOTS:
         QCOMPARE_GT(links, 50);
     }
 
-    //! Counts as wc -w does.
     void theGuideStaysShort()
     {
         qsizetype words = 0;
         for (const QString &page : filesBelow({u"docs/guide"_s}, {u"*.md"_s}))
-            words += textOf(page).simplified().split(u' ', Qt::SkipEmptyParts).size();
+            words += wordCount(textOf(page));
         QCOMPARE_GT(words, 1000);
-        QCOMPARE_LE(words, 12000);
+        QCOMPARE_LE(words, 6000);
+    }
+
+    void theManualStaysShort()
+    {
+        QCOMPARE(wordCount(withoutTablesAndCode(u"one\n```sh\na\n```\ntwo\n| b | c |\nthree\n```\nd\n```\n"_s)), 3);
+        qsizetype prose = 0;
+        for (const QString &page : filesBelow({u"docs/guide"_s, u"docs/reference"_s}, {u"*.md"_s}))
+            prose += wordCount(withoutTablesAndCode(textOf(page)));
+        QCOMPARE_GT(prose, 10000);
+        QCOMPARE_LE(prose, 25000);
     }
 
     //! A page name in lower case is a protocol note, or a path from the top of the project.

@@ -36,7 +36,7 @@ const QList<std::pair<QString, QString>> limitRows{
     {u"List of values"_s, u"letters/search/valuelist.h:maxValues,maxText"_s},
     {u"Stored filter"_s,
      u"letters/search/lettersearch.h:maxText letters/search/searchmemory.h:maxSavedLine sharing/deeplink.h:longest"_s},
-    {u"Search results"_s, u"find/hitlimit.h:maxExactMatches find/finder.h:maxPartialMatches"_s},
+    {u"Search results"_s, u"find/hitlimit.h:maxExactMatches find/messagefinder.h:maxPartialMatches"_s},
     {u"Message list in memory"_s, u"letters/letterloader.h:usualMemoryLimit"_s},
     {u"Messages in a plan or an imp"_s, u"plan/savedplan.h:mostLetters,mostHeld"_s},
     {u"Line of a plan or an export;"_s, u"exchange/lettersfile.h:longestLine"_s},
