@@ -128,5 +128,6 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         names/namevalue.h
     OPTIMISE entrylist.cpp letterordering.cpp lettersorter.cpp letterstore.cpp serialindex.cpp textorder.cpp
         groups/groupreader.cpp groups/lettergroups.cpp search/jsontest.cpp search/lettersearch.cpp search/textpattern.cpp
-        search/fieldproposal.cpp search/listtest.cpp search/messagefields.cpp search/valueset.cpp
+        search/fieldproposal.cpp search/listtest.cpp search/messagefields.cpp search/valuelist.cpp
+        search/valueset.cpp search/valuetable.cpp
     LINK dlo_diagnosis dlo_masking dlo_brokers dlo_payload dlo_change Qt6::Concurrent)

@@ -19,7 +19,7 @@ namespace {
 
 constexpr qsizetype sampledRows = 30;
 constexpr qsizetype sampledCells = 300;
-constexpr qsizetype maxTitleRows = 4;
+constexpr qsizetype maxTitleRows = 8;
 constexpr qsizetype longRow = 5; //!< so many similar cells are a list and not the columns of a table
 constexpr char noSeparator = '\x1f';
 
@@ -49,7 +49,10 @@ std::optional<QStringList> readTableRow(CsvReader &reader)
         return row;
     for (const QByteArray &cell : *cells)
         row.append(bareCell(QString::fromUtf8(cell).trimmed()));
-    if (QString::fromUtf8(*first).contains(decoration) && std::ranges::none_of(row, ValueTable::looksLikeId))
+    const bool isPlainWord
+        = QChar::isLetterOrNumber(uchar(first->front())) && !first->contains(' ') && !first->contains('=');
+    if (!isPlainWord && QString::fromUtf8(*first).contains(decoration)
+        && std::ranges::none_of(row, ValueTable::looksLikeId))
         row.clear();
     return row;
 }
@@ -125,15 +128,12 @@ char ValueTable::findSeparator() const
     for (QString &line : lines)
         line = line.trimmed();
     const QString inner = lines.join(u'\n');
-    if (inner.contains(u'\t'))
-        return '\t';
-    if (lines.size() > 1
-        && (inner.contains(u" |") || (inner.contains(u'|') && isHeadingName(inner.section(u'|', 0, 0)))))
-        return '|';
-    if (inner.contains(u';') && lines.filter(u";").size() >= lines.filter(u",").size())
-        return ';';
-    if (inner.contains(u','))
-        return ',';
+    // The separator is in most lines. A tie goes to the character that is rarer in ordinary text.
+    const bool mayUseBars = lines.size() > 1 && (inner.contains(u" |") || isHeadingName(inner.section(u'|', 0, 0)));
+    const auto linesWith
+        = [&](char c) { return c == '|' && !mayUseBars ? 0 : lines.filter(QString(QLatin1Char(c))).size(); };
+    if (const char separator = std::ranges::max({'\t', '|', ';', ','}, {}, linesWith); linesWith(separator) > 0)
+        return separator;
     const QStringList words = inner.simplified().split(u' ').mid(0, sampledCells);
     return lines.size() == 1 && words.size() >= longRow && words.front().size() > 3 && haveOneShape(words)
         ? ' '
@@ -174,6 +174,10 @@ bool ValueTable::isHeaderRow(qsizetype row) const
 {
     const QStringList &cells = m_rows[row];
     const qsizetype ids = std::ranges::count_if(cells, looksLikeId);
+    for (qsizetype column = 0; column < std::min(cells.size(), sampledCells); ++column) {
+        if (looksLikeId(cells[column]) && looksLikeId(m_rows[row + 1].value(column)))
+            return false;
+    }
     if (filledCells(cells) > 1 && ids == 0 && std::ranges::count_if(m_rows.value(row + 1), looksLikeId) > 1)
         return true;
     for (qsizetype column = 0; column < std::min(cells.size(), sampledCells); ++column) {
@@ -208,14 +212,21 @@ void ValueTable::chooseLayout()
     if (m_rows.size() == 1) {
         if (isHeader(m_rows.front().front(), cellsFrom(0).mid(1)))
             m_header = m_rows.front().takeFirst();
+        const QStringList cells = cellsFrom(0);
+        const auto namesIds
+            = [](const QString &cell) { return isIdentifierName(cell) && !fieldSubject(cell).isEmpty(); };
+        if (std::ranges::none_of(cells, looksLikeId) && std::ranges::any_of(cells + QStringList(m_header), namesIds)
+            && m_text.endsWith('\n'))
+            m_rows.clear(); // the header of an empty table
         return;
     }
     // Titles may stand above the header.
+    const qsizetype width = filledCells(std::ranges::max(m_rows, {}, filledCells));
     qsizetype headerRow = -1;
     for (qsizetype row = 0; row <= maxTitleRows && row + 1 < m_rows.size(); ++row) {
         if (isHeaderRow(row))
             headerRow = row;
-        const bool isAboveTable = filledCells(m_rows[row]) < filledCells(m_rows.back());
+        const bool isAboveTable = filledCells(m_rows[row]) < width;
         const QString &first = m_rows[row].front();
         if (looksLikeId(first) || !(isAboveTable || (filledCells(m_rows[row]) == 1 && first.contains(u' '))))
             break;

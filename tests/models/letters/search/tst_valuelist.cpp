@@ -84,6 +84,8 @@ private Q_SLOTS:
         row("E-Mail\nana@example.org\nAna@example.org", "E-Mail", "ana@example.org");
         row("A-1, A-2 and A-3.", "", "A-1|A-2|A-3");
         row("---\t007\nAna\t8812");
+        row("Name,orderId\nAna\tRuiz,007\nBo | Li,8812", "orderId");
+        row("007\tno number\n8812\tTR-1");
         row("a,b", "", "a|b");
     }
     void readsPastedText()
@@ -134,6 +136,7 @@ private Q_SLOTS:
         QVERIFY(failsWith(table, SearchError::Code::UnknownColumn, u"/sku"_s));
         QCOMPARE(valuesOf(u"tenant\nacme\nglobex"_s, u"header:tenant"_s), u"acme|globex"_s);
         QCOMPARE(valuesOf(u"8812\n"_s), u"8812"_s);
+        QVERIFY(failsWith(u"Name,Order ID,Total\n"_s, SearchError::Code::NoValues));
         QVERIFY(failsWith(u"orderId\n"_s, SearchError::Code::NoValues));
     }
 
