@@ -440,13 +440,14 @@ bool LetterColumns::showsName() const
 void LetterColumns::fitName()
 {
     constexpr int minCharacters = 10;
-    constexpr int maxCharacters = 24;
+    constexpr int maxCharacters = 28;
+    constexpr int elidedCharacters = 16; // for a name that is cut anyway, such as a UUID
     if (m_resized.contains(Model::Name))
         return;
     const QFontMetrics metrics = m_view->fontMetrics();
     const int character = metrics.averageCharWidth();
-    const int content = std::clamp(metrics.horizontalAdvance(m_names.longest) + 2 * character,
-                                   minCharacters * character, maxCharacters * character);
+    const int needed = std::max(metrics.horizontalAdvance(m_names.longest) + 2 * character, minCharacters * character);
+    const int content = needed <= maxCharacters * character ? needed : elidedCharacters * character;
     header()->resizeSection(Model::Name,
                             std::max(content + 2 * style::cellPadding(m_view->font()), leastWidth(Model::Name)));
 }

@@ -6,9 +6,28 @@
 #include "content/maskmarker.h"
 #include "content/namefields.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+//! Many dead letters are truncated or almost JSON. Only complete members before the first nested value are trusted.
+PayloadValue leadingMember(QByteArrayView text, const QByteArray &name)
+{
+    static const QRegularExpression member(
+        uR"re(\G(?:\A\s*\{)?\s*(["'])([^"'\\]+)\1\s*:\s*(?|"([^"\\]*)"|'([^'\\]*)'|(\d+)|[\w.+-]+)\s*[,}])re"_s);
+    const QString start = QString::fromUtf8(text.left(PayloadValue::longest)).remove(QChar::ByteOrderMark);
+    for (const auto &match : member.globalMatch(start)) {
+        if (match.capturedView(2).toUtf8() == name)
+            return {PayloadValue::Kind::Text, match.capturedView(3).toUtf8()};
+    }
+    return {};
+}
+
+} // namespace
 
 FieldPath savedNameField(const LetterEntry &letter, const MessageDecoder &decoder)
 {
@@ -21,6 +40,8 @@ PayloadValue nameValue(FieldReader &message, const FieldPath &field)
     if (field.text().isEmpty())
         return {};
     PayloadValue value = cellValue(message, field);
+    if (value.kind == PayloadValue::Kind::Missing && field.segments().size() == 1 && !message.isJson())
+        value = leadingMember(message.text(), field.segments().front());
     // The change event for a deleted database row has only the earlier state.
     if (value.kind == PayloadValue::Kind::Missing && field.text().contains("/after/"_L1)) {
         if (const auto before = FieldPath::parse(QString(field.text()).replace("/after/"_L1, "/before/"_L1)))

@@ -110,6 +110,19 @@ private Q_SLOTS:
         QCOMPARE(masking.nameOf(messages(uR"({"orderId":"ORD-8812","ref":"8812"})"_s, 1).front()).text, u"tx-0"_s);
     }
 
+    void brokenJsonIsNamedByACompleteLeadingMember()
+    {
+        const MessageNamer namer;
+        const MessageNamer masking({}, MaskRules({u"/orderId"_s}, {}));
+        QVERIFY(namer.fieldOf(LetterEntry::of(order())) && masking.fieldOf(LetterEntry::of(order())));
+        for (const QString &payload : {u"{\"t\":NaN,\"orderId\":\"ORD-8812\",\"to"_s, u"{'orderId': 'ORD-8812'}"_s}) {
+            QCOMPARE(namer.nameOf(messages(payload, 1).front()).text, u"ORD-8812"_s);
+            QCOMPARE(masking.nameOf(messages(payload, 1).front()).text, u"tx-0"_s);
+        }
+        for (const QString &payload : {u"{\"orderId\":88"_s, u"{\"parent\":{\"orderId\":7,"_s})
+            QCOMPARE(namer.nameOf(messages(payload, 1).front()).text, u"tx-0"_s);
+    }
+
     void aDecryptedValueIsOnlyForTheScreen()
     {
         DeadLetter letter = order();

@@ -169,7 +169,8 @@ void TestLetterOutcomes::aVerdictOfAnotherLetterIsShown()
     find<QPushButton>(u"sendCancel"_s)->click();
     m_broker->pushes.release();
     QTRY_VERIFY(bannerShown());
-    QVERIFY2(banner().startsWith(u"Another message (orders › billing, transaction tx-1): "_s), qPrintable(banner()));
+    QVERIFY2(banner().startsWith(u"Another message (orderId 1 · orders › billing, transaction tx-1): "_s),
+             qPrintable(banner()));
     QVERIFY(banner().contains(u"Republished to"_s));
     m_pane->actions()->revert()->trigger();
     QTRY_VERIFY(!m_pane->hasUnsentEdits()); // the draft of the first was sent
@@ -184,7 +185,8 @@ void TestLetterOutcomes::aVerdictOfAnotherLetterIsShown()
     QVERIFY(!bannerShown());
     m_session->close(); // the answer never comes
     QTRY_VERIFY(bannerShown());
-    QVERIFY2(banner().startsWith(u"Another message (orders › billing, transaction tx-3): "_s), qPrintable(banner()));
+    QVERIFY2(banner().startsWith(u"Another message (orderId 3 · orders › billing, transaction tx-3): "_s),
+             qPrintable(banner()));
     // It is still in the list, and can be gone back to where nothing else is more urgent.
     auto *button = find<QWidget>(u"verdictBanner"_s)->findChild<QToolButton *>(u"bannerAction"_s);
     QVERIFY(button && button->isVisible());
@@ -204,7 +206,7 @@ void TestLetterOutcomes::theListGoesOnAndTheVerdictSaysOfWhich()
     connect(m_pane.get(), &LetterPane::letterHandled, m_pane.get(), goOn);
     m_pane->actions()->republish()->trigger();
     find<QPushButton>(u"sendConfirm"_s)->click();
-    QTRY_VERIFY2(banner().startsWith(u"Previous message (orders › billing, failed "_s), qPrintable(banner()));
+    QTRY_VERIFY2(banner().startsWith(u"Previous message (orderId 1): "_s), qPrintable(banner()));
     QVERIFY2(first.startsWith(u"Republished to orders"_s), qPrintable(first));
     QVERIFY2(first.contains(u"The dead letter was deleted."_s), qPrintable(first));
     QVERIFY2(banner().endsWith(u"): "_s + first), qPrintable(banner()));

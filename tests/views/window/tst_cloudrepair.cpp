@@ -112,11 +112,11 @@ private Q_SLOTS:
         ConnectionProfile profile = m_session->profile();
         profile.id = profile.kind = u"ezgh"_s;
         QVERIFY(m_fixture->profiles.put(profile));
-        EzghPractice ezgh({.letters = 1});
+        EzghPractice ezgh({.letters = 0}); // A name would take the place of the ID.
         m_fixture->open(profile.id, {})->open(std::move(ezgh.client));
         QTRY_VERIFY(table()->isColumnHidden(LetterTableModel::TransactionId));
         QTRY_VERIFY(!table()->isColumnHidden(LetterTableModel::MessageId));
-        m_fixture->open(m_fixture->addProfile(u"queen"_s), sampleLetters(1));
+        m_fixture->open(m_fixture->addProfile(u"queen"_s), {});
         QCOMPARE(table()->columnWidth(LetterTableModel::TransactionId), 123);
         QVERIFY(table()->isColumnHidden(LetterTableModel::MessageId));
     }

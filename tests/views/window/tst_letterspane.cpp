@@ -339,10 +339,12 @@ private Q_SLOTS:
         openWith(test::sampleLetters(5));
         QHeaderView *header = m_table->horizontalHeader();
         QVERIFY(!header->isSectionHidden(LetterTableModel::Error));
+        QTRY_VERIFY(header->isSectionHidden(LetterTableModel::TransactionId)); // the name takes its place
         header->moveSection(header->visualIndex(LetterTableModel::Retries), 0);
         auto *menu = m_table->findChild<QMenu *>(u"columnMenu"_s);
         Q_EMIT menu->aboutToShow();
         menu->actions().at(LetterTableModel::TransactionId)->trigger();
+        menu->actions().at(LetterTableModel::FailedAt)->trigger();
         m_table->setColumnWidth(LetterTableModel::Queue, 171);
         m_table->sortByColumn(LetterTableModel::Queue, Qt::AscendingOrder);
         m_fixture->window->close();
@@ -351,7 +353,9 @@ private Q_SLOTS:
         m_table = m_fixture->find<LetterTableView>("letterTable");
         header = m_table->horizontalHeader();
         QCOMPARE(header->visualIndex(LetterTableModel::Retries), 0);
-        QVERIFY(header->isSectionHidden(LetterTableModel::TransactionId));
+        QVERIFY(header->isSectionHidden(LetterTableModel::FailedAt));
+        QTRY_VERIFY(!header->isSectionHidden(LetterTableModel::Name));
+        QVERIFY(!header->isSectionHidden(LetterTableModel::TransactionId));
         QCOMPARE(m_table->columnWidth(LetterTableModel::Queue), 171);
         QCOMPARE(header->sortIndicatorSection(), int(LetterTableModel::Queue));
     }
