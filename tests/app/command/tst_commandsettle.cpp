@@ -88,7 +88,7 @@ private Q_SLOTS:
         QCOMPARE(listed[u"nameField"].toString(), u"/orderId"_s);
         QVERIFY(command(u"list refunds"_s).out.contains("  ORD-8812  "));
         QCOMPARE(command(u"plan refunds PLAN --action republish"_s).code, 0);
-        QVERIFY(command(u"redrive PLAN"_s).out.contains("  ORD-8812  "));
+        QVERIFY(command(u"redrive PLAN --dry-run"_s).out.contains("  ORD-8812  "));
         arm("commit-then-drop");
         QCOMPARE(object(command(u"redrive PLAN --run --json"_s).lines().value(0))[u"name"].toString(), u"ORD-8812"_s);
         QVERIFY(m_program->run({u"journal"_s, u"--unfinished"_s}).out.contains("  ORD-8812"));

@@ -135,7 +135,7 @@ private Q_SLOTS:
         const QAbstractItemModelTester tester(table->model());
         QCOMPARE(table->model()->rowCount(), 1);
         const auto cell = [table](int column) { return table->model()->index(0, column).data().toString(); };
-        QCOMPARE(cell(LeftOutModel::Message), m_letters[2].transactionId);
+        QTRY_COMPARE(cell(LeftOutModel::Message), u"3"_s); // its orderId
         QCOMPARE(cell(LeftOutModel::Outcome), u"No longer in DLQ"_s);
         QVERIFY(!cell(LeftOutModel::Reason).isEmpty());
         QVERIFY(m_broker->pushes.calls().empty() && m_broker->removes.calls().empty());
@@ -611,6 +611,7 @@ private Q_SLOTS:
         auto letter = m_letters[0];
         letter.address.queue = u"<b>or\u202eders</b>"_s;
         letter.transactionId = u"<img src=x>"_s;
+        letter.payload = Slice::of("{}"_ba);
         m_flow->ask(RedriveAction::Replay, {LetterEntry::of(letter)});
         const auto *summary = find<QLabel>("planSummary");
         QCOMPARE(summary->textFormat(), Qt::PlainText);

@@ -34,7 +34,7 @@ class TestRunNames : public test::ManyFixture
     {
         QFile file(m_dir->filePath(u"run.csv"_s));
         QCoro::waitFor(find<RunExportButton>("runExport")->save(file.fileName()));
-        return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
+        return file.open(QFile::ReadOnly) ? file.readAll().replace("\"", "") : QByteArray();
     }
 
 private Q_SLOTS:

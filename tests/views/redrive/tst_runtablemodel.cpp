@@ -93,7 +93,7 @@ private Q_SLOTS:
             refused += outcome == u"Refused"_s ? 1 : 0;
             const auto number = trouble ? -1 : row;
             if (number >= 0)
-                QCOMPARE(model.index(row, RunTableModel::Letter).data().toString(), m_letters[size_t(number)].name());
+                QTRY_COMPARE(model.index(row, RunTableModel::Letter).data().toString(), QString::number(number + 1));
         }
         QCOMPARE(refused, 7);
         model.show(trouble ? RunTableModel::Show::All : RunTableModel::Show::Trouble);
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(outcomes().indexOf(u"Done, failed again"_s), 1);
         model.show(RunTableModel::Show::DiedAgain);
         QCOMPARE(outcomes(), QStringList(2, u"Done, failed again"_s));
-        QCOMPARE(model.index(1, RunTableModel::Letter).data().toString(), m_letters[4].name());
+        QTRY_COMPARE(model.index(1, RunTableModel::Letter).data().toString(), u"5"_s); // its orderId
         model.setDied({m_letters[1].key(), m_letters[4].key(), m_letters[5].key()});
         QCOMPARE(model.rowCount(), 3);
         model.show(RunTableModel::Show::Trouble);

@@ -352,7 +352,8 @@ private Q_SLOTS:
         const QByteArray good = m_view->columns().state();
         constexpr int firstVisualIndex = 33;
         m_view->columns().restore(QByteArray(good).replace(firstVisualIndex, 1, "\xff"));
-        QCOMPARE(header()->visualIndex(0), 0);
+        QCOMPARE(header()->visualIndex(LetterTableModel::Name), 0);
+        QCOMPARE(header()->visualIndex(LetterTableModel::FailedAt), 1);
         const QByteArray minimumSize = QByteArray::fromHex("0000002800000081"); // followed by the alignment
         QVERIFY(good.contains(minimumSize));
         m_view->columns().restore(QByteArray(good).replace(good.indexOf(minimumSize), 1, "\x7f"));

@@ -340,11 +340,13 @@ private Q_SLOTS:
         QHeaderView *header = m_table->horizontalHeader();
         QVERIFY(!header->isSectionHidden(LetterTableModel::Error));
         QTRY_VERIFY(header->isSectionHidden(LetterTableModel::TransactionId)); // the name takes its place
+        QTRY_VERIFY(header->isSectionHidden(LetterTableModel::Queue));
         header->moveSection(header->visualIndex(LetterTableModel::Retries), 0);
         auto *menu = m_table->findChild<QMenu *>(u"columnMenu"_s);
         Q_EMIT menu->aboutToShow();
         menu->actions().at(LetterTableModel::TransactionId)->trigger();
         menu->actions().at(LetterTableModel::FailedAt)->trigger();
+        menu->actions().at(LetterTableModel::Queue)->trigger();
         m_table->setColumnWidth(LetterTableModel::Queue, 171);
         m_table->sortByColumn(LetterTableModel::Queue, Qt::AscendingOrder);
         m_fixture->window->close();
