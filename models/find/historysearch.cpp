@@ -215,14 +215,15 @@ private:
             m_redrives[id].verification = Verification{.reason = verdict.reason}.state();
     }
 
-    //! A fix that quotes values is left out where values are masked.
+    //! Only the fact of a change is stated if the fix was not stored, or if it quotes values that may be masked.
     QCoro::Task<> loadFix(RedriveId id, bool hasMasks)
     {
-        QString &text = m_redrives[id].fix.emplace();
+        QString &text = m_redrives[id].fix.emplace(QCoreApplication::translate("HistorySearch", "Payload changed"));
         const auto stored = co_await callJournal(m_journal, fixtable::find, id.run, id.entry);
         if (!stored || (hasMasks && stored->hasValues))
             co_return;
-        text = stored->summary;
+        if (!stored->summary.isEmpty())
+            text = stored->summary;
         if (stored->change.isEmpty() || !m_options.describeFix)
             co_return;
         auto parsing = QtConcurrent::run([&stored] { return Change::fromJson(stored->change); });

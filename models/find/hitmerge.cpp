@@ -30,6 +30,7 @@ public:
         }
         for (size_t at = 0; at < m_messages.size(); ++at)
             joinWithRepeatFailure(at);
+        joinRestored();
         std::erase_if(m_messages, [](const FindHits &hits) { return hits.empty(); });
         return std::move(m_messages);
     }
@@ -76,6 +77,10 @@ private:
             return false;
         auto updated = std::make_shared<FindHit>(*listed);
         updated->action = action;
+        for (const FieldMatch &match : entry.matches) { // A fix may have given the copy another of the values.
+            if (!std::ranges::contains(listed->matches, match.value, &FieldMatch::value))
+                updated->matches.push_back(match);
+        }
         if (closes)
             updated->state = entry.state;
         listed = std::move(updated);
@@ -94,6 +99,25 @@ private:
             || hit.action->isOutcomeUnknown || hit.action->at >= m_messages[*named].front()->readAt)
             return std::nullopt;
         return *named;
+    }
+
+    //! A message that was restored to its DLQ is listed there under another key.
+    void joinRestored()
+    {
+        const auto nameOf = [](const FindHit &hit) { return QStringList{hit.broker, hit.key.queue, hit.name.text}; };
+        QHash<QStringList, FindHits *> restored;
+        for (FindHits &message : m_messages) {
+            const FindHit *hit = message.empty() ? nullptr : message.front().get();
+            if (hit && hit->state == FindState::NotFound && hit->action->fate == LetterFate::Restored
+                && !hit->name.field.isEmpty())
+                restored.insert(nameOf(*hit), &message);
+        }
+        for (FindHits &message : m_messages) {
+            if (restored.isEmpty() || message.empty() || message.front()->state == FindState::NotFound)
+                continue;
+            if (FindHits *earlier = restored.take(nameOf(*message.front())))
+                std::ranges::move(std::exchange(*earlier, {}), std::back_inserter(message));
+        }
     }
 
     void joinWithRepeatFailure(size_t at)

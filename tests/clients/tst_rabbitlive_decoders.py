@@ -131,6 +131,16 @@ class Decryption(DecoderCase):
         [copy] = self.repair("--convert", "card:upper")
         self.assertEqual(envelope.open(json.loads(Jwe().open(copy))["card"]), b"ABC")
 
+    def test_history_is_searched_with_the_keys(self):
+        self.seed([Jwe().seal(plain(1))])
+        self.repair(*self.fix)
+        trash = ("trash", "--search", "/version != 3")
+        self.assertEqual(len(records(self.program.run(*trash, "--json").stdout)), 1)
+        found = self.program.run("find", "/version = 3", "--yes", "--json").stdout
+        self.assertEqual([row["state"] for row in records(found)], ["redriven"])
+        self.program.env["DLO_DECRYPTION_KEYS"] = UNKNOWN_KEY.hex()
+        self.assertIn("not fully searched", self.program.run(*trash).stderr)
+
     def test_plain_members_beside_the_cipher_text(self):
         envelope = json.loads(Envelope("iv ciphertext tag").seal(b'{"card":"x"}'))
         sealed = self.seed([as_json(envelope | {"version": 7})])

@@ -291,7 +291,7 @@ class MainJob(DesktopCase):
             piece = re.search(rb'"version":7,"n" :\d+,', letter.payload)[0].decode()
             self.enter("Search the trash", "", trash)
             app.find(f"{count} shown", within=trash)
-            self.enter("Search the trash", piece, trash)
+            self.enter("Search the trash", f"'{piece}'", trash)
             app.find(re.compile("^1 shown"), within=trash)
             app.click(table.cell(0))
             app.click("Payload", "page tab", trash)

@@ -4,6 +4,7 @@
 #include "views/trash/trashwindow.h"
 
 #include "trashfixture.h"
+#include "masking/displaymask.h"
 #include "support/preflightwait.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/send/reviewdialog.h"
@@ -15,6 +16,7 @@
 #include "support/pushrequest.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
@@ -40,6 +42,9 @@ private Q_SLOTS:
     void cleanup() { end(); }
     void empty();
     void searchByKeyboard();
+    void takesFiltersAndLists();
+    void namesMessagesUnlessMasked();
+    void showsAnEntryOutsideTheTrash();
     void showsALetter();
     void putsBackTheExactBytes();
     void oneMessageOffersTheFullForm();
@@ -109,7 +114,56 @@ void TrashWindowTest::searchByKeyboard()
     QVERIFY(window->isVisible()); // Enter searches and closes nothing
     QTest::keyClicks(window->focusWidget(), u" nowhere"_s);
     QTRY_VERIFY(text("trashEmpty").contains("No matches"_L1));
-    QVERIFY(text("trashState").contains("not searched"_L1));
+    QVERIFY(!text("trashState").contains("not fully searched"_L1));
+    DeadLetter secret = sampleLetter(9);
+    secret.protection = Protection::DecryptedByBroker;
+    QVERIFY(removed(secret) > 0);
+    QTest::keyClick(window->focusWidget(), Qt::Key_Return);
+    QTRY_VERIFY(text("trashState").contains("not fully searched"_L1));
+}
+
+void TrashWindowTest::takesFiltersAndLists()
+{
+    for (int i = 20405; i < 20410; ++i)
+        QVERIFY(removed(sampleLetter(i)) > 0);
+    open();
+    waitForRows(5);
+    auto *line = find<QLineEdit>("trashSearch");
+    line->setText(u"/orderId = 20407"_s);
+    waitForRows(1);
+    line->setText(u"/orderId ="_s);
+    QTRY_VERIFY(find<QLabel>("filterProblem")->isVisible());
+    QCOMPARE(table()->model()->rowCount(), 1);
+    line->clear();
+    QGuiApplication::clipboard()->setText(u"orderId\n20405\n20409\n99999\n"_s);
+    QTest::keySequence(line, QKeySequence::Paste);
+    waitForRows(2);
+    QVERIFY(!find<QLabel>("filterProblem")->isVisible());
+}
+
+void TrashWindowTest::namesMessagesUnlessMasked()
+{
+    QVERIFY(removed(sampleLetter(20406)) > 0);
+    const qint64 id = removed(sampleLetter(20407));
+    open()->showEntry(id);
+    const auto name = [this] { return table()->model()->index(0, TrashModel::Letter).data().toString(); };
+    QTRY_COMPARE(name(), u"20407"_s);
+    QTRY_COMPARE(text("trashLetterHeading"), u"20407 · orders"_s);
+    const auto unmask = qScopeGuard([] { DisplayMask::instance().setRules({}); });
+    DisplayMask::instance().setRules({{u"one"_s, MaskRules({u"/orderId"_s}, {})}});
+    QSignalSpy renamed(table()->model(), &QAbstractItemModel::dataChanged);
+    QCOMPARE(name(), sampleLetter(20407).name());
+    QTRY_VERIFY(!renamed.isEmpty());
+    QCOMPARE(name(), sampleLetter(20407).name());
+}
+
+void TrashWindowTest::showsAnEntryOutsideTheTrash()
+{
+    const qint64 id = act(sampleLetter(20407), RedriveAction::Push, Step::Done);
+    QVERIFY(removed(sampleLetter(1)) > 0);
+    open()->showEntry(id);
+    QTRY_VERIFY(text("trashLetterHeading").contains("20407"_L1));
+    QVERIFY(!find<QPushButton>("trashPutBack")->isEnabled());
 }
 
 void TrashWindowTest::showsALetter()
@@ -121,7 +175,7 @@ void TrashWindowTest::showsALetter()
     waitForRows(1);
     table()->selectRow(0);
     QTRY_VERIFY(find<QWidget>("trashLetterTabs")->isVisible());
-    QVERIFY(text("trashLetterHeading").contains("tx-1"_L1));
+    QTRY_COMPARE(text("trashLetterHeading"), u"1 · orders"_s);
     QVERIFY(text("trashLetterWhat").contains("<b>not wanted</b> %2"_L1));
     QVERIFY(text("trashLetterError").contains("<i>bad</i> %1"_L1));
     QCOMPARE(find<QLabel>("trashLetterError")->textFormat(), Qt::PlainText);
@@ -351,15 +405,24 @@ void TrashWindowTest::exports()
 
 void TrashWindowTest::showsAnEntry()
 {
-    std::vector<qint64> ids;
-    ids.reserve(std::size_t(TrashModel::atOnce) + 20);
-    for (int i = 0; i < int(TrashModel::atOnce) + 20; ++i)
-        ids.push_back(removed(sampleLetter(i)));
+    constexpr int count = 2 * int(TrashModel::atOnce) + 20;
+    const JournalEntry deletion{.broker = session()->broker(), .action = RedriveAction::Remove, .step = Step::Done};
+    std::vector<DeadLetter> letters(count);
+    std::vector<EntryClaim> claims(count);
+    for (std::size_t i = 0; i < letters.size(); ++i) {
+        letters[i] = sampleLetter(int(i));
+        claims[i] = {&deletion, &letters[i]};
+    }
+    const auto ids = await(m_journal->claimAll(claims)).value();
     auto *window = open();
     find<QLineEdit>("trashSearch")->setText(u"nowhere"_s);
-    window->showEntry(ids[5]); // beyond the first page, and not what is searched for
-    QTRY_VERIFY(text("trashLetterHeading").contains("tx-5"_L1));
+    window->showEntry(*ids[505]); // beyond the first page, and not what is searched for
+    QTRY_COMPARE(text("trashLetterHeading"), u"505 · orders"_s);
     QVERIFY(find<QLineEdit>("trashSearch")->text().isEmpty());
+    window->showEntry(*ids[5]); // too far down to scroll to
+    waitForRows(1);
+    QTRY_COMPARE(text("trashLetterHeading"), u"5 · orders"_s);
+    QVERIFY(find<QPushButton>("trashPutBack")->isEnabled());
 }
 
 void TrashWindowTest::reachedByTab()

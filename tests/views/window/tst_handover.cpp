@@ -6,6 +6,7 @@
 #include "masking/displaymask.h"
 #include "session/groupnotes.h"
 #include "sharing/filebroker.h"
+#include "support/await.h"
 #include "views/common/banner.h"
 #include "views/fixes/fixcontroller.h"
 #include "views/list/letterspane.h"
@@ -175,6 +176,18 @@ private Q_SLOTS:
         m_ours->broker->setLetters(more);
         m_ours->window->openLinkOrFile(wanted.toString());
         QTRY_COMPARE(shownId(*m_ours), u"row-77"_s);
+    }
+
+    void aLinkToADeletedMessageStatesItsFate()
+    {
+        const DeadLetter letter = letters().front();
+        QCOMPARE(await(m_ours->session->redriver().execute(RedriveRequest::remove(letter, u"test order"_s))).outcome,
+                 Outcome::Done);
+        DeepLink wanted = link();
+        wanted.message = letter.rowId;
+        m_ours->window->openLinkOrFile(wanted.toString());
+        QTRY_VERIFY(notice(*m_ours).contains(u"It was deleted."_s));
+        QVERIFY(notice(*m_ours).contains(u"Reason: “test order”. It is in the trash."_s));
     }
 
     void aLinkNeverAddsAConnection()

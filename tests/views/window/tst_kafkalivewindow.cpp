@@ -4,12 +4,15 @@
 #include "fullwindow.h"
 #include "refreshchecks.h"
 #include "support/kafkaserver.h"
+#include "sharing/deeplink.h"
+#include "views/letter/historyview.h"
 
 #include <QAbstractButton>
 #include <QLabel>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QLineEdit>
+#include <QTabWidget>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -32,9 +35,11 @@ class TestKafkaLiveWindow : public QObject
         QTRY_COMPARE(m_session->letters().rowCount(), count);
     }
 
-    void openQueue(const QString &dlq)
+    void openQueue(const QString &dlq, const QString &ledger = {})
     {
-        const BrokerEndpoint endpoint = m_server.restrictedEndpoint();
+        BrokerEndpoint endpoint = m_server.restrictedEndpoint();
+        if (!ledger.isEmpty())
+            endpoint.options.insert(u"ledgerTopic"_s, ledger);
         QVERIFY(m_window->profiles.put({.id = u"kafka"_s,
                                         .name = u"shop"_s,
                                         .kind = endpoint.kind,
@@ -51,13 +56,13 @@ class TestKafkaLiveWindow : public QObject
     }
 
     //! With a journal of its own.
-    void openAsAnotherPerson(const QString &dlq)
+    void openAsAnotherPerson(const QString &dlq, const QString &ledger = {})
     {
         m_window.reset();
         m_window = std::make_unique<FullWindow>();
         m_window->window->resize(1366, 740);
         m_window->window->show();
-        openQueue(dlq);
+        openQueue(dlq, ledger);
     }
 
     void select(int row)
@@ -191,6 +196,54 @@ private Q_SLOTS:
         QTRY_VERIFY(m_window->find<QAction>("actionRepublish")->isEnabled());
         m_window->trigger("actionRepublish");
         QTRY_VERIFY(showsLabelWith(*m_window->window, u"same cause as 1 unchanged"_s));
+    }
+
+    void aColleaguesRedriveIsInTheHistory_data()
+    {
+        QTest::addColumn<bool>("sharesLedger");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("default") << false << u"Redriven by someone else: its copy is in"_s;
+        QTest::newRow("ledger") << true << u"The message was redriven."_s;
+    }
+    void aColleaguesRedriveIsInTheHistory()
+    {
+        QFETCH(bool, sharesLedger);
+        QFETCH(QString, expected);
+        const QString source = m_server.name(sharesLedger ? u"mails"_s : u"faxes"_s);
+        const QString dlq = source + ".DLT"_L1;
+        const QString ledger = sharesLedger ? m_server.name(u"ledger"_s) : QString();
+        m_server.createTopic(source);
+        m_server.createTopic(dlq);
+        if (sharesLedger)
+            m_server.createTopic(ledger, 1, {{u"cleanup.policy"_s, u"compact"_s}});
+        m_server.produce(
+            dlq,
+            {{.partition = 0,
+              .value = "1"_ba,
+              .headers = {{"kafka_dlt-original-topic", source.toUtf8()}, {"kafka_dlt-exception-message", "timeout"}}}});
+        m_server.allow(m_server.prefix(), {u"ALL"_s});
+        openAsAnotherPerson(dlq, ledger);
+        expectRows(1);
+        DeepLink link = DeepLink::to(m_session->profile());
+        link.queue = dlq;
+        link.message = m_session->letters().entry(0).rowId();
+        const auto expectInHistory = [&](const QString &text) {
+            m_window->window->openLinkOrFile(link.toString());
+            QTRY_COMPARE(m_window->table()->selectedCount(), 1);
+            auto *history = m_window->find<HistoryView>("historyView");
+            qobject_cast<QTabWidget *>(history->parentWidget()->parentWidget())->setCurrentWidget(history);
+            QTRY_VERIFY(showsLabelWith(*history, text));
+        };
+        select(0);
+        confirm("actionRepublish", "sendConfirm");
+        expectRows(0);
+        expectInHistory(u"Redrive ID"_s);
+        QVERIFY(!showsLabelWith(*m_window->find<HistoryView>("historyView"), expected));
+        QVERIFY(showsLabelWith(*m_window->find<QWidget>("windowNotice"), u"The message was redriven."_s));
+
+        openAsAnotherPerson(dlq, ledger);
+        expectInHistory(expected);
+        QCOMPARE(m_server.records(source).size(), 1U);
     }
 
     void aColleaguesRedriveIsRepeatedOnlyOnPurpose()
