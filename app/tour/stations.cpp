@@ -16,8 +16,12 @@
 #include "views/window/mainwindow.h"
 #include "views/overview/overviewcontroller.h"
 
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
+#include <QJsonDocument>
 #include <QListWidget>
+#include <QPlainTextEdit>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QTableView>
@@ -35,9 +39,9 @@ Stations::Stations(Application &office, Driver &driver)
 
 QCoro::Task<bool> Stations::run()
 {
-    for (const auto station :
-         {&Stations::depthChart, &Stations::consumerGroups, &Stations::replay, &Stations::history, &Stations::activity,
-          &Stations::commandPalette, &Stations::preferences, &Stations::manual, &Stations::overview}) {
+    for (const auto station : {&Stations::depthChart, &Stations::consumerGroups, &Stations::replay, &Stations::history,
+                               &Stations::find, &Stations::activity, &Stations::commandPalette, &Stations::preferences,
+                               &Stations::manual, &Stations::overview}) {
         if (!co_await (this->*station)())
             co_return false;
     }
@@ -175,6 +179,55 @@ QCoro::Task<bool> Stations::history()
     Driver::click(*trash, trash->model()->index(1, 0));
     co_await m_driver.screenshot(u"history"_s);
     co_return co_await closeWindow("historyWindow");
+}
+
+QCoro::Task<bool> Stations::find()
+{
+    Driver::say(u"Find a list of orders"_s);
+    const QLatin1StringView queue(practice::fulfilment::queue);
+    const auto idOf
+        = [](const QByteArray &payload) { return QJsonDocument::fromJson(payload)["orderId"_L1].toString(); };
+    QStringList dead;
+    for (const QByteArray &payload : m_office.practiceBroker()->deadPayloads(queue))
+        dead.append(idOf(payload));
+    QStringList sent;
+    for (const auto &message : m_office.practiceBroker()->messages(queue))
+        sent.append(idOf(message.payload));
+    // On some brokers, the first of the two repairs has kept its dead letters.
+    const int kept = dead.contains(sent.value(0)) ? 1 : 0;
+    dead.removeIf([&sent](const QString &id) { return sent.contains(id); });
+    QStringList orders = dead.mid(0, 14);
+    orders.insert(1, sent.value(0));
+    orders.insert(2, sent.value(sent.size() - 1));
+    orders.insert(3, u"ORD-99999"_s);
+    const QString counts = u"%1 open · %2 redriven"_s.arg(14 + kept).arg(2 - kept);
+
+    if (!co_await m_driver.shortcut(Qt::CTRL | Qt::Key_K))
+        co_return false;
+    if (!co_await m_driver.until([this] { return m_driver.shown("paletteList"); }, u"Ctrl+K opens the search"_s))
+        co_return false;
+    const QString usersText = QGuiApplication::clipboard()->text();
+    QGuiApplication::clipboard()->setText(orders.join(u'\n'));
+    Driver::press(Qt::CTRL | Qt::Key_V);
+    QGuiApplication::clipboard()->setText(usersText);
+    Driver::press(Qt::Key_Return);
+    const auto hasEnded = [this] { return m_driver.shown("findPage") && !m_driver.shown("findCancel"); };
+    if (!co_await m_driver.until(hasEnded, u"a pasted list is searched in all DLQs and the history"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"find"_s);
+    const QString shown = m_driver.text("findCounts");
+    Driver::say(u"  It says: "_s + shown);
+    if (!m_driver.check(m_driver.text("findHeading").endsWith(" of orderId"_L1) && shown.startsWith(counts)
+                            && shown.contains("1 not found"_L1),
+                        u"it proposes the field, and each order has the state that the broker shows"_s))
+        co_return false;
+    if (!co_await m_driver.shortcut(Qt::Key_Return))
+        co_return false;
+    const auto isOpened = [this, order = orders.first()] {
+        const auto *editor = m_driver.shown<QPlainTextEdit>("payloadEditor");
+        return editor && editor->toPlainText().contains(order) && m_driver.shown("bandResults");
+    };
+    co_return co_await m_driver.until(isOpened, u"Enter opens the first one in its queue"_s);
 }
 
 QCoro::Task<bool> Stations::activity()

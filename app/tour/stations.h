@@ -29,6 +29,7 @@ private:
     QCoro::Task<bool> consumerGroups();
     QCoro::Task<bool> replay();
     QCoro::Task<bool> history();
+    QCoro::Task<bool> find();
     QCoro::Task<bool> activity();
     QCoro::Task<bool> commandPalette();
     QCoro::Task<bool> preferences();

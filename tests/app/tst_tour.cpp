@@ -58,12 +58,12 @@ private Q_SLOTS:
         // Exactly, so that a counter which misses events fails too.
         QCOMPARE(figure(output, u"incident_clicks"_s), clicks);
         QCOMPARE(figure(output, u"incident_dialogs"_s), 1);
-        QCOMPARE(figure(output, u"menu_items"_s), 44);
+        QCOMPARE(figure(output, u"menu_items"_s), 45);
         QCOMPARE_GE(figure(output, u"visible_rows"_s), 15);
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QCOMPARE(pictures.size(), 21);
+        QCOMPARE(pictures.size(), 22);
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
             if (name.contains("overview-"_L1))
