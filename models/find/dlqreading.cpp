@@ -14,6 +14,20 @@
 
 namespace dlo {
 
+namespace {
+
+//! A read may also report a missing queue while a cluster moves it, so the list of queues decides.
+QCoro::Task<bool> isDeletedDlq(Broker *broker, QString queue)
+{
+    if (!broker || queue.isEmpty() || !broker->info().capabilities.can(Ability::ListQueues))
+        co_return false;
+    const QStringList names{queue};
+    const auto listed = co_await broker->queuesNamed(names);
+    co_return listed.has_value() && listed->empty();
+}
+
+} // namespace
+
 DlqReading::DlqReading(DlqTarget target, FindQuery query, std::shared_ptr<HitLimit> limit, Journal &journal)
     : m_target(std::move(target))
     , m_query(std::move(query))
@@ -85,6 +99,13 @@ QCoro::Task<> DlqReading::read(std::stop_token stop)
         if (stop.stop_requested())
             co_return;
         addPage(std::move(hits), masks);
+    }
+    if (m_outcome.error && m_outcome.error->kind == ErrorKind::NotFound) {
+        const bool isDeleted = co_await isDeletedDlq(m_source.client, m_target.queue);
+        if (stop.stop_requested())
+            co_return;
+        if (isDeleted)
+            m_outcome = {.end = DlqScan::End::LastPage, .read = m_outcome.read};
     }
     if (m_outcome.isComplete())
         m_pages.erase(m_pages.begin(), m_pages.begin() + earlierPages);

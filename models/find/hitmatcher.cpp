@@ -27,6 +27,15 @@ auto yieldWorkerIf(bool mayWait)
     });
 }
 
+//! A short error says more about one message than its signature, which leaves out numbers and IDs.
+QString shortFailureText(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    constexpr qsizetype maxLength = 120;
+    const ErrorSignatures &cause = signaturesOf(letter, decoder);
+    const QString error = letter.error();
+    return cause.isRule || error.isEmpty() || error.size() > maxLength || error.contains(u'\n') ? cause.current : error;
+}
+
 } // namespace
 
 HitMatcher::HitMatcher(FindQuery query, MessageDecoder decoder, FindHit origin, std::shared_ptr<HitLimit> limit)
@@ -57,7 +66,7 @@ DlqScan::Match HitMatcher::test(const LetterEntry &letter)
 void HitMatcher::describe(FindHit &hit, const MaskRules &masks, const MessageNamer &namer) const
 {
     hit.matches = m_query.match(hit.letter, m_decoder, masks).matches;
-    hit.cause = causeOf(hit.letter, m_decoder);
+    hit.cause = shortFailureText(hit.letter, m_decoder);
     if (!masks.isEmpty()) {
         const MaskScan scan(masks, hit.letter.letter(), m_decoder);
         hit.cause = MessageMasker(scan).failure(hit.cause);

@@ -5,6 +5,7 @@ foreach(name tst_queen_client tst_boto3_client tst_aws_sign_in tst_rabbitlive_pi
         tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
         tst_rabbitlive_routes tst_kafkalive_origin tst_evidence tst_rabbitlive_evidence tst_rabbitlive_batches tst_faultscript
         tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team
+        tst_queenlive_find tst_rabbitlive_find tst_kafkalive_find
         tst_diagnose tst_queenlive_samples tst_kafkalive_samples)
     add_test(NAME ${name} COMMAND ${DLO_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py -v)
     set_tests_properties(${name} PROPERTIES LABELS live ENVIRONMENT DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>)
@@ -18,6 +19,8 @@ set_property(TEST tst_rabbitlive_pika tst_rabbitlivefault_pika tst_kafkalive_jav
     tst_queenlive_commands tst_rabbitlive_routes tst_kafkalive_origin tst_rabbitlive_evidence tst_rabbitlive_batches
     tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team tst_queenlive_samples tst_kafkalive_samples
     APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
+set_property(TEST tst_queenlive_find tst_rabbitlive_find tst_kafkalive_find
+    APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/build/test-clients)
 add_library(powercut MODULE ../support/powercut.cpp)
 target_compile_options(powercut PRIVATE -Wall -Wextra -Werror -fno-sanitize=all)
 set_property(TEST tst_rabbitlive_batches tst_kafkalive_origin APPEND PROPERTY ENVIRONMENT DLO_POWER_CUT=$<TARGET_FILE:powercut>)

@@ -109,6 +109,19 @@ class Boto3ClientTest(unittest.TestCase):
             self.assertEqual(message["MessageAttributes"], ATTRIBUTES)
         return messages
 
+    def test_find_receives_only_when_asked(self):
+        dlq = self.sqs.create_queue(QueueName="parked")["QueueUrl"]
+        self.addCleanup(self.sqs.delete_queue, QueueUrl=dlq)
+        self.sqs.send_message(QueueUrl=dlq, MessageBody=order(8812, 7))
+        self.program.run("mark", "parked")
+        search = ("find", "/zeta = 8812", "--json")
+        refused = self.program.run(*search, exit_codes=(6,))
+        self.assertIn("counts-as-delivery", refused.stderr)
+        row = json.loads(self.program.run(*search, "--yes").stdout)
+        self.assertEqual((row["state"], row["queue"]), ("open", "parked"))
+        [message] = self.receive(dlq)
+        self.assertEqual(message["Attributes"]["ApproximateReceiveCount"], "2")
+
     def test_standard_queue(self):
         messages = self.repair("", {}, [{}] * 8)
         self.assertCountEqual(

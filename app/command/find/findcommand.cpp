@@ -146,7 +146,7 @@ CommandPage findPage()
           "Without a connection option, all saved connections are searched. A secret from the environment is then "
           "used only if exactly one of them needs that kind of secret.\n\n"
           "JSON: one object per row, with value, state (open, redriven, deleted or not-found), outcomeUnknown, "
-          "failedAgain, connection, queue, group, id, atMs, cause, run, entry, who, reason, verification, details, "
+          "failedAgain, connection, queue, group, id, atMs, error, run, entry, who, reason, verification, details, "
           "name, field, match, exact, complete and others (the row's further messages). If outcomeUnknown is true, "
           "the state is not certain; see the resolve command.\n\n"
           "The exit code is 0 if the search was complete, whether or not it found anything. Exit code 6 means that "

@@ -120,6 +120,7 @@ private Q_SLOTS:
         QCOMPARE(m_finder->coverage().messages, 4);
         QCOMPARE(m_finder->results()->field, u"/orderId");
         QCOMPARE(m_finder->results()->open.size(), 2U);
+        QCOMPARE(m_finder->results()->rows.front().hit()->cause, u"unknown payload version 1");
         QCOMPARE(finished.size(), 1);
     }
 
@@ -204,6 +205,16 @@ private Q_SLOTS:
         finish();
         QCOMPARE(gaps(), u"");
         QCOMPARE(states(), u"open open not-found");
+    }
+
+    void deletedDlqIsNoGap()
+    {
+        m_shop->queueLists.answer(
+            std::vector<Queue>{{.name = u"a"_s, .marked = true}, {.name = u"deleted"_s, .marked = true}});
+        m_shop->pages.alwaysAnswer(fail({.kind = ErrorKind::NotFound}));
+        start();
+        finish();
+        QCOMPARE(gaps(), u"failed:shop/a");
     }
 
     void readsOneListInPlaceOfManyEmptyQueues()
