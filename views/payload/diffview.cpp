@@ -211,7 +211,8 @@ void DiffView::compare(const Input &input)
 {
     const auto generation = ++m_generation;
     m_input = input;
-    const MaskRules masks = DisplayMask::active();
+    const MaskRules masks
+        = input.connection.isEmpty() ? DisplayMask::active() : DisplayMask::activeFor(input.connection);
     m_masked->setVisible(masks.masksPayloads());
     if (input.before.size() + input.after.size() + input.sent.size() <= syncLimit
         && (!masks.masksPayloads() || (isQuickToMask(input.sent) && isQuickToMask(input.wrapper)))) {

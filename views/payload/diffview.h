@@ -41,6 +41,7 @@ public:
         Broker::Normaliser normaliser = {};
         QString broker = {}; //!< its name, for people
         QByteArray wrapper = {}; //!< the failure record that the texts were taken from, for masking
+        QString connection = {}; //!< the profile whose masking rules apply; empty: the current one
     };
 
     //! \a settings remembers how it is shown; null: nothing does. It must live as long as this.

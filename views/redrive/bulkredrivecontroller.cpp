@@ -31,6 +31,11 @@ QCoro::Task<bool> showWarnings(QPointer<RunPane> pane, const Preflight *check)
     co_return true;
 }
 
+RunLauncher::MakeRunner runnerMaker(Session &session)
+{
+    return std::bind_front(&RunRegistry::make, &session.runs());
+}
+
 } // namespace
 
 BulkRedriveController::BulkRedriveController(Journal &journal, QWidget *window)
@@ -60,7 +65,7 @@ Session *BulkRedriveController::session() const
 
 void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
 {
-    if (letters.empty() || !isFree())
+    if (letters.empty() || !isFree(m_session))
         return;
     auto *review = new PlanReview(action, PlannedLetters::of(letters), m_session, m_window);
     QStringList notices;
@@ -76,30 +81,46 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
 
 void BulkRedriveController::askPlan(const SavedPlan &plan, const QString &notice)
 {
-    if (plan.letters.empty() || !isFree())
+    askPlanOn(m_session, plan, notice);
+}
+
+void BulkRedriveController::askPlanOn(Session *session, const SavedPlan &plan, const QString &notice)
+{
+    if (plan.letters.empty() || !isFree(session))
         return;
-    auto *review = new PlanReview(plan, m_session, m_window);
+    auto *review = new PlanReview(plan, session, m_window);
     review->dialog()->setNotice(notice);
     openQuestion(review, {});
 }
 
 void BulkRedriveController::review(PlanReview *review, const LetterList &listed)
 {
-    if (isFree())
+    if (isFree(m_session))
         openQuestion(review, listed);
     else
         review->dialog()->deleteLater();
 }
 
-bool BulkRedriveController::isFree()
+bool BulkRedriveController::isFree(const Session *session)
 {
-    if (!m_session || m_question)
+    if (!session || m_question)
         return false;
-    const auto *running = current();
-    if (!running || !running->isOpen())
+    if (!hasOpenRun(session))
         return true;
-    showRun(); // that one first
+    progressOf(session)->present(progressOf(session)->run()); // that one first
     return false;
+}
+
+bool BulkRedriveController::hasOpenRun(const Session *session) const
+{
+    const ProgressDialog *dialog = progressOf(session);
+    return dialog && dialog->run() && dialog->run()->isOpen();
+}
+
+void BulkRedriveController::equip(PlanReview *review)
+{
+    review->dialog()->causes().setNotes(m_notes);
+    connect(review, &PlanReview::saveRequested, this, [this, review] { Q_EMIT saveRequested(review); });
 }
 
 //! It deletes itself when it is closed.
@@ -107,46 +128,45 @@ void BulkRedriveController::openQuestion(PlanReview *review, const LetterList &l
 {
     ReviewDialog *dialog = review->dialog();
     m_question = dialog;
-    dialog->causes().setNotes(m_notes);
+    equip(review);
     connect(review, &PlanReview::moveRequested, this, &BulkRedriveController::moveRequested);
-    connect(review, &PlanReview::replacementRequested, this, [this](const SavedPlan &plan) {
+    connect(review, &PlanReview::replacementRequested, this, [this, review](const SavedPlan &plan) {
         m_question = nullptr;
-        askPlan(plan, {});
+        askPlanOn(review->session(), plan, {});
     });
     connect(dialog, &ReviewDialog::switchRequested, this, [this, listed](RedriveAction other) {
         m_question = nullptr;
         ask(other, listed);
     });
     connect(dialog, &ReviewDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
-    connect(review, &PlanReview::saveRequested, this, [this, review] { Q_EMIT saveRequested(review); });
-    connect(dialog, &ConfirmationDialog::confirmed, this,
-            [this, review] { begin(review->confirmedPlan(), review->startsAt()); });
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, review] {
+        if (Session *session = review->session())
+            beginOn(*session, review->confirmedPlan(), review->startsAt());
+    });
     dialog->open();
 }
 
 void BulkRedriveController::begin(const SavedPlan &plan, std::optional<EpochMs> at)
 {
-    if (!m_session)
-        return;
-    auto *launcher = RunLauncher::create(plan, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
-    auto *pane = openRun(&launcher->runner(), plan);
-    follow(pane, launcher->launch(at), plan);
+    if (m_session)
+        beginOn(*m_session, plan, at);
 }
 
-RunLauncher::MakeRunner BulkRedriveController::runnerMaker() const
+void BulkRedriveController::beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at)
 {
-    return std::bind_front(&RunRegistry::make, &m_session->runs());
+    auto *launcher = RunLauncher::create(plan, runnerMaker(session), m_journal, RunKeeper::Attended::Yes);
+    auto *pane = openRun(session, &launcher->runner(), plan);
+    follow(pane, launcher->launch(at), plan);
 }
 
 void BulkRedriveController::resume(const RunKeeper::Rest &rest)
 {
-    const bool busy = current() && current()->isOpen();
-    if (!m_session || m_session->broker() != rest.run.broker || busy) {
+    if (!m_session || m_session->broker() != rest.run.broker || hasOpenRun(m_session)) {
         m_journal.leaveRun(rest.run.id);
         return showRun(); // that one first
     }
-    auto *launcher = RunLauncher::create(rest, runnerMaker(), m_journal, RunKeeper::Attended::Yes);
-    auto *pane = openRun(&launcher->runner(), rest.plan);
+    auto *launcher = RunLauncher::create(rest, runnerMaker(*m_session), m_journal, RunKeeper::Attended::Yes);
+    auto *pane = openRun(*m_session, &launcher->runner(), rest.plan);
     pane->setEarlier(rest.before);
     connect(&launcher->runner(), &RedriveRunner::progressed, pane,
             [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
@@ -154,20 +174,20 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
     follow(pane, launcher->launchAfter(check, std::bind_front(showWarnings, QPointer(pane), check)), std::nullopt);
 }
 
-RunPane *BulkRedriveController::openRun(RedriveRunner *run, const SavedPlan &plan)
+RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, const SavedPlan &plan)
 {
-    auto *pane = new RunPane(run, &ensureProgress());
+    auto *pane = new RunPane(run, &ensureProgress(session));
     pane->setJournal(m_journal);
     connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
-    connect(pane, &RunPane::againRequested, this, [this, pane, plan] {
-        if (current() != pane || !pane->run())
+    connect(pane, &RunPane::againRequested, this, [this, pane, plan, owner = QPointer(&session)] {
+        if (!pane->run())
             return;
         SavedPlan failed = plan;
         failed.letters = pane->run()->planFor({RowState::Failed}).letters;
-        askPlan(failed, tr("The failed attempts changed nothing."));
+        askPlanOn(owner, failed, tr("The failed attempts changed nothing."));
     });
     connect(pane, &RunPane::trashRequested, this, &BulkRedriveController::trashRequested);
-    progress()->setRun(pane);
+    progressOf(&session)->setRun(pane);
     Q_EMIT runStarted(run);
     return pane;
 }
@@ -187,18 +207,23 @@ QCoro::Task<void> BulkRedriveController::follow(QPointer<RunPane> pane, QCoro::T
 
 ProgressDialog *BulkRedriveController::progress() const
 {
+    return progressOf(m_session);
+}
+
+ProgressDialog *BulkRedriveController::progressOf(const Session *session) const
+{
     for (const auto &dialog : m_progress) {
-        if (dialog && m_session && dialog->session() == m_session)
+        if (dialog && session && dialog->session() == session)
             return dialog;
     }
     return nullptr;
 }
 
-ProgressDialog &BulkRedriveController::ensureProgress()
+ProgressDialog &BulkRedriveController::ensureProgress(Session &session)
 {
-    if (auto *dialog = progress())
+    if (auto *dialog = progressOf(&session))
         return *dialog;
-    auto *dialog = new ProgressDialog(m_session, m_window);
+    auto *dialog = new ProgressDialog(&session, m_window);
     connect(dialog, &ProgressDialog::lineChanged, this, &BulkRedriveController::lineChanged);
     connect(dialog, &QObject::destroyed, this, &BulkRedriveController::lineChanged, Qt::QueuedConnection);
     std::erase(m_progress, nullptr);
@@ -214,7 +239,7 @@ RunPane *BulkRedriveController::current() const
 void BulkRedriveController::followMoves()
 {
     if (m_session && !m_session->moves().tasks().empty())
-        ensureProgress().addMoves();
+        ensureProgress(*m_session).addMoves();
 }
 
 void BulkRedriveController::showProgress()

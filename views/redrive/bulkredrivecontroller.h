@@ -49,6 +49,11 @@ public:
     void review(PlanReview *review, const LetterList &listed = {});
     //! Saves a plan that has been confirmed, then runs it now or \a at a time.
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
+    void beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at); //!< the same on any connection
+    //! Gives the notes on causes and "Save plan" to a review that the caller opens itself.
+    void equip(PlanReview *review);
+    [[nodiscard]] ProgressDialog *progressOf(const Session *session) const; //!< null: nothing was begun there yet
+    [[nodiscard]] bool hasOpenRun(const Session *session) const;
     //! The run and the moves of the connection that is shown.
     void showProgress();
     void showRun();
@@ -73,17 +78,16 @@ Q_SIGNALS:
 
 private:
     //! True when a question can be opened now; otherwise what is in the way is shown.
-    bool isFree();
+    bool isFree(const Session *session);
     void openQuestion(PlanReview *review, const LetterList &listed);
-    [[nodiscard]] RunLauncher::MakeRunner runnerMaker() const;
-    RunPane *openRun(RedriveRunner *run, const SavedPlan &plan);
+    void askPlanOn(Session *session, const SavedPlan &plan, const QString &notice);
+    RunPane *openRun(Session &session, RedriveRunner *run, const SavedPlan &plan);
     //! \a plan: to note in the journal; nothing for a resumed run.
     QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
                              std::optional<SavedPlan> plan);
     void followMoves();
-    // Of the session that is set.
-    [[nodiscard]] ProgressDialog *progress() const; //!< null: nothing was begun yet
-    ProgressDialog &ensureProgress();
+    [[nodiscard]] ProgressDialog *progress() const; //!< of the session that is set
+    ProgressDialog &ensureProgress(Session &session);
 
     Journal &m_journal;
     QWidget *m_window;

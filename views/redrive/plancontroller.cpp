@@ -120,7 +120,7 @@ void PlanController::takePlan(FileWorkDialog *dialog, SavedPlan plan)
 
 void PlanController::savePlan(PlanReview *question)
 {
-    if (!m_session)
+    if (!question->session())
         return;
     auto *dialog = new SavePlanDialog(question->plan(), folder(), question->dialog());
     connect(dialog, &SavePlanDialog::saved, this,

@@ -11,6 +11,7 @@
 #include "session/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/progressdialog.h"
 #include "views/redrive/runpane.h"
 #include "views/text/runtexts.h"
 #include "views/text/visibletext.h"
@@ -56,6 +57,7 @@ QString cardSubject(const RedriveSummary &summary)
 
 RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *parent)
     : QFrame(parent)
+    , m_workspace(&workspace)
     , m_flow(&flow)
     , m_latest(new LatestRedrive(workspace.journal(), this))
     , m_icon(new QLabel(this))
@@ -73,6 +75,42 @@ RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *par
     workspace.forEachSession(this, &RunCard::watch);
     hide();
     refresh();
+}
+
+RunCard *RunCard::copyFor(Session *session, QWidget *parent) const
+{
+    auto *card = new RunCard(*m_workspace, *m_flow, parent);
+    card->m_ownSession = session;
+    card->m_watch = m_watch;
+    card->setUnfinishedAction(m_unfinished);
+    return card;
+}
+
+void RunCard::setSuppressed(bool suppressed)
+{
+    if (std::exchange(m_isSuppressed, suppressed) != suppressed)
+        setVisible(!suppressed && m_status.kind != RunStatus::Kind::None);
+}
+
+Session *RunCard::shownSession() const
+{
+    return m_ownSession ? m_ownSession->get() : m_flow ? m_flow->session() : nullptr;
+}
+
+ProgressDialog *RunCard::progress() const
+{
+    return m_flow ? m_flow->progressOf(shownSession()) : nullptr;
+}
+
+RunPane *RunCard::latestRun() const
+{
+    return progress() ? progress()->run() : nullptr;
+}
+
+void RunCard::makeCurrent()
+{
+    if (m_ownSession && *m_ownSession && m_workspace)
+        m_workspace->setCurrent(*m_ownSession);
 }
 
 void RunCard::watch(Session *session)
@@ -122,6 +160,7 @@ void RunCard::connectButtons()
             pane->stop();
     });
     connect(m_resolve, &QToolButton::clicked, this, [this] {
+        makeCurrent();
         if (m_unfinished)
             m_unfinished->trigger();
     });
@@ -129,6 +168,7 @@ void RunCard::connectButtons()
         if (follower())
             follower()->verification().checkNow(checkable());
     });
+    connect(m_trash, &QToolButton::clicked, this, &RunCard::makeCurrent);
     connect(m_trash, &QToolButton::clicked, m_flow, &BulkRedriveController::trashRequested);
     connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
 }
@@ -152,16 +192,16 @@ bool RunCard::reports(const RedriveId &redrive) const
 
 RepeatFailureTracker *RunCard::follower() const
 {
-    return m_watch && m_flow ? m_watch->follower(m_flow->session()) : nullptr;
+    return m_watch && m_flow ? m_watch->follower(shownSession()) : nullptr;
 }
 
 ProgressPane *RunCard::shownPane() const
 {
-    ProgressPane *pane = m_flow ? m_flow->foremost() : nullptr;
+    ProgressPane *pane = progress() ? progress()->foremost() : nullptr;
     const auto &summary = m_latest->summary();
     if (!pane || !summary)
         return pane;
-    const RunPane *run = pane == m_flow->current() ? m_flow->current() : nullptr;
+    const RunPane *run = pane == latestRun() ? latestRun() : nullptr;
     const bool hasEnded = summary->run.state != RunRecord::State::Open;
     if (pane->isOpen()) // a server-side redrive needs no attention, unknown outcomes do
         return !run && hasEnded && summary->unresolved > 0 ? nullptr : pane;
@@ -188,8 +228,8 @@ void RunCard::refresh()
 {
     if (!m_flow)
         return;
-    const Session *session = m_flow->session();
-    const RunPane *run = m_flow->current();
+    const Session *session = shownSession();
+    const RunPane *run = latestRun();
     m_latest->setSuspended(run && run->isOpen());
     m_latest->setBroker(session ? session->broker() : QString());
     const ProgressPane *pane = shownPane();
@@ -198,7 +238,7 @@ void RunCard::refresh()
     QString subject;
     if (pane) {
         status = pane->status();
-        status.text = m_flow->line();
+        status.text = progress()->line();
         subject = pane->windowTitle();
     } else if (summary && session) {
         RedriveSummary shown = *summary;
@@ -207,7 +247,8 @@ void RunCard::refresh()
             shown.verification = {.reason = Verification::Reason::Offline};
         status = runstatus::of(shown, QDateTime::currentMSecsSinceEpoch(), m_latest->unsettled());
         if (const QStringList errors = follower() ? follower()->newErrorsOf(shown.id()) : QStringList();
-            !errors.isEmpty() && DisplayMask::active().isEmpty()) // an error may quote a masked value
+            !errors.isEmpty()
+            && DisplayMask::activeFor(session->profile().id).isEmpty()) // an error may quote a masked value
             status.hint = QString(status.hint + u' ' + newErrorsText(errors)).trimmed();
         subject = cardSubject(*summary);
     }
@@ -249,7 +290,7 @@ void RunCard::showStatus(const RunStatus &status)
         return;
     applyColours();
     const bool isEmpty = status.kind == RunStatus::Kind::None;
-    setVisible(!isEmpty);
+    setVisible(!isEmpty && !m_isSuppressed);
     if (isEmpty)
         m_tick.stop();
     else
@@ -282,14 +323,14 @@ void RunCard::showDetails()
 {
     if (!m_flow)
         return;
-    const RunPane *run = m_flow->current();
+    const RunPane *run = latestRun();
     const auto &summary = m_latest->summary();
     if (shownPane())
-        m_flow->showProgress();
-    else if (summary && run && run->run() && run->run()->run() == summary->run.id)
-        m_flow->showRun();
-    else
-        Q_EMIT m_flow->runsRequested();
+        return progress()->present();
+    if (summary && run && run->run() && run->run()->run() == summary->run.id)
+        return progress()->present(latestRun());
+    makeCurrent();
+    Q_EMIT m_flow->runsRequested();
 }
 
 QSize RunCard::sizeHint() const

@@ -21,7 +21,9 @@ class RepeatFailureMonitor;
 class LatestRedrive;
 class BulkRedriveController;
 class PlainLabel;
+class ProgressDialog;
 class ProgressPane;
+class RunPane;
 class Session;
 class Workspace;
 
@@ -33,6 +35,9 @@ class RunCard final : public QFrame
     Q_OBJECT
 public:
     RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *parent);
+    //! A card with the same settings that stays with \a session, whichever connection is current.
+    [[nodiscard]] RunCard *copyFor(Session *session, QWidget *parent) const;
+    void setSuppressed(bool suppressed); //!< hides it while another card reports the same
 
     //! What checks for repeat failures. Without it, the card reports only checks that are in the journal.
     void setWatch(RepeatFailureMonitor &watch);
@@ -50,6 +55,10 @@ protected:
 private:
     QToolButton *addButton(const char *name, const QString &text);
     void watch(Session *session);
+    [[nodiscard]] Session *shownSession() const;
+    [[nodiscard]] ProgressDialog *progress() const; //!< may be null
+    [[nodiscard]] RunPane *latestRun() const; //!< may be null
+    void makeCurrent(); //!< for the windows that show only the current connection
     void buildLayout();
     void connectButtons();
     [[nodiscard]] RepeatFailureTracker *follower() const;
@@ -62,7 +71,10 @@ private:
     void applyColours();
     void showDetails();
 
+    QPointer<Workspace> m_workspace;
     QPointer<BulkRedriveController> m_flow;
+    std::optional<QPointer<Session>> m_ownSession; //!< nothing: it follows the current connection
+    bool m_isSuppressed = false;
     QPointer<RepeatFailureMonitor> m_watch;
     QPointer<QAction> m_unfinished;
     LatestRedrive *m_latest;

@@ -106,7 +106,7 @@ void CauseNotesView::showCauses()
     const auto shown = count > mostLines ? mostLines - 1 : count;
     for (const Cause &cause : m_causes | std::views::take(shown)) {
         // A signature may repeat a masked value.
-        QString name = DisplayMask::active().isEmpty() ? cause.signature.simplified() : QString();
+        QString name = DisplayMask::activeFor(m_connection).isEmpty() ? cause.signature.simplified() : QString();
         if (name.size() > longestCause)
             name = name.left(longestCause) + u'…';
         const QString queue = cause.queue.isEmpty() ? QString() : u"%1 › "_s.arg(visible(cause.queue));
@@ -116,6 +116,7 @@ void CauseNotesView::showCauses()
     if (count > shown)
         addLine(tr("%Ln more cause(s) with a note", nullptr, int(count - shown)));
     setVisible(count > 0);
+    Q_EMIT changed();
 }
 
 } // namespace dlo

@@ -34,6 +34,9 @@ public:
     void setNotes(GroupNotes *notes); //!< once; null: there are none
     void setMessages(const PlannedLetters &messages);
 
+Q_SIGNALS:
+    void changed();
+
 private:
     void findCauses();
     void showCauses();

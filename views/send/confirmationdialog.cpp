@@ -52,6 +52,15 @@ QDialogButtonBox *ConfirmationDialog::buttonRow(const QString &name, QPushButton
     return buttons;
 }
 
+void ConfirmationDialog::embedIn(QWidget *parent)
+{
+    m_done = true;
+    m_confirm->parentWidget()->hide();
+    qDeleteAll(findChildren<QShortcut *>(Qt::FindDirectChildrenOnly));
+    setParent(parent, Qt::Widget);
+    move(0, 0); // otherwise QDialog centres itself when it is shown
+}
+
 void ConfirmationDialog::leaveForExport()
 {
     reject();
@@ -60,6 +69,8 @@ void ConfirmationDialog::leaveForExport()
 
 void ConfirmationDialog::keyPressEvent(QKeyEvent *event)
 {
+    if (!isWindow())
+        return event->ignore();
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (!enter) {
         QDialog::keyPressEvent(event);
@@ -85,8 +96,9 @@ void ConfirmationDialog::confirmByKey()
 
 void ConfirmationDialog::confirmOnce()
 {
-    if (std::exchange(m_done, true))
+    if (m_done || (m_finalCheck && !m_finalCheck()))
         return;
+    m_done = true;
     m_confirm->setEnabled(false);
     Q_EMIT confirmed();
     accept();

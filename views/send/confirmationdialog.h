@@ -6,6 +6,8 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 
+#include <functional>
+
 class QPushButton;
 
 namespace dlo {
@@ -23,6 +25,10 @@ public:
     explicit ConfirmationDialog(QWidget *parent);
 
     [[nodiscard]] ReadingTime *readingTime() const { return m_readingTime; }
+    //! \a check is called when the user confirms. If it returns false, the dialog stays open and nothing is confirmed.
+    void setFinalCheck(std::function<bool()> check) { m_finalCheck = std::move(check); }
+    //! Makes the dialog a page of \a parent, whose dialog then has the buttons and keys that confirm and cancel.
+    void embedIn(QWidget *parent);
 
 Q_SIGNALS:
     void confirmed(); //!< once
@@ -42,6 +48,7 @@ private:
 
     QPushButton *m_confirm = nullptr;
     ReadingTime *m_readingTime = nullptr;
+    std::function<bool()> m_finalCheck;
     bool m_done = false;
 };
 

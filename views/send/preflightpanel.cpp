@@ -14,6 +14,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <QCheckBox>
+#include <QDialog>
 
 using namespace Qt::StringLiterals;
 
@@ -165,7 +166,9 @@ void PreflightPanel::acceptMapping()
 {
     if (!m_session || !report())
         return;
-    const QPointer<QWidget> dialog = window();
+    QPointer<QWidget> dialog = this;
+    while (!dialog->isWindow() && !qobject_cast<QDialog *>(dialog)) // a review may be a page of another dialog
+        dialog = dialog->parentWidget();
     const QString mapping = report()->proposal.addedTo(m_session->profile().options.value(failureMappingOption));
     QString problem = FailureRules::mappingProblem(mapping);
     if (const auto saved = problem.isEmpty() ? m_session->setFailureMapping(mapping) : Result<void>(); !saved)

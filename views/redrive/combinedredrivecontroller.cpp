@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/combinedredrivecontroller.h"
+
+#include "session/workspace.h"
+#include "views/common/dialogparts.h"
+#include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/combinedreviewdialog.h"
+#include "views/redrive/planreview.h"
+#include "views/send/reviewdialog.h"
+#include "views/send/unlockdialog.h"
+
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+CombinedRedriveController::CombinedRedriveController(Workspace &workspace, BulkRedriveController &redrives,
+                                                     QWidget *window)
+    : QObject(window)
+    , m_workspace(workspace)
+    , m_redrives(redrives)
+    , m_window(window)
+{ }
+
+void CombinedRedriveController::ask(const std::vector<FoundLetters> &found)
+{
+    if (m_open)
+        return;
+    std::vector<ConnectionReview *> reviews;
+    for (const FoundLetters &each : found) {
+        if (each.letters.empty())
+            continue;
+        auto *review = reviews.emplace_back(new ConnectionReview(each, m_workspace, m_redrives, m_window));
+        connect(review, &ConnectionReview::exportRequested, this, [this, review] {
+            if (auto *dialog = qobject_cast<QDialog *>(m_open))
+                dialog->reject();
+            m_workspace.setCurrent(review->session()); // the export takes its masking rules and decoders
+            Q_EMIT m_redrives.exportRequested(review->letters());
+        });
+    }
+    if (reviews.empty())
+        return;
+    // A connection that cannot be reviewed is shown as a row with the reason.
+    if (reviews.size() > 1 || !reviews.front()->isPreparing())
+        return openCombined(reviews);
+    ConnectionReview *only = reviews.front();
+    m_open = only;
+    connect(only, &ConnectionReview::reviewCreated, this, [this, only] { openSingle(only); });
+    connect(only, &ConnectionReview::changed, this, [only] {
+        if (!only->review() && !only->isPreparing())
+            only->deleteLater();
+    });
+}
+
+void CombinedRedriveController::openSingle(ConnectionReview *review)
+{
+    using State = ConnectionReview::State;
+    ReviewDialog *dialog = review->review()->dialog();
+    auto *unlock = plainButton("planUnlock"_L1, tr("Unlock…"), dialog);
+    unlock->hide();
+    dialog->addButton(unlock);
+    connect(review, &ConnectionReview::changed, unlock,
+            [review, unlock] { unlock->setVisible(review->status().state == State::Locked); });
+    connect(unlock, &QPushButton::clicked, review,
+            [review, dialog] { (new UnlockDialog(review->session(), dialog))->open(); });
+    dialog->setFinalCheck([review] {
+        review->refresh();
+        return review->status().state == State::Ready;
+    });
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, review] { start({review}); });
+    dialog->open();
+}
+
+void CombinedRedriveController::openCombined(const std::vector<ConnectionReview *> &reviews)
+{
+    auto *dialog = new CombinedReviewDialog(reviews, m_window);
+    m_open = dialog;
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { start(dialog->included()); });
+    dialog->open();
+}
+
+void CombinedRedriveController::start(const std::vector<ConnectionReview *> &reviews)
+{
+    for (const ConnectionReview *each : reviews) {
+        m_redrives.beginOn(*each->session(), each->review()->confirmedPlan(), each->review()->startsAt());
+        Q_EMIT runStarted(each->session());
+    }
+}
+
+} // namespace dlo

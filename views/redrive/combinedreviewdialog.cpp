@@ -1,0 +1,290 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/combinedreviewdialog.h"
+
+#include "views/common/dialogparts.h"
+#include "views/common/pill.h"
+#include "views/common/style.h"
+#include "views/common/theme.h"
+#include "views/redrive/connectionreviewdelegate.h"
+#include "views/redrive/planreview.h"
+#include "views/send/causenotesview.h"
+#include "views/send/reviewdialog.h"
+#include "views/send/unlockdialog.h"
+#include "views/text/plantexts.h"
+#include "views/text/sentences.h"
+#include "views/text/visibletext.h"
+
+#include <QListView>
+#include <QPushButton>
+#include <QScopedValueRollback>
+#include <QScreen>
+#include <QStackedWidget>
+#include <QStandardItemModel>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+ConnectionReview::Status CombinedReviewDialog::Row::currentStatus() const
+{
+    if (item->checkState() != Qt::Checked)
+        return {ConnectionReview::State::LeftOut, CombinedReviewDialog::tr("Not selected.")};
+    return connection->status();
+}
+
+bool CombinedReviewDialog::Row::hasUnseenWarnings() const
+{
+    return std::ranges::any_of(status.warnings, [this](const QString &text) { return !seenWarnings.contains(text); });
+}
+
+CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, QWidget *parent)
+    : ConfirmationDialog(parent)
+    , m_model(new QStandardItemModel(this))
+    , m_list(new QListView(this))
+    , m_pages(new QStackedWidget(this))
+    , m_reason(wrappedLabel("combinedReason"_L1, m_pages))
+    , m_counts(elidedLabel("combinedCounts"_L1, this))
+    , m_whyNot(elidedLabel("combinedWhyNot"_L1, this))
+    , m_warnings(plainButton("combinedWarnings"_L1, tr("Show warnings"), this))
+    , m_unlock(plainButton("combinedUnlock"_L1, {}, this))
+    , m_confirm(new QPushButton(this))
+{
+    setObjectName("combinedDialog"_L1);
+    setWindowTitle(tr("Redrive search results"));
+    for (ConnectionReview *review : reviews)
+        addRow(review);
+    buildLayout();
+    select(m_rows.front());
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex &index) {
+        m_selected = size_t(std::max(0, index.row()));
+        m_maySelectWarnings = false;
+        refresh();
+    });
+    connect(m_model, &QStandardItemModel::itemChanged, this, &CombinedReviewDialog::refresh);
+    connect(m_warnings, &QPushButton::clicked, this, [this] {
+        m_list->setFocus(); // the button may disappear, and its focus must not pass to the confirming one
+        if (const Row *row = findRow(&Row::hasUnseenWarnings))
+            select(*row);
+    });
+    connect(m_unlock, &QPushButton::clicked, this, [this] {
+        m_list->setFocus();
+        if (const Row *row = findRow(&Row::isLocked); row && row->connection->session()) {
+            select(*row);
+            (new UnlockDialog(row->connection->session(), this))->open();
+        }
+    });
+    setFinalCheck([this] { return isUpToDate(); });
+    refresh();
+}
+
+void CombinedReviewDialog::buildLayout()
+{
+    constexpr QSize preferredSize(1180, 660);
+    constexpr QSize windowFrame(0, 48);
+    m_list->setObjectName("combinedConnections"_L1);
+    m_list->setAccessibleName(tr("Connections to redrive on"));
+    m_list->setModel(m_model);
+    m_list->setItemDelegate(new ConnectionReviewDelegate(m_list));
+    m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setFixedWidth(11 * style::rowHeight(font()));
+    m_reason->setAlignment(Qt::AlignCenter);
+    m_pages->addWidget(m_reason);
+    style::setFont(m_counts, style::Text::PaneTitle);
+    m_confirm->setProperty(theme::primary, true);
+
+    auto *body = new QHBoxLayout;
+    auto *side = new QWidget(this);
+    style::setPageBackground(side);
+    innerColumn(side, 0)->setContentsMargins(style::paneMargins);
+    side->layout()->addWidget(m_list);
+    body->addWidget(side);
+    body->addWidget(m_pages, 1);
+    auto *divider = new QFrame(this);
+    divider->setFrameStyle(int(QFrame::HLine) | int(QFrame::Sunken));
+    auto *footer = new QHBoxLayout;
+    footer->setContentsMargins(style::largeGap, style::gap, style::largeGap, style::gap);
+    footer->setSpacing(style::gap);
+    m_whyNot->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
+    footer->addWidget(m_counts, 1);
+    footer->addWidget(m_whyNot, 1);
+    footer->addWidget(m_warnings);
+    footer->addWidget(m_unlock);
+    footer->addWidget(buttonRow(u"combined"_s, m_confirm, true));
+    QVBoxLayout *column = innerColumn(this, 0);
+    column->addLayout(body, 1);
+    column->addWidget(divider);
+    column->addLayout(footer);
+    resize(preferredSize.boundedTo(screen()->availableSize() - windowFrame));
+}
+
+void CombinedReviewDialog::addRow(ConnectionReview *connection)
+{
+    connection->setParent(this);
+    auto *item = new QStandardItem(visible(connection->name()));
+    item->setCheckable(true);
+    item->setCheckState(Qt::Checked);
+    if (const auto environment = connection->environment())
+        item->setData(int(*environment), ConnectionReviewDelegate::EnvironmentRole);
+    item->setData(plantexts::number(std::ssize(connection->letters())), ConnectionReviewDelegate::CountRole);
+    m_model->appendRow(item);
+    m_rows.push_back({connection, item});
+    connect(connection, &ConnectionReview::reviewCreated, this, [this, connection] { addPage(*connection); });
+    connect(connection, &ConnectionReview::changed, this, &CombinedReviewDialog::refresh);
+}
+
+void CombinedReviewDialog::addPage(const ConnectionReview &connection)
+{
+    ReviewDialog *page = connection.review()->dialog();
+    // The review's tab order is a ring that begins with its footer.
+    QWidgetList stops;
+    QWidget *first = &page->causes();
+    for (QWidget *each = first->nextInFocusChain(); each != first; each = each->nextInFocusChain()) {
+        if ((each->focusPolicy() & Qt::TabFocus) && !each->focusProxy())
+            stops += each;
+    }
+    page->embedIn(m_pages);
+    // QDialog::hide() does not set this in Qt 6.8, so the layout would show every page.
+    page->hide();
+    page->setAttribute(Qt::WA_WState_ExplicitShowHide);
+    m_pages->addWidget(page);
+    for (QWidget *previous = m_list; QWidget * stop : std::as_const(stops))
+        setTabOrder(std::exchange(previous, stop), stop);
+    connect(&page->causes(), &CauseNotesView::changed, this, &CombinedReviewDialog::refresh);
+}
+
+void CombinedReviewDialog::select(const Row &row)
+{
+    m_list->setCurrentIndex(row.item->index());
+}
+
+const CombinedReviewDialog::Row *CombinedReviewDialog::findRow(bool (Row::*condition)() const) const
+{
+    if ((m_rows[m_selected].*condition)())
+        return &m_rows[m_selected];
+    const auto found = std::ranges::find_if(m_rows, condition);
+    return found == m_rows.end() ? nullptr : &*found;
+}
+
+void CombinedReviewDialog::refresh()
+{
+    if (m_isRefreshing)
+        return;
+    const QScopedValueRollback refreshing(m_isRefreshing, true);
+    for (Row &row : m_rows) {
+        row.status = row.currentStatus();
+        showRow(row);
+    }
+    if (m_maySelectWarnings && !findRow(&Row::isChecking)) {
+        m_maySelectWarnings = false;
+        const Row *warned = findRow(&Row::hasUnseenWarnings);
+        if (warned && m_rows[m_selected].status.warnings.isEmpty() && !m_pages->isAncestorOf(focusWidget()))
+            select(*warned);
+    }
+    showPage();
+    showFooter();
+}
+
+void CombinedReviewDialog::showRow(const Row &row)
+{
+    const ConnectionReview::Status &status = row.status;
+    const qsizetype all = std::ssize(row.connection->letters());
+    QString verdict = row.isChecking() ? tr("Checking…") : tr("Left out");
+    QString detail = status.reason;
+    auto tone = row.isChecking() || row.item->checkState() != Qt::Checked ? pill::Tone::Neutral : pill::Tone::Warning;
+    if (status.state == ConnectionReview::State::Ready) {
+        QStringList parts;
+        if (!status.warnings.isEmpty())
+            parts += tr("%Ln warning(s)", nullptr, int(status.warnings.size()));
+        if (status.ready < all)
+            parts += tr("%1 left out").arg(plantexts::number(all - status.ready));
+        tone = parts.isEmpty() ? pill::Tone::Healthy : pill::Tone::Warning;
+        verdict = parts.isEmpty() ? tr("Dry run passed") : parts.join(u" · "_s);
+        if (!row.connection->review()->dialog()->causes().isHidden())
+            detail = tr("There are notes on the failure causes.");
+    }
+    row.item->setData(verdict, ConnectionReviewDelegate::VerdictRole);
+    row.item->setData(int(tone), ConnectionReviewDelegate::ToneRole);
+    row.item->setData(detail, ConnectionReviewDelegate::DetailRole);
+    const auto environment = row.connection->environment();
+    QStringList spoken{row.item->text(), environment ? sentences::environment(*environment) : QString(),
+                       tr("%Ln message(s)", nullptr, int(all)), verdict, detail};
+    spoken.removeAll(QString());
+    row.item->setAccessibleText(spoken.join(u", "_s));
+    row.item->setToolTip(PlainLabel::literalToolTip(row.item->accessibleText()));
+}
+
+void CombinedReviewDialog::showPage()
+{
+    Row &row = m_rows[m_selected];
+    m_reason->setText(row.status.reason);
+    if (const PlanReview *review = row.connection->review())
+        m_pages->setCurrentWidget(review->dialog());
+    else
+        m_pages->setCurrentWidget(m_reason);
+    if (row.status.state == ConnectionReview::State::Ready)
+        row.seenWarnings = row.status.warnings;
+}
+
+void CombinedReviewDialog::showFooter()
+{
+    qsizetype redriven = 0;
+    qsizetype discarded = 0;
+    qsizetype checking = 0;
+    qsizetype leftOut = 0;
+    for (const Row &row : m_rows) {
+        (row.status.removes ? discarded : redriven) += row.status.ready;
+        (row.isChecking() ? checking : leftOut) += std::ssize(row.connection->letters()) - row.status.ready;
+    }
+    const qsizetype ready = redriven + discarded;
+    QStringList counts{
+        tr("%1 of %2 ready").arg(plantexts::number(ready), plantexts::number(ready + checking + leftOut))};
+    if (checking > 0)
+        counts += tr("%1 being checked").arg(plantexts::number(checking));
+    if (leftOut > 0)
+        counts += tr("%1 left out").arg(plantexts::number(leftOut));
+    m_counts->setText(counts.join(u" · "_s));
+
+    const Row *warned = checking > 0 ? nullptr : findRow(&Row::hasUnseenWarnings);
+    m_warnings->setVisible(warned != nullptr);
+    m_whyNot->setText(warned ? tr("Read the warnings for %1 first.").arg(warned->item->text()) : QString());
+    const Row *locked = findRow(&Row::isLocked);
+    m_unlock->setVisible(locked != nullptr);
+    if (locked) {
+        QString name = fontMetrics().elidedText(locked->item->text(), Qt::ElideMiddle, m_list->width() / 2);
+        m_unlock->setText(tr("Unlock %1…").arg(name.replace(u'&', u"&&"_s)));
+    }
+    m_confirm->setText(
+        discarded > 0
+            ? tr("Redrive %1 and discard %2").arg(plantexts::number(redriven + checking), plantexts::number(discarded))
+            : tr("Redrive %Ln message(s)", nullptr, int(redriven + checking)));
+    m_confirm->setEnabled(ready > 0 && checking == 0 && !warned);
+}
+
+//! A lock can expire without a signal, as when the computer sleeps.
+bool CombinedReviewDialog::isUpToDate()
+{
+    if (std::ranges::all_of(m_rows, [](const Row &row) { return row.status == row.currentStatus(); }))
+        return true;
+    for (const Row &row : m_rows)
+        row.connection->refresh();
+    m_whyNot->setText(tr("A connection has changed. Nothing was sent."));
+    return false;
+}
+
+std::vector<ConnectionReview *> CombinedReviewDialog::included() const
+{
+    std::vector<ConnectionReview *> connections;
+    for (const Row &row : m_rows) {
+        if (row.status.ready > 0)
+            connections.push_back(row.connection);
+    }
+    return connections;
+}
+
+} // namespace dlo

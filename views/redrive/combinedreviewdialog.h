@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "views/redrive/connectionreview.h"
+#include "views/send/confirmationdialog.h"
+
+class QListView;
+class QStackedWidget;
+class QStandardItem;
+class QStandardItemModel;
+
+namespace dlo {
+
+class PlainLabel;
+
+/*! One confirmation for the reviews of several connections: a row for each, and the review of the selected one beside
+    them. A connection that cannot start is left out. The dialog can be confirmed once the dry runs of the others have
+    ended and each of their warnings has been on the screen. Object names: combinedDialog, combinedConnections,
+    combinedReason, combinedCounts, combinedWhyNot, combinedWarnings, combinedUnlock, combinedConfirm, combinedCancel.
+ */
+class CombinedReviewDialog final : public ConfirmationDialog
+{
+    Q_OBJECT
+public:
+    //! Takes ownership of \a reviews, of which there is at least one.
+    CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, QWidget *parent);
+
+    [[nodiscard]] std::vector<ConnectionReview *> included() const; //!< those that a confirmation starts
+
+private:
+    struct Row
+    {
+        ConnectionReview *connection = nullptr;
+        QStandardItem *item = nullptr;
+        ConnectionReview::Status status = {}; //!< as shown
+        QStringList seenWarnings = {};
+
+        [[nodiscard]] ConnectionReview::Status currentStatus() const;
+        [[nodiscard]] bool isChecking() const { return status.state == ConnectionReview::State::Checking; }
+        [[nodiscard]] bool isLocked() const { return status.state == ConnectionReview::State::Locked; }
+        [[nodiscard]] bool hasUnseenWarnings() const;
+    };
+
+    void buildLayout();
+    void addRow(ConnectionReview *connection);
+    void addPage(const ConnectionReview &connection);
+    void refresh();
+    static void showRow(const Row &row);
+    void showPage();
+    void showFooter();
+    [[nodiscard]] bool isUpToDate();
+    //! The selected row if it meets \a condition, otherwise the first that does. May be null.
+    [[nodiscard]] const Row *findRow(bool (Row::*condition)() const) const;
+    void select(const Row &row);
+
+    std::vector<Row> m_rows;
+    size_t m_selected = 0;
+    bool m_maySelectWarnings = true; //!< until the first dry runs have ended, or the user has selected a row
+    bool m_isRefreshing = false;
+    QStandardItemModel *m_model;
+    QListView *m_list;
+    QStackedWidget *m_pages;
+    PlainLabel *m_reason;
+    PlainLabel *m_counts;
+    PlainLabel *m_whyNot;
+    QPushButton *m_warnings;
+    QPushButton *m_unlock;
+    QPushButton *m_confirm;
+};
+
+} // namespace dlo

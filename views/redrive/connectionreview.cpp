@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/redrive/connectionreview.h"
+
+#include "core/workerresult.h"
+#include "plan/foundplan.h"
+#include "session/profilestore.h"
+#include "session/workspace.h"
+#include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/planreview.h"
+#include "views/send/preflightpanel.h"
+#include "views/send/reviewdialog.h"
+#include "views/text/sentences.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+ConnectionReview::ConnectionReview(FoundLetters found, Workspace &workspace, BulkRedriveController &redrives,
+                                   QWidget *window)
+    : QObject(window)
+    , m_found(std::move(found))
+    , m_session(workspace.session(m_found.connection))
+    , m_redrives(&redrives)
+    , m_window(window)
+{
+    for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
+        if (profile.id == m_found.connection) {
+            m_found.connectionName = profile.name;
+            m_environment = profile.environment;
+        }
+    }
+    if (!m_session)
+        return;
+    for (const auto signal : {&Session::stateChanged, &Session::permissionsChanged, &Session::brokerChanged})
+        connect(m_session, signal, this, &ConnectionReview::refresh);
+    connect(&redrives, &BulkRedriveController::lineChanged, this, &ConnectionReview::refresh);
+    refresh();
+}
+
+Session *ConnectionReview::session() const
+{
+    return m_session;
+}
+
+PlanReview *ConnectionReview::review() const
+{
+    return m_review;
+}
+
+void ConnectionReview::refresh()
+{
+    if (m_stage == Stage::Waiting && obstacle().isEmpty())
+        prepare();
+    if (m_review) {
+        const QString text = obstacle();
+        m_review->setObstacle(text.isEmpty() && isLocked() ? sentences::whyNot(Reason::ReadOnlyConnection) : text);
+    }
+    Q_EMIT changed();
+}
+
+void ConnectionReview::prepare()
+{
+    m_stage = Stage::Preparing;
+    m_identity = m_session->info().identity.toString();
+    onWorker([found = m_found, can = m_session->info().capabilities, queues = m_session->queues(),
+              drafts = m_session->letters().drafts()] {
+        const auto hasDraft = [&drafts](const LetterEntry &entry) { return drafts.contains(entry.key()); };
+        return std::pair(planFound(found.letters, found.readAt, can, queues),
+                         std::ranges::any_of(found.letters, hasDraft));
+    }).then(this, [this](const std::pair<FoundPlan, bool> &prepared) {
+        const auto &[plan, hasDrafts] = prepared;
+        m_stage = obstacle().isEmpty() ? Stage::Reviewing : Stage::Waiting;
+        if (m_stage == Stage::Waiting)
+            return refresh();
+        QStringList notices;
+        if (plan.impliedSources > 0)
+            notices += tr("%Ln message(s) name no source and return to the only source of their DLQ.", nullptr,
+                          int(plan.impliedSources));
+        if (hasDrafts)
+            notices += tr("Your drafts are not sent.");
+        m_notice = notices.join(u' ');
+        m_planned = plan.letters;
+        adopt(new PlanReview(m_session->policy().preferredRedrive(), m_planned, m_session, m_window));
+    });
+}
+
+void ConnectionReview::adopt(PlanReview *review)
+{
+    m_review = review;
+    ReviewDialog *dialog = review->dialog();
+    m_redrives->equip(review);
+    dialog->setNotice(m_notice);
+    connect(review, &PlanReview::changed, this, &ConnectionReview::changed);
+    connect(dialog, &ReviewDialog::exportRequested, this, &ConnectionReview::exportRequested);
+    connect(dialog, &QDialog::finished, this, [this, review] {
+        if (m_review == review)
+            m_review = nullptr;
+        QMetaObject::invokeMethod(this, &ConnectionReview::changed, Qt::QueuedConnection); // a replacement may follow
+    });
+    connect(dialog, &ReviewDialog::switchRequested, this, [this](RedriveAction other) {
+        if (m_session)
+            adopt(new PlanReview(other, m_planned, m_session, m_window));
+    });
+    connect(review, &PlanReview::replacementRequested, this, [this](const SavedPlan &plan) {
+        if (m_session && !plan.letters.empty())
+            adopt(new PlanReview(plan, m_session, m_window));
+    });
+    Q_EMIT reviewCreated();
+    refresh();
+}
+
+bool ConnectionReview::isLocked() const
+{
+    return m_session->policy().may(m_session->policy().preferredRedrive(), nullptr).reason
+        == Reason::ReadOnlyConnection;
+}
+
+QString ConnectionReview::obstacle() const
+{
+    if (!m_session || !m_redrives || !m_session->isReady())
+        return tr("Not connected to the broker.");
+    if (m_session->broker() != m_found.broker || m_session->info().identity.contradicts(m_identity))
+        return tr("The connection now leads to another broker. Search again.");
+    if (m_session->isUnreachable())
+        return tr("The broker is not responding.");
+    if (m_redrives->hasOpenRun(m_session))
+        return tr("Another run is in progress on this connection.");
+    return {};
+}
+
+ConnectionReview::Status ConnectionReview::status() const
+{
+    if (const QString text = obstacle(); !text.isEmpty())
+        return {State::LeftOut, text};
+    if (m_stage == Stage::Reviewing && !m_review) // as after a failure mapping was accepted
+        return {State::LeftOut, tr("The search results are out of date. Search again.")};
+    if (isLocked())
+        return {State::Locked, sentences::whyNot(Reason::ReadOnlyConnection)};
+    if (!m_review || m_review->isChecking())
+        return {};
+    const PreflightReport *report = m_review->dialog()->preflight().report();
+    if (const QString text = m_review->whyNot(); !text.isEmpty() || !report)
+        return {State::LeftOut, text};
+    Status status{.state = State::Ready,
+                  .ready = report->counts.of(RowState::Done) + report->counts.of(RowState::SentNotRemoved)
+                      + report->withOthers.matched(),
+                  .removes = m_review->action() == RedriveAction::Remove};
+    for (const Finding &finding : report->findings) {
+        if (!finding.isNote())
+            status.warnings += finding.text();
+    }
+    return status;
+}
+
+} // namespace dlo

@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/plannedletters.h"
+#include "session/connectionprofile.h"
+#include "views/redrive/foundletters.h"
+
+#include <QObject>
+#include <QPointer>
+
+class QWidget;
+
+namespace dlo {
+
+class BulkRedriveController;
+class PlanReview;
+class Session;
+class Workspace;
+
+/*! One connection's share of a redrive of search results. It makes the PlanReview once the connection is ready,
+    replaces it when the user chooses a remedy, and says whether the run may start. The caller shows the review.
+    GUI thread. */
+class ConnectionReview final : public QObject
+{
+    Q_OBJECT
+public:
+    enum class State : std::uint8_t
+    {
+        Checking,
+        Ready,
+        Locked,
+        LeftOut
+    };
+    struct Status
+    {
+        State state = State::Checking;
+        QString reason = {}; //!< for Locked and LeftOut
+        qsizetype ready = 0; //!< messages that the run would process
+        bool removes = false; //!< they are discarded instead of redriven
+        QStringList warnings = {};
+
+        bool operator==(const Status &) const = default;
+    };
+
+    //! \a window is the parent of this object, and at first of its reviews.
+    ConnectionReview(FoundLetters found, Workspace &workspace, BulkRedriveController &redrives, QWidget *window);
+
+    [[nodiscard]] const QString &name() const { return m_found.connectionName; }
+    [[nodiscard]] std::optional<Environment> environment() const { return m_environment; }
+    [[nodiscard]] const LetterList &letters() const { return m_found.letters; }
+    [[nodiscard]] Session *session() const; //!< null: closed
+    [[nodiscard]] PlanReview *review() const; //!< null before it is made and after it has closed
+    [[nodiscard]] bool isPreparing() const { return m_stage == Stage::Preparing; }
+    [[nodiscard]] Status status() const; //!< asks the lock and the connection on every call
+    void refresh();
+
+Q_SIGNALS:
+    void reviewCreated();
+    void changed();
+    void exportRequested();
+
+private:
+    enum class Stage : std::uint8_t
+    {
+        Waiting,
+        Preparing,
+        Reviewing
+    };
+
+    void prepare();
+    void adopt(PlanReview *review);
+    [[nodiscard]] QString obstacle() const; //!< other than the lock
+    [[nodiscard]] bool isLocked() const;
+
+    FoundLetters m_found;
+    QPointer<Session> m_session;
+    QPointer<BulkRedriveController> m_redrives;
+    QWidget *m_window;
+    std::optional<Environment> m_environment;
+    QString m_identity;
+    Stage m_stage = Stage::Waiting;
+    PlannedLetters m_planned;
+    QString m_notice;
+    QPointer<PlanReview> m_review;
+};
+
+} // namespace dlo
