@@ -489,6 +489,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/kafkaredrivesearch.cpp
         kafka/kafkaredrivesearch.h
         rabbitmq/passfilter.cpp rabbitmq/passfilter.h
+        uncountedqueuelister.h
         dlqscan.cpp dlqscan.h
         pageselector.cpp pageselector.h
     OPTIMISE blocks/*.cpp failures/errorsignature.cpp jsonread.cpp sha256.cpp values.cpp

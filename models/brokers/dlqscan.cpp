@@ -125,11 +125,11 @@ private:
         const Budget &budget = m_request.budget;
         if (!page.next)
             finish(End::LastPage);
-        else if (selector->isEndless())
+        else if (selector->isEndless() && budget.deadline.isForever())
             finish(End::EndlessPages, Error{.kind = ErrorKind::Malformed, .code = ErrorCode::EndlessPages});
         else if (outcome.read + outcome.unreadable >= budget.messages || outcome.bytes >= budget.bytes)
             finish(End::SizeLimit);
-        else if (budget.deadline.hasExpired())
+        else if (budget.deadline.hasExpired() || selector->isEndless()) // endless pages would only use up the time
             finish(End::TimeLimit,
                    Error{.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong, .component = Component::Program});
     }

@@ -275,6 +275,11 @@ QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::withFigures(std::vector<
     co_return queues;
 }
 
+QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::uncountedQueues(const DeadLetterMarks &marks)
+{
+    return discover(Freshness::Fresh, marks, std::nullopt);
+}
+
 QCoro::Task<Result<std::vector<Queue>>> KafkaCatalogue::queues(DeadLetterMarks marks)
 {
     const auto self = shared_from_this();

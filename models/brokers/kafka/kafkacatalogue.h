@@ -24,6 +24,7 @@ public:
 
     //! DLQs come with their depth and retention.
     QCoro::Task<Result<std::vector<Queue>>> queues(DeadLetterMarks marks);
+    QCoro::Task<Result<std::vector<Queue>>> uncountedQueues(const DeadLetterMarks &marks);
     //! Samples those of \a names that are not known yet, however many other topics are waiting for that.
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names, DeadLetterMarks marks);
     //! Without figures, and without the evidence of headers. Nothing, and no request, if the name suggests a live

@@ -100,6 +100,11 @@ QCoro::Task<Result<std::vector<Queue>>> KafkaClient::queues()
     return m_catalogue->queues(deadLetterMarks());
 }
 
+QCoro::Task<Result<std::vector<Queue>>> KafkaClient::uncountedQueues()
+{
+    return m_catalogue->uncountedQueues(deadLetterMarks());
+}
+
 QCoro::Task<Result<std::vector<Queue>>> KafkaClient::queuesNamed(QStringList names)
 {
     return m_catalogue->queuesNamed(std::move(names), deadLetterMarks());

@@ -6,6 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/sourcesampler.h"
+#include "brokers/uncountedqueuelister.h"
 
 namespace dlo::kafka {
 
@@ -14,7 +15,7 @@ class KafkaCatalogue;
 /*! One Kafka cluster. Of a letter: Address::queue is the dead-letter topic and Address::partitionId its partition
    there, sourceQueue and Address::partition are where it failed, and rowId is a RowId. BrokerInfo::identity is the
    cluster ID. */
-class KafkaClient final : public Broker, public Reopener
+class KafkaClient final : public Broker, public Reopener, public UncountedQueueLister
 {
     Q_OBJECT
 public:
@@ -27,6 +28,7 @@ public:
     QCoro::Task<Result<BrokerInfo>> probe() override;
     [[nodiscard]] const BrokerInfo &info() const override { return m_kafka->info.get(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
+    QCoro::Task<Result<std::vector<Queue>>> uncountedQueues() override;
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
     [[nodiscard]] QMap<QString, Error> lookupErrors() const override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;

@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::queen {
 
@@ -69,6 +70,35 @@ QCoro::Task<Result<std::vector<DepthReading>>> listedDepths(QueenLink *link)
     }
 }
 
+//! Counts a few queues at a time. Stops after a failure.
+QCoro::Task<Result<void>> recountQueues(QueenLink *link, std::vector<std::pair<DepthReading *, QUrl>> stale)
+{
+    constexpr size_t maxRequests = 4;
+    Result<void> result;
+    size_t done = 0;
+    while (done < stale.size() && result) {
+        const auto request
+            = [link](const auto &each) { return link->get(std::nullopt, {.url = each.second}, &readLiveDepth); };
+        const size_t width = link->info().throughProxy ? 1 : std::clamp<size_t>(done, 1, maxRequests);
+        std::vector<decltype(request(stale.front()))> counts;
+        std::ranges::transform(stale | std::views::drop(done) | std::views::take(width), std::back_inserter(counts),
+                               request);
+        for (auto &count : counts) {
+            const auto depth = co_await count;
+            if (isCancelled(depth))
+                co_return fail(depth.error());
+            DepthReading &reading = *stale[done++].first;
+            reading.isCurrent = depth.has_value();
+            if (depth) {
+                reading.depth = *depth;
+            } else if (depth.error().kind != ErrorKind::NotFound) {
+                result = fail(depth.error());
+            }
+        }
+    }
+    co_return result;
+}
+
 /*! The list of 1.x has the counts of its last statistics run, so the queues that may have changed are counted again.
     The metrics show which those are. They cannot replace the count, because they add up the queues of all tenants. */
 QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
@@ -82,29 +112,23 @@ QCoro::Task<Result<std::vector<DepthReading>>> queueDepths(QueenLink *link)
     if (isCancelled(current))
         co_return fail(current.error());
     const int mostRecounted = current && current->complete ? 200 : 20; // the proxy limits the rate of requests
-    int recounted = 0;
-    bool hasFailed = false;
+    std::vector<std::pair<DepthReading *, QUrl>> stale;
     for (DepthReading &reading : *readings) {
         reading.isCurrent = current && reading.depth && depthIn(*current, reading.queue) == reading.depth;
         if (reading.isCurrent)
             continue;
-        if (hasFailed || recounted >= mostRecounted) {
-            if (hasFailed || (current && current->complete))
+        if (std::ssize(stale) >= mostRecounted) {
+            if (current && current->complete)
                 reading.depth.reset();
-            continue;
+        } else if (const auto url = link->paths().queueStatus(reading.queue)) {
+            stale.emplace_back(&reading, *url);
         }
-        const HttpRequest request{.url = link->paths().queueStatus(reading.queue).value_or(QUrl())};
-        if (request.url.isEmpty())
-            continue;
-        ++recounted;
-        const auto depth = co_await link->get(std::nullopt, request, &readLiveDepth);
-        if (isCancelled(depth))
-            co_return fail(depth.error());
-        hasFailed = !depth && depth.error().kind != ErrorKind::NotFound;
-        reading.isCurrent = depth.has_value();
-        if (depth)
-            reading.depth = *depth;
-        else if (hasFailed)
+    }
+    const auto recounted = co_await recountQueues(link, std::move(stale));
+    if (isCancelled(recounted))
+        co_return fail(recounted.error());
+    for (DepthReading &reading : *readings) {
+        if (!recounted && !reading.isCurrent)
             reading.depth.reset();
     }
     co_return readings;
