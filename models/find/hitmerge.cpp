@@ -72,8 +72,10 @@ private:
     {
         const FindAction &action = *entry.action;
         const bool closes = !action.isOutcomeUnknown && (!action.fate || closesDeadLetter(*action.fate));
-        const bool isAfterRead = action.at >= listed->readAt;
-        if (!isAfterRead && (listed->state == FindState::Open ? closes : listed->state != entry.state))
+        const bool isLater = action.at >= (listed->action ? listed->action->at : listed->readAt);
+        if (listed->action && action.fate == LetterFate::Gone) // The mark says more.
+            return true;
+        if (!isLater && (listed->state == FindState::Open ? closes : listed->state != entry.state))
             return false;
         auto updated = std::make_shared<FindHit>(*listed);
         updated->action = action;

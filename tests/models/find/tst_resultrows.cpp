@@ -61,6 +61,18 @@ private Q_SLOTS:
         QCOMPARE(onlyRow().hit()->action->run, 31);
     }
 
+    void laterOfMarkAndEntryCounts()
+    {
+        FindHit discarded = message(1);
+        discarded.state = FindState::Deleted;
+        discarded.action = FindAction{.at = 20};
+        list(discarded);
+        redrive(1, {.at = 10});
+        QCOMPARE(onlyRow().state(), FindState::Deleted);
+        redrive(1, {.at = 30});
+        QCOMPARE(onlyRow().state(), FindState::Redriven);
+    }
+
     void onlyLaterRemovalClosesListedMessage()
     {
         list(message(1));
