@@ -248,7 +248,7 @@ void TestLetterSending::deletingNeedsAReason()
     QVERIFY(!confirm->isEnabled());
     find<QLineEdit>(u"deleteReason"_s)->setText(u"test data"_s);
     QVERIFY(confirm->isEnabled());
-    QVERIFY(find<QLabel>(u"deleteNotice"_s)->text().contains(m_pane->letter()->transactionId));
+    QTRY_VERIFY(find<QLabel>(u"deleteNotice"_s)->text().contains(u"(message 1,"));
     confirm->window()->activateWindow();
     QTRY_VERIFY(find<QLineEdit>(u"deleteReason"_s)->hasFocus());
     confirm->setFocus();
