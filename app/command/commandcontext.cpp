@@ -171,6 +171,11 @@ RedrivePlan CommandContext::withKeys(RedrivePlan plan)
     return plan;
 }
 
+std::expected<std::shared_ptr<KeyRing>, ExitCode> CommandContext::keyRing()
+{
+    return loadKeys().transform([this] { return m_keys->ring(); });
+}
+
 std::expected<void, ExitCode> CommandContext::loadKeys()
 {
     if (m_keys)
@@ -237,6 +242,11 @@ QCoro::Task<QString> CommandContext::journalKey(BrokerMatcher matcher)
     auto reading = m_journal ? knownBrokers(m_journal.get()) : knownBrokers(journalFile());
     // A journal that cannot be read is too old to hold identities, or lets nothing be sent.
     co_return matcher.journalKey((co_await reading).value_or(std::vector<KnownBroker>()));
+}
+
+const ConnectionProfile *CommandContext::savedProfile(const QString &id)
+{
+    return loadProfiles() ? m_profiles->find(id) : nullptr;
 }
 
 QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)

@@ -28,6 +28,7 @@ namespace dlo {
 
 class DecryptionKeys;
 class Journal;
+class KeyRing;
 class ProfileStore;
 class SecretStore;
 class Verifier;
@@ -83,6 +84,8 @@ public:
     [[nodiscard]] QStringList savedIdsOf(const ConnectionProfile &profile);
     //! \a plan with the decryption keys that were entered in the window.
     [[nodiscard]] RedrivePlan withKeys(RedrivePlan plan);
+    //! Those keys, or the ones in the environment. The keychain is asked when a payload needs them.
+    [[nodiscard]] std::expected<std::shared_ptr<KeyRing>, ExitCode> keyRing();
     //! Where plans are kept while they are carried out, to be gone on with after a crash; made when missing.
     [[nodiscard]] QString plansFolder() const;
 
@@ -91,6 +94,8 @@ public:
     [[nodiscard]] std::expected<std::vector<ConnectionProfile>, ExitCode> profiles();
     //! For an error of the ProfileStore.
     ExitCode failProfiles(const Error &error);
+    //! Null if there is none, or if the saved connections cannot be read.
+    [[nodiscard]] const ConnectionProfile *savedProfile(const QString &id);
     //! Which connection the arguments mean.
     [[nodiscard]] std::expected<ConnectionProfile, ExitCode> chosen();
     //! ProfileStore::changeOptions(). Brokers that are already open keep their options.
