@@ -6,24 +6,15 @@ import unittest
 
 from fate_case import KafkaFateChecks
 from find_case import FindChecks
-from order_dlqs import KafkaOrders
-
-
-class OwnTopics(KafkaOrders):
-    """Other tests share the broker, so their DLQs are kept out of the search."""
-
-    def start(self, relay):
-        super().start(relay)
-        self.arguments += ("--option", f"deadLetterPatterns={self.prefix}*-dlt")
-        self.arguments += ("--option", "detectByHeaders=no")
+from order_dlqs import IsolatedKafkaOrders
 
 
 class Find(FindChecks, unittest.TestCase):
-    Orders = OwnTopics
+    Orders = IsolatedKafkaOrders
 
 
 class Fates(KafkaFateChecks, unittest.TestCase):
-    Orders = OwnTopics
+    Orders = IsolatedKafkaOrders
 
 
 if __name__ == "__main__":

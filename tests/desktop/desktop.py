@@ -177,6 +177,16 @@ class Desktop(Session):
     def type(self, text):
         self.xdotool("type", "--delay", 2, "--", text)
 
+    def set_clipboard(self, text):
+        """Another program owns it, as after copying from a spreadsheet."""
+        xclip = ("xclip", "-selection", "clipboard")
+        owner = self.spawn(*xclip, "-quiet", stdin=subprocess.PIPE)
+        with owner.stdin as content:
+            content.write(text.encode())
+        wait_for(
+            lambda: self.ask(*xclip, "-out").split() == text.split(), "the clipboard"
+        )
+
     def pointer_to(self, x, y):
         return "mousemove", max(0, x * self.scale), max(0, y * self.scale)
 
