@@ -60,12 +60,16 @@ void CoverageNotice::setCoverage(const FindCoverage &coverage, bool isMissing)
     QStringList gaps;
     QStringList notes;
     QStringList details;
-    for (const findtexts::GapText &text : findtexts::gaps(coverage)) {
+    const auto texts = findtexts::gaps(coverage);
+    for (const findtexts::GapText &text : texts) {
         if (!text.gap.isNote())
             gaps.append(text.sentence);
         else if (isMissing)
             notes.append(text.sentence);
-        details.append((QStringList(text.sentence) + text.details).join(u"\n    "_s));
+        if (texts.size() == 1 && !gaps.isEmpty() && !text.details.isEmpty())
+            details = text.details;
+        else
+            details.append((QStringList(text.sentence) + text.details).join(u"\n    "_s));
     }
     if (!coverage.connectionsWith(FindGap::Reason::CountsAsDelivery).isEmpty())
         notes = {tr("Searching hides their messages briefly, and may raise each delivery count by one.")};

@@ -323,9 +323,9 @@ private Q_SLOTS:
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QVERIFY(palette()->isVisible());
         QTest::keyClicks(QApplication::focusWidget(), u" xyzzy"_s);
-        QCOMPARE(detail->fullText(), u"No matching command, and no such queue in the open connections."_s);
+        QCOMPARE(detail->fullText(), u"Searches the DLQs of all connections, and the history."_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-        QVERIFY(palette()->isVisible());
+        QTRY_VERIFY(focusIsIn("findPage"));
     }
 
     void f1OpensTheManual()
