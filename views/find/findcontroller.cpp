@@ -136,8 +136,9 @@ void FindController::start(const FindQuery &query)
     m_page.model().clear();
     m_startedAt = QDateTime::currentMSecsSinceEpoch();
     m_finder = searchWorkspace(m_workspace, query, describeChange, m_keys);
-    connect(m_finder.get(), &Finder::resultsChanged, this, [this] { m_page.model().setResults(m_finder->results()); });
-    connect(m_finder.get(), &Finder::coverageChanged, this, &FindController::updateUi);
+    connect(m_finder.get(), &MessageFinder::resultsChanged, this,
+            [this] { m_page.model().setResults(m_finder->results()); });
+    connect(m_finder.get(), &MessageFinder::coverageChanged, this, &FindController::updateUi);
     if (!m_request.field.isEmpty())
         m_finder->setField(m_request.field);
     if (m_request.areReadsConfirmed)

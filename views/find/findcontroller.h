@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/latestjob.h"
-#include "find/finder.h"
+#include "find/messagefinder.h"
 #include "views/common/banner.h"
 #include "views/find/findactions.h"
 #include "views/redrive/foundletters.h"
@@ -71,7 +71,7 @@ private:
     BackgroundConnector &m_connector;
     FindPage &m_page;
     Request m_request;
-    std::unique_ptr<Finder> m_finder;
+    std::unique_ptr<MessageFinder> m_finder;
     EpochMs m_startedAt = 0;
     qsizetype m_openCount = 0;
     bool m_isPageShown = false;
